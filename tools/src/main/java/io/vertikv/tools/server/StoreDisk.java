@@ -1,16 +1,16 @@
 package io.vertikv.tools.server;
 
-import io.vertikv.store.engine.Family;
-import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.placement.host.SlowScore;
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.version.StoreVersion;
 import io.vertikv.placement.version.VersionRecord;
 import io.vertikv.resp.session.DiskRoom;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.EngineStats;
+import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.GivenBack;
 import io.vertikv.store.engine.HealthListener;
 import io.vertikv.store.engine.rocks.RocksEngine;
@@ -242,6 +242,7 @@ final class StoreDisk {
         context.fatal());
     apply.start();
     look();
+    saveSpace();
   }
 
   /** Where the disk has no room for another segment, old ones have to serve: a log that cannot go on never comes to the deletes. */
@@ -289,6 +290,7 @@ final class StoreDisk {
     slowness.everySecond(waitsAtBatch >= 0 && waitsAtBatch == waitedAtBatch);
     waitedAtBatch = waitsAtBatch;
     if (looking.compareAndSet(false, true)) workers.execute(this::look);
+    saveSpace();
   }
 
   private void look() {
@@ -300,7 +302,6 @@ final class StoreDisk {
       space = new StoreReport.Disk(volume.totalBytes(context.data()), engineStats.tableFileBytes() + logBytes,
           watch.lacking() == null ? freeBytes : 0);
       roomToFlush = freeBytes > engineStats.memtableBytes();
-      saveSpace();
     } catch (IOException failure) {
       LOG.error("the free space of {} cannot be read", context.data(), failure);
     } finally {
@@ -308,15 +309,17 @@ final class StoreDisk {
     }
   }
 
-  /** What was deleted is to give back its space, in steps that fit into what is left. */
+  /** What was deleted is to give back its space; on a full disk, in steps that fit into what is left. */
   private void saveSpace() {
     boolean lacks = watch.lacking() != null;
-    if (!lacks && !saving || !givingBack.compareAndSet(false, true)) return;
+    if (!givingBack.compareAndSet(false, true)) return;
+    boolean lacked = saving;
     saving = lacks;
     workers.execute(() -> {
       try {
         if (lacks) giveBack();
-        else engine.hasRoom();
+        else if (lacked) engine.hasRoom();
+        else engine.compactDeleted();
       } catch (IOException failure) {
         LOG.error("the free space of {} cannot be read", context.data(), failure);
       } finally {
@@ -400,6 +403,7 @@ final class StoreDisk {
       acknowledged.await();
       apply.close();
     }
+    engine.endCompactions();
     workers.shutdown();
     if (!workers.awaitTermination(WORKERS_END_SECONDS, TimeUnit.SECONDS))
       LOG.warn("cold reads are still under way {} s after the end of the service", WORKERS_END_SECONDS);

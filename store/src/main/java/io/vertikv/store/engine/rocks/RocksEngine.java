@@ -17,13 +17,14 @@ import io.vertikv.store.engine.TableFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.CompactRangeOptions;
-import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -53,6 +54,9 @@ public final class RocksEngine implements Engine {
   private final RocksReads reads;
   private final RocksProperties properties;
   private final RocksSizes sizes;
+  private final LongSupplier freeBytes;
+  private final Map<Family, RocksTombstones> tombstones = new EnumMap<>(Family.class);
+  private volatile boolean compactionsEnded;
   private final Gate gate = new Gate("engine");
   private final AtomicBoolean freed = new AtomicBoolean();
 
@@ -103,6 +107,10 @@ public final class RocksEngine implements Engine {
     reads = RocksReads.ofNewest(db, families, pool);
     properties = new RocksProperties(db, families, options);
     sizes = new RocksSizes(db);
+    this.freeBytes = freeBytes;
+    for (Family family : List.of(Family.WRITE, Family.HISTORY, Family.TTL)) {
+      tombstones.put(family, new RocksTombstones(db, families.get(family.ordinal())));
+    }
   }
 
   @Override
@@ -219,6 +227,38 @@ public final class RocksEngine implements Engine {
     });
   }
 
+  /**
+   * Compacts where much was deleted and the deleting has ebbed ({@link RocksTombstones}). To be called about once a second, while the disk has room, by one
+   * worker at a time. Blocks, for long.
+   */
+  public void compactDeleted() {
+    gate.enter();
+    try {
+      for (Map.Entry<Family, RocksTombstones> each : tombstones.entrySet()) {
+        if (each.getValue().isCalm()) compactDeleted(families.get(each.getKey().ordinal()), each.getValue());
+      }
+    } catch (RocksDBException e) {
+      if (!compactionsEnded && !RocksFailures.passes(e)) throw health.failed(RocksFailures.of("compaction", e));
+    } finally {
+      gate.leave();
+    }
+  }
+
+  private void compactDeleted(ColumnFamilyHandle family, RocksTombstones found) throws RocksDBException {
+    if (found.wantsFlush()) {
+      flushNow();
+      return;
+    }
+    Optional<KeyRange> range = found.range(freeBytes.getAsLong());
+    if (range.isPresent()) compact(family, range.get());
+  }
+
+  /** Before a stop: breaks off what {@link #compactDeleted} does, for good. Any thread. */
+  public void endCompactions() {
+    compactionsEnded = true;
+    inside("end compactions", () -> options.compaction().setCanceled(true));
+  }
+
   private GivenBack insideThrift(ThriftCall call) {
     gate.enter();
     try {
@@ -308,11 +348,7 @@ public final class RocksEngine implements Engine {
   }
 
   private void compact(ColumnFamilyHandle handle, KeyRange range) throws RocksDBException {
-    try (CompactRangeOptions gently = new CompactRangeOptions().setExclusiveManualCompaction(false)) {
-      // By itself it moves a file that overlaps nothing to the last level as it is, deletes and all.
-      gently.setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
-      db.compactRange(handle, range.start(), range.unbounded() ? null : range.end(), gently);
-    }
+    db.compactRange(handle, range.start(), range.unbounded() ? null : range.end(), options.compaction());
   }
 
   private RocksPlace place(Family family, KeyRange range) {

@@ -13,6 +13,8 @@ import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.Env;
@@ -53,6 +55,7 @@ final class RocksOptions implements AutoCloseable {
   private final List<ColumnFamilyDescriptor> families = new ArrayList<>();
   private final WriteOptions probe;
   private final WriteBatch nothing;
+  private final CompactRangeOptions compaction;
   private final List<Options> tables = new ArrayList<>();
 
   /** @param compacting whether the engine compacts by itself from the first moment on */
@@ -72,6 +75,10 @@ final class RocksOptions implements AutoCloseable {
     }
     probe = own(new WriteOptions().setDisableWAL(true).setNoSlowdown(true));
     nothing = own(new WriteBatch());
+    // Only a compaction that begins with the flag in place can be cancelled.
+    compaction = own(new CompactRangeOptions().setExclusiveManualCompaction(false).setCanceled(false));
+    // By itself it moves a file that overlaps nothing to the last level as it is, deletes and all.
+    compaction.setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
   }
 
   DBOptions database() { return database; }
@@ -82,6 +89,8 @@ final class RocksOptions implements AutoCloseable {
   WriteOptions probe() { return probe; }
 
   WriteBatch nothing() { return nothing; }
+
+  CompactRangeOptions compaction() { return compaction; }
 
   Cache cache() { return cache; }
 

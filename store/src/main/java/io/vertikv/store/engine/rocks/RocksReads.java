@@ -14,6 +14,8 @@ import org.rocksdb.Snapshot;
 /** Reads of the newest state or of one snapshot. Its user stands in a {@link Gate} during every call. */
 final class RocksReads implements AutoCloseable {
   private static final long SCAN_READAHEAD_BYTES = 2 << 20;
+  /** A step of a cursor that passes more deleted or replaced entries takes as long as a disk would, and ends as it would there. */
+  private static final long SKIPPED_IN_MEMORY_MAX = 4096;
 
   private final RocksDB db;
   private final List<ColumnFamilyHandle> families;
@@ -45,7 +47,7 @@ final class RocksReads implements AutoCloseable {
     this.snapshot = snapshot;
     this.pool = pool;
     this.scan = scan;
-    memory = options(org.rocksdb.ReadTier.BLOCK_CACHE_TIER);
+    memory = options(org.rocksdb.ReadTier.BLOCK_CACHE_TIER).setMaxSkippableInternalKeys(SKIPPED_IN_MEMORY_MAX);
     disk = options(org.rocksdb.ReadTier.READ_ALL_TIER);
     flushed = options(org.rocksdb.ReadTier.PERSISTED_TIER);
   }

@@ -1,7 +1,6 @@
 package io.vertikv.store.engine.rocks;
 
 import io.vertikv.store.bytes.KeyRange;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.rocksdb.ColumnFamilyHandle;
@@ -35,9 +34,7 @@ final class RocksSizes {
 
   /** One for each range, from one look at the tables. */
   long[] keys(ColumnFamilyHandle family, List<KeyRange> ranges) throws RocksDBException {
-    List<LiveFileMetaData> tables = new ArrayList<>(db.getLiveFilesMetaData());
-    byte[] name = family.getName();
-    tables.removeIf(table -> !Arrays.equals(table.columnFamilyName(), name));
+    List<LiveFileMetaData> tables = LiveTables.of(db, family);
     long[] keys = new long[ranges.size()];
     for (int i = 0; i < keys.length; i++) keys[i] = keys(family, ranges.get(i), tables);
     return keys;

@@ -1,5 +1,9 @@
 package io.vertikv.store.engine.rocks;
 
+import static io.vertikv.store.engine.rocks.LiveTables.LAST_LEVEL;
+import static io.vertikv.store.engine.rocks.LiveTables.meets;
+import static io.vertikv.store.engine.rocks.LiveTables.size;
+
 import io.vertikv.store.engine.GivenBack;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,7 +50,6 @@ final class RocksThrift {
   private static final long SPARE_BYTES = 2 * MIB;
   /** Once it has met a full disk, RocksDB wants to see twice the room of what a compaction reads. */
   private static final int ROOM_FACTOR = 2;
-  private static final int LAST_LEVEL = 6;
   private static final int PATH = 0;
   private static final int LOOKS_PER_DROP = 10;
 
@@ -102,7 +105,7 @@ final class RocksThrift {
     whole.clear();
     if (!here) return;
     for (ColumnFamilyHandle family : families) {
-      int data = tables(family).stream().mapToInt(LiveFileMetaData::level).filter(level -> level > 0).min()
+      int data = LiveTables.of(db, family).stream().mapToInt(LiveFileMetaData::level).filter(level -> level > 0).min()
           .orElse(LAST_LEVEL);
       entries.put(family, Math.max(1, data - 1));
     }
@@ -148,7 +151,7 @@ final class RocksThrift {
 
   private boolean dropDead(ColumnFamilyHandle family, ReadOptions then) throws RocksDBException {
     boolean dropped = false;
-    List<LiveFileMetaData> tables = tables(family);
+    List<LiveFileMetaData> tables = LiveTables.of(db, family);
     tables.removeIf(table -> table.level() == 0);
     tables.sort(Comparator.comparingInt(LiveFileMetaData::level).reversed());
     try (RocksIterator living = db.newIterator(family, then)) {
@@ -194,7 +197,7 @@ final class RocksThrift {
   }
 
   private void steps(ColumnFamilyHandle family, List<Step> steps) throws RocksDBException {
-    List<LiveFileMetaData> tables = tables(family);
+    List<LiveFileMetaData> tables = LiveTables.of(db, family);
     int entry = entries.get(family);
     int before = steps.size();
     for (LiveFileMetaData table : tables) {
@@ -231,24 +234,8 @@ final class RocksThrift {
     return tables.stream().filter(other -> other.level() == level && meets(other, table)).toList();
   }
 
-  private static long size(List<LiveFileMetaData> tables) {
-    return tables.stream().mapToLong(LiveFileMetaData::size).sum();
-  }
-
-  private static boolean meets(LiveFileMetaData one, LiveFileMetaData other) {
-    return Arrays.compareUnsigned(one.largestKey(), other.smallestKey()) >= 0
-        && Arrays.compareUnsigned(one.smallestKey(), other.largestKey()) <= 0;
-  }
-
   private static boolean isInside(LiveFileMetaData one, LiveFileMetaData other) {
     return Arrays.compareUnsigned(one.smallestKey(), other.smallestKey()) >= 0
         && Arrays.compareUnsigned(one.largestKey(), other.largestKey()) <= 0;
-  }
-
-  private List<LiveFileMetaData> tables(ColumnFamilyHandle family) throws RocksDBException {
-    byte[] name = family.getName();
-    List<LiveFileMetaData> tables = new ArrayList<>(db.getLiveFilesMetaData());
-    tables.removeIf(table -> !Arrays.equals(table.columnFamilyName(), name));
-    return tables;
   }
 }

@@ -1,0 +1,73 @@
+package io.vertikv.store.engine.rocks;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineCursor;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.store.engine.ReadTier;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RocksTombstonesTest {
+  private static final int DELETED = 30_000;
+
+  @TempDir
+  Path folder;
+
+  private static byte[] key(int number) { return ByteBuffer.allocate(4).putInt(number).array(); }
+
+  /** One key lives, behind all the dead. */
+  private RocksEngine afterAGreatDeletion() {
+    RocksEngine engine = RocksEngine.open(folder, RocksConfig.defaults(256 << 20));
+    EngineBatch batch = new EngineBatch();
+    for (int i = 0; i <= DELETED; i++) batch.put(Family.WRITE, key(i), key(i));
+    engine.write(batch);
+    engine.flush();
+    batch.clear();
+    for (int i = 0; i < DELETED; i++) batch.delete(Family.WRITE, key(i));
+    engine.write(batch);
+    return engine;
+  }
+
+  private static void findsTheLiving(RocksEngine engine, ReadTier tier) {
+    try (EngineCursor cursor = engine.cursor(Family.WRITE, KeyRange.ALL, tier)) {
+      assertTrue(cursor.next());
+      assertArrayEquals(key(DELETED), cursor.key());
+    }
+  }
+
+  private static void looks(RocksEngine engine) {
+    for (int i = 0; i < 2 * RocksTombstones.CALM_LOOKS; i++) engine.compactDeleted();
+  }
+
+  @Test
+  void aLoopDoesNotStepOverTheDeadAndSoonNobodyHasTo() {
+    try (RocksEngine engine = afterAGreatDeletion()) {
+      findsTheLiving(engine, ReadTier.DISK);
+      assertThrows(NotInMemory.class, () -> findsTheLiving(engine, ReadTier.MEMORY));
+      long before = engine.stats().tableFileBytes();
+      looks(engine);
+      findsTheLiving(engine, ReadTier.DISK);
+      findsTheLiving(engine, ReadTier.MEMORY);
+      assertTrue(engine.stats().tableFileBytes() < before / 10);
+    }
+  }
+
+  @Test
+  void aStopBreaksTheCompactionOffWithoutAFailure() {
+    try (RocksEngine engine = afterAGreatDeletion()) {
+      long before = engine.stats().tableFileBytes();
+      engine.endCompactions();
+      looks(engine);
+      assertTrue(engine.stats().tableFileBytes() >= before);
+      findsTheLiving(engine, ReadTier.DISK);
+    }
+  }
+}
