@@ -2,6 +2,7 @@ package io.vertikv.resp.type;
 
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.Overlay;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,14 +33,22 @@ final class Elements {
   private static final int FAIR_STEPS = 16;
   /** Seeking one random element costs about as much as walking over so many. */
   private static final int SEEK_STEPS = 32;
+  /** See {@link #shedDead}: so many removals for each element, on average, until all move. */
+  private static final int DEAD_PER_ELEMENT = 4;
+  private static final int DEAD_MIN = 512;
+  /** More would hold up the region. */
+  private static final int MOVED_MAX = 2048;
+  private static final int MOVED_BYTES_MAX = 256 << 10;
+  private static final long MIX = 0x9E37_79B9_7F4A_7C15L;
 
   private final Tx tx;
   private final Key key;
-  private final long generation;
+  private long generation;
   /** Where in an element's record the value begins. */
   private final int valueAt;
   private long size;
   private boolean resized;
+  private boolean worn;
 
   private Elements(Tx tx, Key key, long generation, long size, int valueAt) {
     this.tx = tx;
@@ -106,7 +115,34 @@ final class Elements {
     if (tx.get(element) == null) return false;
     tx.delete(element);
     resize(-1);
+    worn |= size <= MOVED_MAX && isChosen(element, Math.max(DEAD_MIN, DEAD_PER_ELEMENT * size));
     return true;
+  }
+
+  /** As by chance, but the same when the command is run again; no count has to be stored. */
+  private boolean isChosen(byte[] element, long oneOf) {
+    return Math.unsignedMultiplyHigh((RedisKeys.positionOf(key, element) ^ generation * MIX) * MIX, oneOf) == 0;
+  }
+
+  /**
+   * A removed element stays in the engine until that compacts, and walks step over it: in a queue there are soon thousands for each that lives. So after
+   * many removals the living ones move to a new generation. Their positions, and so cursors, stay. For an owner with no other parts, before it writes its header.
+   */
+  void shedDead() {
+    if (!worn) return;
+    worn = false;
+    List<Overlay.Entry> living = new ArrayList<>();
+    long bytes = 0;
+    try (Cursor cursor = from(0)) {
+      while (cursor.next()) {
+        Overlay.Entry element = new Overlay.Entry(cursor.key(), cursor.value());
+        bytes += element.key().length + element.value().length;
+        if (bytes > MOVED_BYTES_MAX) return;
+        living.add(element);
+      }
+    }
+    generation = tx.uniqueId();
+    for (Overlay.Entry each : living) tx.put(RedisKeys.moved(each.key(), key, key, generation), each.value());
   }
 
   /** Puts another record in the place of an element's that is known to be there. */

@@ -130,6 +130,7 @@ public final class RedisHash {
     } else if (elements == null) {
       entry.write(packed.header(ValueType.HASH, entry.expireAtMillis()));
     } else if (elements.resized()) {
+      elements.shedDead();
       entry.write(elements.header(ValueType.HASH, entry.expireAtMillis()));
     } else {
       // Only values changed, and not the header. It is written all the same: its version is what WATCH looks at.

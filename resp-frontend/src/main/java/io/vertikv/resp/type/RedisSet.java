@@ -154,6 +154,7 @@ public final class RedisSet {
     if (size() == 0) {
       entry.remove();
     } else if (elements != null) {
+      elements.shedDead();
       entry.write(elements.header(ValueType.SET, expireAtMillis));
     } else {
       entry.write(
