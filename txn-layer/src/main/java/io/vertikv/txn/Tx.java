@@ -25,6 +25,9 @@ public interface Tx {
   /** The value, or null when absent. */
   byte[] get(byte[] key);
 
+  /** These keys are about to be read. Where each miss would cost a round trip and a new run, they are fetched together. */
+  default void prefetch(Iterable<byte[]> keys) {}
+
   void put(byte[] key, byte[] value);
 
   void delete(byte[] key);
@@ -59,7 +62,10 @@ public interface Tx {
    * Reminders due between these times, both included, earliest first: the cursor's key is the reminded key, its value the
    * due time (u64). After {@link #deleteRange} there may be some whose keys are gone; {@link #remind} with that time drops one.
    */
-  Cursor due(long fromMillis, long untilMillis);
+  default Cursor due(long fromMillis, long untilMillis) { return due(fromMillis, new byte[0], untilMillis); }
+
+  /** The same without those of the first time whose keys are less than this one; reminders of one time come in the order of their keys. */
+  Cursor due(long fromMillis, byte[] fromKey, long untilMillis);
 
   /** Adds to one of the region's counters; kept exactly, with the data. */
   void count(int counter, long delta);

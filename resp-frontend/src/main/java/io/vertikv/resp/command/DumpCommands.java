@@ -8,8 +8,8 @@ import io.vertikv.resp.rdb.RdbValue;
 import io.vertikv.resp.rdb.RdbValue.Scored;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.Reply;
-import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.EventKind;
+import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.RedisHash;
 import io.vertikv.resp.type.RedisList;
@@ -36,6 +36,8 @@ public final class DumpCommands {
   private static final CommandError TOO_LARGE = new CommandError(
       "ERR the value is larger than " + RedisString.WHOLE_BYTES_MAX + " bytes and cannot be moved by one command");
   private static final int FREQUENCY_MAX = 255;
+  /** To copy more and work out its checksum takes milliseconds. */
+  private static final int QUICK_BYTES_MAX = 256 << 10;
 
   public static final List<Command> TABLE = List.of(
       Command.read("DUMP", 2, Keys.at(1), DumpCommands::dump).syntax("key")
@@ -49,6 +51,7 @@ public final class DumpCommands {
   private static Reply dump(Tx tx, Args args) {
     KeyEntry entry = KeyEntry.of(tx, args.key(1));
     if (!entry.exists()) return Reply.NIL;
+    if (entry.header().bytes().length > QUICK_BYTES_MAX) tx.takeTime();
     return Reply.bulk(RdbPayload.encode(read(tx, entry.key(), entry.header().type())));
   }
 

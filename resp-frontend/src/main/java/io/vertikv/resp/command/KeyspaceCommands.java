@@ -31,7 +31,7 @@ public final class KeyspaceCommands {
       Command.read("RANDOMKEY", 1, Keys.NONE, KeyspaceCommands::randomKey)
           .doc(GENERIC, "1.0.0", "O(1)", "Returns the name of some key."),
       Command.read("DBSIZE", 1, Keys.NONE, (tx, args) -> Reply.integer(Keyspace.size(tx, args.db()))).fast()
-          .doc(SERVER, "1.0.0", "O(E) with E keys that expired a moment ago", "Counts the keys of the database."),
+          .doc(SERVER, "1.0.0", "O(1)", "Counts the keys of the database."),
       Command.write("FLUSHDB", -1, Keys.NONE, KeyspaceCommands::flushDatabase).syntax("[ASYNC | SYNC]").alone()
           .doc(SERVER, "1.0.0", "O(1)", "Removes all keys of the database."),
       Command.write("FLUSHALL", -1, Keys.NONE, KeyspaceCommands::flushAll).syntax("[ASYNC | SYNC]").alone()

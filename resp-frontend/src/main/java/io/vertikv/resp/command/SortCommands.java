@@ -127,9 +127,10 @@ public final class SortCommands {
     if (options.gets().isEmpty()) return sorted;
     List<Slice> values = new ArrayList<>();
     long bytes = 0;
-    for (Slice element : sorted) {
+    for (int at = 0; at < sorted.size(); at++) {
       for (SortPattern get : options.gets()) {
-        Slice value = get.lookUp(tx, args, element);
+        get.prefetch(tx, args, sorted, at);
+        Slice value = get.lookUp(tx, args, sorted.get(at));
         bytes += value == null ? 1 : value.length() + 1;
         if (bytes > StringCommands.REPLY_BYTES_MAX) throw REPLY_TOO_LONG;
         values.add(value);

@@ -94,6 +94,7 @@ record SortOptions(SortPattern by, boolean descending, boolean alphabetic, long 
   List<Slice> sort(Tx tx, Args args, List<Slice> elements) {
     List<Weighed> weighed = new ArrayList<>(elements.size());
     for (Slice element : elements) {
+      if (by != null) by.prefetch(tx, args, elements, weighed.size());
       Slice weight = by == null ? element : by.lookUp(tx, args, element);
       weighed.add(new Weighed(element, alphabetic || weight == null ? 0 : number(weight), weight));
     }

@@ -9,6 +9,7 @@ import io.vertikv.resp.type.ValueType;
 import io.vertikv.txn.Tx;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * SORT's BY and GET: a key's name with an element in place of the first star, {@code weight_*}, perhaps a hash's field,
@@ -45,6 +46,17 @@ final class SortPattern {
   /** True without a star: the same for every element, so nothing to sort by and nothing to get. */
   boolean isConstant() {
     return before == null;
+  }
+
+  /**
+   * To be called before the element at each index is looked up, in order. Keys are fetched in stretches that grow with what was looked up: few rounds, and
+   * not much more in memory than the command has found room for.
+   */
+  void prefetch(Tx tx, Args args, List<Slice> elements, int at) {
+    int stretch = Math.max(1, Integer.highestOneBit(at) / 2);
+    if (before == null || at % stretch != 0) return;
+    List<Slice> next = elements.subList(at, Math.min(elements.size(), at + stretch));
+    tx.prefetch(() -> next.stream().map(of -> new Key(args.db(), name(of)).header()).iterator());
   }
 
   /** What stands there for this element, or null. */

@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
  * a write that does it, so that a cold disk delays nobody. One round of each kind at a time; the next one follows at once
  * while there is more to do.
  *
+ * <p>A round goes on behind the last one: from the start it would step over all that those before it have deleted, until the engine compacts. What turns
+ * up before that place is found by a look from the start: when nothing is left behind it, and after every {@value #PAUSES_PER_PASS} pauses.
+ *
  * <p>Where nothing was found, there is nothing to be found before something is written or the next key's time has come: so long
  * a look costs no operation, and comes less often. There may be thousands of regions.
  *
@@ -33,6 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class Housekeeping {
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
   private static final int PARTS_PER_ROUND = 2000;
+  private static final int PAUSES_PER_PASS = 10;
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final long COLLECTION_MILLIS = 500;
   /** Looks that come more seldom come together: to wake the loop for each of thousands costs more than to look. */
@@ -66,16 +70,10 @@ public final class Housekeeping {
     this.idleMillisMax = pace.idleMillisMax;
     this.expired = expired;
     this.expiry = new Chore<>("expiry", pace.expiryMillis, pace.expiredPerRound,
-        new Kind<>(ExpirySweep::find, ExpirySweep::nextMillis, ExpirySweep::settle));
+        new Kind<>(ExpirySweep::find, ExpirySweep::nextMillis, ExpirySweep::settle,
+            (reminder, each) -> each.accept(reminder.headerKey())));
     this.collection = new Chore<>("collection", COLLECTION_MILLIS, PARTS_PER_ROUND,
-        new Kind<>(GarbageCollection::find, tx -> Long.MAX_VALUE, Housekeeping::collect));
-  }
-
-  /** Where nobody may write now there is time later. */
-  private static boolean collect(Tx tx, Found<byte[]> parts) {
-    if (tx.isHeld(parts.items().getFirst())) return false;
-    GarbageCollection.delete(tx, parts.items());
-    return parts.isFull();
+        new Kind<>(GarbageCollection::find, tx -> Long.MAX_VALUE, GarbageCollection::delete, (part, each) -> {}));
   }
 
   /** On the loop. */
@@ -91,8 +89,10 @@ public final class Housekeeping {
    * @param find things to be done, until there are enough for a round
    * @param next when nothing was found: before that time nothing will be, unless somebody writes
    * @param settle does them; true: there may be more that can be done at once
+   * @param reads names the keys that are read to settle a thing: those on disk are loaded together
    */
-  private record Kind<W>(BiConsumer<Tx, Found<W>> find, ToLongFunction<Tx> next, BiPredicate<Tx, Found<W>> settle) {}
+  private record Kind<W>(BiConsumer<Tx, Found<W>> find, ToLongFunction<Tx> next, BiPredicate<Tx, Found<W>> settle,
+      BiConsumer<W, Consumer<byte[]>> reads) {}
 
   /** Something to find and something to do about it, again and again. */
   private final class Chore<W> {
@@ -101,6 +101,9 @@ public final class Housekeeping {
     private final int perRound;
     private final Kind<W> kind;
     private Found<W> work = new Found<>(0);
+    /** Null: the next round looks from the start. */
+    private W behind;
+    private int pauses;
     private int removed;
     private boolean more;
     private long pause;
@@ -117,6 +120,7 @@ public final class Housekeeping {
     }
 
     void later() {
+      if (++pauses % PAUSES_PER_PASS == 0) behind = null;
       if (!stopped) loop.schedule(pause < TOGETHER_MILLIS ? pause : pause + untilOthersLook(pause), this::look);
     }
 
@@ -135,19 +139,27 @@ public final class Housekeeping {
       pause = pauseMillis;
       nothing = false;
       writesSeen = written;
-      submit(RegionOperation.Mode.READ, this::find, this::found);
+      submit(RegionOperation.Mode.READ, each -> {}, this::find, this::found);
     }
 
     private void find(Tx tx) {
-      work = new Found<>(perRound);
+      work = new Found<>(perRound, behind);
       kind.find.accept(tx, work);
       nothingBeforeMillis = work.isEmpty() ? kind.next.applyAsLong(tx) : 0;
     }
 
     private void found() {
-      nothing = work.isEmpty();
-      if (nothing) later();
-      else submit(RegionOperation.Mode.WRITE, this::settle, this::settled);
+      if (!work.isEmpty()) {
+        submit(RegionOperation.Mode.WRITE, this::keys, this::settle, this::settled);
+        return;
+      }
+      nothing = behind == null;
+      behind = null;
+      later();
+    }
+
+    private void keys(Consumer<byte[]> each) {
+      for (W item : work.items()) kind.reads.accept(item, each);
     }
 
     private void settle(Tx tx) {
@@ -160,22 +172,24 @@ public final class Housekeeping {
 
     private void settled() {
       expired.removed(removed);
+      behind = work.reached();
       if (more) look();
       else later();
     }
 
-    private void submit(RegionOperation.Mode mode, Consumer<Tx> body, Runnable then) {
-      gateway.submit(new Round(name, mode, body, then, this::later));
+    private void submit(RegionOperation.Mode mode, Consumer<Consumer<byte[]>> reads, Consumer<Tx> body, Runnable then) {
+      gateway.submit(new Round(name, mode, reads, body, then, this::later));
       gateway.flush();
     }
   }
 
   /** One half of a round. */
-  private record Round(String name, Mode mode, Consumer<Tx> body, Runnable then, Runnable otherwise)
+  private record Round(String name, Mode mode, Consumer<Consumer<byte[]>> reads, Consumer<Tx> body, Runnable then,
+      Runnable otherwise)
       implements
         RegionOperation {
     @Override
-    public void keys(Consumer<byte[]> each) {}
+    public void keys(Consumer<byte[]> each) { reads.accept(each); }
 
     @Override
     public void run(Tx tx) { body.accept(tx); }

@@ -13,7 +13,7 @@ public final class ExpirySweep {
 
   /** Due reminders, earliest first. Reads only, until it has found enough. */
   public static void find(Tx tx, Found<Reminder> found) {
-    try (Cursor due = Reminder.expiring(tx)) {
+    try (Cursor due = found.behind() == null ? Reminder.expiring(tx) : found.behind().expiringBehind(tx)) {
       while (!found.isFull() && due.next()) {
         Reminder reminder = Reminder.of(due);
         found.add(reminder, reminder.headerKey().length);
@@ -36,6 +36,8 @@ public final class ExpirySweep {
   public static boolean settle(Tx tx, Found<Reminder> found) {
     boolean all = true;
     long writtenBytes = 0;
+    // An earlier run of this round may have come further.
+    found.reach(found.behind());
     for (Reminder reminder : found.items()) {
       if (Found.isEnough(writtenBytes)) return all;
       if (tx.isHeld(reminder.headerKey())) all = false;
@@ -45,6 +47,7 @@ public final class ExpirySweep {
         if (tx.keepsHistory()) writtenBytes += tx.get(reminder.headerKey()).length;
         remove(tx, reminder.headerKey());
       }
+      if (all) found.reach(reminder);
     }
     return all && found.isFull();
   }

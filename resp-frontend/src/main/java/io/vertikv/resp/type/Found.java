@@ -13,9 +13,26 @@ public final class Found<W> {
 
   private final int countMax;
   private final List<W> items = new ArrayList<>();
+  private final W behind;
+  private W reached;
   private long bytes;
 
-  public Found(int countMax) { this.countMax = countMax; }
+  public Found(int countMax) { this(countMax, null); }
+
+  /** @param behind up to which earlier rounds have dealt with everything; null: it is looked for from the start */
+  public Found(int countMax, W behind) {
+    this.countMax = countMax;
+    this.behind = behind;
+    this.reached = behind;
+  }
+
+  W behind() { return behind; }
+
+  /** This one and all before it were dealt with. */
+  void reach(W item) { reached = item; }
+
+  /** Where the next round goes on, once this one is committed. */
+  public W reached() { return reached; }
 
   void add(W item, long itsBytes) {
     items.add(item);

@@ -4,7 +4,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
-import java.util.List;
+import java.util.Arrays;
 
 /**
  * Removes the parts of values that were deleted or replaced as a whole, in the background: one operation finds a bounded
@@ -28,23 +28,33 @@ public final class GarbageCollection {
 
   /** Keys to delete: parts first, a task only behind all of its parts. Reads only, until it has found enough. */
   public static void find(Tx tx, Found<byte[]> found) {
-    try (Cursor tasks = tx.due(DUE_MILLIS, DUE_MILLIS)) {
+    byte[] behind = found.behind();
+    byte[] begun = behind == null ? new byte[0] : RedisKeys.garbageOf(behind);
+    try (Cursor tasks = tx.due(DUE_MILLIS, begun, DUE_MILLIS)) {
       while (!found.isFull() && tasks.next()) {
         byte[] task = tasks.key();
+        if (Arrays.equals(task, behind)) continue;
         Key key = RedisKeys.keyOf(task);
-        collect(tx, RedisKeys.elements(key, RedisKeys.generationOf(task)), found);
-        collect(tx, RedisKeys.scores(key, RedisKeys.generationOf(task)), found);
-        collect(tx, RedisKeys.ranks(key, RedisKeys.generationOf(task)), found);
+        long generation = RedisKeys.generationOf(task);
+        KeyRange left = Arrays.equals(task, begun) ? new KeyRange(behind, task) : KeyRange.ALL;
+        collect(tx, left.intersect(RedisKeys.elements(key, generation)), found);
+        collect(tx, left.intersect(RedisKeys.scores(key, generation)), found);
+        collect(tx, left.intersect(RedisKeys.ranks(key, generation)), found);
         if (!found.isFull()) found.add(task, task.length);
       }
     }
   }
 
-  public static void delete(Tx tx, List<byte[]> found) {
-    for (byte[] key : found) {
+  /** @return true when more may be left; where nobody may write now there is time later */
+  public static boolean delete(Tx tx, Found<byte[]> found) {
+    found.reach(found.behind());
+    if (found.isEmpty() || tx.isHeld(found.items().getFirst())) return false;
+    for (byte[] key : found.items()) {
       if (RedisKeys.isGarbage(key)) tx.remind(key, DUE_MILLIS, 0);
       else tx.delete(key);
     }
+    found.reach(found.items().getLast());
+    return found.isFull();
   }
 
   /**
@@ -55,13 +65,12 @@ public final class GarbageCollection {
   public static boolean run(Tx tx, int keysMax) {
     Found<byte[]> found = new Found<>(keysMax);
     find(tx, found);
-    delete(tx, found.items());
-    return found.isFull();
+    return delete(tx, found);
   }
 
   /** Where history is kept, what is deleted is written there. */
   private static void collect(Tx tx, KeyRange parts, Found<byte[]> found) {
-    if (found.isFull()) return;
+    if (found.isFull() || parts.isEmpty()) return;
     boolean moves = tx.keepsHistory();
     try (Cursor cursor = tx.scan(parts, Direction.FORWARD)) {
       while (!found.isFull() && cursor.next()) {

@@ -6,16 +6,18 @@ import io.vertikv.txn.Tx;
 
 /** The databases as a whole. */
 public final class Keyspace {
+  private static final int EXPIRED_MAX = 1_000;
+
   private Keyspace() {}
 
-  /** Number of living keys: those stored, without the expired ones that the sweep has not yet come to. */
+  /** Number of living keys: those stored, without the expired ones that the sweep has not yet come to. Of more than {@value #EXPIRED_MAX} the rest counts, as all do in Redis. */
   public static long size(Tx tx, int db) {
     long size = tx.counter(KeyEntry.keysCounter(db));
     // Of several regions only the sum of the counters is true.
     boolean alone = tx.range().equals(KeyRange.ALL);
     if (alone && tx.counter(KeyEntry.expiresCounter(db)) == 0) return size;
     try (Cursor due = Reminder.expiring(tx)) {
-      while (due.next()) {
+      for (int looked = 0; looked < EXPIRED_MAX && due.next(); looked++) {
         if (RawKeys.isRaw(due.key())) continue;
         Key key = RedisKeys.keyOf(due.key());
         if (key.db() == db && Reminder.of(due).isOfExpired(tx)) size--;

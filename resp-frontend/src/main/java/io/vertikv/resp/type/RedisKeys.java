@@ -166,6 +166,14 @@ public final class RedisKeys {
     return bytes;
   }
 
+  /** The garbage task that a part belongs to; of a task, the same. */
+  static byte[] garbageOf(byte[] part) {
+    int prefix = OrderedBytes.endOf(part, FIXED);
+    byte[] bytes = Arrays.copyOf(part, prefix + 1 + GENERATION);
+    bytes[prefix] = GARBAGE;
+    return bytes;
+  }
+
   /** Where a region remembers a transaction that touches the header's key. */
   static byte[] transaction(byte[] header, byte[] name) {
     byte[] bytes = Arrays.copyOf(header, header.length + name.length);

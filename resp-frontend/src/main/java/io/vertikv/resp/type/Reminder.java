@@ -3,17 +3,23 @@ package io.vertikv.resp.type;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Tx;
+import java.util.Arrays;
 
 /** An entry of the index of due times, which may have outlived what it was made for. */
 public record Reminder(byte[] headerKey, long dueMillis) {
   /** Reminders of keys whose time has come, earliest first; see {@link GarbageCollection} for the others. */
   static Cursor expiring(Tx tx) {
-    return tx.due(Tx.DUE_MILLIS_MIN, tx.nowMillis());
+    return tx.due(Tx.DUE_MILLIS_MIN, tx.nowMillis() - 1);
+  }
+
+  /** Those of {@link #expiring} that come behind this one. */
+  Cursor expiringBehind(Tx tx) {
+    return tx.due(dueMillis, Arrays.copyOf(headerKey, headerKey.length + 1), tx.nowMillis() - 1);
   }
 
   /** Reminders of keys whose time is yet to come, earliest first. */
   static Cursor toExpire(Tx tx) {
-    return tx.due(tx.nowMillis() + 1, Long.MAX_VALUE);
+    return tx.due(tx.nowMillis(), Long.MAX_VALUE);
   }
 
   static Reminder of(Cursor due) { return new Reminder(due.key(), new ByteReader(due.value()).u64()); }

@@ -223,11 +223,12 @@ public final class MemoryTx implements Tx {
   }
 
   @Override
-  public Cursor due(long fromMillis, long untilMillis) {
+  public Cursor due(long fromMillis, byte[] fromKey, long untilMillis) {
     List<Map.Entry<byte[], byte[]>> due = new ArrayList<>();
     Stream.concat(reminders.entrySet().stream(), orphans.stream())
         .filter(e -> e.getValue() >= fromMillis && e.getValue() <= untilMillis)
-        .sorted(Map.Entry.comparingByValue())
+        .filter(e -> e.getValue() > fromMillis || Arrays.compareUnsigned(e.getKey(), fromKey) >= 0)
+        .sorted(Map.Entry.<byte[], Long>comparingByValue().thenComparing(Map.Entry::getKey, Arrays::compareUnsigned))
         .forEach(e -> due.add(Map.entry(e.getKey(), new ByteWriter(8).u64(e.getValue()).toByteArray())));
     return new MapCursor(due.iterator());
   }

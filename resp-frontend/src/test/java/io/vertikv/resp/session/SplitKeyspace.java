@@ -246,7 +246,7 @@ final class SplitKeyspace implements RegionGateway {
     }
 
     @Override
-    public Cursor due(long fromMillis, long untilMillis) {
+    public Cursor due(long fromMillis, byte[] fromKey, long untilMillis) {
       return data.scan(KeyRange.prefix(new byte[]{'?'}), Direction.FORWARD);
     }
 

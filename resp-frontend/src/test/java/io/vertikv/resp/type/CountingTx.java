@@ -39,7 +39,9 @@ record CountingTx(Tx below, int[] reads) implements Tx {
   }
 
   @Override
-  public Cursor due(long fromMillis, long untilMillis) { return below.due(fromMillis, untilMillis); }
+  public Cursor due(long fromMillis, byte[] fromKey, long untilMillis) {
+    return below.due(fromMillis, fromKey, untilMillis);
+  }
 
   @Override
   public void count(int counter, long delta) { below.count(counter, delta); }

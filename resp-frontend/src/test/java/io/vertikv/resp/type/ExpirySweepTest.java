@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.script.MemoryTx;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ExpirySweepTest {
@@ -90,5 +91,24 @@ class ExpirySweepTest {
     Keyspace.clearAll(tx, 16);
     assertTrue(tx.data().isEmpty());
     assertEquals(0, Keyspace.size(tx, 3));
+  }
+
+  @Test
+  void aRoundGoesOnBehindTheLastOneButPassesNothingThatWasHeld() {
+    for (int i = 0; i < 6; i++) set("k" + i, 10);
+    tx.advance(100);
+    List<Reminder> all = find(6, null).items();
+    assertEquals(all.subList(3, 6), find(6, all.get(2)).items(), "though all are due at the same time");
+
+    Found<Reminder> round = find(4, null);
+    tx.hold(all.get(2).headerKey());
+    ExpirySweep.settle(tx, round);
+    assertEquals(List.of(all.get(2), all.get(4), all.get(5)), find(6, round.reached()).items());
+  }
+
+  private Found<Reminder> find(int count, Reminder behind) {
+    Found<Reminder> found = new Found<>(count, behind);
+    ExpirySweep.find(tx, found);
+    return found;
   }
 }

@@ -57,4 +57,20 @@ class LongGarbageTest {
     assertTrue(rounds >= 20, rounds + " rounds");
     assertTrue(tx.data().isEmpty());
   }
+
+  @Test
+  void roundsThatGoOnBehindEachOtherLeaveNothing() {
+    for (int perRound = 1; perRound < 8; perRound++) {
+      for (int k = 0; k < 3; k++) {
+        RedisString.of(tx, key(k)).set(new byte[100_000], 0);
+        KeyEntry.of(tx, key(k)).remove();
+      }
+      Found<byte[]> round = new Found<>(0);
+      do {
+        round = new Found<>(perRound, round.reached());
+        GarbageCollection.find(tx, round);
+      } while (GarbageCollection.delete(tx, round));
+      assertTrue(tx.data().isEmpty() && tx.reminders().isEmpty(), perRound + " a round");
+    }
+  }
 }

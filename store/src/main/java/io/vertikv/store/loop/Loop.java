@@ -21,4 +21,10 @@ public interface Loop {
   interface Cancellable {
     void cancel();
   }
+
+  /**
+   * On the loop: as {@link #execute}, but sockets are read first, and later tasks may pass it. For work that goes on and on: tasks that follow each other
+   * keep a loop from its sockets.
+   */
+  default void executeAfterIo(Runnable task) { execute(task); }
 }

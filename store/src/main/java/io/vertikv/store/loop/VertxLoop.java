@@ -22,6 +22,10 @@ public final class VertxLoop implements Loop {
   @Override
   public void execute(Runnable task) { loop.execute(task); }
 
+  /** Netty takes up timers once after each look at its sockets. */
+  @Override
+  public void executeAfterIo(Runnable task) { loop.schedule(task, 0, TimeUnit.NANOSECONDS); }
+
   @Override
   public Cancellable schedule(long delayMillis, Runnable task) {
     Future<?> timer = loop.schedule(task, delayMillis, TimeUnit.MILLISECONDS);

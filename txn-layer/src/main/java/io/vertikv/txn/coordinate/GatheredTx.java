@@ -151,7 +151,13 @@ final class GatheredTx extends BufferedTx {
     if (!known.containsKey(unit)) wanted.putIfAbsent(unit, false);
   }
 
-  /** The same, whether it is known or not. */
+  @Override
+  public void prefetch(Iterable<byte[]> keys) {
+    keys.forEach(this::want);
+    if (!wanted.isEmpty()) throw NotInMemory.INSTANCE;
+  }
+
+  /** The unit's first key is going to be read, whether it is known or not. */
   void wantAgain(byte[] key) {
     wanted.putIfAbsent(Bytes.of(units.startOf(key)), false);
   }
@@ -301,7 +307,7 @@ final class GatheredTx extends BufferedTx {
 
   /** What should have gone and is still there is counted with the others. */
   @Override
-  public Cursor due(long fromMillis, long untilMillis) {
+  public Cursor due(long fromMillis, byte[] fromKey, long untilMillis) {
     if (overview == null) throw SpansUnits.INSTANCE;
     return NOTHING;
   }

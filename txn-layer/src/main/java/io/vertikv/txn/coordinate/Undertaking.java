@@ -34,6 +34,7 @@ import java.util.function.Consumer;
 final class Undertaking {
   private static final int PAUSE_MILLIS_MAX = 64;
   private static final int LOSSES_MAX = 2;
+  private static final int QUICK_UNITS_MAX = 100;
 
   private final Coordinator home;
   private final RegionOperation operation;
@@ -85,6 +86,8 @@ final class Undertaking {
 
   private void start() {
     operation.keys(tx::want);
+    // What the last attempt has read it will read again, though it may not name it.
+    rests.forEach(tx::want);
     read(tx.wanted(), same -> run());
   }
 
@@ -105,7 +108,11 @@ final class Undertaking {
   private void read(List<ReadUnits.Wanted> wanted, Consumer<Boolean> then) {
     Gathering.of(home, tx, id, wanted, new Gathering.Told() {
       @Override
-      public void gathered(boolean same) { then.accept(same); }
+      public void gathered(boolean same) {
+        // Where all regions are led here, run would follow run and no socket be read.
+        if (wanted.size() > QUICK_UNITS_MAX) home.loop().executeAfterIo(() -> then.accept(same));
+        else then.accept(same);
+      }
 
       @Override
       public void refused(RegionFailure failure) { Undertaking.this.refused(failure); }

@@ -155,8 +155,8 @@ final class DetachedTx extends BufferedTx {
   public RandomGenerator random() { return moment.random(); }
 
   @Override
-  public Cursor due(long fromMillis, long untilMillis) {
-    return DueCursor.of(moment.region(), engine, fromMillis, untilMillis, ReadTier.DISK);
+  public Cursor due(long fromMillis, byte[] fromKey, long untilMillis) {
+    return DueCursor.of(moment.region(), engine, fromMillis, fromKey, untilMillis, ReadTier.DISK);
   }
 
   @Override

@@ -8,27 +8,31 @@ import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.region.Region;
 import io.vertikv.txn.Cursor;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /** Reminders of a region that are due, earliest first, as far as they are applied. */
 final class DueCursor implements Cursor {
   /** A partition, at the first reminder that was not given yet. */
-  private record Head(EngineCursor cursor, byte[] reminder, long dueMillis) {}
+  private record Head(EngineCursor cursor, byte[] key, long dueMillis) {}
 
-  private final PriorityQueue<Head> heads = new PriorityQueue<>(Comparator.comparingLong(Head::dueMillis));
+  private final PriorityQueue<Head> heads = new PriorityQueue<>(
+      Comparator.comparingLong(Head::dueMillis).thenComparing(Head::key, Arrays::compareUnsigned));
   private Head earliest;
 
-  static DueCursor of(Region region, EngineReader engine, long fromMillis, long untilMillis, ReadTier tier) {
+  static DueCursor of(Region region, EngineReader engine, long fromMillis, byte[] fromKey, long untilMillis,
+      ReadTier tier) {
     DuePartitions partitions = DuePartitions.read(engine, region.id(), region.range(), tier);
-    return new DueCursor(engine, partitions, fromMillis, untilMillis, tier);
+    return new DueCursor(engine, partitions, fromMillis, fromKey, untilMillis, tier);
   }
 
   /** @param partitions as this state of the engine has them */
-  DueCursor(EngineReader engine, DuePartitions partitions, long fromMillis, long untilMillis, ReadTier tier) {
+  DueCursor(EngineReader engine, DuePartitions partitions, long fromMillis, byte[] fromKey, long untilMillis,
+      ReadTier tier) {
     try {
       for (Bytes partition : partitions.all()) {
-        goOn(engine.cursor(Family.TTL, RegionKeys.due(partition.array(), fromMillis, untilMillis), tier));
+        goOn(engine.cursor(Family.TTL, RegionKeys.due(partition.array(), fromMillis, fromKey, untilMillis), tier));
       }
     } catch (RuntimeException unread) {
       close();
@@ -43,7 +47,9 @@ final class DueCursor implements Cursor {
     } finally {
       if (!more) cursor.close();
     }
-    if (more) heads.add(new Head(cursor, cursor.key(), RegionKeys.dueMillis(cursor.key())));
+    if (!more) return;
+    byte[] reminder = cursor.key();
+    heads.add(new Head(cursor, RegionKeys.reminded(reminder), RegionKeys.dueMillis(reminder)));
   }
 
   @Override
@@ -58,7 +64,7 @@ final class DueCursor implements Cursor {
   }
 
   @Override
-  public byte[] key() { return RegionKeys.reminded(earliest.reminder); }
+  public byte[] key() { return earliest.key; }
 
   /** The due time, milliseconds, eight bytes. */
   @Override

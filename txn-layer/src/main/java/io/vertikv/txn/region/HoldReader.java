@@ -32,7 +32,8 @@ final class HoldReader {
   static int count(EngineReader engine, DuePartitions partitions, EndedTransactions ended) {
     int count = 0;
     long last = State.ROLLED_BACK.dueMillis();
-    try (DueCursor records = new DueCursor(engine, partitions, State.PREPARED.dueMillis(), last, ReadTier.DISK)) {
+    try (DueCursor records = new DueCursor(engine, partitions, State.PREPARED.dueMillis(), new byte[0], last,
+        ReadTier.DISK)) {
       while (records.next()) {
         long dueMillis = new ByteReader(records.value()).u64();
         count += isUnderWay(dueMillis);
@@ -60,6 +61,6 @@ final class HoldReader {
   }
 
   private static DueCursor due(EngineReader engine, DuePartitions partitions, State state) {
-    return new DueCursor(engine, partitions, state.dueMillis(), state.dueMillis(), ReadTier.DISK);
+    return new DueCursor(engine, partitions, state.dueMillis(), new byte[0], state.dueMillis(), ReadTier.DISK);
   }
 }

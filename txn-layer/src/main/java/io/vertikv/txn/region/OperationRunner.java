@@ -20,6 +20,8 @@ final class OperationRunner {
 
   /** What an operation writes may take so many times its entry's bytes: short keys and values do. */
   private static final int MEMORY_OF_ENTRY = 2;
+  /** A turn ends with the operation that brings it to so many rows: some milliseconds. */
+  private static final int ROWS_PER_TURN = 4096;
 
   private final Loop loop;
   private final RegionBounds bounds;
@@ -55,6 +57,7 @@ final class OperationRunner {
   private long reign;
   private long clockMillis;
   private long inboxSinceNanos;
+  private long turnBeganAtRows;
   private long stalls;
   private long steps;
 
@@ -248,6 +251,11 @@ final class OperationRunner {
     if (more && !stalled()) flush();
   }
 
+  /** Others of the loop come before the next one. */
+  boolean turnWasLong() {
+    return tx.rows() - turnBeganAtRows >= ROWS_PER_TURN;
+  }
+
   /** Who has waited for something that is there. */
   private boolean anybodyIsServed() {
     return !alone.isRunning() && (waiters.hasWork() || copyWaiters.hasWork());
@@ -259,8 +267,9 @@ final class OperationRunner {
     inboxSinceNanos = startedNanos;
     beginRun(startedNanos);
     if (!alone.isRunning()) aside.giveBack(inbox, parking);
+    turnBeganAtRows = tx.rows();
     int ran = 0;
-    for (; ran < config.runOperationsMax() && active && !stalled(); ran++) {
+    for (; ran < config.runOperationsMax() && active && !turnWasLong() && !stalled(); ran++) {
       if (!runNext()) break;
       if (batches.full() || tx.cutAfter()) {
         if (!batches.open().deletedRanges.isEmpty()) alone.clear();
@@ -327,6 +336,7 @@ final class OperationRunner {
       return true;
     }
     tx.beginOperation(operation.isOfClient());
+    if (operation.isOfClient() && operation.mode() == RegionOperation.Mode.READ) tx.countGets();
     try {
       RequestId request = operation.request();
       if (request != null && isKnown(request, operation)) return true;

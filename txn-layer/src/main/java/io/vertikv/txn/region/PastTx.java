@@ -71,7 +71,7 @@ final class PastTx extends BufferedTx {
   public long uniqueId() { throw unknown(); }
 
   @Override
-  public Cursor due(long fromMillis, long untilMillis) { throw unknown(); }
+  public Cursor due(long fromMillis, byte[] fromKey, long untilMillis) { throw unknown(); }
 
   @Override
   public long counter(int counter) { throw unknown(); }

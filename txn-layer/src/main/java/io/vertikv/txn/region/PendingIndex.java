@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.KeyRange;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -65,7 +66,11 @@ final class PendingIndex {
       part = part.headMap(range.end(), false);
     }
     List<KeyState> found = new ArrayList<>();
-    for (KeyState state : part.values()) if (state.batch != null) found.add(state);
+    for (Iterator<KeyState> rows = part.values().iterator(); rows.hasNext();) {
+      KeyState state = rows.next();
+      if (dropIfClean(state)) rows.remove();
+      else found.add(state);
+    }
     return found;
   }
 

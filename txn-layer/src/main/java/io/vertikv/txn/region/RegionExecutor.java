@@ -199,7 +199,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   public void flush() {
     if (drainScheduled) return;
     drainScheduled = true;
-    loop.execute(this::drain);
+    if (runner.turnWasLong()) loop.executeAfterIo(this::drain);
+    else loop.execute(this::drain);
   }
 
   private void drain() {

@@ -62,9 +62,9 @@ final class RegionKeys {
     return new ByteWriter(escaped.length + DUE_BYTES + key.length).raw(escaped).u64(dueMillis).raw(key).toByteArray();
   }
 
-  /** Reminders in a partition that are due between these times, both included. */
-  static KeyRange due(byte[] partition, long fromMillis, long untilMillis) {
-    return new KeyRange(reminder(partition, fromMillis, new byte[0]),
+  /** Reminders in a partition that are due between these times, both included; of the first time, from a key on. */
+  static KeyRange due(byte[] partition, long fromMillis, byte[] fromKey, long untilMillis) {
+    return new KeyRange(reminder(partition, fromMillis, fromKey),
         reminder(partition, untilMillis + 1, new byte[0]));
   }
 

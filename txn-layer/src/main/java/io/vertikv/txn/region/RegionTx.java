@@ -38,6 +38,8 @@ final class RegionTx implements Tx {
   private static final int UNDO_KEPT = 1024;
   /** So many rows a client's operation may look at while all others of the loop wait: some milliseconds. */
   private static final int ROWS_ON_LOOP_MAX = 4096;
+  /** A row of a scan counts once more for so many bytes: the block of a list holds a hundred elements. */
+  private static final int BYTES_PER_ROW = 256;
 
   private enum Kind { ROW, COUNTER, REMINDER, RANGE, SETTINGS }
 
@@ -97,7 +99,12 @@ final class RegionTx implements Tx {
   private boolean cutAfter;
   private long asOf;
   private final ArrayList<KeyState> missing = new ArrayList<>();
-  private long rowsLeft;
+  /** Of all operations so far: rows of scans, and single rows that were read or written. */
+  private long scanned;
+  private long touched;
+  /** Where the operation leaves the loop. */
+  private long scannedMax;
+  private long touchedMax;
   /** Null: the operation does not wait for anybody. */
   private Waiter waiter;
   private final Tally tally = new Tally();
@@ -124,9 +131,18 @@ final class RegionTx implements Tx {
     this.nowMillis = nowMillis;
   }
 
+  /** The operation may leave the loop, and writes nothing that the loop would have to repeat: single rows count too. */
+  void countGets() {
+    touchedMax = touched + ROWS_ON_LOOP_MAX;
+  }
+
+  /** How many rows all operations so far have looked at or written. */
+  long rows() { return scanned + touched; }
+
   /** @param mayLeave where it looks at many rows it is run again on a worker */
   void beginOperation(boolean mayLeave) {
-    rowsLeft = mayLeave ? ROWS_ON_LOOP_MAX : Long.MAX_VALUE;
+    scannedMax = mayLeave ? scanned + ROWS_ON_LOOP_MAX : Long.MAX_VALUE;
+    touchedMax = Long.MAX_VALUE;
     forgetUndo();
     gate = null;
     cutAfter = false;
@@ -297,7 +313,10 @@ final class RegionTx implements Tx {
   // Tx.
 
   @Override
-  public byte[] get(byte[] key) { return read(key).value; }
+  public byte[] get(byte[] key) {
+    if (++touched > touchedMax) takeTime();
+    return read(key).value;
+  }
 
   private KeyState read(byte[] key) {
     KeyState state = row(key);
@@ -340,6 +359,7 @@ final class RegionTx implements Tx {
   public void delete(byte[] key) { write(key, null); }
 
   private void write(byte[] key, byte[] value) {
+    touched++;
     KeyState state = row(key);
     if (holds.isClosed()) holds.passClosed();
     if (state.lock != null) holds.pass(state, true);
@@ -499,7 +519,7 @@ final class RegionTx implements Tx {
     return new Cursor() {
       @Override
       public boolean next() {
-        if (--rowsLeft < 0) takeTime();
+        if (++scanned > scannedMax) takeTime();
         return cursor.next();
       }
 
@@ -507,7 +527,11 @@ final class RegionTx implements Tx {
       public byte[] key() { return cursor.key(); }
 
       @Override
-      public byte[] value() { return cursor.value(); }
+      public byte[] value() {
+        byte[] value = cursor.value();
+        scanned += value.length / BYTES_PER_ROW;
+        return value;
+      }
 
       @Override
       public void close() { cursor.close(); }
@@ -549,9 +573,9 @@ final class RegionTx implements Tx {
   }
 
   @Override
-  public Cursor due(long fromMillis, long untilMillis) {
+  public Cursor due(long fromMillis, byte[] fromKey, long untilMillis) {
     gateOnEverything();
-    return DueCursor.of(bounds.region(), engine, fromMillis, untilMillis, ReadTier.MEMORY);
+    return DueCursor.of(bounds.region(), engine, fromMillis, fromKey, untilMillis, ReadTier.MEMORY);
   }
 
   @Override

@@ -115,6 +115,9 @@ public final class ReplicaGuard {
     public void execute(Runnable task) { loop.execute(() -> run(task)); }
 
     @Override
+    public void executeAfterIo(Runnable task) { loop.executeAfterIo(() -> run(task)); }
+
+    @Override
     public Cancellable schedule(long delayMillis, Runnable task) { return loop.schedule(delayMillis, () -> run(task)); }
 
     @Override

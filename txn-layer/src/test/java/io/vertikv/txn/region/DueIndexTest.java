@@ -58,7 +58,7 @@ class DueIndexTest {
     List<String> due(long from, long until) {
       Region region = new Region(REGION, RANGE, RegionEpoch.FIRST, Membership.UNINITIALISED);
       List<String> found = new ArrayList<>();
-      try (DueCursor cursor = DueCursor.of(region, engine, from, until, ReadTier.MEMORY)) {
+      try (DueCursor cursor = DueCursor.of(region, engine, from, new byte[0], until, ReadTier.MEMORY)) {
         while (cursor.next()) found.add(new ByteReader(cursor.value()).u64() + " " + text(cursor.key()));
       }
       return found;
