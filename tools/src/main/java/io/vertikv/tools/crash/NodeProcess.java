@@ -60,6 +60,13 @@ public final class NodeProcess implements AutoCloseable {
     return node;
   }
 
+  /** Flags for Java, as the launcher chooses them on a machine with four times as much memory as this heap. */
+  public static List<String> memoryFlags(int heapMegabytes, Path dumps) {
+    return List.of("-Xmx" + heapMegabytes + "m", "-XX:MaxDirectMemorySize=" + heapMegabytes / 2 + "m",
+        "-Dvertikv.memory.bytes=" + (4L * heapMegabytes << 20), "-XX:+ExitOnOutOfMemoryError",
+        "-XX:+HeapDumpOnOutOfMemoryError", "-XX:HeapDumpPath=" + dumps);
+  }
+
   /** The command line of a JVM like this one, with these flags for Java instead of its own. */
   public static List<String> command(Class<?> mainClass, List<String> javaFlags, List<String> arguments) {
     return new Program(System.getProperty("java.class.path"), mainClass.getName(), javaFlags).command(List.of(),
@@ -78,7 +85,7 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   /** Once it serves; 0: it has none. */
-  int adminPort() { return adminPort; }
+  public int adminPort() { return adminPort; }
 
   public long pid() { return process.pid(); }
 

@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** A connection to a server on this machine: blocking, pipelined by whoever sends before reading. RESP3's pushes and maps are {@link Answer.Items}. */
 public final class RespWire implements AutoCloseable {
@@ -64,8 +65,18 @@ public final class RespWire implements AutoCloseable {
     return read();
   }
 
-  public Answer read() throws IOException {
-    String line = line();
+  public Answer read() throws IOException { return read(line()); }
+
+  /** Reads one reply of RESP2 and keeps nothing of it: tells all that is in its arrays, or the reply itself. */
+  public void readEach(Consumer<Answer> each) throws IOException {
+    for (long left = 1; left > 0; left--) {
+      String line = line();
+      if (line.charAt(0) == '*' && !line.equals("*-1")) left += Long.parseLong(line.substring(1));
+      else each.accept(read(line));
+    }
+  }
+
+  private Answer read(String line) throws IOException {
     String rest = line.substring(1);
     return switch (line.charAt(0)) {
       case '+' -> new Answer.Text(rest);

@@ -8,7 +8,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 
 /** Lets the node split its data while it is written to: asks until it has, or until the end. The node may be gone at any time. */
-final class Splits implements AutoCloseable {
+public final class Splits implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
   private static final long PAUSE_MILLIS = 50;
 
@@ -16,11 +16,16 @@ final class Splits implements AutoCloseable {
   private final HttpRequest wish;
   private final Thread asking;
 
-  Splits(int adminPort, int regions) {
+  public Splits(int adminPort, int regions) {
     wish = HttpRequest
         .newBuilder(URI.create("http://127.0.0.1:" + adminPort + "/placement/regions/split?even=" + regions))
         .timeout(PATIENCE).POST(HttpRequest.BodyPublishers.noBody()).build();
     asking = Thread.ofVirtual().start(this::ask);
+  }
+
+  /** Blocks. False: the node has not split its data in that time. */
+  public boolean await(Duration patience) throws InterruptedException {
+    return asking.join(patience);
   }
 
   private void ask() {

@@ -38,9 +38,7 @@ public final class MemoryTrial {
   }
 
   private boolean run(Class<?> mainClass, Path folder) throws IOException, InterruptedException {
-    List<String> flags = List.of("-Xmx" + plan.heapMegabytes + "m",
-        "-XX:MaxDirectMemorySize=" + plan.heapMegabytes / 2 + "m", "-XX:+ExitOnOutOfMemoryError",
-        "-XX:+HeapDumpOnOutOfMemoryError", "-XX:HeapDumpPath=" + folder);
+    List<String> flags = NodeProcess.memoryFlags(plan.heapMegabytes, folder);
     say("seed %d: %d clients, a heap of %d MB", plan.seed, plan.clients, plan.heapMegabytes);
     try (NodeProcess node = NodeProcess.launch(mainClass, flags, folder.resolve("data"), folder.resolve("node.log"),
         List.of("--sync", "never"))) {
