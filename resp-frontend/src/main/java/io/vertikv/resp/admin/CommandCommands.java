@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /** COMMAND and its subcommands: the table as clients read it. */
@@ -41,6 +42,9 @@ final class CommandCommands {
       "    Print this help.");
 
   private final CommandDescription description;
+  /** Made once for each command, by its full name: as objects they take ten times their bytes, and a block may ask a thousand times. */
+  private final Map<String, Reply> docs = new ConcurrentHashMap<>();
+  private final Map<String, Reply> infos = new ConcurrentHashMap<>();
 
   private CommandCommands(CommandDescription description) { this.description = description; }
 
@@ -61,7 +65,7 @@ final class CommandCommands {
   private static CommandTable table(Session session) { return session.frontEnd().table(); }
 
   private Reply everything(Session session, Args args) {
-    return Reply.array(table(session).all().stream().map(command -> description.info(null, command)).toList());
+    return Reply.array(table(session).all().stream().map(command -> infoOf(new Named(null, command))).toList());
   }
 
   private Reply info(Session session, Args args) {
@@ -69,7 +73,7 @@ final class CommandCommands {
     List<Reply> found = new ArrayList<>();
     for (int i = 2; i < args.count(); i++) {
       Named named = find(table(session), args.text(i));
-      found.add(named == null ? Reply.NIL : description.info(named.container(), named.command()));
+      found.add(named == null ? Reply.NIL : infoOf(named));
     }
     return Reply.array(found);
   }
@@ -87,12 +91,18 @@ final class CommandCommands {
   }
 
   private void addDocs(Named named, List<Reply> flat) {
-    flat.add(Reply.bulk(CommandDescription.name(named.container(), named.command())));
-    flat.add(description.docs(named.command()));
+    flat.add(Reply.bulk(named.name()));
+    flat.add(docs.computeIfAbsent(named.name(), name -> description.docs(named.command())));
+  }
+
+  private Reply infoOf(Named named) {
+    return infos.computeIfAbsent(named.name(), name -> description.info(named.container(), named.command()));
   }
 
   /** A command, or a subcommand with its container. */
-  record Named(Command container, Command command) {}
+  record Named(Command container, Command command) {
+    String name() { return CommandDescription.name(container, command); }
+  }
 
   /** By name, as {@code get} or {@code config|get}; null when there is none. */
   static Named find(CommandTable table, String name) {
@@ -125,12 +135,12 @@ final class CommandCommands {
     if (args.is(3, "PATTERN")) {
       Glob pattern = Glob.of(args.text(4).toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8));
       return named -> pattern.matches(
-          CommandDescription.name(named.container(), named.command()).getBytes(StandardCharsets.UTF_8));
+          named.name().getBytes(StandardCharsets.UTF_8));
     }
     throw CommandError.SYNTAX;
   }
 
   private static void add(Named named, Predicate<Named> filter, List<Reply> names) {
-    if (filter.test(named)) names.add(Reply.bulk(CommandDescription.name(named.container(), named.command())));
+    if (filter.test(named)) names.add(Reply.bulk(named.name()));
   }
 }

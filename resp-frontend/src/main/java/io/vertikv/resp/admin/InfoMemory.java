@@ -1,8 +1,9 @@
 package io.vertikv.resp.admin;
 
-import io.vertikv.resp.session.ScriptReport;
 import io.vertikv.resp.admin.InfoCommand.Findings;
 import io.vertikv.resp.admin.InfoSection.Lines;
+import io.vertikv.resp.session.MemoryAccount;
+import io.vertikv.resp.session.ScriptReport;
 import java.util.Locale;
 
 /** The section of INFO that is about memory: Redis' names for what a Java process with an engine beside its heap has. */
@@ -36,6 +37,10 @@ final class InfoMemory {
         .put("vertikv_heap_max", memory.heapMax())
         .put("vertikv_direct_used", memory.direct())
         .put("vertikv_engine_used", memory.engine());
+    for (MemoryAccount account : findings.frontEnd().memoryAccounts()) {
+      lines.put("vertikv_" + account.name() + "_used", account.bytes())
+          .put("vertikv_" + account.name() + "_max", account.bytesMax());
+    }
   }
 
   /** Functions are run by the interpreters of scripts. */

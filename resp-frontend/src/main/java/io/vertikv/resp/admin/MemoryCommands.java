@@ -2,9 +2,11 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.session.Answer;
+import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.session.MemoryAccount;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
-import io.vertikv.resp.type.KeyEntry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,21 +60,20 @@ final class MemoryCommands {
   }
 
   private static Reply statistics(ServerFacts facts, Session session, Args args) {
-    return session.transact(io.vertikv.txn.region.RegionOperation.Mode.READ, tx -> {
-      long keys = 0;
-      for (int db = 0; db < session.frontEnd().databases().count(); db++) keys += tx.counter(KeyEntry.keysCounter(db));
-      return statistics(facts.memory(), keys, session.frontEnd().replyBytes());
-    });
+    Answer answer = session.later();
+    new KeyspaceFigures(session, databases -> answer.reply(statistics(facts.memory(),
+        databases.stream().mapToLong(database -> database.keys()).sum(), session.frontEnd())), answer).start();
+    return SessionCommand.LATER;
   }
 
-  private static Reply statistics(ServerFacts.Memory memory, long keys, long replyBytes) {
+  private static Reply statistics(ServerFacts.Memory memory, long keys, FrontEnd frontEnd) {
     List<Reply> flat = new ArrayList<>();
     put(flat, "peak.allocated", Reply.integer(memory.residentPeak()));
     put(flat, "total.allocated", Reply.integer(memory.used()));
     put(flat, "startup.allocated", Reply.integer(0));
     put(flat, "replication.backlog", Reply.integer(0));
     put(flat, "clients.slaves", Reply.integer(0));
-    put(flat, "clients.normal", Reply.integer(replyBytes));
+    put(flat, "clients.normal", Reply.integer(frontEnd.replyBytes()));
     put(flat, "cluster.links", Reply.integer(0));
     put(flat, "aof.buffer", Reply.integer(0));
     put(flat, "lua.caches", Reply.integer(0));
@@ -86,6 +87,10 @@ final class MemoryCommands {
     put(flat, "vertikv.heap.used", Reply.integer(memory.heapUsed()));
     put(flat, "vertikv.direct.used", Reply.integer(memory.direct()));
     put(flat, "vertikv.engine.used", Reply.integer(memory.engine()));
+    for (MemoryAccount account : frontEnd.memoryAccounts()) {
+      put(flat, "vertikv." + account.name() + ".used", Reply.integer(account.bytes()));
+      put(flat, "vertikv." + account.name() + ".max", Reply.integer(account.bytesMax()));
+    }
     return Reply.map(flat);
   }
 

@@ -109,8 +109,8 @@ final class StatusCommands {
     }
     if (abort && args.count() > 2) throw CommandError.SYNTAX;
     if (abort) throw new CommandError("ERR No shutdown in progress.");
-    session.later();
+    session.closeWithoutReply();
     facts.shutDown();
-    return SessionCommand.LATER;
+    return Reply.OK;
   }
 }

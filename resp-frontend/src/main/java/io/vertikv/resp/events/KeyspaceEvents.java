@@ -7,8 +7,8 @@ import io.vertikv.resp.pubsub.LoopChannels;
 import io.vertikv.resp.pubsub.Publication;
 import io.vertikv.resp.reply.Reply;
 import io.vertikv.resp.type.EventKind;
-import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.KeyEvents;
 import io.vertikv.txn.Tally;
@@ -69,6 +69,9 @@ public final class KeyspaceEvents {
         && (EventKind.KEYSPACE.isIn(wanted) || EventKind.KEYEVENT.isIn(wanted));
     return heard ? wanted : 0;
   }
+
+  /** Whether a read may be heard of. */
+  public boolean tellsOfMisses() { return EventKind.MISS.isIn(wanted()); }
 
   /** Before something is run. */
   public void listen(Tally tally, boolean reads) {

@@ -4,7 +4,6 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -134,7 +133,7 @@ public final class ReplyCodec {
     if (count < 0 || count > in.remaining()) {
       throw new MalformedBytes(count + " replies in " + in.remaining() + " bytes");
     }
-    List<Reply> items = new ArrayList<>((int) count);
+    List<Reply> items = new ReplyItems(ReplyMeter.NONE);
     for (long i = 0; i < count; i++) items.add(read(in, depth - 1));
     return items;
   }

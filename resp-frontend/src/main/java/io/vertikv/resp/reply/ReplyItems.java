@@ -48,6 +48,7 @@ public final class ReplyItems extends AbstractList<Reply> implements RandomAcces
         others[count] = item;
       }
       ends[count++] = used;
+      if (count == PAGE) bytes = Arrays.copyOf(bytes, used);
     }
 
     Reply get(int at) {

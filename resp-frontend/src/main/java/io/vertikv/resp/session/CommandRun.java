@@ -94,8 +94,9 @@ final class CommandRun implements ReplyMeter {
   }
 
   /** It was run by several regions. */
-  void walked(Reply together, long nanos) {
+  void walked(Reply together, long bytes, long nanos) {
     reply = together;
+    replyBytes = failed() ? 0 : bytes;
     changed = route.mode != Mode.READ && !failed();
     took(nanos);
   }
@@ -140,7 +141,7 @@ final class CommandRun implements ReplyMeter {
   public void grows(long bytes) {
     madeBytes += bytes;
     memory.use(bytes);
-    if (!memory.hasRoom()) throw Refusal.REPLIES_OVERLOAD;
+    if (!memory.hasRoom()) throw memory.refusalOf(madeBytes);
   }
 
   /** A key outside of the region sends the operation back. */
@@ -172,6 +173,11 @@ final class CommandRun implements ReplyMeter {
   /** What a blocking command answers that has to wait. */
   boolean foundNothing() {
     return reply instanceof Reply.Nil;
+  }
+
+  /** It was refused since other replies fill the memory, here or where it ran. */
+  boolean foundNoRoom() {
+    return reply instanceof Reply.Failure(String text) && text.equals(Refusal.REPLIES_OVERLOAD.text());
   }
 
   long nanos() { return nanos; }

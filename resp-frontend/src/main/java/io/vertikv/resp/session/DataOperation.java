@@ -13,11 +13,48 @@ import java.util.function.Consumer;
 
 /** One data command on its way to the region and back; at the same time its place in the line of replies. */
 final class DataOperation extends DataReply implements WalkingOperation {
+  /** What a command under way takes beside its arguments. */
+  static final int COMMAND_BYTES = 256;
+
   private final CommandRun run;
+  private final boolean inTransaction;
+  /** Nobody wants what comes of this submission; see {@link PostponedReads}. Read where it runs. */
+  private volatile boolean postponed;
+  private boolean back;
 
   DataOperation(Session session, Route route, Args args) {
     super(session, route, route.mode == Mode.READ && session.state().mayReadAnyReplica());
     run = new CommandRun(route, args, session.frontEnd().replyMemory());
+    inTransaction = session.state().transaction() != null;
+  }
+
+  long commandBytes() { return run.args().totalBytes() + COMMAND_BYTES; }
+
+  /** Nobody can tell whether it was run once or twice. */
+  boolean isRepeatable() {
+    return route.mode == Mode.READ && !answered() && !inTransaction && tracked == null && !walks()
+        && !route.command.runsScript() && !session.frontEnd().events().tellsOfMisses();
+  }
+
+  void postpone() {
+    postponed = true;
+    lightens();
+  }
+
+  /** It is postponed, and no region has it any more. */
+  boolean isBack() { return back; }
+
+  void repeat() {
+    postponed = false;
+    back = false;
+    session.frontLoop().submit(this);
+  }
+
+  private void comeBack() {
+    run.says(Reply.NIL);
+    replies(0);
+    back = true;
+    session.intake().postponed().proceed();
   }
 
   @Override
@@ -52,6 +89,10 @@ final class DataOperation extends DataReply implements WalkingOperation {
 
   @Override
   public void run(Tx tx) {
+    if (postponed) {
+      run.says(Reply.NIL);
+      return;
+    }
     began();
     run.run(tx, session.frontEnd().databasesFor(tx), session.frontEnd().events(), replyBytesMax());
     replies(run.replyBytes());
@@ -73,12 +114,22 @@ final class DataOperation extends DataReply implements WalkingOperation {
 
   @Override
   public void completed() {
+    if (postponed || run.foundNoRoom() && session.intake().postponed().retries(this)) {
+      comeBack();
+      return;
+    }
+    // What has walked over regions was neither run nor recalled.
+    replies(run.replyBytes());
     run.count(session);
     answer(run.reply());
   }
 
   @Override
   public void failed(RegionFailure failure) {
+    if (postponed) {
+      comeBack();
+      return;
+    }
     Reply reply = Reply.error(Refusal.text(failure));
     if (mode() == Mode.EXCLUSIVE) session.frontEnd().reloadDatabases(session.frontLoop(), lane());
     run.countFailure(session, reply);

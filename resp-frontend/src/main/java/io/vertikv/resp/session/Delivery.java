@@ -49,18 +49,14 @@ final class Delivery implements Subscriber {
 
   /** The reply of the command that is being dispatched. */
   void reply(Reply reply) {
-    if (isEmpty()) {
+    if (isEmpty() && !SessionReply.isLong(reply)) {
       if (!wish.silent()) output.write(reply, session.state().protocol());
       return;
     }
-    GivenReply given = new GivenReply(session);
+    SessionReply given = new SessionReply(session, null);
     enqueue(given);
     keepMessagesBehind(given);
     given.answer(reply);
-  }
-
-  private static final class GivenReply extends PendingReply {
-    GivenReply(Session session) { super(session, null); }
   }
 
   /** In order, as far as there is no gap and the client takes them. */
@@ -139,6 +135,11 @@ final class Delivery implements Subscriber {
   /** Runs the task once only one reply is outstanding, which is that of who asks. */
   void whenFirst(Runnable task) {
     whenFirst = task;
+  }
+
+  /** All before it has left, and the client takes more. */
+  boolean isNext(PendingReply reply) {
+    return replies.isFirst(reply) && output.hasRoom();
   }
 
   /** The end of a long reply waits for the client. */

@@ -1,18 +1,17 @@
 package io.vertikv.resp.session;
 
-import io.vertikv.txn.region.RegionOperation.Mode;
+import static io.vertikv.resp.session.DataOperation.COMMAND_BYTES;
+
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.Reply;
+import io.vertikv.txn.region.RegionOperation.Mode;
 
 /**
  * The door: every check that does not need the data happens here, once, in Redis' order (server.c, processCommand); behind
  * it a command is queued by MULTI, answered by the session, or submitted.
  */
 final class Dispatcher {
-  /** What a command under way takes beside its arguments. */
-  private static final int COMMAND_BYTES = 256;
-
   private final FrontLoop frontLoop;
   private final FrontEnd frontEnd;
   private final Routes routes;
@@ -107,18 +106,13 @@ final class Dispatcher {
       session.reply(reply);
       return;
     }
-    LaterReply later = session.enqueue(new LaterReply(session, route));
+    SessionReply later = session.enqueue(new SessionReply(session, route));
     session.intake().hold();
     session.takeAnswer().then(answered -> {
       session.delivery().keepMessagesBehind(later);
       later.answer(answered);
       session.intake().release();
     });
-  }
-
-  /** The reply of a session command that comes later. */
-  private static final class LaterReply extends PendingReply {
-    LaterReply(Session session, Route route) { super(session, route); }
   }
 
   /** CLIENT PAUSE; a block that was queued before the pause is held back at its EXEC. */

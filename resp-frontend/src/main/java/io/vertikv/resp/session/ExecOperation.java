@@ -31,6 +31,7 @@ final class ExecOperation extends DataReply {
   private final Reply[] outcomes;
   /** Of session commands: what the replies on data have left. */
   private long replyBytesLeft;
+  private long sessionReplyBytes;
 
   ExecOperation(Session session, Route route, Block block, List<Watched> watched) {
     super(session, route, false);
@@ -137,12 +138,13 @@ final class ExecOperation extends DataReply {
       if (outcomes[i] == SessionCommand.LATER) {
         int at = i;
         session.takeAnswer().then(reply -> {
-          outcomes[at] = reply;
+          outcomes[at] = fitting(reply);
           finish(at + 1);
         });
         return;
       }
     }
+    replies(run.replyBytes() + sessionReplyBytes);
     end(Reply.array(Arrays.asList(outcomes)));
   }
 
@@ -151,6 +153,7 @@ final class ExecOperation extends DataReply {
     long length = lengthOf(reply);
     if (length > replyBytesLeft) return Reply.error(Refusal.REPLY_TOO_LARGE.text());
     replyBytesLeft = BlockRun.left(replyBytesLeft, length);
+    sessionReplyBytes += length;
     return reply;
   }
 

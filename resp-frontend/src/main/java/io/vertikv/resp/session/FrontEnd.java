@@ -13,13 +13,17 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.route.RouteCache;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import org.HdrHistogram.Histogram;
 
@@ -47,6 +51,7 @@ public final class FrontEnd {
   private volatile ScriptReport scripts = ScriptReport.NONE;
   /** As in Redis. */
   private volatile long busyReplyMillis = 5_000;
+  private volatile Supplier<List<MemoryAccount>> storeAccounts = List::of;
   private volatile DiskRoom diskRoom = DiskRoom.ENOUGH;
   private volatile MapState mapState = MapState.KNOWN;
   /** Of the region, once this node has led it. */
@@ -190,6 +195,29 @@ public final class FrontEnd {
   /** Of long replies that clients have not taken yet. Any thread. */
   public long replyBytes() {
     return replyMemory.bytes();
+  }
+
+  /** From here on these are told of beside the front end's own. */
+  public void reportMemory(Supplier<List<MemoryAccount>> ofStore) {
+    storeAccounts = ofStore;
+  }
+
+  /** Any thread. */
+  public List<MemoryAccount> memoryAccounts() {
+    RespConfig.Load limits = config().limits().load();
+    long listenersMax = config().limits().subscribers().totalBytes();
+    List<MemoryAccount> all = new ArrayList<>(List.of(
+        new MemoryAccount("input", ofLoops(LoopLoad::inputBytes), limits.inputsBytesMax()),
+        new MemoryAccount("pipelines", ofLoops(LoopLoad::outstandingBytes), limits.pipelinesBytesMax()),
+        new MemoryAccount("replies", replyMemory.bytes(), limits.repliesBytesMax()),
+        new MemoryAccount("subscriptions", channels.bytes(), listenersMax),
+        new MemoryAccount("tracking", tracking.figures().bytes(), listenersMax)));
+    all.addAll(storeAccounts.get());
+    return all;
+  }
+
+  private long ofLoops(ToLongFunction<LoopLoad> bytes) {
+    return clients.loops().stream().map(FrontLoop::load).mapToLong(bytes).sum();
   }
 
   public SlowLog slowLog() { return slowLog; }

@@ -22,6 +22,7 @@ final class Intake {
   private final Delivery delivery;
   private final RespConfig.Limits limits;
   private final RespDecoder decoder;
+  private final PostponedReads postponed;
   private final ReplyForecast forecast = new ReplyForecast();
 
   /** Commands that are not answered. */
@@ -42,6 +43,7 @@ final class Intake {
     this.delivery = delivery;
     this.limits = limits;
     frontLoop = session.frontLoop();
+    postponed = new PostponedReads(session, limits.outputBytesHigh());
     decoder = new RespDecoder(new RespDecoder.Bounds(limits.bulkBytesMax(), limits.argumentsMax(),
         limits.inlineBytesMax(), limits.requestBytesMax(), limits.stranger()));
   }
@@ -49,6 +51,11 @@ final class Intake {
   RespDecoder decoder() { return decoder; }
 
   ReplyForecast forecast() { return forecast; }
+
+  PostponedReads postponed() { return postponed; }
+
+  /** Of long replies. */
+  long untakenBytes() { return replyBytes; }
 
   /** False: there is more than may be kept, and nothing was taken. */
   boolean append(ByteBuf bytes, long nowNanos) {
@@ -86,7 +93,7 @@ final class Intake {
   private boolean hasRoom() {
     full |= delivery.outstanding() >= limits.outstandingMax() || outstandingBytes > limits.load().pipelineBytesMax()
         || delivery.unsentBytes() > limits.outputBytesHigh() || replyBytes > limits.outputBytesHigh()
-        || !isModest() && !frontLoop.load().admits(session);
+        || forecast.isFull() || !isModest() && !frontLoop.load().admits(session);
     return !full;
   }
 
@@ -97,8 +104,9 @@ final class Intake {
 
   /** Something was answered or sent: perhaps there is room again. */
   void madeRoom() {
+    postponed.proceed();
     if (full && !session.isClosed() && delivery.outstanding() <= limits.outstandingMax() / 2
-        && outstandingBytes <= limits.load().pipelineBytesMax() / 2
+        && outstandingBytes <= limits.load().pipelineBytesMax() / 2 && !forecast.isFull()
         && delivery.unsentBytes() <= limits.outputBytesHigh() && replyBytes <= limits.outputBytesHigh() / 2) {
       full = false;
       if (!session.isClosing()) proceed();
@@ -153,7 +161,7 @@ final class Intake {
   void count() {
     long bytes = session.isClosed()
         ? 0
-        : Math.max(0, decoder.heldBytes() - limits.inputBytesMax()) + session.state().bytes();
+        : Math.max(0, decoder.heldBytes() - limits.inputBytesMax()) + session.state().bytes() + postponed.bytes();
     if (bytes == inputBytes) return;
     frontLoop.load().input(bytes - inputBytes);
     inputBytes = bytes;

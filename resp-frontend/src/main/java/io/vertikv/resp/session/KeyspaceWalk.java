@@ -22,6 +22,8 @@ final class KeyspaceWalk {
   private final Shares shares;
   private final Runnable over;
   private long nanos;
+  /** Of the names that were gathered so far; counted among the node's replies. */
+  private long bytes;
   private boolean someDone;
 
   private KeyspaceWalk(Session session, CommandRun command, Args args, Settings settings, Shares shares,
@@ -50,7 +52,7 @@ final class KeyspaceWalk {
     try {
       shares = Shares.of(command.route(), args, db, session.frontLoop().regions());
     } catch (CommandError error) {
-      command.walked(Reply.error(error.text()), 0);
+      command.walked(Reply.error(error.text()), 0, 0);
       session.loop().execute(over);
       return;
     }
@@ -73,17 +75,31 @@ final class KeyspaceWalk {
     nanos += run.command().nanos();
     Reply reply = run.command().reply();
     if (reply instanceof Reply.Failure) {
-      end(reply);
+      // Where only its own names are in the way, it is of no use to ask again.
+      boolean alone = bytes > 0 && session.frontEnd().replyMemory().bytes() == bytes;
+      end(alone && run.command().foundNoRoom() ? Reply.error(Refusal.REPLY_EXCEEDS_MEMORY.text()) : reply);
       return;
     }
+    if (reply instanceof Reply.Array && !hasRoomFor(run.command().replyBytes())) return;
     Shares.Next next = shares.take(reply, run.end());
     if (next.reply() != null) end(next.reply());
     else ask(next.from(), next.args() == null ? args : next.args());
   }
 
+  /** False: the walk has ended with a refusal. */
+  private boolean hasRoomFor(long share) {
+    ReplyMemory memory = session.frontEnd().replyMemory();
+    bytes += share;
+    memory.use(share);
+    if (bytes <= ReplyMemory.SHORT_BYTES || memory.hasRoom()) return true;
+    end(Reply.error(memory.refusalOf(bytes).text()));
+    return false;
+  }
+
   private void failed(RegionFailure failure) {
     if (failure instanceof RegionFailure.OtherSettings(Settings current)) {
       session.frontEnd().learn(current);
+      session.frontEnd().replyMemory().use(-bytes);
       start(session, command, over);
       return;
     }
@@ -94,7 +110,8 @@ final class KeyspaceWalk {
   }
 
   private void end(Reply reply) {
-    command.walked(reply, nanos);
+    session.frontEnd().replyMemory().use(-bytes);
+    command.walked(reply, bytes, nanos);
     over.run();
   }
 

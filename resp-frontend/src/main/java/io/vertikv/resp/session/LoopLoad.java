@@ -39,6 +39,12 @@ final class LoopLoad {
     return inputBytes - ownBytes > part(load().inputsBytesMax());
   }
 
+  /** Other threads see it late. */
+  long outstandingBytes() { return outstandingBytes; }
+
+  /** Other threads see it late. */
+  long inputBytes() { return inputBytes; }
+
   void left(Session session) { waiting.remove(session); }
 
   private void letIn() {

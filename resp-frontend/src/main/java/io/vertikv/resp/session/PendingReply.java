@@ -39,6 +39,7 @@ abstract class PendingReply {
   final void answer(Reply reply) {
     this.reply = reply;
     over();
+    session.intake().postponed().answers(this);
     session.intake().made(longReplyBytes());
     if (session.isClosed()) session.taken(longReplyBytes());
     session.answered(bytes);

@@ -25,6 +25,8 @@ final class Refusal {
   static final CommandError REPLY_TOO_LARGE = new CommandError(
       "ERR the reply would be too long (limits.output-buffer, and 64 MiB from another node): "
           + "nothing was done, ask for less at once");
+  static final CommandError REPLY_EXCEEDS_MEMORY = new CommandError(
+      "ERR the reply would be too long (limits.total-output-buffer): nothing was done, ask for less at once");
   static final CommandError REPLIES_OVERLOAD = new CommandError(text(new RegionFailure.Busy(
       "Long replies that clients have not taken fill the memory for them (limits.total-output-buffer).")));
   static final CommandError TOO_MUCH_WATCHED = new CommandError(

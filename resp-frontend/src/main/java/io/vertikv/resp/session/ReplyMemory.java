@@ -1,5 +1,6 @@
 package io.vertikv.resp.session;
 
+import io.vertikv.resp.reply.CommandError;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -23,6 +24,11 @@ final class ReplyMemory {
 
   /** False: there is more than there should be. */
   boolean hasRoom() { return bytes.get() <= bytesMax.getAsLong(); }
+
+  /** For a reply that finds no room: BUSY only where it is of use to ask again. */
+  CommandError refusalOf(long replyBytes) {
+    return replyBytes > bytesMax.getAsLong() ? Refusal.REPLY_EXCEEDS_MEMORY : Refusal.REPLIES_OVERLOAD;
+  }
 
   long bytes() { return bytes.get(); }
 

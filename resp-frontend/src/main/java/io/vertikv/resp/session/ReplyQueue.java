@@ -11,6 +11,8 @@ final class ReplyQueue {
 
   boolean isEmpty() { return head == null; }
 
+  boolean isFirst(PendingReply reply) { return head == reply; }
+
   int size() { return size; }
 
   void add(PendingReply reply) {

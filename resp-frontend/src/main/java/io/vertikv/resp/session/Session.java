@@ -93,7 +93,8 @@ public final class Session {
     Reply reply;
     try {
       reply = route.session.run(this, args);
-      if (RespEncoder.lengthUpTo(reply, limits.outputBytesMax()) > limits.outputBytesMax())
+      // A block measures its replies together.
+      if (!inExec && RespEncoder.lengthUpTo(reply, limits.outputBytesMax()) > limits.outputBytesMax())
         throw Refusal.REPLY_TOO_LARGE;
     } catch (CommandError error) {
       reply = Reply.error(error.text());
@@ -284,11 +285,11 @@ public final class Session {
   }
 
   /** The same for a command that keeps so much in memory until it is answered. */
-  <T extends PendingReply> T enqueue(T pending, long bytes) {
+  <T extends DataReply> T enqueue(T pending, long bytes) {
     long expected = bytes + (pending.route.repliesWithData ? intake.forecast().next() : 0);
     pending.weighs(expected);
     intake.outstanding(expected);
-    if (state.tracking() != null && pending instanceof DataReply reply) reply.follow(state.tracking());
+    if (state.tracking() != null) pending.follow(state.tracking());
     return enqueue(pending);
   }
 
@@ -338,6 +339,12 @@ public final class Session {
     stopListening();
     if (gone) end();
     else delivery.toSend();
+  }
+
+  /** The same from a session command whose own reply is not to be sent. */
+  public void closeWithoutReply() {
+    delivery.wish().turnOff();
+    closeAfterReplies();
   }
 
   /**

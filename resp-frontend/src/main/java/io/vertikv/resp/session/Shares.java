@@ -1,9 +1,8 @@
 package io.vertikv.resp.session;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.reply.JoinedItems;
 import io.vertikv.resp.reply.Reply;
-import io.vertikv.resp.reply.ReplyItems;
-import io.vertikv.resp.reply.ReplyMeter;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.KeyRange;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +17,6 @@ abstract class Shares {
       "flushall", "flushdb", "keys", "randomkey", "scan");
   /** Before all keys that anybody stores. */
   private static final byte[] LEAST = {0};
-  private static final long REPLY_BYTES_MAX = 64L << 20;
 
   /** The reply, or where to go on; with which arguments, null: those of the command. */
   record Next(Reply reply, byte[] from, Args args) {
@@ -100,8 +98,7 @@ abstract class Shares {
 
   private static final class Names extends Shares {
     private final KeyRange database;
-    private final List<Reply> names = new ReplyItems(ReplyMeter.NONE);
-    private long bytes;
+    private final JoinedItems names = new JoinedItems();
 
     Names(KeyRange database) { this.database = database; }
 
@@ -110,12 +107,7 @@ abstract class Shares {
 
     @Override
     Next take(Reply share, byte[] end) {
-      for (Reply name : ((Reply.Array) share).items()) {
-        names.add(name);
-        bytes += ((Reply.Bulk) name).length();
-      }
-      if (bytes > REPLY_BYTES_MAX)
-        return Next.end(Reply.error("ERR the names would fill more than " + REPLY_BYTES_MAX + " bytes, use SCAN"));
+      names.join(((Reply.Array) share).items());
       return KeyspaceWalk.reaches(end, database.end()) ? Next.end(Reply.array(names)) : Next.from(end);
     }
   }

@@ -10,6 +10,9 @@ import java.util.ArrayList;
  * when the first operation or reply of the turn comes.
  */
 final class Turn implements Runnable {
+  /** A pipeline that has been read goes from turn to turn without any socket: after so long the others are heard. */
+  private static final long DEAF_NANOS_MAX = 1_000_000;
+
   private final Loop loop;
   private final RegionGateway gateway;
   private final StageTimes times;
@@ -19,11 +22,14 @@ final class Turn implements Runnable {
   private Runnable leaving;
   private boolean submitted;
   private boolean scheduled;
+  private boolean yields;
+  private long yieldedNanos;
 
   Turn(Loop loop, RegionGateway gateway, StageTimes times) {
     this.loop = loop;
     this.gateway = gateway;
     this.times = times;
+    yieldedNanos = loop.nanoTime();
   }
 
   /** An operation went to the gateway. */
@@ -47,7 +53,9 @@ final class Turn implements Runnable {
   private void schedule() {
     if (scheduled) return;
     scheduled = true;
-    loop.execute(this);
+    if (yields) loop.executeAfterIo(this);
+    else loop.execute(this);
+    yields = false;
   }
 
   @Override
@@ -70,5 +78,8 @@ final class Turn implements Runnable {
     long leftNanos = loop.nanoTime();
     for (int i = 0, n = now.size(); i < n; i++) now.get(i).delivery().pace().left(leftNanos, times);
     now.clear();
+    if (leftNanos - yieldedNanos < DEAF_NANOS_MAX) return;
+    yields = true;
+    yieldedNanos = leftNanos;
   }
 }

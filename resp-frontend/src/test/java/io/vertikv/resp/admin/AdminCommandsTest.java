@@ -142,8 +142,9 @@ class AdminCommandsTest {
     try (TestServer server = TestServer.start(0); Wire wire = server.connect()) {
       assertTrue(wire.ask("SHUTDOWN", "SAVE").startsWith("(error) ERR SHUTDOWN SAVE"));
       assertFalse(server.shutDownAsked().isDone());
-      wire.command("SHUTDOWN", "NOSAVE");
+      wire.send("SET k v\r\nSHUTDOWN NOSAVE\r\nPING\r\n");
       TestServer.await(server.shutDownAsked());
+      assertEquals("+OK\r\n", wire.untilClosed(), "the stop has no reply to wait for");
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.vertikv.resp.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.session.RespConfig.Limits;
 import io.vertikv.resp.session.RespConfig.Load;
@@ -47,6 +48,43 @@ class UntakenRepliesTest {
       assertEquals("(integer) " + VALUE_BYTES, other.ask("STRLEN", "k"), "it was not deleted");
       lazy.forEach(Wire::close);
       while (other.ask("GET", "k").equals(BUSY)) Thread.onSpinWait();
+    }
+  }
+
+  @Test
+  void longRepliesThatNobodyExpectedAreNotRefusedAndKeepTheirOrder() {
+    try (TestServer server = start(8 << 20); Wire wire = server.connect()) {
+      assertEquals("OK", wire.ask("MSET", "k", VALUE, "n", "1"));
+      wire.send("GET nothing\r\n".repeat(500)).replies(500);
+      wire.send("GET k\r\nGET n\r\nPING\r\n".repeat(80));
+      for (int i = 0; i < 80; i++) {
+        assertEquals(VALUE_BYTES + 2, wire.reply().length());
+        assertEquals(List.of("\"1\"", "PONG"), wire.replies(2));
+        if (i == 10) wire.command("INCR", "n");
+      }
+      assertEquals("(integer) 2", wire.reply());
+      assertTrue(wire.ask("INFO", "memory").contains("vertikv_replies_max:" + (8 << 20)));
+    }
+  }
+
+  @Test
+  void aReadIsNotRunAgainBehindAWriteThatFollowsIt() {
+    try (TestServer server = start(8 << 20); Wire wire = server.connect()) {
+      assertEquals("OK", wire.ask("SET", "k", VALUE));
+      wire.send("GET nothing\r\n".repeat(500)).replies(500);
+      wire.send("GET k\r\n".repeat(80) + "DEL k\r\n");
+      for (String reply : wire.replies(80)) assertTrue(reply.length() == VALUE_BYTES + 2 || reply.equals(BUSY));
+      assertEquals("(integer) 1", wire.reply());
+    }
+  }
+
+  @Test
+  void aReplyThatCanNeverFitIsNotCalledBusy() {
+    try (TestServer server = start(1 << 20); Wire wire = server.connect()) {
+      for (int i = 0; i < 5; i++) wire.ask("RPUSH", "l", VALUE);
+      assertTrue(wire.ask("LPOP", "l", "5")
+          .startsWith("(error) ERR the reply would be too long (limits.total-output-buffer)"));
+      assertEquals("(integer) 5", wire.ask("LLEN", "l"));
     }
   }
 }

@@ -28,8 +28,10 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
       "Commands of one client that may wait for their replies; beyond it the socket is not read.");
   static final Setting<Long> PIPELINE_BYTES = Setting.of("limits.pipeline-bytes", Kind.size(1 << 20, 1L << 30), "64MiB",
       "Bytes of commands of one client that may wait for their replies; beyond it the socket is not read.");
-  static final Setting<Long> OUTPUT = Setting.of("limits.output-buffer", Kind.size(64 << 10, 1L << 30), "64MiB",
-      "The longest reply, never less than 1MiB; longer ones are refused. Beyond 1MiB that a client does not take, the next ones wait.");
+  static final Setting<Long> OUTPUT = Setting.of("limits.output-buffer",
+      Kind.autoSize(64 << 10, 1L << 30, machine -> Math.clamp(machine.heapBytes() / 8, 64L << 20, 1L << 30)), "auto",
+      "The longest reply, never less than 1MiB; longer ones are refused. Beyond 1MiB that a client does not take, the next ones wait.",
+      "auto: an eighth of the heap, at least 64MiB.");
   static final Setting<Long> PIPELINES_BYTES = Setting.of("limits.total-pipeline-bytes",
       Kind.autoSize(1 << 20, 1L << 40, machine -> machine.heapBytes() / 8), "auto",
       "Bytes of commands of all clients that may wait for their replies; beyond it each client's wait for one another.",

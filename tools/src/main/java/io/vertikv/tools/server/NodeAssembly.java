@@ -11,8 +11,8 @@ import io.vertikv.resp.command.TransactionCommands;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.RespConfig;
-import io.vertikv.resp.type.EventKind;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.type.EventKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -55,6 +55,7 @@ public final class NodeAssembly implements NodeServices {
     scripts.follow(store.loop(), store.home());
     scripts.clustered(store.facts().clustered() || config.clusterMode());
     frontEnd.askForRoom(store.room());
+    frontEnd.reportMemory(store::memoryAccounts);
     store.share(scripts);
     store.spread(frontEnd.channels(), frontEnd.events(), frontEnd.tracking());
     frontEnd.waitsWhere(store::knowsWaiting);
@@ -66,7 +67,7 @@ public final class NodeAssembly implements NodeServices {
     context.meters().getPrometheusRegistry().register(
         new ServerMetrics(() -> new ServerReadings(frontEnd.statistics(), frontEnd.stageTimes(), frontEnd.channels(),
             frontEnd.tracking().figures(), store.readings(), frontEnd.events().lost(), frontEnd.replyBytes(),
-            frontEnd.scripts().figures())));
+            frontEnd.scripts().figures(), frontEnd.memoryAccounts())));
     services.add(new ScriptService(context.vertx(), scripts));
     services.add(store);
     services.add(new RunningScripts(scripts));

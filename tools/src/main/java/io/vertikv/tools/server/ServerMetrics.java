@@ -10,6 +10,7 @@ import static io.vertikv.tools.server.MetricFamily.info;
 
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.vertikv.resp.session.MemoryAccount;
 import io.vertikv.resp.session.Stage;
 import io.vertikv.resp.session.Statistics.CommandStatistics;
 import io.vertikv.store.loop.Durations;
@@ -58,6 +59,10 @@ final class ServerMetrics implements MultiCollector {
           now -> now.front().outputLimitCloses()),
       gauge("vertikv_reply_bytes", "What long replies take in memory that clients have not taken yet.",
           ServerReadings::replyBytes),
+      gauges("vertikv_memory_used_bytes", "What clients make the node hold in its heap.", "account",
+          now -> byAccount(now, MemoryAccount::bytes)),
+      gauges("vertikv_memory_max_bytes", "The limit of each account; that of writes is for each region.", "account",
+          now -> byAccount(now, MemoryAccount::bytesMax)),
       gauge("vertikv_subscribers", "Client connections that have subscribed to something.",
           now -> now.channels().subscribers()),
       gauge("vertikv_subscribed_channels",
@@ -259,6 +264,12 @@ final class ServerMetrics implements MultiCollector {
   private static Map<String, Double> byGroup(ServerReadings now, ToDoubleFunction<OfGroup> figure) {
     Map<String, Double> all = new LinkedHashMap<>();
     for (OfGroup group : now.store().loop().groups()) all.put(group.name(), figure.applyAsDouble(group));
+    return all;
+  }
+
+  private static Map<String, Double> byAccount(ServerReadings now, ToDoubleFunction<MemoryAccount> figure) {
+    Map<String, Double> all = new LinkedHashMap<>();
+    for (MemoryAccount account : now.accounts()) all.put(account.name(), figure.applyAsDouble(account));
     return all;
   }
 

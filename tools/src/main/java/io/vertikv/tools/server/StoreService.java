@@ -1,20 +1,20 @@
 package io.vertikv.tools.server;
 
-import io.vertikv.placement.tso.OneTimestamp;
-import java.util.function.LongConsumer;
 import io.vertikv.placement.ids.IdOutcome;
 import io.vertikv.placement.ids.RequestKey;
-import io.vertikv.resp.events.KeyspaceEvents;
+import io.vertikv.placement.tso.OneTimestamp;
+import io.vertikv.resp.admin.ServerFacts;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.eval.SharedScripts;
+import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.events.SharedSetting;
 import io.vertikv.resp.pubsub.Channels;
 import io.vertikv.resp.pubsub.ClusterChannels;
+import io.vertikv.resp.session.DiskRoom;
+import io.vertikv.resp.session.MemoryAccount;
 import io.vertikv.resp.tracking.ClusterTracking;
 import io.vertikv.resp.tracking.Tracking;
 import io.vertikv.resp.type.RedisUnits;
-import io.vertikv.resp.admin.ServerFacts;
-import io.vertikv.resp.session.DiskRoom;
 import io.vertikv.store.group.LoopGroups;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
@@ -23,12 +23,15 @@ import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
-import io.vertikv.txn.region.GarbagePasses;
+import io.vertikv.tools.cluster.ClientAddress;
+import io.vertikv.tools.config.ClusterMode;
 import io.vertikv.txn.coordinate.Coordinator;
 import io.vertikv.txn.coordinate.ReadMoments;
 import io.vertikv.txn.coordinate.TransactionCounters;
 import io.vertikv.txn.coordinate.TransactionKeeper;
+import io.vertikv.txn.region.GarbagePasses;
 import io.vertikv.txn.region.Quarantined;
+import io.vertikv.txn.region.RegionExecutor;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionHost;
 import io.vertikv.txn.route.OperationDesk;
@@ -38,8 +41,6 @@ import io.vertikv.txn.route.RouteCache;
 import io.vertikv.txn.route.RouteConfig;
 import io.vertikv.txn.route.RouteInquiry;
 import io.vertikv.txn.route.StoreSyncs;
-import io.vertikv.tools.config.ClusterMode;
-import io.vertikv.tools.cluster.ClientAddress;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -52,6 +53,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
@@ -381,6 +383,13 @@ final class StoreService implements Service {
     return new StoreReadings(gauges.ofLoop(), regionMeters, disk.engineStats(), disk.writer().counters(),
         disk.writer().queueBytes(), disk.logBytes(), disk.syncs(), forgotten, wire.counters(),
         transactionCounters, groups.host().safePoint().lagMillis(loop.wallMillis()), version);
+  }
+
+  /** Any thread. */
+  List<MemoryAccount> memoryAccounts() {
+    RegionExecutor.Stats held = gauges.ofLoop().region();
+    return List.of(new MemoryAccount("writes", held.unappliedBytes(), context.config().region().pendingBytes()),
+        new MemoryAccount("cache", held.rowBytes(), context.config().memory().versionCacheBytes()));
   }
 
   private void collectGarbage() {

@@ -1,8 +1,8 @@
 package io.vertikv.tools.sim;
 
+import io.vertikv.resp.eval.Scripts;
 import io.vertikv.tools.chaos.load.Fate;
 import io.vertikv.tools.crash.Answer;
-import io.vertikv.resp.eval.Scripts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -73,6 +73,9 @@ final class PipelineModel {
       for (int k = 1 + random.nextInt(3); k > 0; k--) commands.add(onKeys(random));
       commands.add(List.of("EXEC"));
     }
+    // So many long replies that the last ones are postponed.
+    if (queue.size() > 2)
+      for (int i = random.nextInt(24); i > 0; i--) commands.add(List.of("LRANGE", key("q"), "0", "4"));
     return commands;
   }
 
@@ -207,6 +210,7 @@ final class PipelineModel {
       case "MGET" -> new Answer.Items(keys.stream().map(this::value).toList());
       case "DEL" -> new Answer.Number(keys.stream().filter(this::deletes).count());
       case "SADD" -> new Answer.Number(members.add(keys.get(1)) ? 1 : 0);
+      case "LRANGE" -> texts(queue.stream().limit(Long.parseLong(keys.get(2)) + 1).toList());
       case "SCARD" -> new Answer.Number(members.size());
       case "LPOP" -> popped(Integer.parseInt(keys.get(1)));
       case "RPUSH" -> {

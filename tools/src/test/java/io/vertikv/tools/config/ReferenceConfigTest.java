@@ -49,7 +49,7 @@ class ReferenceConfigTest {
             "", 5_000),
         config.server());
     assertEquals(
-        new LimitsConfig(10_000, 16 << 20, 4 << 20, 64 << 10, 16 << 10, 10, 10_000, 64 << 20, 64 << 20, 256 << 20,
+        new LimitsConfig(10_000, 16 << 20, 4 << 20, 64 << 10, 16 << 10, 10, 10_000, 64 << 20, 256 << 20, 256 << 20,
             256 << 20, 256 << 20, new LimitsConfig.Subscribers(32 << 20, 8 << 20, 60_000, 256 << 20)),
         config.limits());
     assertEquals(new RegionConfig(128 << 20, 5000), config.region());

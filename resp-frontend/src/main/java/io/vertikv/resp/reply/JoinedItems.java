@@ -1,0 +1,31 @@
+package io.vertikv.resp.reply;
+
+import java.util.AbstractList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.RandomAccess;
+import java.util.TreeMap;
+
+/** The items of several replies as those of one. Nothing is copied: there may be millions. */
+public final class JoinedItems extends AbstractList<Reply> implements RandomAccess {
+  /** By the index of their first item. */
+  private final NavigableMap<Integer, List<Reply>> parts = new TreeMap<>();
+  private int size;
+
+  /** They must not change afterwards. */
+  public void join(List<Reply> items) {
+    parts.put(size, items);
+    size += items.size();
+  }
+
+  @Override
+  public Reply get(int index) {
+    Map.Entry<Integer, List<Reply>> part = parts.floorEntry(Objects.checkIndex(index, size));
+    return part.getValue().get(index - part.getKey());
+  }
+
+  @Override
+  public int size() { return size; }
+}
