@@ -115,9 +115,10 @@ final class BatchLine {
     openOutcomeBytes += outcome.length;
   }
 
-  /** What a detached read waits for: a batch that turned out to be void was taken up again and may never be proposed. */
+  /** What a detached read waits for: a batch that turned out to be void was taken up again or dropped, and may never be proposed. */
   Batch gateOf(Batch seen) {
-    return seen == open ? youngestUncommitted : seen;
+    boolean dropped = seen != null && seen.commitTs < 0;
+    return seen == open || dropped ? youngestUncommitted : seen;
   }
 
   /** Ends the open batch: what it wrote is given a timestamp and proposed. False when leadership is lost. */

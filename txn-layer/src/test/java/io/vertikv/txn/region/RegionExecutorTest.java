@@ -445,6 +445,20 @@ class RegionExecutorTest {
     }
   }
 
+  @Test
+  void aReadOnAWorkerDoesNotWaitForABatchThatDidNothing() throws Exception {
+    try (TestStore store = open()) {
+      store.run(get("a"));
+      TestOperation read = new TestOperation(Mode.READ, null, tx -> {
+        tx.takeTime();
+        return tx.get(bytes("a")) == null;
+      });
+      store.run(put("a", "1"), delete(), read);
+      assertEquals(true, read.result);
+      assertNull(read.failure);
+    }
+  }
+
   private static TestOperation delete() {
     return new TestOperation(Mode.WRITE, null, tx -> {
       tx.delete(bytes("a"));
