@@ -2,16 +2,16 @@ package io.vertikv.tools.sim;
 
 import io.vertikv.resp.command.Command;
 import io.vertikv.resp.reply.Reply;
-import java.util.List;
-import io.vertikv.txn.region.Origin;
-import io.vertikv.txn.region.CommittedChanges;
-import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.txn.region.CommittedChanges;
+import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.route.OperationReader;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
@@ -47,6 +47,17 @@ final class FrontSabotage {
       return last[0];
     };
     return Command.read("FCALL", command.arity(), command.keys(), handler).departing(command.departure());
+  }
+
+  /** EVAL answers what its first run has answered: only the data tells of the second. */
+  static Command runningTwice(Command command) {
+    if (!command.name().equals("EVAL")) return command;
+    Command.Handler handler = (tx, args) -> {
+      Reply first = command.handler().run(tx, args);
+      command.handler().run(tx, args);
+      return first;
+    };
+    return Command.write("EVAL", command.arity(), command.keys(), handler).departing(command.departure());
   }
 
   /** The answers of a store go to whoever has waited longest for one of it, although some overtake others. */

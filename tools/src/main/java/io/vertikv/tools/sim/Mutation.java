@@ -5,9 +5,9 @@ import io.vertikv.placement.tso.OracleReplica;
 import io.vertikv.raft.RaftConfig;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.resp.command.Command;
-import io.vertikv.store.raftlog.RaftLog;
 import io.vertikv.store.raftlog.LogDevice;
 import io.vertikv.store.raftlog.LogSink;
+import io.vertikv.store.raftlog.RaftLog;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Freshness;
@@ -258,6 +258,14 @@ public enum Mutation {
 
     @Override
     Command command(Command command) { return FrontSabotage.answeringAsBefore(command); }
+  },
+  /** A script is run again, and what its first run wrote stays. */
+  SCRIPT_RUN_TWICE {
+    @Override
+    Weather.Entrance entrance() { return Weather.Entrance.ANY; }
+
+    @Override
+    Command command(Command command) { return FrontSabotage.runningTwice(command); }
   },
   /** What happens to keys is told as soon as it has been run. */
   EVENTS_BEFORE_COMMIT {

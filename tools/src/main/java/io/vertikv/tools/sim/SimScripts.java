@@ -60,7 +60,7 @@ final class SimScripts {
       public Args forAnotherNode(Args args) { return SHARED.forAnotherNode(args); }
     };
     Stream<Command> scripts = SHARED.commands().stream().filter(command -> command.name().equals("EVAL"))
-        .map(command -> command.departing(departure));
+        .map(command -> command.departing(departure)).map(mutation::command);
     Stream<Command> onFunctions = functions.commands().stream().filter(command -> isOnFunctions(command.name()))
         .map(mutation::command);
     return Stream.concat(scripts, onFunctions).toList();

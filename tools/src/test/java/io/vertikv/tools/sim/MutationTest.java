@@ -44,6 +44,7 @@ class MutationTest {
                          EVENTS_BEFORE_COMMIT, 1
                          YOUNGEST_SERVED_FIRST, 2
                          LIBRARIES_KEPT, 1
+                         SCRIPT_RUN_TWICE, 14
                          CACHES_NOT_WARNED_OF_NEW_LEADERS, 25
                          SNAPSHOT_WITHOUT_REQUESTS, 6
                          FLOORS_FORGOTTEN, 6
