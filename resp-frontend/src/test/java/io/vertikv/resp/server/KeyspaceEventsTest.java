@@ -36,7 +36,7 @@ class KeyspaceEventsTest {
 
   /** But those in which somebody waits for another one. */
   static Stream<Path> scripts() throws IOException {
-    return ScriptTest.scripts().filter(script -> !script.endsWith("blocking.txt"));
+    return ScriptTest.scripts().filter(script -> !script.getFileName().toString().startsWith("blocking"));
   }
 
   @Test

@@ -103,6 +103,7 @@ public final class DifferentialTest {
     if (result.difference().isEmpty()) return;
     String command = commands.nameOf(result.difference().get().verdict().request());
     if (differing.add(command)) report(round, result.difference().get(), match);
+    else say("%nDIFFERENT again, seed %d: %s", round.seed(), result.difference().get());
   }
 
   /** A client may be asked to come again now and then, while a region is between two leaders. */
