@@ -129,8 +129,9 @@ class ClusterNodeTest {
   /** Node ports, each with the two that follow from it free as well. */
   private static List<Integer> freePorts(int count) {
     List<Integer> free = new ArrayList<>();
-    int first = 20_000 + (int) (ProcessHandle.current().pid() % 20_000);
-    for (int port = first; free.size() < count && port < 60_000; port++)
+    // Below those that the system gives to outgoing connections: the first nodes' would take a port of the fourth.
+    int first = 20_000 + (int) (ProcessHandle.current().pid() % 9_000);
+    for (int port = first; free.size() < count && port < 30_000; port++)
       if (free(port) && free(port + 1_000) && free(port + 2_000)) free.add(port);
     return free;
   }

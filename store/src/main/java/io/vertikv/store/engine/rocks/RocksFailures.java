@@ -10,6 +10,9 @@ import org.rocksdb.Status.SubCode;
 
 /** RocksDB's statuses in the engine's words. */
 final class RocksFailures {
+  /** RocksDB's own words for {@link SubCode#NoSpace}, whatever the locale. */
+  private static final String NO_SPACE = "No space left on device";
+
   private RocksFailures() {}
 
   /** Of a read: a memory-only one that would have to touch the disk comes back as Incomplete. */
@@ -31,9 +34,11 @@ final class RocksFailures {
         && (status.getCode() == Code.Aborted || status.getCode() == Code.Busy || status.getCode() == Code.Undefined);
   }
 
-  private static Kind kind(Status status) {
+  static Kind kind(Status status) {
     if (status == null) return Kind.OTHER;
     if (status.getSubCode() == SubCode.NoSpace) return Kind.DISK_FULL;
+    // A failure to write the OPTIONS file is wrapped in a plain IOError, which keeps only the text of its cause.
+    if (status.getCode() == Code.IOError && String.valueOf(status.getState()).contains(NO_SPACE)) return Kind.DISK_FULL;
     return switch (status.getCode()) {
       case Corruption -> Kind.CORRUPTION;
       case IOError -> Kind.IO;

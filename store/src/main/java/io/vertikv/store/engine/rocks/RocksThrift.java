@@ -4,6 +4,7 @@ import static io.vertikv.store.engine.rocks.LiveTables.LAST_LEVEL;
 import static io.vertikv.store.engine.rocks.LiveTables.meets;
 import static io.vertikv.store.engine.rocks.LiveTables.size;
 
+import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.GivenBack;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -98,9 +99,7 @@ final class RocksThrift {
   /** From here on this class picks compactions, or else RocksDB. */
   void pick(boolean here) throws RocksDBException {
     if (here == picks()) return;
-    for (ColumnFamilyHandle family : families) {
-      db.setOptions(family, MutableColumnFamilyOptions.builder().setDisableAutoCompactions(here).build());
-    }
+    for (ColumnFamilyHandle family : families) disableCompactions(family, here);
     entries.clear();
     whole.clear();
     if (!here) return;
@@ -108,6 +107,15 @@ final class RocksThrift {
       int data = LiveTables.of(db, family).stream().mapToInt(LiveFileMetaData::level).filter(level -> level > 0).min()
           .orElse(LAST_LEVEL);
       entries.put(family, Math.max(1, data - 1));
+    }
+  }
+
+  private void disableCompactions(ColumnFamilyHandle family, boolean disabled) throws RocksDBException {
+    try {
+      db.setOptions(family, MutableColumnFamilyOptions.builder().setDisableAutoCompactions(disabled).build());
+    } catch (RocksDBException e) {
+      // The option is in force before RocksDB writes its OPTIONS file, and no start reads that file.
+      if (RocksFailures.kind(e.getStatus()) != EngineFailure.Kind.DISK_FULL) throw e;
     }
   }
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.GivenBack;
 import io.vertikv.store.engine.HealthListener;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.engine.rocks.RocksConfig;
@@ -103,5 +104,24 @@ class FullDiskTest {
 
   private static byte[] head(RocksEngine engine, int number) {
     return Arrays.copyOf(engine.get(Family.WRITE, key(number), ReadTier.DISK), Integer.BYTES);
+  }
+
+  @Test
+  void savingSpaceBeginsAndEndsWithoutOneFreeByte(@TempDir Path folder) throws IOException, InterruptedException {
+    assumeTrue(SmallDisk.possible(folder), "mounting needs root");
+    Path data = folder.resolve("data");
+    RocksConfig config = RocksConfig.defaults(RocksConfig.MEMORY_BYTES_MIN);
+    try (SmallDisk disk = SmallDisk.mount(data);
+        RocksEngine engine = RocksEngine.open(data.resolve("engine"), config, listener())) {
+      engine.hasRoom();
+      write(engine, 0);
+      engine.flush();
+      disk.fill();
+      assertEquals(GivenBack.NO_ROOM, engine.giveBack());
+      engine.hasRoom();
+      engine.compactDeleted();
+      assertArrayEquals(key(0), head(engine, 0));
+    }
+    assertEquals(List.of(), fatal);
   }
 }
