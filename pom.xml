@@ -27,7 +27,9 @@
     <module>placement</module>
     <module>txn-layer</module>
     <module>resp-frontend</module>
+    <module>server</module>
     <module>tools</module>
+    <module>proof</module>
   </modules>
 
   <properties>
@@ -53,6 +55,7 @@
     <jedis.version>8.0.2</jedis.version>
     <lettuce.version>7.7.0.RELEASE</lettuce.version>
     <lincheck.version>3.7</lincheck.version>
+    <errorprone.version>2.52.0</errorprone.version>
   </properties>
 
   <dependencyManagement>
@@ -101,6 +104,16 @@
       <dependency><groupId>io.vertikv</groupId><artifactId>placement</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>txn-layer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>resp-frontend</artifactId><version>${project.version}</version></dependency>
+      <dependency>
+        <groupId>io.vertikv</groupId>
+        <artifactId>server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertikv</groupId>
+        <artifactId>tools</artifactId>
+        <version>${project.version}</version>
+      </dependency>
 
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
       <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>${hazelcast.version}</version></dependency>
@@ -136,6 +149,11 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.7.1</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>license-maven-plugin</artifactId>
+          <version>2.7.1</version>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -158,6 +176,7 @@
         <version>3.14.1</version>
         <configuration>
           <release>${maven.compiler.release}</release>
+          <fork>true</fork>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
@@ -166,6 +185,9 @@
             <arg>-Xlint:all,-classfile,-processing</arg>
             <arg>-Werror</arg>
             <arg>-proc:none</arg>
+            <!-- Each module has a javac of its own, which ends before an optimizing compiler pays. -->
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -201,4 +223,48 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Error Prone, on all sources. Not for the build of a first start, which skips the tests as well. -->
+    <profile>
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>!skipTests</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+              </annotationProcessorPaths>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -2,16 +2,16 @@ package io.vertikv.placement;
 
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterState;
-import io.vertikv.placement.cluster.Setting;
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.operator.AddOutcome;
 import io.vertikv.placement.operator.IdPool;
+import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.OperatorKind;
 import io.vertikv.placement.operator.OperatorTable;
 import io.vertikv.placement.operator.Order;
 import io.vertikv.placement.operator.Proposal;
-import io.vertikv.placement.operator.Wish;
 import io.vertikv.placement.report.Leadership;
 import io.vertikv.placement.report.PeerHealth;
 import io.vertikv.placement.report.PeerRole;
@@ -25,9 +25,9 @@ import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.report.Traffic;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.scheduler.ClusterView;
-import io.vertikv.placement.topology.Admission;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.RegionTable;
+import io.vertikv.placement.topology.ReportOutcome;
 import io.vertikv.placement.topology.StoreTable;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.region.RegionEpoch;
@@ -77,10 +77,12 @@ public final class SmallCluster {
     stores.onRecord(state, now);
   }
 
-  public void set(Setting setting, long value) { apply(new ClusterCommand.Configure(0, Map.of(setting, value))); }
+  public void set(PlacementSetting setting, long value) {
+    apply(new ClusterCommand.Configure(0, Map.of(setting, value)));
+  }
 
   public ClusterView view() {
-    return new ClusterView(state, new ClusterView.Beliefs(stores, regions, operators), store -> store == slow,
+    return new ClusterView(state, new ClusterView.SoftTables(stores, regions, operators), store -> store == slow,
         new SplittableRandom(1), now);
   }
 
@@ -109,7 +111,8 @@ public final class SmallCluster {
   }
 
   public RegionEntry admit(RegionReport report) {
-    return ((Admission.Believed) regions.admit(report, state.config().get(Setting.QUERY_COST_BYTES), now)).entry();
+    return ((ReportOutcome.Accepted) regions.admit(report, state.config().get(PlacementSetting.QUERY_COST_BYTES), now))
+        .entry();
   }
 
   /** The same region with a steady load, as it is known after a while. */
@@ -123,7 +126,7 @@ public final class SmallCluster {
     return region;
   }
 
-  public AddOutcome add(long region, OperatorKind kind, Wish wish) {
+  public AddOutcome add(long region, OperatorKind kind, OperatorGoal wish) {
     return operators.add(new Proposal(region, kind, wish, "test"), state.config(), now);
   }
 

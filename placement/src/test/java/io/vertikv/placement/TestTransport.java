@@ -1,7 +1,7 @@
 package io.vertikv.placement;
 
 import io.vertikv.store.rpc.GroupMessage;
-import io.vertikv.store.rpc.RequestDesk;
+import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 public final class TestTransport implements Transport {
   /** A request under way. */
   public record Asked(long store, byte[] payload, long deadlineNanos, ReplyTarget reply) {
-    public void answer(RequestDesk.Clerk clerk) { clerk.asked(99, payload, reply::answered); }
+    public void answer(RequestDispatcher.RequestHandler handler) { handler.asked(99, payload, reply::answered); }
   }
 
   /** One after the other, for ever. */

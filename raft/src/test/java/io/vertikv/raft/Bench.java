@@ -38,7 +38,7 @@ final class Bench {
   static RaftConfig config() { return new RaftConfig(100, 10, 100, 1 << 20, 16, 1 << 20, 1000, 1 << 20, 100, 10); }
 
   static LogEntry entry(long index, long term) {
-    return new LogEntry(index, term, EntryKind.COMMAND, new Command("e" + index));
+    return new LogEntry(index, term, EntryKind.COMMAND, new TestPayload("e" + index));
   }
 
   static LogMark mark(long index, long term) { return new LogMark(index, term); }

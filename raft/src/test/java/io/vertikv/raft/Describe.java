@@ -61,7 +61,7 @@ final class Describe {
 
   static String entry(LogEntry entry) {
     String content = switch (entry.kind()) {
-      case COMMAND -> ((Command) entry.payload()).text();
+      case COMMAND -> ((TestPayload) entry.payload()).text();
       case NO_OP -> "no-op";
       case MEMBERSHIP -> ((MembershipPayload) entry.payload()).membership().toString();
     };

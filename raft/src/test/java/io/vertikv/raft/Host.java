@@ -24,8 +24,8 @@ final class Host {
   private final RandomGenerator random;
   private final Safety safety;
   private final Consumer<Envelope> network;
-  private AppliedState applied;
-  private AppliedState flushed;
+  private TestState applied;
+  private TestState flushed;
   private IndexRange toApply = IndexRange.EMPTY;
   private RaftNode node;
 
@@ -36,7 +36,7 @@ final class Host {
     this.random = random;
     this.safety = safety;
     this.network = network;
-    applied = AppliedState.initial(membership);
+    applied = TestState.initial(membership);
     flushed = applied;
   }
 
@@ -50,9 +50,9 @@ final class Host {
 
   RaftNode node() { return node; }
 
-  AppliedState applied() { return applied; }
+  TestState applied() { return applied; }
 
-  AppliedState flushed() { return flushed; }
+  TestState flushed() { return flushed; }
 
   /** Takes over one Ready: messages leave, the append is queued for the disk, entries for the state machine. */
   Ready takeReady() {
@@ -99,7 +99,7 @@ final class Host {
   }
 
   /** Replaces everything by a snapshot, durably. */
-  void restore(SnapshotMark mark, Function<SnapshotMark, AppliedState> bytes) {
+  void restore(SnapshotMark mark, Function<SnapshotMark, TestState> bytes) {
     toApply = IndexRange.EMPTY;
     log.reset(mark.last());
     applied = bytes.apply(mark);

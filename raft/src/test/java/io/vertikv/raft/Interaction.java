@@ -44,7 +44,7 @@ final class Interaction {
   private final List<Envelope> held = new ArrayList<>();
   private final Set<Long> slowDisks = new HashSet<>();
   private final Map<Long, Optional<SnapshotMark>> slowRestores = new HashMap<>();
-  private final Map<SnapshotMark, AppliedState> snapshots = new HashMap<>();
+  private final Map<SnapshotMark, TestState> snapshots = new HashMap<>();
   private final StringBuilder out = new StringBuilder();
   private RaftConfig config = new RaftConfig(100, 20, 100, 1 << 20, 16, 1 << 20, 1000, 1 << 20, 100, 10);
   private long nowNanos;
@@ -162,7 +162,7 @@ final class Interaction {
   }
 
   private void propose(Host host, String[] payloads) {
-    for (String payload : payloads) outcome(host.node().propose(new Command(payload)));
+    for (String payload : payloads) outcome(host.node().propose(new TestPayload(payload)));
   }
 
   private void outcome(ProposeOutcome outcome) {

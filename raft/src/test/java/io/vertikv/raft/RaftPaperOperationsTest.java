@@ -128,7 +128,7 @@ class RaftPaperOperationsTest {
       assertEquals(snapshot, bench.host().takeReady().restore().orElseThrow());
       bench.step(new AppendRequest(2, 2, mark(2, 1), List.of(entry(3, 2)), 0, 0));
       assertEquals(2, bench.node().lastIndex(), "nothing is appended to a log that is being replaced");
-      bench.host().restore(snapshot, mark -> new AppliedState(mark.last(), mark.membership(), List.of()));
+      bench.host().restore(snapshot, mark -> new TestState(mark.last(), mark.membership(), List.of()));
       AppendAccepted accepted = assertInstanceOf(AppendAccepted.class, bench.settle().getLast());
       assertEquals(8, accepted.matched());
       assertEquals(8, bench.node().commitIndex());

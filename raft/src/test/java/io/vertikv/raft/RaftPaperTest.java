@@ -216,7 +216,7 @@ class RaftPaperTest {
       bench.lead(1);
       bench.step(new AppendAccepted(2, 2, 1, 0));
       bench.step(new AppendAccepted(3, 2, 1, 0));
-      bench.node().propose(new Command("a"));
+      bench.node().propose(new TestPayload("a"));
       List<RaftMessage> sent = bench.handOut();
       assertEquals(2, sent.size(), "it does not wait for its own disk");
       AppendRequest request = assertInstanceOf(AppendRequest.class, sent.getFirst());
@@ -233,7 +233,7 @@ class RaftPaperTest {
       bench.lead(1);
       bench.step(new AppendAccepted(2, 2, 1, 0));
       bench.step(new AppendAccepted(3, 2, 1, 0));
-      bench.node().propose(new Command("a"));
+      bench.node().propose(new TestPayload("a"));
       bench.handOut();
       bench.stepUnsynced(new AppendAccepted(2, 2, 2, 0));
       bench.stepUnsynced(new AppendAccepted(3, 2, 2, 0));

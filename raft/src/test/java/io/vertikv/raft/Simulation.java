@@ -93,7 +93,7 @@ final class Simulation {
   private final Map<Long, Machine> machines = new HashMap<>();
   private final PriorityQueue<Event> events = new PriorityQueue<>(
       Comparator.comparingLong(Event::at).thenComparingLong(Event::tie));
-  private final Map<SnapshotMark, AppliedState> snapshots = new HashMap<>();
+  private final Map<SnapshotMark, TestState> snapshots = new HashMap<>();
   private final Set<List<Long>> cuts = new HashSet<>();
   private final Map<Long, Set<SimRead>> openReads = new HashMap<>();
   private final Witnesses.Ledger ledger = new Witnesses.Ledger();
@@ -253,7 +253,7 @@ final class Simulation {
     if (chance(0.02)) busy = !busy;
     Host one = up.get(random.nextInt(up.size()));
     Host boss = up.stream().filter(host -> host.node().isLeader()).reduce((a, b) -> chance(0.5) ? a : b).orElse(one);
-    if (busy && chance(0.7)) boss.node().propose(new Command("c" + ++proposals));
+    if (busy && chance(0.7)) boss.node().propose(new TestPayload("c" + ++proposals));
     if (busy && chance(0.1)) ask(one);
     if (chance(weather.partition)) partition(chance(0.5) ? boss : one);
     if (chance(weather.heal)) cuts.clear();
@@ -350,7 +350,7 @@ final class Simulation {
     }
     long until = now + HEALING_MILLIS * MILLI;
     String complaint = "nothing happened";
-    for (Command last = new Command("last " + proposals); now < until && complaint != null;) {
+    for (TestPayload last = new TestPayload("last " + proposals); now < until && complaint != null;) {
       step();
       complaint = complaint(last);
     }
@@ -358,7 +358,7 @@ final class Simulation {
   }
 
   /** What still keeps the group from being well; proposes the last command on the way. */
-  private String complaint(Command last) {
+  private String complaint(TestPayload last) {
     Host leader = running().stream().filter(host -> host.node().hasCommittedInTerm())
         .max(Comparator.comparingLong(host -> host.node().term()))
         .orElse(null);

@@ -28,7 +28,7 @@ final class StableLog implements LogReader {
   void preset(long term, long... logTerms) {
     hardState = new HardState(term, 0, 0);
     for (int i = 0; i < logTerms.length; i++)
-      durable.add(new LogEntry(i + 1, logTerms[i], EntryKind.COMMAND, new Command("old" + (i + 1))));
+      durable.add(new LogEntry(i + 1, logTerms[i], EntryKind.COMMAND, new TestPayload("old" + (i + 1))));
     given.addAll(durable);
   }
 

@@ -124,7 +124,7 @@ final class Witnesses {
   /** State machine safety (§5.4.3): everybody applies what the ledger says, and only that. */
   static final class StateMachineSafety implements Witness {
     private final Ledger ledger;
-    private final Map<Host, AppliedState> looked = new HashMap<>();
+    private final Map<Host, TestState> looked = new HashMap<>();
     private final List<String> told = new ArrayList<>();
     private final List<Integer> toldUpTo = new ArrayList<>();
 
@@ -133,11 +133,11 @@ final class Witnesses {
     @Override
     public void look(Simulation sim) {
       while (toldUpTo.size() < ledger.highest()) {
-        if (ledger.at(toldUpTo.size() + 1).entry().payload() instanceof Command(String text)) told.add(text);
+        if (ledger.at(toldUpTo.size() + 1).entry().payload() instanceof TestPayload(String text)) told.add(text);
         toldUpTo.add(told.size());
       }
       for (Host host : sim.all()) {
-        AppliedState state = host.applied();
+        TestState state = host.applied();
         if (looked.put(host, state) == state || state.last().index() == 0) continue;
         check(state.last().index() <= ledger.highest(), "%s applied %s, committed is %s", host.id, state.last(),
             ledger.highest());

@@ -1,32 +1,18 @@
 package io.vertikv.tools;
 
+import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.node.NodeServices;
 import io.vertikv.tools.bench.BenchCommand;
-import io.vertikv.tools.chaos.AwayCommand;
-import io.vertikv.tools.chaos.BankCommand;
-import io.vertikv.tools.chaos.BusyCommand;
-import io.vertikv.tools.chaos.ChaosCommand;
-import io.vertikv.tools.chaos.FailoverCommand;
-import io.vertikv.tools.chaos.GrowCommand;
-import io.vertikv.tools.chaos.HotCommand;
-import io.vertikv.tools.chaos.ManyCommand;
-import io.vertikv.tools.chaos.RollingCommand;
-import io.vertikv.tools.chaos.UpgradeCommand;
-import io.vertikv.tools.chaos.oracle.OracleCommand;
 import io.vertikv.tools.ctl.CtlCommand;
-import io.vertikv.tools.differential.DifferentialCommand;
-import io.vertikv.tools.growth.GrowthCommand;
-import io.vertikv.tools.memory.MemoryCommand;
-import io.vertikv.tools.pause.PauseCommand;
-import io.vertikv.tools.server.NodeServices;
-import io.vertikv.tools.sim.SimCommand;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** Every command there is. */
+/** Every command that ships. */
 @Command(name = "vertikv", synopsisSubcommandLabel = "COMMAND")
 final class Commands implements Runnable {
   private static final List<String> HEADER = List
@@ -37,6 +23,10 @@ final class Commands implements Runnable {
   private static final List<String> SETTINGS = List.of("",
       "Every other setting is an option and an environment variable too: limits.bulk-length of the file is",
       "--limits-bulk-length and VERTIKV_LIMITS_BULK_LENGTH. `vertikv config --reference` lists them all.");
+  /** Those of the module proof: who types one where it is missing is told where it is. */
+  private static final Set<String> OF_A_CHECKOUT = Set.of("crash-test", "sim", "differential-test", "chaos",
+      "failover-test", "rolling-test", "upgrade-test", "away-test", "grow-test", "hot-test", "bank-test", "busy-test",
+      "memory-test", "growth-bench", "pause-test", "many-test", "oracle-bench");
   private static final int HELP_COLUMNS = 100;
 
   @CommandLine.Spec
@@ -51,7 +41,7 @@ final class Commands implements Runnable {
   private Commands() {}
 
   /** The services are what {@code start} runs. A new command is one more line here. */
-  static CommandLine of(NodeServices services) {
+  static CommandLine of(NodeServices services, List<?> more) {
     CommandLine commands = new CommandLine(new Commands());
     Stream
         .of(withSettings(new StartCommand(services)), withSettings(new ConfigCommand()),
@@ -59,23 +49,7 @@ final class Commands implements Runnable {
             new CommandLine(new VersionCommand()), new CommandLine(new CommandLine.HelpCommand()))
         .forEach(command -> commands.addSubcommand(command.getCommandName(), command));
     commands.addSubcommand(new PlaygroundCommand());
-    commands.addSubcommand(new CrashTestCommand());
-    commands.addSubcommand(new SimCommand());
-    commands.addSubcommand(new DifferentialCommand());
-    commands.addSubcommand(new ChaosCommand());
-    commands.addSubcommand(new FailoverCommand());
-    commands.addSubcommand(new RollingCommand());
-    commands.addSubcommand(new UpgradeCommand());
-    commands.addSubcommand(new AwayCommand());
-    commands.addSubcommand(new GrowCommand());
-    commands.addSubcommand(new HotCommand());
-    commands.addSubcommand(new BankCommand());
-    commands.addSubcommand(new BusyCommand());
-    commands.addSubcommand(new MemoryCommand());
-    commands.addSubcommand(new GrowthCommand());
-    commands.addSubcommand(new PauseCommand());
-    commands.addSubcommand(new ManyCommand());
-    commands.addSubcommand(new OracleCommand());
+    more.forEach(commands::addSubcommand);
     commands.addSubcommand(new CtlCommand());
     commands.addSubcommand(new StoreCommand());
     commands.addSubcommand(new AutoComplete.GenerateCompletion());
@@ -109,6 +83,12 @@ final class Commands implements Runnable {
   private static int explain(CommandLine.ParameterException refused) {
     CommandLine command = refused.getCommandLine();
     PrintWriter err = command.getErr();
+    if (command.getParent() == null && refused instanceof CommandLine.UnmatchedArgumentException unmatched
+        && OF_A_CHECKOUT.contains(unmatched.getUnmatched().getFirst())) {
+      err.println("vertikv: " + unmatched.getUnmatched().getFirst()
+          + " is not part of the distribution: run it with bin/vertikv of a source checkout");
+      return ExitCode.USAGE;
+    }
     err.println("vertikv: " + refused.getMessage());
     if (!CommandLine.UnmatchedArgumentException.printSuggestions(refused, err))
       err.println("`" + command.getCommandSpec().qualifiedName() + " --help` says what there is.");

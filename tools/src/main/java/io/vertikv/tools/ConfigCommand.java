@@ -1,8 +1,9 @@
 package io.vertikv.tools;
 
-import io.vertikv.tools.config.EffectiveConfig;
-import io.vertikv.tools.config.Machine;
-import io.vertikv.tools.config.ReferenceConfig;
+import io.vertikv.server.config.EffectiveConfig;
+import io.vertikv.server.config.ReferenceConfig;
+import io.vertikv.server.config.setting.Machine;
+import io.vertikv.server.node.ExitCode;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -27,7 +28,8 @@ final class ConfigCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     if (reference) out.print(ReferenceConfig.text());
     else {
-      EffectiveConfig config = Settings.read(SettingOptions.flags(spec.commandLine().getParseResult()), System.getenv(),
+      EffectiveConfig config = ConfigLoader.read(SettingOptions.flags(spec.commandLine().getParseResult()),
+          System.getenv(),
           Machine.measured());
       out.print(config.text());
     }

@@ -1,13 +1,16 @@
 package io.vertikv.tools;
 
-import io.vertikv.tools.config.ConfigRefused;
-import io.vertikv.tools.server.NodeAssembly;
-import io.vertikv.tools.server.NodeServices;
-import io.vertikv.tools.server.StartRefused;
+import io.vertikv.server.NodeAssembly;
+import io.vertikv.server.config.ConfigRefused;
+import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.node.NodeServices;
+import io.vertikv.server.node.StartRefused;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The one entry point: {@code vertikv COMMAND}. {@link Commands} lists the commands. */
 public final class Main {
@@ -20,8 +23,13 @@ public final class Main {
 
   /** The same with other services. */
   public static void main(String[] arguments, NodeServices services) {
+    main(arguments, services, List::of);
+  }
+
+  /** The same with further picocli commands, which a plain start does not load. */
+  public static void main(String[] arguments, NodeServices services, Supplier<List<?>> more) {
     Thread.currentThread().setUncaughtExceptionHandler((thread, defect) -> end(defect));
-    int code = run(arguments, services);
+    int code = run(arguments, services, more);
     if (code != ExitCode.OK) System.exit(code);
     // Otherwise the process ends when its last thread does.
   }
@@ -32,10 +40,10 @@ public final class Main {
     System.exit(ExitCode.FAILED);
   }
 
-  private static int run(String[] arguments, NodeServices services) {
+  private static int run(String[] arguments, NodeServices services, Supplier<List<?>> more) {
     Optional<Map<String, String>> plainStart = PlainStart.flags(arguments);
     boolean warmUp = arguments.length == 1 && arguments[0].equals(WarmUp.NAME);
-    if (plainStart.isEmpty() && !warmUp) return Commands.of(services).execute(arguments);
+    if (plainStart.isEmpty() && !warmUp) return Commands.of(services, more.get()).execute(arguments);
     PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     try {

@@ -1,7 +1,7 @@
 package io.vertikv.tools;
 
-import io.vertikv.tools.config.NodeConfig;
-import io.vertikv.tools.config.Setting;
+import io.vertikv.server.config.NodeConfig;
+import io.vertikv.server.config.setting.Setting;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,7 @@ final class PlainStart {
   /** The values by flag; empty when this is not a plain start. */
   static Optional<Map<String, String>> flags(String[] arguments) {
     if (arguments.length == 0 || !arguments[0].equals("start")) return Optional.empty();
-    Map<String, String> known = new HashMap<>(Map.of(Settings.CONFIG, ""));
+    Map<String, String> known = new HashMap<>(Map.of(ConfigLoader.CONFIG, ""));
     for (Setting<?> setting : NodeConfig.settings()) known.put(setting.flag(), "");
     Map<String, String> flags = new HashMap<>();
     for (int i = 1; i < arguments.length; i++) {

@@ -1,7 +1,7 @@
 package io.vertikv.tools;
 
-import io.vertikv.tools.config.NodeConfig;
-import io.vertikv.tools.config.Setting;
+import io.vertikv.server.config.NodeConfig;
+import io.vertikv.server.config.setting.Setting;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -14,7 +14,7 @@ final class SettingOptions {
   private SettingOptions() {}
 
   static void addTo(CommandSpec command) {
-    command.addOption(OptionSpec.builder(Settings.CONFIG).paramLabel("FILE").type(String.class)
+    command.addOption(OptionSpec.builder(ConfigLoader.CONFIG).paramLabel("FILE").type(String.class)
         .description("Configuration file (HOCON); `vertikv config --reference` prints one with every setting.")
         .build());
     NodeConfig.settings().forEach(setting -> command.addOption(option(setting)));

@@ -1,10 +1,12 @@
 package io.vertikv.tools;
 
-import io.vertikv.tools.config.EffectiveConfig;
-import io.vertikv.tools.config.Machine;
-import io.vertikv.tools.server.NodeServices;
-import io.vertikv.tools.server.NodeShell;
-import io.vertikv.tools.server.StopSignal;
+import io.vertikv.server.config.EffectiveConfig;
+import io.vertikv.server.config.setting.Machine;
+import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.node.NodeServices;
+import io.vertikv.server.node.NodeShell;
+import io.vertikv.server.node.ProductVersion;
+import io.vertikv.server.node.StopSignal;
 import java.io.PrintWriter;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -32,11 +34,11 @@ final class StartCommand implements Callable<Integer> {
   }
 
   static int run(Map<String, String> flags, NodeServices services, PrintWriter out) {
-    EffectiveConfig config = Settings.read(flags, System.getenv(), Machine.measured());
+    EffectiveConfig config = ConfigLoader.read(flags, System.getenv(), Machine.measured());
     StopSignal signal = StopSignal.await();
     boolean serving = false;
     try {
-      NodeShell shell = NodeShell.start(config, services, Version.number(), out);
+      NodeShell shell = NodeShell.start(config, services, ProductVersion.number(), out);
       serving = true;
       signal.drains(shell);
       shell.awaitEnd();

@@ -1,7 +1,8 @@
 package io.vertikv.tools;
 
-import io.vertikv.tools.server.StoreReset;
-import io.vertikv.tools.server.UnsafeRecovery;
+import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.repair.StoreReset;
+import io.vertikv.server.repair.UnsafeRecovery;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;

@@ -1,5 +1,7 @@
 package io.vertikv.tools;
 
+import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.node.ProductVersion;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -21,7 +23,7 @@ final class VersionCommand implements Callable<Integer>, CommandLine.IVersionPro
 
   @Override
   public String[] getVersion() {
-    return new String[]{"VertiKV " + Version.number(), "Java " + Runtime.version() + ", "
+    return new String[]{"VertiKV " + ProductVersion.number(), "Java " + Runtime.version() + ", "
         + System.getProperty("os.name") + " "
         + System.getProperty("os.arch")};
   }

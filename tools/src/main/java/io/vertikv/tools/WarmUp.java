@@ -1,12 +1,14 @@
 package io.vertikv.tools;
 
-import io.vertikv.tools.config.EffectiveConfig;
-import io.vertikv.tools.config.Machine;
+import io.vertikv.server.config.EffectiveConfig;
+import io.vertikv.server.config.setting.Machine;
+import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.node.NodeServices;
+import io.vertikv.server.node.NodeShell;
+import io.vertikv.server.node.ProductVersion;
+import io.vertikv.server.node.StopSignal;
+import io.vertikv.server.node.WarmUpTraffic;
 import io.vertikv.tools.folder.Folders;
-import io.vertikv.tools.server.Exercise;
-import io.vertikv.tools.server.NodeServices;
-import io.vertikv.tools.server.NodeShell;
-import io.vertikv.tools.server.StopSignal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -42,11 +44,11 @@ final class WarmUp {
     List<String> start = List.of("start", "--port=0", "--admin-port=0", "--node-port=0", "--sync=never",
         "--data=" + data);
     Map<String, String> flags = PlainStart.flags(start.toArray(String[]::new)).orElseThrow();
-    EffectiveConfig config = Settings.read(flags, Map.of(), Machine.measured());
+    EffectiveConfig config = ConfigLoader.read(flags, Map.of(), Machine.measured());
     StopSignal signal = StopSignal.await();
-    NodeShell shell = NodeShell.start(config, services, Version.number(), out);
+    NodeShell shell = NodeShell.start(config, services, ProductVersion.number(), out);
     try {
-      Exercise.run(shell.listening());
+      WarmUpTraffic.run(shell.listening());
     } finally {
       shell.stop();
       signal.ignore();

@@ -3,10 +3,12 @@ package io.vertikv.tools;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.tools.config.ReferenceConfig;
-import io.vertikv.tools.server.NodeServices;
+import io.vertikv.server.config.ReferenceConfig;
+import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.node.NodeServices;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -61,8 +63,15 @@ class CommandsTest {
     assertEquals(ExitCode.USAGE, run());
   }
 
+  @Test
+  void aCommandThatDoesNotShipSaysWhereItIs() {
+    assertEquals(ExitCode.USAGE, run("sim", "--seeds", "3"));
+    assertEquals("vertikv: sim is not part of the distribution: run it with bin/vertikv of a source checkout\n",
+        err.toString());
+  }
+
   private int run(String... arguments) {
-    CommandLine commands = Commands.of(NodeServices.NONE);
+    CommandLine commands = Commands.of(NodeServices.NONE, List.of());
     commands.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
     return commands.execute(arguments);
   }

@@ -2,8 +2,9 @@ package io.vertikv.tools;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.vertikv.tools.config.NodeConfig;
-import io.vertikv.tools.server.NodeServices;
+import io.vertikv.server.config.NodeConfig;
+import io.vertikv.server.node.NodeServices;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ class PlainStartTest {
   void aPlainStartIsReadAsPicocliReadsIt(String line) {
     String[] arguments = line.split(" ");
     Map<String, String> usual = SettingOptions
-        .flags(Commands.of(NodeServices.NONE).parseArgs(arguments).subcommand());
+        .flags(Commands.of(NodeServices.NONE, List.of()).parseArgs(arguments).subcommand());
     assertEquals(Optional.of(usual), PlainStart.flags(arguments));
   }
 

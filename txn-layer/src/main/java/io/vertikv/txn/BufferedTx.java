@@ -21,9 +21,9 @@ public abstract class BufferedTx implements Tx {
   /** Of what was there before: what was written later into such a range stays. */
   private final List<KeyRange> deletedRanges = new ArrayList<>();
   /** Null: they stay as they are. */
-  private Settings settled;
+  private SharedSettings settled;
   private final List<Runnable> undo = new ArrayList<>();
-  private final Tally tally = new Tally();
+  private final AccessCounts tally = new AccessCounts();
   private final List<Runnable> following = new ArrayList<>(0);
 
   /** What the state has under the key, which lies in no deleted range; null: nothing. */
@@ -33,13 +33,13 @@ public abstract class BufferedTx implements Tx {
   protected abstract Cursor storedIn(KeyRange range, Direction direction);
 
   /** What the regions agreed on before. */
-  protected abstract Settings agreed();
+  protected abstract SharedSettings agreed();
 
   /** Told before a key is written. */
   protected abstract void writes(byte[] key);
 
   /** All keys that were written, in order; a null value: deleted. */
-  public final List<Overlay.Entry> written() {
+  public final List<OverlayCursor.Entry> written() {
     return entries(written);
   }
 
@@ -51,7 +51,7 @@ public abstract class BufferedTx implements Tx {
   }
 
   /** What the regions are to agree on; null: they go on as before. */
-  public final Settings settled() {
+  public final SharedSettings settled() {
     return settled;
   }
 
@@ -90,7 +90,7 @@ public abstract class BufferedTx implements Tx {
   }
 
   @Override
-  public final Tally tally() { return tally; }
+  public final AccessCounts tally() { return tally; }
 
   @Override
   public final byte[] get(byte[] key) {
@@ -122,19 +122,20 @@ public abstract class BufferedTx implements Tx {
   @Override
   public final Cursor scan(KeyRange wanted, Direction direction) {
     Cursor below = deletedRanges.isEmpty() ? storedIn(wanted, direction) : leftIn(wanted, direction);
-    List<Overlay.Entry> entries = entries(part(written, wanted));
+    List<OverlayCursor.Entry> entries = entries(part(written, wanted));
     if (entries.isEmpty()) return below;
-    return new Overlay(direction == Direction.FORWARD ? entries : entries.reversed(), below, direction);
+    return new OverlayCursor(direction == Direction.FORWARD ? entries : entries.reversed(), below, direction);
   }
 
   private Cursor leftIn(KeyRange wanted, Direction direction) {
     List<KeyRange> left = wanted.without(deletedRanges);
-    return new Pieces(direction == Direction.FORWARD ? left : left.reversed(), piece -> storedIn(piece, direction));
+    return new ChainedCursor(direction == Direction.FORWARD ? left : left.reversed(),
+        piece -> storedIn(piece, direction));
   }
 
-  private static List<Overlay.Entry> entries(NavigableMap<byte[], byte[]> written) {
-    List<Overlay.Entry> entries = new ArrayList<>(written.size());
-    written.forEach((key, value) -> entries.add(new Overlay.Entry(key, value == DELETED ? null : value)));
+  private static List<OverlayCursor.Entry> entries(NavigableMap<byte[], byte[]> written) {
+    List<OverlayCursor.Entry> entries = new ArrayList<>(written.size());
+    written.forEach((key, value) -> entries.add(new OverlayCursor.Entry(key, value == DELETED ? null : value)));
     return entries;
   }
 
@@ -158,11 +159,11 @@ public abstract class BufferedTx implements Tx {
   }
 
   @Override
-  public final Settings settings() { return settled == null ? agreed() : settled; }
+  public final SharedSettings settings() { return settled == null ? agreed() : settled; }
 
   @Override
-  public void settle(Settings next) {
-    Settings before = settled;
+  public void settle(SharedSettings next) {
+    SharedSettings before = settled;
     settled = next;
     undo.add(() -> settled = before);
   }

@@ -2,7 +2,7 @@ package io.vertikv.txn;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.txn.region.Waiter;
+import io.vertikv.txn.region.wait.Waiter;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -79,8 +79,8 @@ public interface Tx {
   }
 
   /** What all regions agree on, as far as this transaction has not changed it. */
-  default Settings settings() {
-    return Settings.NONE;
+  default SharedSettings settings() {
+    return SharedSettings.NONE;
   }
 
   /**
@@ -91,7 +91,7 @@ public interface Tx {
   }
 
   /** Changes {@link #settings}, in all regions at once; only in an operation that declared itself exclusive. */
-  default void settle(Settings next) {
+  default void settle(SharedSettings next) {
     throw new IllegalStateException("only who has all regions to himself changes what they agree on");
   }
 
@@ -195,7 +195,7 @@ public interface Tx {
   }
 
   /** Where what is come upon is counted; one that nobody reads, unless a transaction keeps its own. */
-  default Tally tally() {
-    return new Tally();
+  default AccessCounts tally() {
+    return new AccessCounts();
   }
 }

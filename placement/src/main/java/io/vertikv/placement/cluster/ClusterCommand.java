@@ -25,7 +25,7 @@ public sealed interface ClusterCommand {
   record ForgetStore(long store) implements ClusterCommand {}
 
   /** @param seenVersion of the configuration that the change was made for; 0: whatever it is */
-  record Configure(long seenVersion, Map<Setting, Long> changes) implements ClusterCommand {
+  record Configure(long seenVersion, Map<PlacementSetting, Long> changes) implements ClusterCommand {
     public Configure {
       changes = Map.copyOf(changes);
     }

@@ -149,7 +149,7 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
 
   /** The most that any rule asks for, or the settings. */
   public long replicasNeeded() {
-    long most = config.get(Setting.REPLICAS);
+    long most = config.get(PlacementSetting.REPLICAS);
     for (PlacementRule rule : rules.rules()) most = Math.max(most, rule.replicas());
     return most;
   }

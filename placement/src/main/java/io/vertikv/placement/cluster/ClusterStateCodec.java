@@ -99,7 +99,7 @@ public final class ClusterStateCodec {
 
   private static PlacementConfig config(ByteReader in) {
     long version = in.u64();
-    Map<Setting, Long> settings = StoredRecords.settings(in);
+    Map<PlacementSetting, Long> settings = StoredRecords.settings(in);
     List<String> levels = StoredRecords.words(in);
     int count = in.u8();
     Set<SchedulerName> paused = EnumSet.noneOf(SchedulerName.class);

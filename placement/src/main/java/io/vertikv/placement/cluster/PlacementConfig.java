@@ -22,17 +22,18 @@ public final class PlacementConfig {
   private static final int FIVE = 5;
 
   private final long version;
-  private final Map<Setting, Long> set;
+  private final Map<PlacementSetting, Long> set;
   private final List<String> labelLevels;
   private final Set<SchedulerName> paused;
-  private final long[] values = new long[Setting.values().length];
+  private final long[] values = new long[PlacementSetting.values().length];
 
   /**
    * @param labelLevels names of the labels that tell locations apart, the most distant first
    * @throws IllegalArgumentException when a value is out of its bounds or contradicts another
    */
-  public PlacementConfig(long version, Map<Setting, Long> set, List<String> labelLevels, Set<SchedulerName> paused) {
-    Map<Setting, Long> mine = new EnumMap<>(Setting.class);
+  public PlacementConfig(long version, Map<PlacementSetting, Long> set, List<String> labelLevels,
+      Set<SchedulerName> paused) {
+    Map<PlacementSetting, Long> mine = new EnumMap<>(PlacementSetting.class);
     mine.putAll(set);
     this.version = version;
     this.set = Collections.unmodifiableMap(mine);
@@ -40,43 +41,44 @@ public final class PlacementConfig {
     Set<SchedulerName> off = EnumSet.noneOf(SchedulerName.class);
     off.addAll(paused);
     this.paused = Collections.unmodifiableSet(off);
-    for (Setting setting : Setting.values()) values[setting.ordinal()] = mine.getOrDefault(setting, setting.standard());
+    for (PlacementSetting setting : PlacementSetting.values())
+      values[setting.ordinal()] = mine.getOrDefault(setting, setting.standard());
     Demand.requireLevels(labelLevels);
     mine.forEach(PlacementConfig::requireBounds);
-    requireLess(Setting.DISCONNECTED_AFTER_MILLIS, Setting.DOWN_AFTER_MILLIS);
-    requireLess(Setting.SLOW_STORE_RECOVERED_SCORE, Setting.SLOW_STORE_SCORE);
-    requireLess(Setting.MERGE_REGION_BYTES, Setting.SPLIT_REGION_BYTES);
-    requireLess(Setting.MERGE_REGION_KEYS, Setting.SPLIT_REGION_KEYS);
+    requireLess(PlacementSetting.DISCONNECTED_AFTER_MILLIS, PlacementSetting.DOWN_AFTER_MILLIS);
+    requireLess(PlacementSetting.SLOW_STORE_RECOVERED_SCORE, PlacementSetting.SLOW_STORE_SCORE);
+    requireLess(PlacementSetting.MERGE_REGION_BYTES, PlacementSetting.SPLIT_REGION_BYTES);
+    requireLess(PlacementSetting.MERGE_REGION_KEYS, PlacementSetting.SPLIT_REGION_KEYS);
   }
 
   /** Of a new cluster: of three founders any one may die, of five any two. */
   static PlacementConfig founded(int stores) {
-    long replicas = stores >= FIVE ? FIVE : Math.min(stores, Setting.REPLICAS.standard());
-    return replicas == Setting.REPLICAS.standard()
+    long replicas = stores >= FIVE ? FIVE : Math.min(stores, PlacementSetting.REPLICAS.standard());
+    return replicas == PlacementSetting.REPLICAS.standard()
         ? STANDARD
-        : new PlacementConfig(1, Map.of(Setting.REPLICAS, replicas), STANDARD.labelLevels, STANDARD.paused);
+        : new PlacementConfig(1, Map.of(PlacementSetting.REPLICAS, replicas), STANDARD.labelLevels, STANDARD.paused);
   }
 
-  private static void requireBounds(Setting setting, long value) {
+  private static void requireBounds(PlacementSetting setting, long value) {
     if (value < setting.least() || value > setting.most()) {
       throw new IllegalArgumentException(
           setting.label() + " must be from " + setting.least() + " to " + setting.most() + ": " + value);
     }
   }
 
-  private void requireLess(Setting less, Setting more) {
+  private void requireLess(PlacementSetting less, PlacementSetting more) {
     if (get(less) >= get(more)) {
       throw new IllegalArgumentException(
           less.label() + " (" + get(less) + ") must be less than " + more.label() + " (" + get(more) + ")");
     }
   }
 
-  public long get(Setting setting) { return values[setting.ordinal()]; }
+  public long get(PlacementSetting setting) { return values[setting.ordinal()]; }
 
   public long version() { return version; }
 
   /** What was set, as opposed to what is so by default. */
-  public Map<Setting, Long> set() {
+  public Map<PlacementSetting, Long> set() {
     return set;
   }
 
@@ -92,14 +94,14 @@ public final class PlacementConfig {
   }
 
   /** The version after, with these changed. */
-  public PlacementConfig with(Map<Setting, Long> changes) {
-    Map<Setting, Long> more = new EnumMap<>(Setting.class);
+  public PlacementConfig with(Map<PlacementSetting, Long> changes) {
+    Map<PlacementSetting, Long> more = new EnumMap<>(PlacementSetting.class);
     more.putAll(set);
     more.putAll(changes);
     return new PlacementConfig(version + 1, more, labelLevels, paused);
   }
 
-  public PlacementConfig with(Setting setting, long value) { return with(Map.of(setting, value)); }
+  public PlacementConfig with(PlacementSetting setting, long value) { return with(Map.of(setting, value)); }
 
   public PlacementConfig withLevels(List<String> levels) {
     return new PlacementConfig(version + 1, set, levels, paused);

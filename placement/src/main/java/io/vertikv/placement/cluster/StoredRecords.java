@@ -71,16 +71,16 @@ final class StoredRecords {
     return ids;
   }
 
-  static void write(Map<Setting, Long> settings, ByteWriter out) {
+  static void write(Map<PlacementSetting, Long> settings, ByteWriter out) {
     Map<Integer, Long> byCode = new TreeMap<>();
     settings.forEach((setting, value) -> byCode.put(setting.code(), value));
     out.u8(byCode.size());
     byCode.forEach((code, value) -> out.u16(code).varint(value));
   }
 
-  static Map<Setting, Long> settings(ByteReader in) {
+  static Map<PlacementSetting, Long> settings(ByteReader in) {
     int count = in.u8();
-    Map<Setting, Long> settings = new EnumMap<>(Setting.class);
+    Map<PlacementSetting, Long> settings = new EnumMap<>(PlacementSetting.class);
     for (int i = 0; i < count; i++) settings.put(setting(in.u16()), in.varint());
     if (settings.size() != count) throw new MalformedBytes("a setting is named twice");
     return settings;
@@ -100,8 +100,8 @@ final class StoredRecords {
     throw new MalformedBytes("scheduler " + code);
   }
 
-  private static Setting setting(int code) {
-    for (Setting setting : Setting.values()) if (setting.code() == code) return setting;
+  private static PlacementSetting setting(int code) {
+    for (PlacementSetting setting : PlacementSetting.values()) if (setting.code() == code) return setting;
     throw new MalformedBytes("setting " + code);
   }
 

@@ -1,6 +1,6 @@
 package io.vertikv.placement.driver;
 
-import io.vertikv.placement.cluster.Setting;
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.scheduler.ClusterView;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.RegionTable;
@@ -41,7 +41,7 @@ final class Patrol {
     }
     long passed = view.now() - lastMillis;
     lastMillis = view.now();
-    long share = regions.size() * passed / view.get(Setting.PATROL_MILLIS);
+    long share = regions.size() * passed / view.get(PlacementSetting.PATROL_MILLIS);
     walk(regions, Math.min(Math.clamp(share, BATCH_MIN, BATCH_MAX), regions.size()), batch);
     return batch;
   }

@@ -2,22 +2,22 @@ package io.vertikv.placement.driver;
 
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterState;
-import io.vertikv.placement.cluster.Setting;
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.operator.AddOutcome;
 import io.vertikv.placement.operator.IdPool;
+import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.OperatorKind;
 import io.vertikv.placement.operator.OperatorTable;
 import io.vertikv.placement.operator.Order;
 import io.vertikv.placement.operator.Proposal;
-import io.vertikv.placement.operator.Wish;
 import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.scheduler.ClusterView;
-import io.vertikv.placement.topology.Admission;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.RegionTable;
+import io.vertikv.placement.topology.ReportOutcome;
 import io.vertikv.placement.topology.StoreEntry;
 import io.vertikv.placement.topology.StoreTable;
 import java.util.List;
@@ -40,10 +40,10 @@ public final class PlacementDriver {
   private final StoreTable stores = new StoreTable();
   private final RegionTable regions = new RegionTable(stores);
   private final OperatorTable operators;
-  private final Housekeeping housekeeping = new Housekeeping();
+  private final StoreTransitions housekeeping = new StoreTransitions();
   private final RandomGenerator random;
   private final long beganMillis;
-  private final Rounds rounds;
+  private final SchedulerRounds rounds;
   private ClusterState record;
   private ClusterView view;
   private boolean collecting = true;
@@ -53,13 +53,13 @@ public final class PlacementDriver {
     this.record = record;
     this.random = random;
     this.beganMillis = now;
-    this.rounds = new Rounds(now);
+    this.rounds = new SchedulerRounds(now);
     stores.onRecord(record, now);
     this.view = viewAt(now);
   }
 
   private ClusterView viewAt(long now) {
-    return new ClusterView(record, new ClusterView.Beliefs(stores, regions, operators), rounds::isSlow, random, now);
+    return new ClusterView(record, new ClusterView.SoftTables(stores, regions, operators), rounds::isSlow, random, now);
   }
 
   /** What the log holds has changed. */
@@ -82,9 +82,9 @@ public final class PlacementDriver {
   }
 
   public RegionAnswer heard(RegionReport report, long now) {
-    return switch (regions.admit(report, record.config().get(Setting.QUERY_COST_BYTES), now)) {
-      case Admission.Stale stale -> new RegionAnswer.Stale(stale.known());
-      case Admission.Believed believed -> {
+    return switch (regions.admit(report, record.config().get(PlacementSetting.QUERY_COST_BYTES), now)) {
+      case ReportOutcome.Stale stale -> new RegionAnswer.Stale(stale.known());
+      case ReportOutcome.Accepted believed -> {
         RegionEntry region = believed.entry();
         for (RegionEntry old : believed.superseded()) operators.gone(old.id(), region, now);
         if (believed.changed() || drawsAttention(region)) rounds.patrol().suspect(region.id());
@@ -95,29 +95,29 @@ public final class PlacementDriver {
   }
 
   private boolean drawsAttention(RegionEntry region) {
-    return !region.health().good() || region.bytes() > record.config().get(Setting.SPLIT_REGION_BYTES)
-        || region.keys() > record.config().get(Setting.SPLIT_REGION_KEYS)
-        || region.load() >= record.config().get(Setting.SPLIT_LOAD);
+    return !region.health().good() || region.bytes() > record.config().get(PlacementSetting.SPLIT_REGION_BYTES)
+        || region.keys() > record.config().get(PlacementSetting.SPLIT_REGION_KEYS)
+        || region.load() >= record.config().get(PlacementSetting.SPLIT_LOAD);
   }
 
-  public Turn tick(long now) {
+  public TickResult tick(long now) {
     view = viewAt(now);
     collecting = collecting && !complete(now);
     if (collecting) rounds.collecting();
     else rounds.turn(view);
     List<Order> orders = operators.tick(record.config(), now);
     List<ClusterCommand> wishes = housekeeping.wishes(view, !collecting);
-    return new Turn(wishes, orders);
+    return new TickResult(wishes, orders);
   }
 
   /** Ids come first: without them a repair would have to stand back behind what needs none. */
   private boolean complete(long now) {
     if (operators.ids().left() == 0 && record.config().runsAny()) return false;
-    return now - beganMillis >= record.config().get(Setting.COLLECT_MILLIS_MAX) || regions.gaps() == 0;
+    return now - beganMillis >= record.config().get(PlacementSetting.COLLECT_MILLIS_MAX) || regions.gaps() == 0;
   }
 
   /** Something that an operator wants; limits do not apply, what is unsafe is refused all the same. */
-  public AddOutcome submit(long region, Wish wish, String reason, long now) {
+  public AddOutcome submit(long region, OperatorGoal wish, String reason, long now) {
     return operators.add(new Proposal(region, OperatorKind.ADMIN, wish, reason), record.config(), now);
   }
 
@@ -127,8 +127,8 @@ public final class PlacementDriver {
   }
 
   /** For questions; valid until the next call of anything else. */
-  public Overview overview(long now) {
-    return new Overview(viewAt(now), rounds, collecting);
+  public PlacementQueries overview(long now) {
+    return new PlacementQueries(viewAt(now), rounds, collecting);
   }
 
   private double leaderCost(long store) {

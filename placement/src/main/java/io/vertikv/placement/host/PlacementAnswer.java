@@ -22,7 +22,7 @@ public sealed interface PlacementAnswer {
   record Done() implements PlacementAnswer {}
 
   /** To a question. */
-  record Told(String text) implements PlacementAnswer {}
+  record Text(String text) implements PlacementAnswer {}
 
   /** Ask there; 0: no leader is known. */
   record Elsewhere(long leaderStore) implements PlacementAnswer {}

@@ -24,24 +24,24 @@ public final class PlacementClient {
    * @param leaderStore as this store's replica of the group knows, 0: it does not
    * @param others whom to ask then: another one each time, 0: nobody
    */
-  public record Seat(long self, LongSupplier leaderStore, LongSupplier others) {}
+  public record LeaderHints(long self, LongSupplier leaderStore, LongSupplier others) {}
 
   private final Loop loop;
   private final Transport transport;
-  private final Seat seat;
-  private final PlacementClerk local;
+  private final LeaderHints identity;
+  private final PlacementHandler local;
   private long lastLeader;
 
-  public PlacementClient(Loop loop, Transport transport, Seat seat, PlacementClerk local) {
+  public PlacementClient(Loop loop, Transport transport, LeaderHints identity, PlacementHandler local) {
     this.loop = loop;
     this.transport = transport;
-    this.seat = seat;
+    this.identity = identity;
     this.local = local;
   }
 
   /** As this store's replica of the group knows; 0: it does not. */
   public long leaderStore() {
-    return seat.leaderStore.getAsLong();
+    return identity.leaderStore.getAsLong();
   }
 
   /** @param done hears once, on the loop, maybe before this returns; never {@link PlacementAnswer.Elsewhere} */
@@ -50,11 +50,11 @@ public final class PlacementClient {
   }
 
   private long store() {
-    long known = seat.leaderStore.getAsLong();
+    long known = identity.leaderStore.getAsLong();
     if (known != 0) return known;
     if (lastLeader != 0) return lastLeader;
-    long other = seat.others.getAsLong();
-    return other != 0 ? other : seat.self;
+    long other = identity.others.getAsLong();
+    return other != 0 ? other : identity.self;
   }
 
   private void ask(PlacementRequest request, long deadlineNanos, long store, boolean mayRedirect,
@@ -71,13 +71,13 @@ public final class PlacementClient {
           lastLeader = 0;
           done.accept(later);
         }
-        case PlacementAnswer.OfStore _,PlacementAnswer.OfRegions _,PlacementAnswer.Done _,PlacementAnswer.Told _,PlacementAnswer.Refused _ -> {
+        case PlacementAnswer.OfStore _,PlacementAnswer.OfRegions _,PlacementAnswer.Done _,PlacementAnswer.Text _,PlacementAnswer.Refused _ -> {
           lastLeader = store;
           done.accept(answer);
         }
       }
     };
-    if (store == seat.self) local.answer(request, heard);
+    if (store == identity.self) local.answer(request, heard);
     else send(store, request, deadlineNanos, heard);
   }
 
@@ -111,7 +111,7 @@ public final class PlacementClient {
       for (int from = 0; from < all.size(); from += PlacementRequest.BATCH_MAX) {
         PlacementRequest batch = new PlacementRequest.Orders(
             all.subList(from, Math.min(all.size(), from + PlacementRequest.BATCH_MAX)));
-        if (store == seat.self) local.answer(batch, answer -> {});
+        if (store == identity.self) local.answer(batch, answer -> {});
         else send(store, batch, deadlineNanos, answer -> {});
       }
     });

@@ -8,13 +8,13 @@ import io.vertikv.placement.cluster.CommandOutcome;
 import io.vertikv.placement.cluster.CommandResult;
 import io.vertikv.placement.cluster.GcBarrier;
 import io.vertikv.placement.cluster.StoreRecord;
-import io.vertikv.placement.driver.Overview;
 import io.vertikv.placement.driver.PlacementDriver;
+import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.driver.RegionAnswer;
-import io.vertikv.placement.driver.Turn;
+import io.vertikv.placement.driver.TickResult;
 import io.vertikv.placement.operator.AddOutcome;
+import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.Order;
-import io.vertikv.placement.operator.Wish;
 import io.vertikv.placement.report.RegionReport;
 import io.vertikv.store.loop.Loop;
 import java.util.ArrayList;
@@ -109,19 +109,19 @@ public final class PlacementHost implements ClusterWatcher {
   }
 
   /** What an operator wants done with a region; empty where the group is not led. */
-  public Optional<AddOutcome> submit(long region, Wish wish, String reason) {
+  public Optional<AddOutcome> submit(long region, OperatorGoal wish, String reason) {
     return driver == null ? Optional.empty() : Optional.of(driver.submit(region, wish, reason, nowMillis()));
   }
 
   /** Empty where the group is not led. Valid until the next call of anything else. */
-  public Optional<Overview> overview() {
+  public Optional<PlacementQueries> overview() {
     return driver == null ? Optional.empty() : Optional.of(driver.overview(nowMillis()));
   }
 
   /** @param send takes what is to be done to the stores that lead the regions */
   public void everySecond(Consumer<List<Order>> send) {
     if (driver == null) return;
-    Turn turn = driver.tick(nowMillis());
+    TickResult turn = driver.tick(nowMillis());
     PlacementDriver asking = driver;
     for (ClusterCommand wish : turn.commands()) log.propose(wish, outcome -> heardBack(asking, wish, outcome));
     if (!turn.orders().isEmpty()) send.accept(turn.orders());

@@ -1,9 +1,9 @@
 package io.vertikv.placement.host;
 
 import io.vertikv.placement.cluster.PlacementConfig;
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
-import io.vertikv.placement.cluster.Setting;
-import io.vertikv.placement.driver.Overview;
+import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.driver.StoreStatus;
 import io.vertikv.placement.rule.Isolation;
 import io.vertikv.placement.topology.StoreState;
@@ -12,8 +12,8 @@ import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.progress.ProgressState;
 import io.vertikv.raft.ready.ProposeOutcome;
-import io.vertikv.store.group.PeerAddresses;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.group.member.PeerAddresses;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the placement group itself whole, as {@code replica-repair} keeps regions, and while that runs: as many voters as
- * {@link Setting#REPLICAS} says, on stores that live and stay. Asked once a second where the group is led. Every change is found from
+ * {@link PlacementSetting#REPLICAS} says, on stores that live and stay. Asked once a second where the group is led. Every change is found from
  * the group as it is, so that the next leader goes on where this one ended.
  *
  * <pre>
@@ -59,10 +59,10 @@ public final class PlacementRepair {
   }
 
   /** On the loop of the group, where it is led. */
-  public void everySecond(Overview cluster) {
+  public void everySecond(PlacementQueries cluster) {
     PlacementConfig config = cluster.record().config();
     if (!group.leads() || cluster.collecting()) return;
-    Look look = new Look(group.status(), group.addresses(), cluster.stores(), config);
+    Inspection look = new Inspection(group.status(), group.addresses(), cluster.stores(), config);
     Optional<Step> next = config.runs(SchedulerName.REPLICA_REPAIR) ? look.next(this::freePeerOn) : Optional.empty();
     if (next.isEmpty() && config.runs(SchedulerName.EVICT_LEADERS)) next = look.evict();
     if (next.isEmpty()) return;
@@ -81,7 +81,7 @@ public final class PlacementRepair {
   }
 
   /** The group, as its leader sees it, and the stores at one moment. */
-  static final class Look {
+  static final class Inspection {
     private final RaftStatus status;
     private final PeerAddresses addresses;
     private final Map<Long, StoreStatus> stores = new HashMap<>();
@@ -90,11 +90,11 @@ public final class PlacementRepair {
     private final List<Long> good = new ArrayList<>();
     private final List<Long> lost = new ArrayList<>();
 
-    Look(RaftStatus status, PeerAddresses addresses, List<StoreStatus> known, PlacementConfig config) {
+    Inspection(RaftStatus status, PeerAddresses addresses, List<StoreStatus> known, PlacementConfig config) {
       this.status = status;
       this.addresses = addresses;
       for (StoreStatus store : known) stores.put(store.record().id(), store);
-      wanted = config.get(Setting.REPLICAS);
+      wanted = config.get(PlacementSetting.REPLICAS);
       levels = config.labelLevels();
       Membership now = status.membership();
       for (int i = 0; i < now.voters().size(); i++) {

@@ -106,7 +106,7 @@ public final class PlacementWire {
         for (RegionAnswer each : of.answers()) AnswerCodec.write(each, out);
       }
       case PlacementAnswer.Done _ -> out.u8(DONE);
-      case PlacementAnswer.Told told -> text(told.text(), out.u8(TOLD));
+      case PlacementAnswer.Text told -> text(told.text(), out.u8(TOLD));
       case PlacementAnswer.Elsewhere elsewhere -> out.u8(ELSEWHERE).u64(elsewhere.leaderStore());
       case PlacementAnswer.Refused refused -> text(refused.reason(), out.u8(REFUSED));
       case PlacementAnswer.NotNow later -> text(later.reason(), out.u8(NOT_NOW));
@@ -122,7 +122,7 @@ public final class PlacementWire {
       case OF_STORE -> new PlacementAnswer.OfStore(in.u64(), AnswerCodec.storeAnswer(in), in.u64());
       case OF_REGIONS -> new PlacementAnswer.OfRegions(in.u64(), list(in, AnswerCodec::regionAnswer));
       case DONE -> new PlacementAnswer.Done();
-      case TOLD -> new PlacementAnswer.Told(text(in));
+      case TOLD -> new PlacementAnswer.Text(text(in));
       case ELSEWHERE -> new PlacementAnswer.Elsewhere(in.u64());
       case REFUSED -> new PlacementAnswer.Refused(text(in));
       case NOT_NOW -> new PlacementAnswer.NotNow(text(in));

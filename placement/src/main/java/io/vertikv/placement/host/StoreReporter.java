@@ -67,7 +67,7 @@ public final class StoreReporter {
     void keepFrom(long ts);
   }
 
-  private record Told(RegionReport report, long millis) {
+  private record SentReport(RegionReport report, long millis) {
     boolean same(RegionReport now) {
       return report.region().equals(now.region()) && report.leader().equals(now.leader())
           && report.health().equals(now.health()) && near(report.size().bytes(), now.size().bytes())
@@ -86,7 +86,7 @@ public final class StoreReporter {
   private final Loop loop;
   private final PlacementClient client;
   private final Facts facts;
-  private final Map<Long, Told> told = new HashMap<>();
+  private final Map<Long, SentReport> told = new HashMap<>();
   /** Of the leader that has heard what was told; 0: none has. */
   private long term;
   /** Nobody knows what has been told: all regions are looked at. */
@@ -193,7 +193,7 @@ public final class StoreReporter {
         continue;
       }
       region.flow().of(report.leader().term(), report.region().epoch().version(), nowMillis);
-      Told before = told.get(region.id());
+      SentReport before = told.get(region.id());
       boolean isDue = before == null || !before.same(report) || nowMillis - before.millis >= REGION_MILLIS
           || region.flow().isBusy(nowMillis);
       if (isDue) due.add(new Due(region, report, before == null ? 0 : before.millis));
@@ -223,7 +223,7 @@ public final class StoreReporter {
     List<Order> orders = new ArrayList<>();
     for (int i = 0; i < Math.min(reports.size(), said.size()); i++) {
       RegionReport report = reports.get(i);
-      told.put(report.region().id(), new Told(report, millis));
+      told.put(report.region().id(), new SentReport(report, millis));
       switch (said.get(i)) {
         case RegionAnswer.Nothing _ -> {}
         case RegionAnswer.Do(Order order) -> orders.add(order);

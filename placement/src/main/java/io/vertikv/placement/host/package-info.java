@@ -1,6 +1,6 @@
 /**
  * The placement driver among stores. {@link io.vertikv.placement.host.PlacementHost} holds it where the placement group is
- * led, {@link io.vertikv.placement.host.PlacementClerk} answers for it, {@link io.vertikv.placement.host.PlacementClient} finds
+ * led, {@link io.vertikv.placement.host.PlacementHandler} answers for it, {@link io.vertikv.placement.host.PlacementClient} finds
  * it, and {@link io.vertikv.placement.host.StoreReporter} tells it of each store and of the regions led there, and does what it
  * orders, by {@link io.vertikv.placement.host.RegionReplica}. Bytes: {@link io.vertikv.placement.host.PlacementWire}.
  *

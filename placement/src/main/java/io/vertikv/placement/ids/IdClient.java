@@ -42,10 +42,10 @@ public final class IdClient {
    *        {@link IdOutcome.Unavailable}
    */
   public void allocate(RequestKey key, long deadlineNanos, Consumer<IdOutcome> done) {
-    new Wish(key, deadlineNanos, done).begin();
+    new IdRequest(key, deadlineNanos, done).begin();
   }
 
-  private final class Wish implements Consumer<IdOutcome> {
+  private final class IdRequest implements Consumer<IdOutcome> {
     private final RequestKey key;
     private final long deadlineNanos;
     private final Consumer<IdOutcome> done;
@@ -56,7 +56,7 @@ public final class IdClient {
     private boolean inDoubt;
     private boolean finished;
 
-    Wish(RequestKey key, long deadlineNanos, Consumer<IdOutcome> done) {
+    IdRequest(RequestKey key, long deadlineNanos, Consumer<IdOutcome> done) {
       this.key = key;
       this.deadlineNanos = deadlineNanos;
       this.done = done;

@@ -1,12 +1,12 @@
 package io.vertikv.placement.ids;
 
 import io.vertikv.store.bytes.MalformedBytes;
-import io.vertikv.store.rpc.RequestDesk;
+import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import java.util.function.Consumer;
 
 /** Answers other stores' wishes for ids, on the loop of the source. */
-public final class IdServer implements RequestDesk.Clerk {
+public final class IdServer implements RequestDispatcher.RequestHandler {
   private final IdSource ids;
   private final Transport transport;
 

@@ -1,7 +1,7 @@
 package io.vertikv.placement.operator;
 
 import io.vertikv.placement.cluster.PlacementConfig;
-import io.vertikv.placement.cluster.Setting;
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.report.RegionPeers;
@@ -32,7 +32,7 @@ public final class Operator {
   private RegionPeers before;
   private OperatorStatus status = OperatorStatus.RUNNING;
   private long endedMillis;
-  /** As counted in {@link InFlight}, to be taken out as it was put in. */
+  /** As counted in {@code InFlight}, to be taken out as it was put in. */
   List<Influence> counted = List.of();
   Weight weight;
 
@@ -52,7 +52,7 @@ public final class Operator {
 
   public OperatorKind kind() { return proposal.kind(); }
 
-  public Wish wish() { return proposal.wish(); }
+  public OperatorGoal wish() { return proposal.wish(); }
 
   public String reason() { return proposal.reason(); }
 
@@ -177,7 +177,8 @@ public final class Operator {
     Step step = steps.get(index);
     boolean slow = step instanceof Step.AddLearner || step instanceof Step.MergeInto
         || step instanceof Step.AcceptMerge;
-    return now - stepMillis > config.get(slow ? Setting.MOVE_STEP_MILLIS_MAX : Setting.QUICK_STEP_MILLIS_MAX);
+    return now - stepMillis > config
+        .get(slow ? PlacementSetting.MOVE_STEP_MILLIS_MAX : PlacementSetting.QUICK_STEP_MILLIS_MAX);
   }
 
   /** What is yet to change, seen from what the region is now: what has happened is in the sums of the stores already. */

@@ -23,47 +23,49 @@ final class OperatorBuilder {
     this.leaderCost = leaderCost;
   }
 
-  BuildOutcome build(Wish wish, RegionEntry region) {
+  BuildOutcome build(OperatorGoal wish, RegionEntry region) {
     if (!ids.has(idsFor(wish, region))) return new BuildOutcome.NotBuilt(Reason.NO_IDS);
-    if (region.peers().isJoint() != wish instanceof Wish.FinishJoint) {
+    if (region.peers().isJoint() != wish instanceof OperatorGoal.FinishJoint) {
       return new BuildOutcome.NotBuilt(Reason.REGION_UNHEALTHY);
     }
     return switch (wish) {
-      case Wish.AddReplica add -> add(add, region);
-      case Wish.ReplaceReplica replace -> replace(replace, region);
-      case Wish.RemoveReplica remove -> remove(remove, region);
-      case Wish.PromoteReplica promote -> promote(promote, region);
-      case Wish.MoveLeader move -> moveLeader(move, region);
-      case Wish.FinishJoint _ -> finishJoint(region);
-      case Wish.SplitRegion split -> built(new Step.Split(split.by(), split.keys(), parts(split.pieces() - 1, region)));
-      case Wish.MergeInto merge -> new BuildOutcome.Built(List.of(new Step.MergeInto(merge.target())),
+      case OperatorGoal.AddReplica add -> add(add, region);
+      case OperatorGoal.ReplaceReplica replace -> replace(replace, region);
+      case OperatorGoal.RemoveReplica remove -> remove(remove, region);
+      case OperatorGoal.PromoteReplica promote -> promote(promote, region);
+      case OperatorGoal.MoveLeader move -> moveLeader(move, region);
+      case OperatorGoal.FinishJoint _ -> finishJoint(region);
+      case OperatorGoal.SplitRegion split ->
+        built(new Step.Split(split.by(), split.keys(), parts(split.pieces() - 1, region)));
+      case OperatorGoal.MergeInto merge -> new BuildOutcome.Built(List.of(new Step.MergeInto(merge.target())),
           List.of(new Step.AcceptMerge(region.id())));
     };
   }
 
-  private static int idsFor(Wish wish, RegionEntry region) {
+  private static int idsFor(OperatorGoal wish, RegionEntry region) {
     return switch (wish) {
-      case Wish.AddReplica _,Wish.ReplaceReplica _ -> 1;
-      case Wish.SplitRegion split -> (split.pieces() - 1) * (1 + region.peers().size());
-      case Wish.RemoveReplica _,Wish.PromoteReplica _,Wish.MoveLeader _,Wish.FinishJoint _,Wish.MergeInto _ -> 0;
+      case OperatorGoal.AddReplica _,OperatorGoal.ReplaceReplica _ -> 1;
+      case OperatorGoal.SplitRegion split -> (split.pieces() - 1) * (1 + region.peers().size());
+      case OperatorGoal.RemoveReplica _,OperatorGoal.PromoteReplica _,OperatorGoal.MoveLeader _,OperatorGoal.FinishJoint _,OperatorGoal.MergeInto _ ->
+        0;
     };
   }
 
   private static BuildOutcome built(Step... steps) { return new BuildOutcome.Built(List.of(steps), List.of()); }
 
-  private BuildOutcome add(Wish.AddReplica wish, RegionEntry region) {
+  private BuildOutcome add(OperatorGoal.AddReplica wish, RegionEntry region) {
     if (region.peers().onStore(wish.store()) != null) return UNSAFE;
     long peer = ids.take();
     Step added = new Step.AddLearner(peer, wish.store());
     return wish.voter() ? built(added, new Step.Promote(peer)) : built(added);
   }
 
-  private BuildOutcome promote(Wish.PromoteReplica wish, RegionEntry region) {
+  private BuildOutcome promote(OperatorGoal.PromoteReplica wish, RegionEntry region) {
     RegionPeer peer = region.peers().onStore(wish.store());
     return peer == null || peer.role() != PeerRole.LEARNER ? UNSAFE : built(new Step.Promote(peer.id()));
   }
 
-  private BuildOutcome moveLeader(Wish.MoveLeader wish, RegionEntry region) {
+  private BuildOutcome moveLeader(OperatorGoal.MoveLeader wish, RegionEntry region) {
     RegionPeer peer = region.peers().onStore(wish.toStore());
     boolean can = peer != null && peer.role() == PeerRole.VOTER && region.health().good(peer.id());
     return can && peer.id() != region.leader().id() ? built(new Step.TransferLeader(peer.id())) : UNSAFE;
@@ -75,7 +77,7 @@ final class OperatorBuilder {
     return next == null ? UNSAFE : built(new Step.TransferLeader(next.id()), new Step.LeaveJoint());
   }
 
-  private BuildOutcome remove(Wish.RemoveReplica wish, RegionEntry region) {
+  private BuildOutcome remove(OperatorGoal.RemoveReplica wish, RegionEntry region) {
     RegionPeer old = region.peers().onStore(wish.store());
     if (old == null || old.role() == PeerRole.VOTER && region.peers().voters() == 1) return UNSAFE;
     if (old.id() != region.leader().id()) return built(new Step.RemovePeer(old.id()));
@@ -83,7 +85,7 @@ final class OperatorBuilder {
     return next == null ? UNSAFE : built(new Step.TransferLeader(next.id()), new Step.RemovePeer(old.id()));
   }
 
-  private BuildOutcome replace(Wish.ReplaceReplica wish, RegionEntry region) {
+  private BuildOutcome replace(OperatorGoal.ReplaceReplica wish, RegionEntry region) {
     RegionPeer old = region.peers().onStore(wish.fromStore());
     if (old == null || region.peers().onStore(wish.toStore()) != null) return UNSAFE;
     boolean leads = old.id() == region.leader().id();

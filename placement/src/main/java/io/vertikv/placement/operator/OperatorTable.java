@@ -1,7 +1,7 @@
 package io.vertikv.placement.operator;
 
 import io.vertikv.placement.cluster.PlacementConfig;
-import io.vertikv.placement.cluster.Setting;
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.topology.InFlight;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.RegionTable;
@@ -74,18 +74,20 @@ public final class OperatorTable {
 
   /** Why the store takes no new replica at the moment, or null. */
   public Reason takesNone(StoreEntry store, PlacementConfig config, long now) {
-    if (store.inFlight().adding() >= config.get(Setting.STORE_ADDING_MAX)) return Reason.ADDING_LIMIT;
-    return store.inFlight().adds().has(config.get(Setting.STORE_ADDS_PER_MINUTE), now) ? null : Reason.ADD_RATE;
+    if (store.inFlight().adding() >= config.get(PlacementSetting.STORE_ADDING_MAX)) return Reason.ADDING_LIMIT;
+    return store.inFlight().adds().has(config.get(PlacementSetting.STORE_ADDS_PER_MINUTE), now)
+        ? null
+        : Reason.ADD_RATE;
   }
 
   public boolean mayGive(StoreEntry store, PlacementConfig config, long now) {
-    return store.inFlight().removes().has(config.get(Setting.STORE_REMOVES_PER_MINUTE), now);
+    return store.inFlight().removes().has(config.get(PlacementSetting.STORE_REMOVES_PER_MINUTE), now);
   }
 
   public AddOutcome add(Proposal proposal, PlacementConfig config, long now) {
     RegionEntry region = regions.get(proposal.region());
     if (region == null) return new AddOutcome.NotAdded(Reason.NO_SUCH_REGION);
-    RegionEntry target = proposal.wish() instanceof Wish.MergeInto merge ? regions.get(merge.target()) : null;
+    RegionEntry target = proposal.wish() instanceof OperatorGoal.MergeInto merge ? regions.get(merge.target()) : null;
     Reason no = refusal(proposal, region, target, config, now);
     if (no != null) return new AddOutcome.NotAdded(no);
     return switch (builder.build(proposal.wish(), region)) {
@@ -104,30 +106,30 @@ public final class OperatorTable {
   private Reason refusal(Proposal proposal, RegionEntry region, RegionEntry target, PlacementConfig config, long now) {
     if (busy(proposal.region())) return Reason.REGION_BUSY;
     if (full(proposal.kind(), config)) return Reason.OPERATOR_LIMIT;
-    if (proposal.wish() instanceof Wish.MergeInto) {
+    if (proposal.wish() instanceof OperatorGoal.MergeInto) {
       if (target == null) return Reason.NO_SUCH_REGION;
       if (busy(target.id())) return Reason.REGION_BUSY;
     }
     if (unknownStore(proposal.wish())) return Reason.NO_TARGET;
     if (proposal.kind() == OperatorKind.ADMIN) return null;
     return switch (proposal.wish()) {
-      case Wish.AddReplica add -> takesNone(stores.get(add.store()), config, now);
-      case Wish.ReplaceReplica replace -> {
+      case OperatorGoal.AddReplica add -> takesNone(stores.get(add.store()), config, now);
+      case OperatorGoal.ReplaceReplica replace -> {
         boolean spared = proposal.kind() == OperatorKind.REGION
             && !mayGive(stores.get(replace.fromStore()), config, now);
         yield spared ? Reason.REMOVE_RATE : takesNone(stores.get(replace.toStore()), config, now);
       }
-      case Wish.RemoveReplica _,Wish.PromoteReplica _,Wish.MoveLeader _,Wish.FinishJoint _,Wish.SplitRegion _,Wish.MergeInto _ ->
+      case OperatorGoal.RemoveReplica _,OperatorGoal.PromoteReplica _,OperatorGoal.MoveLeader _,OperatorGoal.FinishJoint _,OperatorGoal.SplitRegion _,OperatorGoal.MergeInto _ ->
         null;
     };
   }
 
-  private boolean unknownStore(Wish wish) {
+  private boolean unknownStore(OperatorGoal wish) {
     return switch (wish) {
-      case Wish.AddReplica add -> stores.get(add.store()) == null;
-      case Wish.ReplaceReplica replace ->
+      case OperatorGoal.AddReplica add -> stores.get(add.store()) == null;
+      case OperatorGoal.ReplaceReplica replace ->
         stores.get(replace.toStore()) == null || stores.get(replace.fromStore()) == null;
-      case Wish.RemoveReplica _,Wish.PromoteReplica _,Wish.MoveLeader _,Wish.FinishJoint _,Wish.SplitRegion _,Wish.MergeInto _ ->
+      case OperatorGoal.RemoveReplica _,OperatorGoal.PromoteReplica _,OperatorGoal.MoveLeader _,OperatorGoal.FinishJoint _,OperatorGoal.SplitRegion _,OperatorGoal.MergeInto _ ->
         false;
     };
   }
@@ -142,9 +144,9 @@ public final class OperatorTable {
 
   private void spend(Operator operator, RegionEntry region, PlacementConfig config, long now) {
     long to = operator.addsTo();
-    if (to != 0) inFlight(to).adds().take(config.get(Setting.STORE_ADDS_PER_MINUTE), now);
+    if (to != 0) inFlight(to).adds().take(config.get(PlacementSetting.STORE_ADDS_PER_MINUTE), now);
     long from = operator.removesFrom(region);
-    if (from != 0) inFlight(from).removes().take(config.get(Setting.STORE_REMOVES_PER_MINUTE), now);
+    if (from != 0) inFlight(from).removes().take(config.get(PlacementSetting.STORE_REMOVES_PER_MINUTE), now);
   }
 
   private void count(Operator operator, RegionEntry region) {
@@ -231,7 +233,7 @@ public final class OperatorTable {
       } else if (targetLost(operator, config, now)) {
         operator.end(OperatorStatus.TARGET_LOST, now);
         forget(operator);
-      } else if (operator.isDueForSending(config.get(Setting.RESEND_MILLIS), now)) {
+      } else if (operator.isDueForSending(config.get(PlacementSetting.RESEND_MILLIS), now)) {
         Order order = order(operator, regions.get(operator.region()), now);
         if (order != null) orders.add(order);
       }

@@ -2,7 +2,7 @@ package io.vertikv.placement.report;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.store.group.PeerAddresses;
+import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionEpoch;
 

@@ -2,7 +2,7 @@ package io.vertikv.placement.report;
 
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.quorum.PeerSet;
-import io.vertikv.store.group.PeerAddresses;
+import io.vertikv.store.group.member.PeerAddresses;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

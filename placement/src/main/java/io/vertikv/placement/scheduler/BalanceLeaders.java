@@ -1,11 +1,11 @@
 package io.vertikv.placement.scheduler;
 
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
-import io.vertikv.placement.cluster.Setting;
+import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.OperatorKind;
 import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
-import io.vertikv.placement.operator.Wish;
 import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.topology.RegionEntry;
@@ -30,7 +30,7 @@ public final class BalanceLeaders implements Scheduler {
   public SchedulerName name() { return SchedulerName.BALANCE_LEADERS; }
 
   @Override
-  public Proposal propose(ClusterView view, Tally tally) {
+  public Proposal propose(ClusterView view, SchedulerCounts tally) {
     if (view.operators().full(OperatorKind.LEADER, view.config())) return none(tally, Reason.OPERATOR_LIMIT);
     List<StoreEntry> stores = new ArrayList<>();
     long sum = 0;
@@ -41,7 +41,7 @@ public final class BalanceLeaders implements Scheduler {
     }
     if (stores.size() < 2) return none(tally, Reason.NO_TARGET);
     stores.sort(Comparator.comparingLong(view::leaders));
-    long least = Math.max(2, sum / stores.size() * view.get(Setting.LEADER_TOLERANCE_PERMILLE) / 1000);
+    long least = Math.max(2, sum / stores.size() * view.get(PlacementSetting.LEADER_TOLERANCE_PERMILLE) / 1000);
     if (view.leaders(stores.getLast()) - view.leaders(stores.getFirst()) < least) return none(tally, Reason.BALANCED);
     Balance balance = new Balance(view, tally, least);
     for (int i = 0; i < Math.min(STORES_TRIED, stores.size()); i++) {
@@ -52,13 +52,13 @@ public final class BalanceLeaders implements Scheduler {
     return none(tally, Reason.NO_REGION);
   }
 
-  private static Proposal none(Tally tally, Reason reason) {
+  private static Proposal none(SchedulerCounts tally, Reason reason) {
     tally.count(SchedulerName.BALANCE_LEADERS, reason);
     return null;
   }
 
   /** @param least the difference below which nothing happens */
-  private record Balance(ClusterView view, Tally tally, long least) {
+  private record Balance(ClusterView view, SchedulerCounts tally, long least) {
     Proposal giveAway(StoreEntry from) {
       for (int i = 0; i < REGIONS_TRIED; i++) {
         RegionEntry region = from.leaders().pick(view.random());
@@ -94,13 +94,13 @@ public final class BalanceLeaders implements Scheduler {
 
     private boolean may(RegionEntry region, RegionPeer peer, StoreEntry from, StoreEntry to) {
       if (peer.role() != PeerRole.VOTER || view.leaders(from) - view.leaders(to) < least) return false;
-      boolean cools = region.load() < view.get(Setting.HOT_LOAD_MIN)
+      boolean cools = region.load() < view.get(PlacementSetting.HOT_LOAD_MIN)
           || view.leaderLoad(to) + region.load() <= view.leaderLoad(from);
       return cools && view.wantsLeaders(to) && view.mayLead(region, to);
     }
 
     private Proposal move(RegionEntry region, StoreEntry from, StoreEntry to) {
-      return new Proposal(region.id(), OperatorKind.LEADER, new Wish.MoveLeader(to.id()),
+      return new Proposal(region.id(), OperatorKind.LEADER, new OperatorGoal.MoveLeader(to.id()),
           "store " + from.id() + " leads "
               + view.leaders(from) + " regions, store " + to.id() + " " + view.leaders(to));
     }

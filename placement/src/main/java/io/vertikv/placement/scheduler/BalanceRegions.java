@@ -1,11 +1,11 @@
 package io.vertikv.placement.scheduler;
 
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
-import io.vertikv.placement.cluster.Setting;
+import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.OperatorKind;
 import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
-import io.vertikv.placement.operator.Wish;
 import io.vertikv.placement.rule.Demand;
 import io.vertikv.placement.topology.RegionBag;
 import io.vertikv.placement.topology.RegionEntry;
@@ -34,7 +34,7 @@ public final class BalanceRegions implements Scheduler {
   public SchedulerName name() { return SchedulerName.BALANCE_REGIONS; }
 
   @Override
-  public Proposal propose(ClusterView view, Tally tally) {
+  public Proposal propose(ClusterView view, SchedulerCounts tally) {
     if (view.operators().full(OperatorKind.REGION, view.config())) return none(tally, Reason.OPERATOR_LIMIT);
     List<Scored> stores = new ArrayList<>();
     long sum = 0;
@@ -45,7 +45,7 @@ public final class BalanceRegions implements Scheduler {
     }
     if (stores.size() < 2) return none(tally, Reason.NO_TARGET);
     stores.sort((a, b) -> Double.compare(a.score(), b.score()));
-    long tolerance = sum / stores.size() * view.get(Setting.REGION_TOLERANCE_PERMILLE) / 1000;
+    long tolerance = sum / stores.size() * view.get(PlacementSetting.REGION_TOLERANCE_PERMILLE) / 1000;
     Balance balance = new Balance(view, tally, stores, tolerance);
     Reason reason = Reason.BALANCED;
     for (int i = 0; i < Math.min(STORES_TRIED, stores.size() - 1); i++) {
@@ -58,13 +58,13 @@ public final class BalanceRegions implements Scheduler {
     return none(tally, reason);
   }
 
-  private static Proposal none(Tally tally, Reason reason) {
+  private static Proposal none(SchedulerCounts tally, Reason reason) {
     tally.count(SchedulerName.BALANCE_REGIONS, reason);
     return null;
   }
 
   /** @param stores by ascending score */
-  private record Balance(ClusterView view, Tally tally, List<Scored> stores, long tolerance) {
+  private record Balance(ClusterView view, SchedulerCounts tally, List<Scored> stores, long tolerance) {
     boolean apart(Scored from, Scored to) { return view.regionScore(from.store(), -tolerance) > to.score(); }
 
     Proposal giveAway(Scored from) {
@@ -113,14 +113,14 @@ public final class BalanceRegions implements Scheduler {
       double before = from.score() - to.score();
       double after = view.regionScore(from.store(), -view.weight(region))
           - view.regionScore(to.store(), view.weight(region));
-      boolean cools = region.writeLoad() < view.get(Setting.HOT_LOAD_MIN)
+      boolean cools = region.writeLoad() < view.get(PlacementSetting.HOT_LOAD_MIN)
           || view.peerWriteLoad(to.store()) + region.writeLoad() <= view.peerWriteLoad(from.store());
       return cools && (after >= 0 || -after < before * OVERTURNED_GAP_MAX);
     }
 
     private Proposal proposal(RegionEntry region, Scored from, Scored to) {
       return new Proposal(region.id(), OperatorKind.REGION,
-          new Wish.ReplaceReplica(from.store().id(), to.store().id(), false), "store " + from.store().id()
+          new OperatorGoal.ReplaceReplica(from.store().id(), to.store().id(), false), "store " + from.store().id()
               + " has a score of " + Math.round(from.score()) + ", store " + to.store().id() + " "
               + Math.round(to.score()));
     }

@@ -2,7 +2,7 @@ package io.vertikv.placement.scheduler;
 
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.PlacementConfig;
-import io.vertikv.placement.cluster.Setting;
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.operator.OperatorTable;
 import io.vertikv.placement.operator.Reason;
 import io.vertikv.placement.report.StoreReport;
@@ -27,7 +27,7 @@ public final class ClusterView {
   private static final long REPLICA_BYTES = 1 << 20;
 
   private final ClusterState record;
-  private final Beliefs beliefs;
+  private final SoftTables beliefs;
   private final LongPredicate slow;
   private final RandomGenerator random;
   private final long now;
@@ -35,17 +35,17 @@ public final class ClusterView {
   private final boolean standardPlacesDiffer;
 
   /** What is soft. */
-  public record Beliefs(StoreTable stores, RegionTable regions, OperatorTable operators) {}
+  public record SoftTables(StoreTable stores, RegionTable regions, OperatorTable operators) {}
 
   /** @param slow stores that are being relieved of their leaders because they are slow */
-  public ClusterView(ClusterState record, Beliefs beliefs, LongPredicate slow, RandomGenerator random, long now) {
+  public ClusterView(ClusterState record, SoftTables beliefs, LongPredicate slow, RandomGenerator random, long now) {
     this.record = record;
     this.beliefs = beliefs;
     this.slow = slow;
     this.random = random;
     this.now = now;
     this.standard = List.of(
-        Demand.voters((int) record.config().get(Setting.REPLICAS), record.config().labelLevels()));
+        Demand.voters((int) record.config().get(PlacementSetting.REPLICAS), record.config().labelLevels()));
     this.standardPlacesDiffer = placesDiffer(standard.getFirst().locationLabels());
   }
 
@@ -55,7 +55,7 @@ public final class ClusterView {
 
   public PlacementConfig config() { return record.config(); }
 
-  public long get(Setting setting) { return record.config().get(setting); }
+  public long get(PlacementSetting setting) { return record.config().get(setting); }
 
   public RegionTable regions() { return beliefs.regions(); }
 
@@ -76,7 +76,7 @@ public final class ClusterView {
 
   /** Silent for so long that its replicas are replaced. */
   public boolean lostLongAgo(StoreEntry store) {
-    return now - store.heardMillis() > get(Setting.DOWN_AFTER_MILLIS);
+    return now - store.heardMillis() > get(PlacementSetting.DOWN_AFTER_MILLIS);
   }
 
   public boolean slow(StoreEntry store) { return slow.test(store.id()); }
@@ -123,7 +123,7 @@ public final class ClusterView {
   /** Why the store gets no new replica of so many bytes, or null. */
   public Reason refusesReplica(StoreEntry store, long bytes) {
     if (!state(store).takesMore() || store.report() == null || slow(store)) return Reason.NO_TARGET;
-    if (store.pendingPeers() >= get(Setting.STORE_PENDING_PEERS_MAX)) return Reason.NO_TARGET;
+    if (store.pendingPeers() >= get(PlacementSetting.STORE_PENDING_PEERS_MAX)) return Reason.NO_TARGET;
     if (available(store, bytes) < reserve(store)) return Reason.NO_TARGET;
     return operators().takesNone(store, config(), now);
   }
@@ -160,6 +160,6 @@ public final class ClusterView {
   }
 
   private double reserve(StoreEntry store) {
-    return store.report().disk().capacity() * (get(Setting.LOW_SPACE_PERMILLE) / 1000.0);
+    return store.report().disk().capacity() * (get(PlacementSetting.LOW_SPACE_PERMILLE) / 1000.0);
   }
 }

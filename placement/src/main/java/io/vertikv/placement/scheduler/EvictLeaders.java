@@ -1,10 +1,10 @@
 package io.vertikv.placement.scheduler;
 
 import io.vertikv.placement.cluster.SchedulerName;
+import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.OperatorKind;
 import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
-import io.vertikv.placement.operator.Wish;
 import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.topology.RegionEntry;
@@ -37,7 +37,7 @@ public final class EvictLeaders implements Scheduler {
   public SchedulerName name() { return name; }
 
   @Override
-  public Proposal propose(ClusterView view, Tally tally) {
+  public Proposal propose(ClusterView view, SchedulerCounts tally) {
     Reason reason = Reason.NOTHING_TO_DO;
     for (StoreEntry store : view.stores()) {
       if (!evicted.test(store) || view.leaders(store) == 0) continue;
@@ -53,14 +53,15 @@ public final class EvictLeaders implements Scheduler {
     return null;
   }
 
-  private Proposal evict(StoreEntry from, ClusterView view, Tally tally) {
+  private Proposal evict(StoreEntry from, ClusterView view, SchedulerCounts tally) {
     int size = from.leaders().size();
     int begin = size == 0 ? 0 : view.random().nextInt(size);
     for (int i = 0; i < Math.min(REGIONS_TRIED, size); i++) {
       RegionEntry region = from.leaders().at((begin + i) % size);
       StoreEntry to = view.busy(region) ? null : successor(region, view);
       if (to != null) {
-        return new Proposal(region.id(), OperatorKind.EVICT, new Wish.MoveLeader(to.id()), "store " + from.id() + why);
+        return new Proposal(region.id(), OperatorKind.EVICT, new OperatorGoal.MoveLeader(to.id()),
+            "store " + from.id() + why);
       }
       tally.count(name, view.busy(region) ? Reason.REGION_BUSY : Reason.NO_TARGET);
     }

@@ -1,11 +1,11 @@
 package io.vertikv.placement.scheduler;
 
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
-import io.vertikv.placement.cluster.Setting;
+import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.OperatorKind;
 import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
-import io.vertikv.placement.operator.Wish;
 import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.topology.RegionBag;
@@ -30,19 +30,19 @@ public final class HotRegions implements Scheduler {
   public SchedulerName name() { return SchedulerName.HOT_REGIONS; }
 
   @Override
-  public Proposal propose(ClusterView view, Tally tally) {
+  public Proposal propose(ClusterView view, SchedulerCounts tally) {
     if (view.operators().full(OperatorKind.HOT, view.config())) return none(tally, Reason.OPERATOR_LIMIT);
     Proposal leader = new Pass(view, tally, true).propose();
     return leader != null ? leader : new Pass(view, tally, false).propose();
   }
 
-  private static Proposal none(Tally tally, Reason reason) {
+  private static Proposal none(SchedulerCounts tally, Reason reason) {
     tally.count(SchedulerName.HOT_REGIONS, reason);
     return null;
   }
 
   /** @param leaders the load of leaders; else that of replicas */
-  private record Pass(ClusterView view, Tally tally, boolean leaders) {
+  private record Pass(ClusterView view, SchedulerCounts tally, boolean leaders) {
     private long loadOf(StoreEntry store) { return leaders ? view.leaderLoad(store) : view.peerWriteLoad(store); }
 
     private long loadOf(RegionEntry region) { return leaders ? region.load() : region.writeLoad(); }
@@ -60,7 +60,7 @@ public final class HotRegions implements Scheduler {
         if (coolest == null || loadOf(store) < loadOf(coolest)) coolest = store;
       }
       if (count < 2) return none(tally, Reason.NO_TARGET);
-      long bearable = sum / count + sum / count * view.get(Setting.HOT_TOLERANCE_PERMILLE) / 1000;
+      long bearable = sum / count + sum / count * view.get(PlacementSetting.HOT_TOLERANCE_PERMILLE) / 1000;
       if (loadOf(hottest) <= bearable) return none(tally, Reason.BALANCED);
       return cool(hottest, coolest);
     }
@@ -93,7 +93,7 @@ public final class HotRegions implements Scheduler {
       PriorityQueue<RegionEntry> most = new PriorityQueue<>(Comparator.comparingLong(load));
       for (int i = 0; i < bag.size(); i++) {
         RegionEntry region = bag.at(i);
-        if (loadOf(region) < view.get(Setting.HOT_LOAD_MIN) || view.busy(region)) continue;
+        if (loadOf(region) < view.get(PlacementSetting.HOT_LOAD_MIN) || view.busy(region)) continue;
         if (!region.loadKnown() || !region.health().good()) continue;
         most.add(region);
         if (most.size() > CANDIDATES) most.remove();
@@ -124,7 +124,9 @@ public final class HotRegions implements Scheduler {
     }
 
     private Proposal proposal(RegionEntry region, StoreEntry from, StoreEntry to, boolean transfer) {
-      Wish wish = transfer ? new Wish.MoveLeader(to.id()) : new Wish.ReplaceReplica(from.id(), to.id(), leaders);
+      OperatorGoal wish = transfer
+          ? new OperatorGoal.MoveLeader(to.id())
+          : new OperatorGoal.ReplaceReplica(from.id(), to.id(), leaders);
       return new Proposal(region.id(), OperatorKind.HOT, wish,
           "store " + from.id() + (leaders ? " serves " : " writes ") + kib(loadOf(from)) + ", store " + to.id() + " "
               + kib(loadOf(to)) + ", the region " + kib(loadOf(region)));

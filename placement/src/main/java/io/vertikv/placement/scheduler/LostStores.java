@@ -19,7 +19,7 @@ public final class LostStores implements Scheduler {
   public SchedulerName name() { return SchedulerName.REPLICA_REPAIR; }
 
   @Override
-  public Proposal propose(ClusterView view, Tally tally) {
+  public Proposal propose(ClusterView view, SchedulerCounts tally) {
     if (view.operators().full(OperatorKind.REPLICA, view.config())) {
       tally.count(name(), Reason.OPERATOR_LIMIT);
       return null;
@@ -35,7 +35,7 @@ public final class LostStores implements Scheduler {
     return null;
   }
 
-  private Proposal repairOne(StoreEntry store, ClusterView view, Tally tally) {
+  private Proposal repairOne(StoreEntry store, ClusterView view, SchedulerCounts tally) {
     for (int i = 0; i < TRIES; i++) {
       RegionBag bag = i % 2 == 0 && store.leaders().size() > 0 ? store.leaders() : store.followers();
       RegionEntry region = bag.pick(view.random());

@@ -9,5 +9,5 @@ public interface RegionCheck {
   SchedulerName name();
 
   /** Null when there is nothing to do for the region, or nothing that can be done, and then the tally says why. */
-  Proposal check(RegionEntry region, ClusterView view, Tally tally);
+  Proposal check(RegionEntry region, ClusterView view, SchedulerCounts tally);
 }

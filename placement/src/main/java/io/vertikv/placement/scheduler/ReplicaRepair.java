@@ -1,10 +1,10 @@
 package io.vertikv.placement.scheduler;
 
 import io.vertikv.placement.cluster.SchedulerName;
+import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.OperatorKind;
 import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
-import io.vertikv.placement.operator.Wish;
 import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.rule.Demand;
@@ -32,9 +32,9 @@ public final class ReplicaRepair implements RegionCheck {
   public SchedulerName name() { return SchedulerName.REPLICA_REPAIR; }
 
   @Override
-  public Proposal check(RegionEntry region, ClusterView view, Tally tally) {
+  public Proposal check(RegionEntry region, ClusterView view, SchedulerCounts tally) {
     if (view.busy(region)) return none(tally, Reason.REGION_BUSY);
-    if (region.peers().isJoint()) return propose(region, new Wish.FinishJoint(), "in a joint phase");
+    if (region.peers().isJoint()) return propose(region, new OperatorGoal.FinishJoint(), "in a joint phase");
     if (sound(region, view)) return none(tally, Reason.NOTHING_TO_DO);
     RegionFit fit = new RegionFit(view, region);
     Targets targets = new Targets(view, tally, name());
@@ -68,12 +68,12 @@ public final class ReplicaRepair implements RegionCheck {
     return true;
   }
 
-  private static Proposal none(Tally tally, Reason reason) {
+  private static Proposal none(SchedulerCounts tally, Reason reason) {
     tally.count(SchedulerName.REPLICA_REPAIR, reason);
     return null;
   }
 
-  private static Proposal propose(RegionEntry region, Wish wish, String reason) {
+  private static Proposal propose(RegionEntry region, OperatorGoal wish, String reason) {
     return new Proposal(region.id(), OperatorKind.REPLICA, wish, reason);
   }
 
@@ -82,13 +82,14 @@ public final class ReplicaRepair implements RegionCheck {
     StoreEntry from = view.store(lost.store());
     if (to == null)
       return isAtHomeOnly(region, lost, demand, view)
-          ? propose(region, new Wish.RemoveReplica(lost.store()),
+          ? propose(region, new OperatorGoal.RemoveReplica(lost.store()),
               "the replica on store " + lost.store() + " is broken, and no other store may have one")
           : null;
     String why = from == null
         ? "unknown"
         : view.state(from).takesMore() ? "its replica is broken" : view.state(from).name();
-    return propose(region, new Wish.ReplaceReplica(lost.store(), to.id(), false), "store " + lost.store() + " " + why);
+    return propose(region, new OperatorGoal.ReplaceReplica(lost.store(), to.id(), false),
+        "store " + lost.store() + " " + why);
   }
 
   /** A dead voter less costs nothing: the others need no smaller part of themselves for a majority than before. */
@@ -109,19 +110,20 @@ public final class ReplicaRepair implements RegionCheck {
     StoreEntry to = targets.best(region, misplaced == null ? 0 : misplaced.store(), demand, -1);
     if (to == null) return null;
     if (misplaced != null) {
-      return propose(region, new Wish.ReplaceReplica(misplaced.store(), to.id(), false),
+      return propose(region, new OperatorGoal.ReplaceReplica(misplaced.store(), to.id(), false),
           "the rule does not want it on store " + misplaced.store());
     }
-    return propose(region, new Wish.AddReplica(to.id(), votes), "a " + (votes ? "voter" : "learner") + " is missing");
+    return propose(region, new OperatorGoal.AddReplica(to.id(), votes),
+        "a " + (votes ? "voter" : "learner") + " is missing");
   }
 
-  private Proposal removeExtra(RegionEntry region, RegionPeer peer, RegionFit fit, Tally tally) {
+  private Proposal removeExtra(RegionEntry region, RegionPeer peer, RegionFit fit, SchedulerCounts tally) {
     RegionPeer next = peer.role() == PeerRole.LEARNER ? null : nextVoter(region, fit);
     if (next != null)
       return region.health().good(next.id()) ? promote(region, next) : none(tally, Reason.REGION_UNHEALTHY);
     // A learner that a voter is still waited for in: it has not been assigned, or it would not be extra.
     if (!fit.lost(peer) && !region.health().down().isEmpty()) return none(tally, Reason.REGION_UNHEALTHY);
-    return propose(region, new Wish.RemoveReplica(peer.store()),
+    return propose(region, new OperatorGoal.RemoveReplica(peer.store()),
         "one replica too many, the one on store " + peer.store());
   }
 
@@ -138,7 +140,7 @@ public final class ReplicaRepair implements RegionCheck {
   }
 
   private static Proposal promote(RegionEntry region, RegionPeer learner) {
-    return propose(region, new Wish.PromoteReplica(learner.store()), "a voter is missing, and a learner there");
+    return propose(region, new OperatorGoal.PromoteReplica(learner.store()), "a voter is missing, and a learner there");
   }
 
   /** Learners that stand for voters vote, and the leader is where it may be. */
@@ -154,7 +156,8 @@ public final class ReplicaRepair implements RegionCheck {
       boolean better = role == DemandRole.LEADER || wrong && role.mayLead();
       boolean can = p != leader && region.health().good(peer.id()) && view.acceptsLeaders(view.store(peer.store()));
       if (better && can) {
-        return propose(region, new Wish.MoveLeader(peer.store()), "the rule wants the leader on store " + peer.store());
+        return propose(region, new OperatorGoal.MoveLeader(peer.store()),
+            "the rule wants the leader on store " + peer.store());
       }
     }
     return null;
@@ -169,7 +172,7 @@ public final class ReplicaRepair implements RegionCheck {
       if (now >= Isolation.most(region.peers().size() - 1, demand.locationLabels())) continue;
       StoreEntry to = targets.best(region, peer.store(), demand, now);
       if (to != null) {
-        return propose(region, new Wish.ReplaceReplica(peer.store(), to.id(), false),
+        return propose(region, new OperatorGoal.ReplaceReplica(peer.store(), to.id(), false),
             "store " + to.id() + " is farther from the other replicas than store " + peer.store());
       }
     }

@@ -8,5 +8,5 @@ public interface Scheduler {
   SchedulerName name();
 
   /** Null when there is nothing to propose, and then the tally says why. */
-  Proposal propose(ClusterView view, Tally tally);
+  Proposal propose(ClusterView view, SchedulerCounts tally);
 }

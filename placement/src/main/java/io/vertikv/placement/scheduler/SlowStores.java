@@ -1,7 +1,7 @@
 package io.vertikv.placement.scheduler;
 
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
-import io.vertikv.placement.cluster.Setting;
 import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
 import io.vertikv.placement.topology.StoreEntry;
@@ -25,12 +25,12 @@ public final class SlowStores implements Scheduler {
   public void forget() { slow = NOBODY; }
 
   @Override
-  public Proposal propose(ClusterView view, Tally tally) {
+  public Proposal propose(ClusterView view, SchedulerCounts tally) {
     StoreEntry relieved = slow == NOBODY ? null : view.store(slow);
     if (relieved == null || recovered(relieved, view)) slow = NOBODY;
     for (StoreEntry store : view.stores()) {
       if (isSlow(store.id()) || !view.state(store).takesMore()) continue;
-      if (store.slowScore() < view.get(Setting.SLOW_STORE_SCORE)) continue;
+      if (store.slowScore() < view.get(PlacementSetting.SLOW_STORE_SCORE)) continue;
       if (slow != NOBODY) tally.count(name(), Reason.ANOTHER_SLOW_STORE);
       else slow = store.id();
     }
@@ -38,6 +38,6 @@ public final class SlowStores implements Scheduler {
   }
 
   private static boolean recovered(StoreEntry store, ClusterView view) {
-    return store.slowScore() <= view.get(Setting.SLOW_STORE_RECOVERED_SCORE) || !view.state(store).takesMore();
+    return store.slowScore() <= view.get(PlacementSetting.SLOW_STORE_RECOVERED_SCORE) || !view.state(store).takesMore();
   }
 }

@@ -12,10 +12,10 @@ import java.util.List;
 /** Which store gets a new replica: of those that may, the farthest from the other replicas; of equals the emptiest. */
 final class Targets {
   private final ClusterView view;
-  private final Tally tally;
+  private final SchedulerCounts tally;
   private final SchedulerName scheduler;
 
-  Targets(ClusterView view, Tally tally, SchedulerName scheduler) {
+  Targets(ClusterView view, SchedulerCounts tally, SchedulerName scheduler) {
     this.view = view;
     this.tally = tally;
     this.scheduler = scheduler;

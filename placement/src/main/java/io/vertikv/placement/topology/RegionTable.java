@@ -29,21 +29,21 @@ import java.util.function.Consumer;
  */
 public final class RegionTable {
   private final StoreTable stores;
-  private final RegionIndex byId = new RegionIndex();
+  private final RegionsById byId = new RegionsById();
   private final TreeMap<Bytes, RegionEntry> byStart = new TreeMap<>();
   private long bytes;
 
   public RegionTable(StoreTable stores) { this.stores = stores; }
 
   /** @param queryCostBytes what a command adds to a load */
-  public Admission admit(RegionReport report, long queryCostBytes, long now) {
+  public ReportOutcome admit(RegionReport report, long queryCostBytes, long now) {
     RegionDescriptor said = report.region();
     RegionEntry known = byId.get(said.id());
-    if (known != null && stale(report, known)) return new Admission.Stale(known.region);
+    if (known != null && stale(report, known)) return new ReportOutcome.Stale(known.region);
     if (known != null && known.region.equals(said)) return refresh(known, report, queryCostBytes, now);
     List<RegionEntry> beneath = known != null && sameRange(known.region, said) ? List.of() : beneath(said);
     for (RegionEntry other : beneath) {
-      if (other.epoch().version() > said.epoch().version()) return new Admission.Stale(other.region);
+      if (other.epoch().version() > said.epoch().version()) return new ReportOutcome.Stale(other.region);
     }
     beneath.forEach(this::remove);
     RegionEntry entry = known == null ? new RegionEntry(report, now) : replace(known, report, now);
@@ -52,7 +52,7 @@ public final class RegionTable {
     byId.put(entry);
     byStart.put(said.start(), entry);
     count(entry, 1, now);
-    return new Admission.Believed(entry, true, beneath);
+    return new ReportOutcome.Accepted(entry, true, beneath);
   }
 
   private static boolean stale(RegionReport report, RegionEntry known) {
@@ -66,7 +66,7 @@ public final class RegionTable {
   }
 
   /** The common case, and the one that must cost little: the same region under the same leader, with other figures. */
-  private Admission refresh(RegionEntry known, RegionReport report, long queryCostBytes, long now) {
+  private ReportOutcome refresh(RegionEntry known, RegionReport report, long queryCostBytes, long now) {
     boolean changed = known.leader().id() != report.leader().peer();
     boolean recount = changed || !known.health.good() || !report.health().good();
     if (recount) count(known, -1, now);
@@ -79,7 +79,7 @@ public final class RegionTable {
     else if (bytesBefore != known.bytes || readBefore != known.readLoad || writeBefore != known.writeLoad) {
       adjust(known, known.bytes - bytesBefore, known.readLoad - readBefore, known.writeLoad - writeBefore);
     }
-    return new Admission.Believed(known, changed, List.of());
+    return new ReportOutcome.Accepted(known, changed, List.of());
   }
 
   private void adjust(RegionEntry entry, long moreBytes, long moreRead, long moreWrite) {

@@ -1,7 +1,7 @@
 package io.vertikv.placement.topology;
 
 import io.vertikv.placement.cluster.PlacementConfig;
-import io.vertikv.placement.cluster.Setting;
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.report.StoreReport;
@@ -87,8 +87,8 @@ public final class StoreEntry {
       case REMOVING -> StoreState.REMOVING;
       case REMOVED -> StoreState.REMOVED;
       case PREPARING, SERVING -> {
-        if (silent > config.get(Setting.DOWN_AFTER_MILLIS)) yield StoreState.DOWN;
-        if (silent > config.get(Setting.DISCONNECTED_AFTER_MILLIS)) yield StoreState.DISCONNECTED;
+        if (silent > config.get(PlacementSetting.DOWN_AFTER_MILLIS)) yield StoreState.DOWN;
+        if (silent > config.get(PlacementSetting.DISCONNECTED_AFTER_MILLIS)) yield StoreState.DISCONNECTED;
         yield record.life() == StoreLife.PREPARING ? StoreState.PREPARING : StoreState.SERVING;
       }
     };
@@ -96,7 +96,7 @@ public final class StoreEntry {
 
   /** Heard from lately, whatever its life. */
   public boolean alive(PlacementConfig config, long now) {
-    return record != null && now - heardMillis <= config.get(Setting.DISCONNECTED_AFTER_MILLIS);
+    return record != null && now - heardMillis <= config.get(PlacementSetting.DISCONNECTED_AFTER_MILLIS);
   }
 
   public RegionBag leaders() { return leaders; }

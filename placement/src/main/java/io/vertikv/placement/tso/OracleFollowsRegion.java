@@ -2,7 +2,7 @@ package io.vertikv.placement.tso;
 
 import io.vertikv.raft.RaftStatus;
 import io.vertikv.raft.progress.ProgressState;
-import io.vertikv.store.group.PeerAddresses;
+import io.vertikv.store.group.member.PeerAddresses;
 
 /**
  * Leads the oracle to where the region is led, so that a batch gets its timestamp by a call and not by a round trip. Pure:

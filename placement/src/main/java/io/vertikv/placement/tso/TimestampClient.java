@@ -43,7 +43,7 @@ public final class TimestampClient implements TimestampSource {
 
   private final Loop loop;
   private final Transport transport;
-  private final OracleGroup oracle;
+  private final PlacementGroup oracle;
   /** No request has left for these; each stands for a user of this loop, so there are few. */
   private final Set<Runnable> waiting = new LinkedHashSet<>();
   /** Under way; null: none. */
@@ -61,7 +61,7 @@ public final class TimestampClient implements TimestampSource {
    * @param oracle this store's replica, on the same loop
    * @param others whom to ask where that takes no part in the group: another store each time, 0: nobody
    */
-  public TimestampClient(Loop loop, Transport transport, OracleGroup oracle, LongSupplier others) {
+  public TimestampClient(Loop loop, Transport transport, PlacementGroup oracle, LongSupplier others) {
     this.others = others;
     this.loop = loop;
     this.transport = transport;

@@ -1,14 +1,14 @@
 package io.vertikv.placement.tso;
 
 import io.vertikv.store.bytes.MalformedBytes;
-import io.vertikv.store.rpc.RequestDesk;
+import io.vertikv.store.rpc.RequestDispatcher;
 import java.util.function.Consumer;
 
 /** Answers other stores' requests for timestamps, on the oracle's loop and at once. */
-public final class TimestampServer implements RequestDesk.Clerk {
-  private final OracleGroup oracle;
+public final class TimestampServer implements RequestDispatcher.RequestHandler {
+  private final PlacementGroup oracle;
 
-  public TimestampServer(OracleGroup oracle) { this.oracle = oracle; }
+  public TimestampServer(PlacementGroup oracle) { this.oracle = oracle; }
 
   @Override
   public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {

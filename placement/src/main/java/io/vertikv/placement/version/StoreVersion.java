@@ -2,7 +2,7 @@ package io.vertikv.placement.version;
 
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.RequestDesk;
+import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.ClusterVersion;
 import java.io.UncheckedIOException;
@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Makes this store ready for a version, and learns which one is in force, as the placement leader says. On the groups' loop. */
-public final class StoreVersion implements RequestDesk.Clerk {
+public final class StoreVersion implements RequestDispatcher.RequestHandler {
   private static final Logger LOG = LoggerFactory.getLogger(StoreVersion.class);
 
   /** Both return when it is on disk. They block, and throw {@link UncheckedIOException} when they may be tried again. */

@@ -56,7 +56,8 @@ class ClusterFormatTest {
     pinned("01 03 0000000000000005 01", new ClusterCommand.DrainStore(5, true));
     pinned("01 04 0000000000000005", new ClusterCommand.ForgetStore(5));
     pinned("01 05 0000000000000002 02 0001 05 0002 d00f",
-        new ClusterCommand.Configure(2, Map.of(Setting.REPLICAS, 5L, Setting.DISCONNECTED_AFTER_MILLIS, 2000L)));
+        new ClusterCommand.Configure(2,
+            Map.of(PlacementSetting.REPLICAS, 5L, PlacementSetting.DISCONNECTED_AFTER_MILLIS, 2000L)));
     pinned("01 06 02 04 7a6f6e65 04 686f7374", new ClusterCommand.SetLabelLevels(List.of("zone", "host")));
     pinned("01 07 08 01", new ClusterCommand.SwitchScheduler(SchedulerName.MERGE, true));
     pinned("01 08" + RULE, new ClusterCommand.PutRule(RULE_VALUE));
@@ -82,7 +83,7 @@ class ClusterFormatTest {
   @Test
   void theStatesBytesArePinned() {
     ClusterState state = ClusterState.EMPTY.apply(PUT).state().apply(new ClusterCommand.PutRule(RULE_VALUE)).state()
-        .apply(new ClusterCommand.Configure(1, Map.of(Setting.REPLICAS, 5L))).state()
+        .apply(new ClusterCommand.Configure(1, Map.of(PlacementSetting.REPLICAS, 5L))).state()
         .apply(new ClusterCommand.PutBarrier(BARRIER_VALUE, 1)).state();
     String text = "02 0000000000000065 0000 01" + BARRIER
         + "0000000000000002 01 0001 05 03 04 7a6f6e65 04 7261636b 04 686f7374"

@@ -97,11 +97,12 @@ class ClusterStateTest {
   @Test
   void everyChangeOfTheConfigurationRaisesItsVersionAndAnOldVersionIsRefused() {
     long version = state.config().version();
-    done(new ClusterCommand.Configure(version, Map.of(Setting.REPLICAS, 5L)));
+    done(new ClusterCommand.Configure(version, Map.of(PlacementSetting.REPLICAS, 5L)));
     assertEquals(version + 1, state.config().version());
-    assertEquals(5, state.config().get(Setting.REPLICAS));
-    assertTrue(refused(new ClusterCommand.Configure(version, Map.of(Setting.REPLICAS, 3L))).contains("version"));
-    done(new ClusterCommand.Configure(0, Map.of(Setting.REPLICAS, 3L)));
+    assertEquals(5, state.config().get(PlacementSetting.REPLICAS));
+    assertTrue(
+        refused(new ClusterCommand.Configure(version, Map.of(PlacementSetting.REPLICAS, 3L))).contains("version"));
+    done(new ClusterCommand.Configure(0, Map.of(PlacementSetting.REPLICAS, 3L)));
     done(new ClusterCommand.SwitchScheduler(SchedulerName.MERGE, true));
     assertTrue(state.config().runs(SchedulerName.MERGE));
     assertEquals(version + 3, state.config().version());
@@ -109,8 +110,8 @@ class ClusterStateTest {
 
   @Test
   void settingsOutOfBoundsOrAgainstEachOtherAreRefused() {
-    assertTrue(refused(new ClusterCommand.Configure(0, Map.of(Setting.REPLICAS, 0L))).contains("from 1 to 9"));
-    assertTrue(refused(new ClusterCommand.Configure(0, Map.of(Setting.DOWN_AFTER_MILLIS, 10_000L)))
+    assertTrue(refused(new ClusterCommand.Configure(0, Map.of(PlacementSetting.REPLICAS, 0L))).contains("from 1 to 9"));
+    assertTrue(refused(new ClusterCommand.Configure(0, Map.of(PlacementSetting.DOWN_AFTER_MILLIS, 10_000L)))
         .contains("disconnected-after-millis"));
     assertTrue(refused(new ClusterCommand.SetLabelLevels(List.of("zone", "zone"))).contains("twice"));
     assertEquals(ClusterState.EMPTY, state);
@@ -118,13 +119,13 @@ class ClusterStateTest {
 
   @Test
   void everySettingHasADefaultWithinItsBoundsAndACodeOfItsOwn() {
-    assertEquals(Setting.values().length,
-        Arrays.stream(Setting.values()).mapToInt(Setting::code).distinct().count());
-    for (Setting setting : Setting.values()) {
+    assertEquals(PlacementSetting.values().length,
+        Arrays.stream(PlacementSetting.values()).mapToInt(PlacementSetting::code).distinct().count());
+    for (PlacementSetting setting : PlacementSetting.values()) {
       assertTrue(setting.least() <= setting.standard() && setting.standard() <= setting.most(), setting.label());
-      assertEquals(setting, Setting.named(setting.label()).orElseThrow());
+      assertEquals(setting, PlacementSetting.named(setting.label()).orElseThrow());
     }
-    assertTrue(Setting.named("nonsense").isEmpty());
+    assertTrue(PlacementSetting.named("nonsense").isEmpty());
   }
 
   @Test

@@ -8,16 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.CommandResult;
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
-import io.vertikv.placement.cluster.Setting;
 import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.operator.AddOutcome;
+import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.OperatorStatus;
 import io.vertikv.placement.operator.Order;
 import io.vertikv.placement.operator.Reason;
 import io.vertikv.placement.operator.Step;
-import io.vertikv.placement.operator.Wish;
 import io.vertikv.placement.report.Leadership;
 import io.vertikv.placement.report.PeerHealth;
 import io.vertikv.placement.report.PeerRole;
@@ -77,7 +77,7 @@ class PlacementDriverTest {
   private List<Order> tick(long millis) {
     now += millis;
     state.stores().keySet().forEach(store -> hear(store, 1));
-    Turn turn = driver.tick(now);
+    TickResult turn = driver.tick(now);
     turn.commands().forEach(this::apply);
     return turn.orders();
   }
@@ -115,7 +115,7 @@ class PlacementDriverTest {
     stores(4);
     driver.heard(region(1, "", "", 1, voter(11, 1), voter(12, 2), voter(13, 3)), now);
     tick(1_000);
-    assertInstanceOf(AddOutcome.Added.class, driver.submit(1, new Wish.MoveLeader(2), "by hand", now));
+    assertInstanceOf(AddOutcome.Added.class, driver.submit(1, new OperatorGoal.MoveLeader(2), "by hand", now));
     RegionAnswer.Do answer = assertInstanceOf(RegionAnswer.Do.class,
         driver.heard(region(1, "", "", 1, voter(11, 1), voter(12, 2), voter(13, 3)), now));
     assertEquals(new Step.TransferLeader(12), answer.order().step());
@@ -188,10 +188,10 @@ class PlacementDriverTest {
   @Test
   void questionsHaveAnswers() {
     stores(4);
-    apply(new ClusterCommand.Configure(0, Map.of(Setting.MERGE_AFTER_MILLIS, 1_000L)));
+    apply(new ClusterCommand.Configure(0, Map.of(PlacementSetting.MERGE_AFTER_MILLIS, 1_000L)));
     driver.heard(region(1, "", "m", 1, voter(11, 1), voter(12, 2)), now);
     driver.heard(region(2, "m", "", 1, voter(21, 1), voter(22, 2), voter(23, 3)), now);
-    Overview overview = driver.overview(now);
+    PlacementQueries overview = driver.overview(now);
     assertEquals(1, overview.regionAt(Bytes.utf8("a")).orElseThrow().id());
     assertEquals(List.of(1L, 2L), overview.regionsFrom(Bytes.EMPTY, 10).stream().map(region -> region.id()).toList());
     assertEquals(List.of(2L), overview.regionsOf(3, 10).stream().map(region -> region.id()).toList());
@@ -199,7 +199,7 @@ class PlacementDriverTest {
         overview.regions(RegionCondition.MISSING_PEER, 10).stream().map(region -> region.id()).toList());
     assertEquals(2, overview.hottest(false, 5).size());
     assertEquals(2, overview.store(1).orElseThrow().share().leaders());
-    assertEquals(1_000, overview.settings().get(Setting.MERGE_AFTER_MILLIS));
+    assertEquals(1_000, overview.settings().get(PlacementSetting.MERGE_AFTER_MILLIS));
     tick(1_000);
     tick(1_000);
     List<String> why = driver.overview(now).explain(1);

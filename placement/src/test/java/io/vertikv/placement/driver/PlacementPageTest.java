@@ -2,8 +2,8 @@ package io.vertikv.placement.driver;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
-import io.vertikv.placement.cluster.Setting;
 import io.vertikv.placement.operator.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ class PlacementPageTest {
 
   @Test
   void everySettingIsListedWithItsDefaultAndBounds() {
-    for (Setting setting : Setting.values()) {
+    for (PlacementSetting setting : PlacementSetting.values()) {
       String line = "| `" + setting.label() + "` | " + setting.standard() + " | " + setting.least() + " to "
           + setting.most() + " | "
           + setting.meaning() + " |";

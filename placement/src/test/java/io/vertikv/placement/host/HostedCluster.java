@@ -6,7 +6,7 @@ import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.CommandOutcome;
 import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.cluster.StoreAddresses;
-import io.vertikv.placement.driver.Overview;
+import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.operator.Step;
 import io.vertikv.placement.report.Leadership;
 import io.vertikv.placement.report.LoadBucket;
@@ -98,7 +98,7 @@ final class HostedCluster {
     group.nowMillis += ScriptedGroup.LEASE_MILLIS + 1;
   }
 
-  Overview overview() { return node(placementLeader()).host.overview().orElseThrow(); }
+  PlacementQueries overview() { return node(placementLeader()).host.overview().orElseThrow(); }
 
   private int placementLeader() {
     for (int i = 0; i < nodes.size(); i++) if (nodes.get(i).host.leads()) return i + 1;
@@ -156,7 +156,7 @@ final class HostedCluster {
     PlacementHost host;
     PlacementClient client;
     StoreReporter reporter;
-    private PlacementClerk clerk;
+    private PlacementHandler handler;
     /** Through the region, while it leads. */
     long reads;
     private final FlowMeter flow;
@@ -174,11 +174,11 @@ final class HostedCluster {
     void boot() {
       host = new PlacementHost(loop, replica.oracle.commands(), new SplittableRandom(store));
       replica.oracle.watch(host);
-      clerk = new PlacementClerk(host, replica::leaderStore, orders -> reporter.obey(orders),
+      handler = new PlacementHandler(host, replica::leaderStore, orders -> reporter.obey(orders),
           (text, answer) -> answer.accept(text + " from store " + store), this);
       client = new PlacementClient(loop, this,
-          new PlacementClient.Seat(store, replica::leaderStore, TestTransport.inTurn(1, 2, 3)),
-          clerk);
+          new PlacementClient.LeaderHints(store, replica::leaderStore, TestTransport.inTurn(1, 2, 3)),
+          handler);
       reporter = new StoreReporter(loop, client, new StoreReporter.Facts(
           new ClusterCommand.PutStore(store, address, StoreLabels.NONE),
           this::storeReport, () -> Stream.concat(Stream.of(this), small.stream()).toList(), this));
@@ -267,7 +267,7 @@ final class HostedCluster {
     public void request(long to, byte[] payload, long deadlineNanos, ReplyTarget reply) {
       wire.add(() -> {
         Node there = node((int) to);
-        if (there.up && up) there.clerk.asked(store, payload, answer -> wire.add(() -> reply.answered(answer)));
+        if (there.up && up) there.handler.asked(store, payload, answer -> wire.add(() -> reply.answered(answer)));
         else reply.failed(RequestFailure.NOT_SENT);
       });
     }

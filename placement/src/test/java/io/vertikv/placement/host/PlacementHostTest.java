@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.CommandOutcome;
 import io.vertikv.placement.cluster.CommandResult;
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
-import io.vertikv.placement.cluster.Setting;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.driver.SchedulerStatus;
 import io.vertikv.placement.operator.OperatorStatus;
@@ -26,7 +26,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PlacementHostTest {
-  private static final int DOWN_AFTER_SECONDS = (int) (Setting.DOWN_AFTER_MILLIS.standard() / 1000);
+  private static final int DOWN_AFTER_SECONDS = (int) (PlacementSetting.DOWN_AFTER_MILLIS.standard() / 1000);
   private static final List<Step> NOTHING = List.of();
 
   @Test
@@ -57,11 +57,11 @@ class PlacementHostTest {
       cluster.seconds(1);
     }
     RegionEntry busy = cluster.overview().region(HostedCluster.REGION).orElseThrow();
-    assertEquals(1_000 * Setting.QUERY_COST_BYTES.standard(), busy.readLoad(), 1_000);
+    assertEquals(1_000 * PlacementSetting.QUERY_COST_BYTES.standard(), busy.readLoad(), 1_000);
     assertEquals(List.of(new LoadBucket(Bytes.utf8("m"), 7)), busy.buckets());
     cluster.node(1).reads += 50_000;
     cluster.seconds(10);
-    assertTrue(busy.readLoad() > 1_100 * Setting.QUERY_COST_BYTES.standard());
+    assertTrue(busy.readLoad() > 1_100 * PlacementSetting.QUERY_COST_BYTES.standard());
     cluster.seconds(1_200);
     assertEquals(0, busy.load(), 1_000);
   }
@@ -69,7 +69,7 @@ class PlacementHostTest {
   @Test
   void theTimeBeforeAStoreLedARegionIsNotTimeWithoutLoad() {
     HostedCluster cluster = new HostedCluster(3);
-    long load = 1_000 * Setting.QUERY_COST_BYTES.standard();
+    long load = 1_000 * PlacementSetting.QUERY_COST_BYTES.standard();
     for (int second = 0; second < 300; second++) {
       if (second % 100 == 50) {
         cluster.electAnother();
@@ -143,7 +143,8 @@ class PlacementHostTest {
   void whenAllAreRestartedNothingIsLostAndNothingMoves() {
     HostedCluster cluster = new HostedCluster(4);
     cluster.seconds(5);
-    cluster.command(new ClusterCommand.Configure(0, Map.of(Setting.REPLICAS, 3L, Setting.PATROL_MILLIS, 5000L)));
+    cluster.command(
+        new ClusterCommand.Configure(0, Map.of(PlacementSetting.REPLICAS, 3L, PlacementSetting.PATROL_MILLIS, 5000L)));
     cluster.command(new ClusterCommand.DrainStore(2, true));
     cluster.seconds(60);
     var before = cluster.overview().record();
@@ -265,7 +266,7 @@ class PlacementHostTest {
     for (int store = 1; store <= 4; store++)
       cluster.node(store).client.ask(new PlacementRequest.Question("hello"), 1000, said::add);
     cluster.seconds(1);
-    PlacementAnswer expected = new PlacementAnswer.Told("hello from store 3");
+    PlacementAnswer expected = new PlacementAnswer.Text("hello from store 3");
     assertEquals(List.of(expected, expected, expected, expected), said);
     cluster.node(3).up = false;
     cluster.node(1).client.ask(new PlacementRequest.Question("hello"), 1000, said::add);

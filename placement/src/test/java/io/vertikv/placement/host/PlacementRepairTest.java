@@ -7,7 +7,7 @@ import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.driver.StoreStatus;
-import io.vertikv.placement.host.PlacementRepair.Look;
+import io.vertikv.placement.host.PlacementRepair.Inspection;
 import io.vertikv.placement.host.PlacementRepair.Step;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.topology.StoreState;
@@ -20,7 +20,7 @@ import io.vertikv.raft.progress.ProgressState;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.raft.ready.RoleName;
 import io.vertikv.raft.ready.SoftState;
-import io.vertikv.store.group.PeerAddresses;
+import io.vertikv.store.group.member.PeerAddresses;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -53,7 +53,7 @@ class PlacementRepairTest {
     return look().next(store -> spent.contains(store) ? 0 : 10 + store);
   }
 
-  private Look look() {
+  private Inspection look() {
     List<PeerStatus> peers = new ArrayList<>();
     for (int i = 0; i < members.peers().size(); i++) {
       long peer = members.peers().at(i);
@@ -61,7 +61,7 @@ class PlacementRepairTest {
     }
     List<StoreStatus> stores = states.keySet().stream().map(this::status).toList();
     RaftStatus group = new RaftStatus(new SoftState(RoleName.LEADER, 11, 3), members, 9, 9, 9, 9, false, peers);
-    return new Look(group, addresses, stores, PlacementConfig.STANDARD);
+    return new Inspection(group, addresses, stores, PlacementConfig.STANDARD);
   }
 
   private StoreStatus status(long store) {

@@ -83,7 +83,7 @@ class PlacementWireTest {
     pinned("01 02 0000000000000009 03 01 02" + ORDER_BYTES + "03" + DESCRIPTOR, new PlacementAnswer.OfRegions(9,
         List.of(RegionAnswer.NOTHING, new RegionAnswer.Do(ORDER), new RegionAnswer.Stale(REGION))));
     pinned("01 03", new PlacementAnswer.Done());
-    pinned("01 04 02 6869", new PlacementAnswer.Told("hi"));
+    pinned("01 04 02 6869", new PlacementAnswer.Text("hi"));
     pinned("01 05 0000000000000003", new PlacementAnswer.Elsewhere(3));
     pinned("01 06 02 6e6f", new PlacementAnswer.Refused("no"));
     pinned("01 07 02 6e6f", new PlacementAnswer.NotNow("no"));

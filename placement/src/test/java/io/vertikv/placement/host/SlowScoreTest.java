@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.cluster.PlacementConfig;
-import io.vertikv.placement.cluster.Setting;
+import io.vertikv.placement.cluster.PlacementSetting;
 import org.junit.jupiter.api.Test;
 
 class SlowScoreTest {
   private static final long QUICK_NANOS = 1_000_000;
-  private static final long SLOW_STORE = PlacementConfig.STANDARD.get(Setting.SLOW_STORE_SCORE);
-  private static final long RECOVERED = PlacementConfig.STANDARD.get(Setting.SLOW_STORE_RECOVERED_SCORE);
+  private static final long SLOW_STORE = PlacementConfig.STANDARD.get(PlacementSetting.SLOW_STORE_SCORE);
+  private static final long RECOVERED = PlacementConfig.STANDARD.get(PlacementSetting.SLOW_STORE_RECOVERED_SCORE);
 
   private final SlowScore score = new SlowScore();
 

@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.SmallCluster;
-import io.vertikv.placement.cluster.Setting;
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.report.Leadership;
 import io.vertikv.placement.report.PeerHealth;
 import io.vertikv.placement.report.PeerRole;
@@ -34,11 +34,11 @@ class OperatorTableTest {
   private final SmallCluster cluster = new SmallCluster(6);
   private final OperatorTable operators = cluster.operators;
 
-  private Operator added(OperatorKind kind, Wish wish) {
+  private Operator added(OperatorKind kind, OperatorGoal wish) {
     return assertInstanceOf(AddOutcome.Added.class, cluster.add(1, kind, wish)).operator();
   }
 
-  private void refused(Reason reason, long region, OperatorKind kind, Wish wish) {
+  private void refused(Reason reason, long region, OperatorKind kind, OperatorGoal wish) {
     assertEquals(new AddOutcome.NotAdded(reason), cluster.add(region, kind, wish));
   }
 
@@ -62,7 +62,7 @@ class OperatorTableTest {
   @Test
   void aReplicaThatLeadsIsReplacedByLearnerTransferAndOneJointChange() {
     RegionEntry region = cluster.region(1, 1, 2, 3);
-    Operator operator = added(OperatorKind.REGION, new Wish.ReplaceReplica(1, 4, false));
+    Operator operator = added(OperatorKind.REGION, new OperatorGoal.ReplaceReplica(1, 4, false));
     assertEquals(-1, cluster.stores.get(1).inFlight().leaders());
     assertEquals(-1, cluster.stores.get(1).inFlight().peers());
     assertEquals(1, cluster.stores.get(4).inFlight().adding());
@@ -87,7 +87,7 @@ class OperatorTableTest {
   @Test
   void aJointPhaseThatEndsBeforeAnybodySeesItIsDoneAllTheSame() {
     RegionEntry region = cluster.region(1, 2, 1, 3);
-    Operator operator = added(OperatorKind.REGION, new Wish.ReplaceReplica(1, 4, false));
+    Operator operator = added(OperatorKind.REGION, new OperatorGoal.ReplaceReplica(1, 4, false));
     assertEquals(new Step.EnterJoint(9001, 101), orderedBy(now(2, 102, GOOD, peers(region, learner(9001, 4)))));
     assertNull(orderedBy(now(4, 102, GOOD, voter(102, 2), voter(103, 3), voter(9001, 4))));
     assertEquals(OperatorStatus.SUCCEEDED, operator.status());
@@ -96,10 +96,10 @@ class OperatorTableTest {
   @Test
   void whatTheDriverDidNotOrderEndsTheOperator() {
     RegionEntry region = cluster.region(1, 1, 2, 3);
-    Operator byPeers = added(OperatorKind.REGION, new Wish.ReplaceReplica(1, 4, false));
+    Operator byPeers = added(OperatorKind.REGION, new OperatorGoal.ReplaceReplica(1, 4, false));
     assertNull(orderedBy(now(2, 101, GOOD, peers(region, learner(777, 5)))));
     assertEquals(OperatorStatus.REGION_CHANGED, byPeers.status());
-    Operator byRange = added(OperatorKind.LEADER, new Wish.MoveLeader(2));
+    Operator byRange = added(OperatorKind.LEADER, new OperatorGoal.MoveLeader(2));
     assertNull(orderedBy(cluster.report(1, new RegionEpoch(2, 2), 101, GOOD, peers(region))));
     assertEquals(OperatorStatus.REGION_CHANGED, byRange.status());
     nothingIsUnderWay();
@@ -108,7 +108,7 @@ class OperatorTableTest {
   @Test
   void aNewPeerThatSomebodyHasRemovedIsNotOfferedAgain() {
     RegionEntry region = cluster.region(1, 1, 2, 3);
-    Operator operator = added(OperatorKind.REPLICA, new Wish.AddReplica(4, true));
+    Operator operator = added(OperatorKind.REPLICA, new OperatorGoal.AddReplica(4, true));
     assertEquals(new Step.AddLearner(9001, 4), orderedBy(region));
     assertNull(orderedBy(now(3, 101, GOOD, peers(region))), "it came with one change and went with the next");
     assertEquals(OperatorStatus.REGION_CHANGED, operator.status());
@@ -118,7 +118,7 @@ class OperatorTableTest {
   @Test
   void aPeerThatLeadsIsNeverRemoved() {
     RegionEntry region = cluster.region(1, 1, 2, 3, 4);
-    Operator operator = added(OperatorKind.REPLICA, new Wish.RemoveReplica(4));
+    Operator operator = added(OperatorKind.REPLICA, new OperatorGoal.RemoveReplica(4));
     assertNull(orderedBy(now(2, 104, GOOD, peers(region))), "it leads by now");
     assertEquals(OperatorStatus.UNSAFE, operator.status());
   }
@@ -126,7 +126,7 @@ class OperatorTableTest {
   @Test
   void aLeaderIsAskedToStepDownBeforeItIsRemoved() {
     RegionEntry region = cluster.region(1, 4, 2, 3, 1);
-    added(OperatorKind.REPLICA, new Wish.RemoveReplica(4));
+    added(OperatorKind.REPLICA, new OperatorGoal.RemoveReplica(4));
     assertEquals(new Step.TransferLeader(101), orderedBy(region), "to where a leader costs least");
     assertEquals(new Step.RemovePeer(104), orderedBy(now(2, 101, GOOD, peers(region))));
   }
@@ -134,7 +134,7 @@ class OperatorTableTest {
   @Test
   void aStepIsHeldBackWhileTheRestWouldHaveNoMajority() {
     RegionEntry region = cluster.region(1, 1, 2, 3);
-    added(OperatorKind.REPLICA, new Wish.ReplaceReplica(3, 4, false));
+    added(OperatorKind.REPLICA, new OperatorGoal.ReplaceReplica(3, 4, false));
     RegionPeer[] withLearner = peers(region, learner(9001, 4));
     assertEquals(new Step.EnterJoint(9001, 103),
         orderedBy(now(2, 101, new PeerHealth(List.of(), List.of(102L)), withLearner)),
@@ -149,16 +149,16 @@ class OperatorTableTest {
   @Test
   void aRegionOfOneReplicaMovesByVotingInTheNewOneFirst() {
     cluster.region(1, 1);
-    Operator operator = added(OperatorKind.REGION, new Wish.ReplaceReplica(1, 2, false));
+    Operator operator = added(OperatorKind.REGION, new OperatorGoal.ReplaceReplica(1, 2, false));
     assertEquals(
         List.of(new Step.AddLearner(9001, 2), new Step.Promote(9001), new Step.TransferLeader(9001),
             new Step.RemovePeer(101)),
         operator.steps());
-    refused(Reason.REGION_BUSY, 1, OperatorKind.ADMIN, new Wish.MoveLeader(1));
+    refused(Reason.REGION_BUSY, 1, OperatorKind.ADMIN, new OperatorGoal.MoveLeader(1));
     assertTrue(operators.cancel(1, cluster.now));
     assertEquals(OperatorStatus.CANCELLED, operator.status());
     assertFalse(operators.cancel(1, cluster.now));
-    refused(Reason.UNSAFE, 1, OperatorKind.ADMIN, new Wish.RemoveReplica(1));
+    refused(Reason.UNSAFE, 1, OperatorKind.ADMIN, new OperatorGoal.RemoveReplica(1));
     nothingIsUnderWay();
   }
 
@@ -167,7 +167,7 @@ class OperatorTableTest {
     RegionPeer[] joint = {voter(102, 2), voter(103, 3), new RegionPeer(101, 1, PeerRole.OUTGOING), new RegionPeer(104,
         4, PeerRole.INCOMING)};
     RegionEntry region = now(3, 101, GOOD, joint);
-    Operator operator = added(OperatorKind.REPLICA, new Wish.FinishJoint());
+    Operator operator = added(OperatorKind.REPLICA, new OperatorGoal.FinishJoint());
     assertEquals(List.of(new Step.TransferLeader(102), new Step.LeaveJoint()), operator.steps());
     assertEquals(new Step.LeaveJoint(), orderedBy(now(3, 102, GOOD, joint)));
     assertNull(
@@ -180,40 +180,42 @@ class OperatorTableTest {
   @Test
   void wishesThatMakeNoSenseAreRefused() {
     cluster.region(1, 1, 2, 3);
-    refused(Reason.NO_SUCH_REGION, 9, OperatorKind.ADMIN, new Wish.MoveLeader(2));
-    refused(Reason.UNSAFE, 1, OperatorKind.ADMIN, new Wish.MoveLeader(1));
-    refused(Reason.UNSAFE, 1, OperatorKind.ADMIN, new Wish.MoveLeader(5));
-    refused(Reason.UNSAFE, 1, OperatorKind.ADMIN, new Wish.ReplaceReplica(1, 2, false));
-    refused(Reason.UNSAFE, 1, OperatorKind.ADMIN, new Wish.AddReplica(3, true));
-    refused(Reason.NO_TARGET, 1, OperatorKind.ADMIN, new Wish.AddReplica(99, true));
-    refused(Reason.REGION_UNHEALTHY, 1, OperatorKind.ADMIN, new Wish.FinishJoint());
-    assertThrows(IllegalArgumentException.class, () -> new Wish.SplitRegion(SplitBy.HAND, List.of(), 11));
+    refused(Reason.NO_SUCH_REGION, 9, OperatorKind.ADMIN, new OperatorGoal.MoveLeader(2));
+    refused(Reason.UNSAFE, 1, OperatorKind.ADMIN, new OperatorGoal.MoveLeader(1));
+    refused(Reason.UNSAFE, 1, OperatorKind.ADMIN, new OperatorGoal.MoveLeader(5));
+    refused(Reason.UNSAFE, 1, OperatorKind.ADMIN, new OperatorGoal.ReplaceReplica(1, 2, false));
+    refused(Reason.UNSAFE, 1, OperatorKind.ADMIN, new OperatorGoal.AddReplica(3, true));
+    refused(Reason.NO_TARGET, 1, OperatorKind.ADMIN, new OperatorGoal.AddReplica(99, true));
+    refused(Reason.REGION_UNHEALTHY, 1, OperatorKind.ADMIN, new OperatorGoal.FinishJoint());
+    assertThrows(IllegalArgumentException.class, () -> new OperatorGoal.SplitRegion(SplitBy.HAND, List.of(), 11));
   }
 
   @Test
   void limitsOfKindsAndStoresHold() {
-    cluster.set(Setting.LEADER_OPERATORS_MAX, 1);
-    cluster.set(Setting.STORE_ADDING_MAX, 2);
-    cluster.set(Setting.STORE_ADDS_PER_MINUTE, 12);
+    cluster.set(PlacementSetting.LEADER_OPERATORS_MAX, 1);
+    cluster.set(PlacementSetting.STORE_ADDING_MAX, 2);
+    cluster.set(PlacementSetting.STORE_ADDS_PER_MINUTE, 12);
     for (int id = 1; id <= 6; id++) cluster.region(id, 1, 2, 3);
-    cluster.add(1, OperatorKind.LEADER, new Wish.MoveLeader(2));
-    refused(Reason.OPERATOR_LIMIT, 2, OperatorKind.LEADER, new Wish.MoveLeader(2));
-    for (int id = 2; id <= 3; id++) cluster.add(id, OperatorKind.REGION, new Wish.ReplaceReplica(1, 4, false));
-    refused(Reason.ADDING_LIMIT, 4, OperatorKind.REGION, new Wish.ReplaceReplica(1, 4, false));
-    cluster.set(Setting.STORE_ADDING_MAX, 100);
-    refused(Reason.ADD_RATE, 4, OperatorKind.REGION, new Wish.ReplaceReplica(1, 4, false));
+    cluster.add(1, OperatorKind.LEADER, new OperatorGoal.MoveLeader(2));
+    refused(Reason.OPERATOR_LIMIT, 2, OperatorKind.LEADER, new OperatorGoal.MoveLeader(2));
+    for (int id = 2; id <= 3; id++) cluster.add(id, OperatorKind.REGION, new OperatorGoal.ReplaceReplica(1, 4, false));
+    refused(Reason.ADDING_LIMIT, 4, OperatorKind.REGION, new OperatorGoal.ReplaceReplica(1, 4, false));
+    cluster.set(PlacementSetting.STORE_ADDING_MAX, 100);
+    refused(Reason.ADD_RATE, 4, OperatorKind.REGION, new OperatorGoal.ReplaceReplica(1, 4, false));
     cluster.pass(5_000);
-    assertInstanceOf(AddOutcome.Added.class, cluster.add(4, OperatorKind.REGION, new Wish.ReplaceReplica(1, 4, false)));
-    cluster.set(Setting.STORE_REMOVES_PER_MINUTE, 0);
-    refused(Reason.REMOVE_RATE, 5, OperatorKind.REGION, new Wish.ReplaceReplica(1, 5, false));
-    assertInstanceOf(AddOutcome.Added.class, cluster.add(5, OperatorKind.REPLICA, new Wish.ReplaceReplica(1, 5, false)),
+    assertInstanceOf(AddOutcome.Added.class,
+        cluster.add(4, OperatorKind.REGION, new OperatorGoal.ReplaceReplica(1, 4, false)));
+    cluster.set(PlacementSetting.STORE_REMOVES_PER_MINUTE, 0);
+    refused(Reason.REMOVE_RATE, 5, OperatorKind.REGION, new OperatorGoal.ReplaceReplica(1, 5, false));
+    assertInstanceOf(AddOutcome.Added.class,
+        cluster.add(5, OperatorKind.REPLICA, new OperatorGoal.ReplaceReplica(1, 5, false)),
         "a repair");
   }
 
   @Test
   void aStepIsSentAgainAndEndsTheOperatorWhenItTakesTooLong() {
     cluster.region(1, 1, 2, 3);
-    Operator operator = added(OperatorKind.LEADER, new Wish.MoveLeader(2));
+    Operator operator = added(OperatorKind.LEADER, new OperatorGoal.MoveLeader(2));
     assertEquals(new Order(operator.id(), 1, new RegionEpoch(1, 1), 1, new Step.TransferLeader(102)),
         operators.tick(cluster.state.config(), cluster.now).getFirst());
     assertEquals(List.of(), operators.tick(cluster.state.config(), cluster.now + 9_999));
@@ -227,9 +229,9 @@ class OperatorTableTest {
   @Test
   void aReplicaIsNotWaitedForOnAStoreThatIsDownOrRemoved() {
     cluster.region(1, 1, 2, 3);
-    Operator toDead = added(OperatorKind.REGION, new Wish.ReplaceReplica(1, 4, false));
-    long downAfter = cluster.state.config().get(Setting.DOWN_AFTER_MILLIS);
-    cluster.set(Setting.MOVE_STEP_MILLIS_MAX, 10 * downAfter);
+    Operator toDead = added(OperatorKind.REGION, new OperatorGoal.ReplaceReplica(1, 4, false));
+    long downAfter = cluster.state.config().get(PlacementSetting.DOWN_AFTER_MILLIS);
+    cluster.set(PlacementSetting.MOVE_STEP_MILLIS_MAX, 10 * downAfter);
     cluster.pass(downAfter, 4);
     operators.tick(cluster.state.config(), cluster.now);
     assertEquals(OperatorStatus.RUNNING, toDead.status());
@@ -237,7 +239,7 @@ class OperatorTableTest {
     operators.tick(cluster.state.config(), cluster.now);
     assertEquals(OperatorStatus.TARGET_LOST, toDead.status());
     nothingIsUnderWay();
-    Operator elsewhere = added(OperatorKind.REGION, new Wish.ReplaceReplica(1, 5, false));
+    Operator elsewhere = added(OperatorKind.REGION, new OperatorGoal.ReplaceReplica(1, 5, false));
     cluster.pass(downAfter + 1, 3);
     operators.tick(cluster.state.config(), cluster.now);
     assertEquals(OperatorStatus.RUNNING, elsewhere.status(), "another store's loss");
@@ -246,13 +248,13 @@ class OperatorTableTest {
   @Test
   void aSplitIsDoneWhoeverIsHeardOfFirst() {
     RegionEntry region = cluster.region(1, 1, 2, 3);
-    Operator operator = added(OperatorKind.SPLIT, Wish.SplitRegion.at(SplitBy.HAND, List.of(Bytes.utf8("bm"))));
+    Operator operator = added(OperatorKind.SPLIT, OperatorGoal.SplitRegion.at(SplitBy.HAND, List.of(Bytes.utf8("bm"))));
     Step.Split split = assertInstanceOf(Step.Split.class, orderedBy(region));
     assertEquals(List.of(new Step.Part(9001, List.of(9002L, 9003L, 9004L))), split.parts());
     RegionEntry child = cluster.region(2, 1, 2, 3);
     operators.gone(1, child, cluster.now);
     assertEquals(OperatorStatus.REGION_GONE, operator.status(), "not one of its parts");
-    Operator again = added(OperatorKind.SPLIT, new Wish.SplitRegion(SplitBy.SIZE, List.of(), 2));
+    Operator again = added(OperatorKind.SPLIT, new OperatorGoal.SplitRegion(SplitBy.SIZE, List.of(), 2));
     assertNull(orderedBy(cluster.report(1, new RegionEpoch(2, 1), 101, GOOD, peers(region))));
     assertEquals(OperatorStatus.SUCCEEDED, again.status());
   }
@@ -261,8 +263,8 @@ class OperatorTableTest {
   void aMergeHoldsBothRegionsAndEndsWhenTheTargetLiesUponTheSource() {
     cluster.region(1, 1, 2, 3);
     RegionEntry target = cluster.region(2, 1, 2, 3);
-    Operator source = added(OperatorKind.MERGE, new Wish.MergeInto(2));
-    refused(Reason.REGION_BUSY, 2, OperatorKind.ADMIN, new Wish.MoveLeader(2));
+    Operator source = added(OperatorKind.MERGE, new OperatorGoal.MergeInto(2));
+    refused(Reason.REGION_BUSY, 2, OperatorKind.ADMIN, new OperatorGoal.MoveLeader(2));
     assertEquals(new Step.MergeInto(2), orderedBy(cluster.regions.get(1)));
     assertNull(orderedBy(target));
     operators.gone(1, target, cluster.now);
@@ -276,7 +278,7 @@ class OperatorTableTest {
   void withoutIdsNothingIsMade() {
     OperatorTable poor = new OperatorTable(cluster.stores, cluster.regions, new IdPool(), store -> store);
     cluster.region(1, 1, 2, 3);
-    Proposal move = new Proposal(1, OperatorKind.REGION, new Wish.ReplaceReplica(1, 4, false), "test");
+    Proposal move = new Proposal(1, OperatorKind.REGION, new OperatorGoal.ReplaceReplica(1, 4, false), "test");
     assertEquals(new AddOutcome.NotAdded(Reason.NO_IDS), poor.add(move, cluster.state.config(), cluster.now));
     poor.ids().offer(50, 1);
     assertInstanceOf(AddOutcome.Added.class, poor.add(move, cluster.state.config(), cluster.now));

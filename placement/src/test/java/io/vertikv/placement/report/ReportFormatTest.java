@@ -8,7 +8,7 @@ import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
-import io.vertikv.store.group.PeerAddresses;
+import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.region.RegionEpoch;
 import java.util.Arrays;
 import java.util.HexFormat;

@@ -9,13 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.SmallCluster;
 import io.vertikv.placement.cluster.ClusterCommand;
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
-import io.vertikv.placement.cluster.Setting;
 import io.vertikv.placement.cluster.StoreLife;
+import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.OperatorKind;
 import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
-import io.vertikv.placement.operator.Wish;
 import io.vertikv.placement.report.PeerHealth;
 import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionPeer;
@@ -33,9 +33,9 @@ import org.junit.jupiter.api.Test;
 class ReplicaRepairTest {
   private static final RegionEpoch LATER = new RegionEpoch(1, 9);
   private SmallCluster cluster = new SmallCluster(5);
-  private final Tally tally = new Tally();
+  private final SchedulerCounts tally = new SchedulerCounts();
 
-  private Wish wish(RegionEntry region) {
+  private OperatorGoal wish(RegionEntry region) {
     Proposal proposal = new ReplicaRepair().check(region, cluster.view(), tally);
     return proposal == null ? null : proposal.wish();
   }
@@ -54,23 +54,23 @@ class ReplicaRepairTest {
   @Test
   void aSoundRegionIsLeftAlone() {
     nothing(Reason.NOTHING_TO_DO, cluster.region(1, 1, 2, 3));
-    cluster.add(1, OperatorKind.LEADER, new Wish.MoveLeader(2));
+    cluster.add(1, OperatorKind.LEADER, new OperatorGoal.MoveLeader(2));
     nothing(Reason.REGION_BUSY, cluster.regions.get(1));
   }
 
   @Test
   void aMissingReplicaIsMadeOnTheEmptiestStore() {
     cluster.region(2, 4, 2, 3);
-    assertEquals(new Wish.AddReplica(5, true), wish(cluster.region(1, 1, 2)));
+    assertEquals(new OperatorGoal.AddReplica(5, true), wish(cluster.region(1, 1, 2)));
   }
 
   @Test
   void aLearnerThatStandsForAVoterIsPromotedAndAnotherOneGoes() {
     RegionEntry region = cluster.region(1, 1, 2);
-    assertEquals(new Wish.PromoteReplica(4),
+    assertEquals(new OperatorGoal.PromoteReplica(4),
         wish(cluster.report(1, LATER, 101, PeerHealth.GOOD, peers(region, learner(104, 4)))));
     RegionPeer[] four = {voter(101, 1), voter(102, 2), voter(103, 3), learner(104, 4)};
-    assertEquals(new Wish.RemoveReplica(4), wish(cluster.report(1, LATER, 101, PeerHealth.GOOD, four)),
+    assertEquals(new OperatorGoal.RemoveReplica(4), wish(cluster.report(1, LATER, 101, PeerHealth.GOOD, four)),
         "left behind by somebody");
   }
 
@@ -80,7 +80,7 @@ class ReplicaRepairTest {
     cluster.pass(60_000, 3);
     nothing(Reason.NOTHING_TO_DO, region);
     cluster.pass(1_800_000, 3);
-    Wish.ReplaceReplica replace = (Wish.ReplaceReplica) wish(region);
+    OperatorGoal.ReplaceReplica replace = (OperatorGoal.ReplaceReplica) wish(region);
     assertEquals(3, replace.fromStore());
     cluster.pass(0);
     nothing(Reason.NOTHING_TO_DO, region);
@@ -90,9 +90,9 @@ class ReplicaRepairTest {
   void whenAStoreComesBackAfterItWasReplacedTheExtraReplicaGoes() {
     RegionPeer[] four = {voter(101, 1), voter(102, 2), voter(103, 3), voter(104, 4)};
     RegionEntry region = cluster.report(1, LATER, 101, new PeerHealth(List.of(102L), List.of()), four);
-    assertEquals(new Wish.RemoveReplica(2), wish(region), "the broken one");
+    assertEquals(new OperatorGoal.RemoveReplica(2), wish(region), "the broken one");
     cluster.pass(2_000_000, 3);
-    assertEquals(new Wish.RemoveReplica(3), wish(cluster.report(1, LATER, 101, PeerHealth.GOOD, four)),
+    assertEquals(new OperatorGoal.RemoveReplica(3), wish(cluster.report(1, LATER, 101, PeerHealth.GOOD, four)),
         "the one on the dead store");
   }
 
@@ -102,14 +102,14 @@ class ReplicaRepairTest {
     cluster.pass(2_000_000, 3);
     PeerHealth lags = new PeerHealth(List.of(), List.of(104L));
     nothing(Reason.REGION_UNHEALTHY, cluster.report(1, LATER, 101, lags, halfway));
-    assertEquals(new Wish.PromoteReplica(4), wish(cluster.report(1, LATER, 101, PeerHealth.GOOD, halfway)));
+    assertEquals(new OperatorGoal.PromoteReplica(4), wish(cluster.report(1, LATER, 101, PeerHealth.GOOD, halfway)));
   }
 
   @Test
   void aBrokenReplicaIsReplacedThoughItsStoreLives() {
     RegionEntry region = cluster.region(1, 1, 2, 3);
     RegionEntry broken = cluster.report(1, LATER, 101, new PeerHealth(List.of(102L), List.of()), peers(region));
-    assertEquals(new Wish.ReplaceReplica(2, 4, false), wish(broken));
+    assertEquals(new OperatorGoal.ReplaceReplica(2, 4, false), wish(broken));
     RegionEntry lags = cluster.report(1, new RegionEpoch(1, 10), 101, new PeerHealth(List.of(), List.of(102L)),
         peers(region));
     nothing(Reason.NOTHING_TO_DO, lags);
@@ -120,16 +120,16 @@ class ReplicaRepairTest {
     cluster = new SmallCluster(3);
     RegionEntry region = cluster.region(1, 1, 2, 3);
     PeerHealth health = new PeerHealth(List.of(102L), List.of());
-    assertEquals(new Wish.RemoveReplica(2), wish(cluster.report(1, LATER, 101, health, peers(region))));
+    assertEquals(new OperatorGoal.RemoveReplica(2), wish(cluster.report(1, LATER, 101, health, peers(region))));
     RegionPeer[] two = {voter(101, 1), voter(103, 3)};
-    assertEquals(new Wish.AddReplica(2, true),
+    assertEquals(new OperatorGoal.AddReplica(2, true),
         wish(cluster.report(1, new RegionEpoch(1, 10), 101, PeerHealth.GOOD, two)));
   }
 
   @Test
   void aBrokenReplicaStaysWhileAnotherStoreMayHaveItLater() {
     cluster = new SmallCluster(4);
-    cluster.set(Setting.STORE_ADDS_PER_MINUTE, 0);
+    cluster.set(PlacementSetting.STORE_ADDS_PER_MINUTE, 0);
     RegionEntry region = cluster.region(1, 1, 2, 3);
     nothing(Reason.ADD_RATE,
         cluster.report(1, LATER, 101, new PeerHealth(List.of(102L), List.of()), peers(region)));
@@ -139,8 +139,8 @@ class ReplicaRepairTest {
   void aStoreThatIsRemovedGivesItsReplicasAway() {
     RegionEntry region = cluster.region(1, 1, 2, 3);
     cluster.apply(new ClusterCommand.ChangeLife(1, StoreLife.REMOVING));
-    assertEquals(new Wish.ReplaceReplica(1, 4, false), wish(region));
-    cluster.set(Setting.STORE_ADDS_PER_MINUTE, 0);
+    assertEquals(new OperatorGoal.ReplaceReplica(1, 4, false), wish(region));
+    cluster.set(PlacementSetting.STORE_ADDS_PER_MINUTE, 0);
     nothing(Reason.ADD_RATE, region);
   }
 
@@ -151,7 +151,7 @@ class ReplicaRepairTest {
     cluster.hear(3, 1000 * SmallCluster.GIB, 100 * SmallCluster.GIB, 1);
     nothing(Reason.NO_TARGET, region);
     cluster.hear(3, 1000 * SmallCluster.GIB, 300 * SmallCluster.GIB, 1);
-    assertEquals(new Wish.AddReplica(3, true), wish(region));
+    assertEquals(new OperatorGoal.AddReplica(3, true), wish(region));
     cluster.pass(60_000, 3);
     nothing(Reason.NO_TARGET, region);
   }
@@ -160,7 +160,7 @@ class ReplicaRepairTest {
   void aJointPhaseThatNobodyEndsIsEnded() {
     RegionPeer[] joint = {voter(101, 1), voter(102, 2), new RegionPeer(103, 3, PeerRole.OUTGOING), new RegionPeer(104,
         4, PeerRole.INCOMING)};
-    assertEquals(new Wish.FinishJoint(), wish(cluster.report(1, LATER, 101, PeerHealth.GOOD, joint)));
+    assertEquals(new OperatorGoal.FinishJoint(), wish(cluster.report(1, LATER, 101, PeerHealth.GOOD, joint)));
   }
 
   @Test
@@ -168,10 +168,10 @@ class ReplicaRepairTest {
     cluster = new SmallCluster(0);
     for (int id = 1; id <= 6; id++) cluster.store(id, StoreLabels.of("zone", "z" + id % 2, "host", "h" + id));
     nothing(Reason.NOTHING_TO_DO, cluster.region(1, 1, 2, 3));
-    assertEquals(new Wish.ReplaceReplica(1, 4, false), wish(cluster.region(2, 1, 3, 5)),
+    assertEquals(new OperatorGoal.ReplaceReplica(1, 4, false), wish(cluster.region(2, 1, 3, 5)),
         "two zones are better than one");
     cluster.store(7, StoreLabels.of("zone", "z9"));
-    Wish.ReplaceReplica third = (Wish.ReplaceReplica) wish(cluster.regions.get(1));
+    OperatorGoal.ReplaceReplica third = (OperatorGoal.ReplaceReplica) wish(cluster.regions.get(1));
     assertEquals(7, third.toStore(), "and three than two");
     cluster.region(3, 1, 2, 7);
     nothing(Reason.NOTHING_TO_DO, cluster.regions.get(3));
@@ -187,12 +187,13 @@ class ReplicaRepairTest {
         new Demand(DemandRole.FOLLOWER, 2, List.of(away), List.of()),
         new Demand(DemandRole.LEARNER, 1, List.of(away), List.of()));
     RegionEntry region = cluster.region(1, 3, 4, 1);
-    assertEquals(new Wish.AddReplica(5, false), wish(region), "the learner is missing");
+    assertEquals(new OperatorGoal.AddReplica(5, false), wish(region), "the learner is missing");
     RegionPeer[] full = {voter(103, 3), voter(104, 4), voter(101, 1), learner(105, 5)};
-    assertEquals(new Wish.MoveLeader(1), wish(cluster.report(1, new RegionEpoch(1, 2), 103, PeerHealth.GOOD, full)));
+    assertEquals(new OperatorGoal.MoveLeader(1),
+        wish(cluster.report(1, new RegionEpoch(1, 2), 103, PeerHealth.GOOD, full)));
     nothing(Reason.NOTHING_TO_DO, cluster.report(1, new RegionEpoch(1, 3), 101, PeerHealth.GOOD, full));
     RegionPeer[] misplaced = {voter(103, 3), voter(104, 4), voter(106, 6), learner(105, 5)};
-    Wish.ReplaceReplica back = (Wish.ReplaceReplica) wish(
+    OperatorGoal.ReplaceReplica back = (OperatorGoal.ReplaceReplica) wish(
         cluster.report(1, new RegionEpoch(1, 4), 103, PeerHealth.GOOD, misplaced));
     assertTrue(back.toStore() <= 2, "one of the voters has to be at home: " + back);
   }

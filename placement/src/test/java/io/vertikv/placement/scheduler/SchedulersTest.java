@@ -12,13 +12,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.SmallCluster;
 import io.vertikv.placement.cluster.ClusterCommand;
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
-import io.vertikv.placement.cluster.Setting;
+import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.OperatorKind;
 import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
 import io.vertikv.placement.operator.SplitBy;
-import io.vertikv.placement.operator.Wish;
 import io.vertikv.placement.report.Leadership;
 import io.vertikv.placement.report.LoadBucket;
 import io.vertikv.placement.report.PeerHealth;
@@ -38,14 +38,14 @@ import org.junit.jupiter.api.Test;
 
 class SchedulersTest {
   private SmallCluster cluster = new SmallCluster(4);
-  private final Tally tally = new Tally();
+  private final SchedulerCounts tally = new SchedulerCounts();
 
-  private Wish wish(Scheduler scheduler) {
+  private OperatorGoal wish(Scheduler scheduler) {
     Proposal proposal = scheduler.propose(cluster.view(), tally);
     return proposal == null ? null : proposal.wish();
   }
 
-  private Wish wish(RegionCheck check, RegionEntry region) {
+  private OperatorGoal wish(RegionCheck check, RegionEntry region) {
     Proposal proposal = check.check(region, cluster.view(), tally);
     return proposal == null ? null : proposal.wish();
   }
@@ -68,10 +68,10 @@ class SchedulersTest {
     cluster.region(1, 1, 2, 3);
     cluster.region(2, 1, 2, 3);
     cluster.apply(new ClusterCommand.DrainStore(4, true));
-    assertTrue(((Wish.MoveLeader) wish(balance)).toStore() > 1);
-    cluster.add(1, OperatorKind.LEADER, new Wish.MoveLeader(2));
+    assertTrue(((OperatorGoal.MoveLeader) wish(balance)).toStore() > 1);
+    cluster.add(1, OperatorKind.LEADER, new OperatorGoal.MoveLeader(2));
     nothing(Reason.BALANCED, balance);
-    cluster.set(Setting.LEADER_OPERATORS_MAX, 1);
+    cluster.set(PlacementSetting.LEADER_OPERATORS_MAX, 1);
     nothing(Reason.OPERATOR_LIMIT, balance);
   }
 
@@ -82,7 +82,7 @@ class SchedulersTest {
     cluster.hear(2, 1000 * GIB, 0, 1);
     nothing(Reason.NO_TARGET, new BalanceLeaders());
     cluster.hear(2, 1000 * GIB, 1, 1);
-    assertEquals(2, assertInstanceOf(Wish.MoveLeader.class, wish(new BalanceLeaders())).toStore());
+    assertEquals(2, assertInstanceOf(OperatorGoal.MoveLeader.class, wish(new BalanceLeaders())).toStore());
   }
 
   @Test
@@ -110,21 +110,21 @@ class SchedulersTest {
   void anEmptyStoreIsFilledByReplicasOfTheFullest() {
     BalanceRegions balance = new BalanceRegions();
     for (int id = 1; id <= 4; id++) cluster.region(id, 1, 2, 3);
-    Wish.ReplaceReplica move = assertInstanceOf(Wish.ReplaceReplica.class, wish(balance));
+    OperatorGoal.ReplaceReplica move = assertInstanceOf(OperatorGoal.ReplaceReplica.class, wish(balance));
     assertEquals(4, move.toStore());
     cluster.hear(4, 1000 * GIB, 100 * GIB, 1);
     nothing(Reason.NO_REGION, balance);
     cluster.hear(4, 1000 * GIB, 900 * GIB, 1);
-    cluster.set(Setting.STORE_ADDS_PER_MINUTE, 0);
+    cluster.set(PlacementSetting.STORE_ADDS_PER_MINUTE, 0);
     nothing(Reason.ADD_RATE, balance);
-    cluster.set(Setting.STORE_REMOVES_PER_MINUTE, 0);
+    cluster.set(PlacementSetting.STORE_REMOVES_PER_MINUTE, 0);
     nothing(Reason.REMOVE_RATE, balance);
   }
 
   @Test
   void regionsWithoutDataAreSpreadToo() {
     for (int id = 1; id <= 4; id++) sized(id, 0, 0);
-    assertEquals(4, assertInstanceOf(Wish.ReplaceReplica.class, wish(new BalanceRegions())).toStore());
+    assertEquals(4, assertInstanceOf(OperatorGoal.ReplaceReplica.class, wish(new BalanceRegions())).toStore());
   }
 
   @Test
@@ -141,7 +141,7 @@ class SchedulersTest {
     for (int id = 1; id <= 4; id++) cluster.store(id, StoreLabels.of("zone", id == 4 ? "z1" : "z" + id));
     for (int id = 1; id <= 6; id++) cluster.region(id, 2, 3, 1);
     for (int i = 0; i < 20; i++) {
-      Wish.ReplaceReplica move = (Wish.ReplaceReplica) wish(new BalanceRegions());
+      OperatorGoal.ReplaceReplica move = (OperatorGoal.ReplaceReplica) wish(new BalanceRegions());
       assertTrue(move == null || move.fromStore() == 1, "only store 1 is in the zone of store 4: " + move);
     }
     assertTrue(tally.of(SchedulerName.BALANCE_REGIONS, Reason.LESS_ISOLATED) > 0);
@@ -173,7 +173,7 @@ class SchedulersTest {
     nothing(Reason.NOTHING_TO_DO, evict);
     cluster.apply(new ClusterCommand.DrainStore(1, true));
     cluster.region(2, 2, 1, 3);
-    assertEquals(new Wish.MoveLeader(3), wish(evict), "where fewer lead");
+    assertEquals(new OperatorGoal.MoveLeader(3), wish(evict), "where fewer lead");
     PeerHealth lags = new PeerHealth(List.of(), List.of(102L, 103L));
     cluster.report(1, new RegionEpoch(1, 2), 101, lags, peers(region));
     nothing(Reason.NO_TARGET, evict);
@@ -186,7 +186,7 @@ class SchedulersTest {
     nothing(Reason.NOTHING_TO_DO, slow);
     cluster.hear(1, 1000 * GIB, 900 * GIB, 80);
     cluster.hear(2, 1000 * GIB, 900 * GIB, 100);
-    assertInstanceOf(Wish.MoveLeader.class, wish(slow));
+    assertInstanceOf(OperatorGoal.MoveLeader.class, wish(slow));
     assertTrue(slow.isSlow(1) && !slow.isSlow(2));
     assertTrue(tally.of(slow.name(), Reason.ANOTHER_SLOW_STORE) > 0);
     cluster.hear(1, 1000 * GIB, 900 * GIB, 11);
@@ -205,10 +205,10 @@ class SchedulersTest {
     cluster.load(cluster.region(1, 1, 2), 10 * MIB, 0);
     nothing(Reason.NO_GAIN, hot);
     cluster.load(cluster.region(2, 1, 2), 8 * MIB, 0);
-    assertEquals(new Wish.MoveLeader(2), wish(hot));
+    assertEquals(new OperatorGoal.MoveLeader(2), wish(hot));
     cluster.load(cluster.region(3, 2, 1), 10 * MIB, 0);
-    assertEquals(new Wish.ReplaceReplica(1, 3, true), wish(hot), "its follower is as busy");
-    cluster.set(Setting.HOT_OPERATORS_MAX, 0);
+    assertEquals(new OperatorGoal.ReplaceReplica(1, 3, true), wish(hot), "its follower is as busy");
+    cluster.set(PlacementSetting.HOT_OPERATORS_MAX, 0);
     nothing(Reason.OPERATOR_LIMIT, hot);
   }
 
@@ -216,7 +216,7 @@ class SchedulersTest {
   void hotReplicasMoveForTheirWrites() {
     cluster = new SmallCluster(5);
     for (int id = 1; id <= 4; id++) cluster.load(cluster.region(id, id, 1 + id % 4), 0, 8 * MIB);
-    Wish.ReplaceReplica move = assertInstanceOf(Wish.ReplaceReplica.class, wish(new HotRegions()));
+    OperatorGoal.ReplaceReplica move = assertInstanceOf(OperatorGoal.ReplaceReplica.class, wish(new HotRegions()));
     assertEquals(5, move.toStore());
   }
 
@@ -230,15 +230,15 @@ class SchedulersTest {
   void regionsAreSplitBySizeByKeysAndWhereARuleBegins() {
     SplitCheck split = new SplitCheck();
     assertNull(wish(split, sized(1, 256 * MIB, 5)));
-    assertEquals(new Wish.SplitRegion(SplitBy.SIZE, List.of(), 2), wish(split, sized(2, 257 * MIB, 5)));
-    assertEquals(new Wish.SplitRegion(SplitBy.SIZE, List.of(), 8), wish(split, sized(3, 1024 * MIB, 5)));
-    assertEquals(new Wish.SplitRegion(SplitBy.SIZE, List.of(), 10), wish(split, sized(4, 100 * GIB, 5)));
+    assertEquals(new OperatorGoal.SplitRegion(SplitBy.SIZE, List.of(), 2), wish(split, sized(2, 257 * MIB, 5)));
+    assertEquals(new OperatorGoal.SplitRegion(SplitBy.SIZE, List.of(), 8), wish(split, sized(3, 1024 * MIB, 5)));
+    assertEquals(new OperatorGoal.SplitRegion(SplitBy.SIZE, List.of(), 10), wish(split, sized(4, 100 * GIB, 5)));
     RegionEntry many = sized(5, MIB, 3_000_000);
-    assertEquals(new Wish.SplitRegion(SplitBy.KEYS, List.of(), 2), wish(split, many));
+    assertEquals(new OperatorGoal.SplitRegion(SplitBy.KEYS, List.of(), 2), wish(split, many));
     cluster.apply(new ClusterCommand.PutRule(
         new PlacementRule("r", Bytes.utf8("fm"), Bytes.EMPTY, 1, List.of(Demand.voters(3, List.of())))));
-    assertEquals(Wish.SplitRegion.at(SplitBy.RULE, List.of(Bytes.utf8("fm"))), wish(split, many));
-    cluster.add(5, OperatorKind.ADMIN, new Wish.MoveLeader(2));
+    assertEquals(OperatorGoal.SplitRegion.at(SplitBy.RULE, List.of(Bytes.utf8("fm"))), wish(split, many));
+    cluster.add(5, OperatorKind.ADMIN, new OperatorGoal.MoveLeader(2));
     nothing(Reason.REGION_BUSY, split, many);
   }
 
@@ -246,9 +246,10 @@ class SchedulersTest {
   void aBusyRegionIsSplitWhereItsLoadPartsAndNotForOneKey() {
     SplitCheck split = new SplitCheck();
     RegionEntry busy = cluster.load(cluster.region(1, 1, 2, 3), 80 * MIB, 0);
-    assertEquals(new Wish.SplitRegion(SplitBy.LOAD, List.of(), 2), wish(split, busy), "its leader knows better");
+    assertEquals(new OperatorGoal.SplitRegion(SplitBy.LOAD, List.of(), 2), wish(split, busy),
+        "its leader knows better");
     buckets(busy, 50, 20, 30);
-    assertEquals(Wish.SplitRegion.at(SplitBy.LOAD, List.of(Bytes.utf8("bb"))), wish(split, busy));
+    assertEquals(OperatorGoal.SplitRegion.at(SplitBy.LOAD, List.of(Bytes.utf8("bb"))), wish(split, busy));
     buckets(busy, 10, 80, 10);
     nothing(Reason.ONE_HOT_KEY, split, busy);
   }
@@ -278,10 +279,10 @@ class SchedulersTest {
     assertNull(wish(merge, big));
     nothing(Reason.NOT_MERGEABLE, merge, small);
     cluster.pass(3_600_000);
-    assertEquals(new Wish.ReplaceReplica(1, 4, false), wish(merge, small));
+    assertEquals(new OperatorGoal.ReplaceReplica(1, 4, false), wish(merge, small));
     RegionEntry after = cluster.report(2, new RegionEpoch(1, 2), 201, PeerHealth.GOOD,
         SmallCluster.voter(201, 1), SmallCluster.voter(202, 2), SmallCluster.voter(203, 3));
-    assertEquals(new Wish.MergeInto(2), wish(merge, small));
+    assertEquals(new OperatorGoal.MergeInto(2), wish(merge, small));
     cluster.load(after, 10 * MIB, 0);
     nothing(Reason.NOT_MERGEABLE, merge, small);
   }

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.cluster.ClusterCommand;
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
-import io.vertikv.placement.cluster.Setting;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.driver.StoreStatus;
 import io.vertikv.placement.operator.Operator;
@@ -32,7 +32,7 @@ class CalamityTest {
     for (int i = 0; i < STORES; i++) cluster.addStore(100 * SimulatedCluster.GIB, StoreLabels.of("zone", "z" + i % 4));
     cluster.addRegions(200, region -> cluster.anyOf(3, 1, STORES));
     cluster.apply(new ClusterCommand.Configure(0,
-        Map.of(Setting.DOWN_AFTER_MILLIS, 120_000L, Setting.MERGE_AFTER_MILLIS, 60_000L)));
+        Map.of(PlacementSetting.DOWN_AFTER_MILLIS, 120_000L, PlacementSetting.MERGE_AFTER_MILLIS, 60_000L)));
     cluster.apply(new ClusterCommand.SwitchScheduler(SchedulerName.MERGE, true));
     cluster.reportEvery(MINUTE);
     cluster.lead();

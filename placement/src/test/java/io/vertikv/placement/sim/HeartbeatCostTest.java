@@ -3,7 +3,8 @@ package io.vertikv.placement.sim;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.cluster.ClusterState;
-import io.vertikv.placement.cluster.Setting;
+import io.vertikv.placement.cluster.PlacementSetting;
+import io.vertikv.placement.driver.PlacementDriver;
 import io.vertikv.placement.report.Leadership;
 import io.vertikv.placement.report.PeerHealth;
 import io.vertikv.placement.report.PeerRole;
@@ -15,7 +16,6 @@ import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.placement.report.ReportCodec;
 import io.vertikv.placement.report.Traffic;
-import io.vertikv.placement.driver.PlacementDriver;
 import io.vertikv.store.region.RegionEpoch;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -70,6 +70,7 @@ class HeartbeatCostTest {
         wire[0].length, bytes);
     assertTrue(perSecond > 50_000, perSecond + " heartbeats a second");
     assertTrue(bytes > 0 && bytes < 1_000, bytes + " bytes a region");
-    assertTrue(ClusterState.EMPTY.config().get(Setting.REPLICAS) == 3 && driver.overview(0).regionCount() == REGIONS);
+    assertTrue(
+        ClusterState.EMPTY.config().get(PlacementSetting.REPLICAS) == 3 && driver.overview(0).regionCount() == REGIONS);
   }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.CommandResult;
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
-import io.vertikv.placement.cluster.Setting;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.driver.StoreStatus;
 import io.vertikv.placement.operator.Reason;
@@ -41,7 +41,7 @@ class SchedulerQualityTest {
     }
   }
 
-  private void set(Setting setting, long value) {
+  private void set(PlacementSetting setting, long value) {
     assertEquals(new CommandResult.Done(),
         cluster.apply(new ClusterCommand.Configure(0, Map.of(setting, value))));
   }
@@ -105,7 +105,7 @@ class SchedulerQualityTest {
     cluster.addStores(STORES);
     cluster.addRegions(REGIONS, region -> cluster.anyOf(3, 1, 90));
     only(SchedulerName.BALANCE_REGIONS, SchedulerName.BALANCE_LEADERS);
-    set(Setting.STORE_ADDS_PER_MINUTE, 120);
+    set(PlacementSetting.STORE_ADDS_PER_MINUTE, 120);
     cluster.lead();
     Evenness before = bytes();
     long least = above(store -> store.share().bytes()) / (96 * MIB);
@@ -133,8 +133,8 @@ class SchedulerQualityTest {
       public long bytesOf(int region) { return size[region] * MIB; }
     });
     only(SchedulerName.BALANCE_REGIONS);
-    set(Setting.STORE_ADDS_PER_MINUTE, 240);
-    set(Setting.STORE_REMOVES_PER_MINUTE, 240);
+    set(PlacementSetting.STORE_ADDS_PER_MINUTE, 240);
+    set(PlacementSetting.STORE_REMOVES_PER_MINUTE, 240);
     cluster.lead();
     Evenness before = even(store -> store.share().score());
     long millis = cluster.runUntilQuiet(6 * HOUR);
@@ -151,13 +151,13 @@ class SchedulerQualityTest {
     cluster.addStores(STORES);
     cluster.addRegions(REGIONS, region -> cluster.anyOf(3, 1, STORES));
     only(SchedulerName.REPLICA_REPAIR);
-    set(Setting.DOWN_AFTER_MILLIS, 300_000);
+    set(PlacementSetting.DOWN_AFTER_MILLIS, 300_000);
     cluster.lead();
     cluster.allServing();
     long lost = cluster.overview().store(7).orElseThrow().share().peers();
     cluster.run(30_000);
     cluster.kill(7);
-    cluster.run(cluster.state().config().get(Setting.DOWN_AFTER_MILLIS) - 30_000);
+    cluster.run(cluster.state().config().get(PlacementSetting.DOWN_AFTER_MILLIS) - 30_000);
     assertEquals(0, cluster.adds, "time is given to a store that may come back");
     long millis = cluster.runUntilQuiet(HOUR);
     print(
@@ -197,7 +197,7 @@ class SchedulerQualityTest {
         ? new long[]{1 + region % 5, 6 + region % 5, 11 + region % 5}
         : new long[]{1 + region % 100, 1 + (region + 1) % 100, 1 + (region + 2) % 100});
     only(SchedulerName.REPLICA_REPAIR);
-    set(Setting.STORE_ADDS_PER_MINUTE, 600);
+    set(PlacementSetting.STORE_ADDS_PER_MINUTE, 600);
     cluster.lead();
     long least = 2 * cluster.regions().stream().filter(region -> zones(region) == 1).count()
         + cluster.regions().stream().filter(region -> zones(region) == 2).count();
@@ -268,10 +268,10 @@ class SchedulerQualityTest {
     only(SchedulerName.HOT_REGIONS, SchedulerName.BALANCE_LEADERS);
     cluster.reportEvery(60_000);
     cluster.lead();
-    set(Setting.HOT_OPERATORS_MAX, 0);
+    set(PlacementSetting.HOT_OPERATORS_MAX, 0);
     cluster.run(180_000);
     Evenness before = leaderLoad();
-    set(Setting.HOT_OPERATORS_MAX, 64);
+    set(PlacementSetting.HOT_OPERATORS_MAX, 64);
     long millis = cluster.runUntilQuiet(HOUR);
     Evenness after = leaderLoad();
     print(
@@ -295,11 +295,11 @@ class SchedulerQualityTest {
     only(SchedulerName.HOT_REGIONS);
     cluster.reportEvery(60_000);
     cluster.lead();
-    set(Setting.HOT_OPERATORS_MAX, 0);
+    set(PlacementSetting.HOT_OPERATORS_MAX, 0);
     cluster.run(240_000);
     Evenness before = writes();
-    set(Setting.HOT_OPERATORS_MAX, 64);
-    set(Setting.STORE_ADDS_PER_MINUTE, 240);
+    set(PlacementSetting.HOT_OPERATORS_MAX, 64);
+    set(PlacementSetting.STORE_ADDS_PER_MINUTE, 240);
     long millis = cluster.runUntilQuiet(HOUR);
     Evenness after = writes();
     print(
@@ -367,8 +367,8 @@ class SchedulerQualityTest {
     });
     only();
     cluster.lead();
-    set(Setting.MERGE_AFTER_MILLIS, 120_000);
-    set(Setting.MERGE_OPERATORS_MAX, 128);
+    set(PlacementSetting.MERGE_AFTER_MILLIS, 120_000);
+    set(PlacementSetting.MERGE_OPERATORS_MAX, 128);
     cluster.run(60_000);
     cluster.apply(new ClusterCommand.SwitchScheduler(SchedulerName.MERGE, true));
     cluster.run(120_000);
@@ -393,7 +393,7 @@ class SchedulerQualityTest {
       region.readPerSecond = cluster.random.nextLong(hot ? 8 * MIB : MIB / 8);
       region.writePerSecond = cluster.random.nextLong(hot ? 4 * MIB : MIB / 16);
     }
-    set(Setting.STORE_ADDS_PER_MINUTE, 240);
+    set(PlacementSetting.STORE_ADDS_PER_MINUTE, 240);
     cluster.reportEvery(60_000);
     cluster.lead();
     long zonesMissing = cluster.regions().stream().mapToLong(region -> 3 - zones(region)).sum();

@@ -8,10 +8,10 @@ import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.CommandResult;
 import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.cluster.StoreLife;
-import io.vertikv.placement.driver.Overview;
 import io.vertikv.placement.driver.PlacementDriver;
+import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.driver.RegionAnswer;
-import io.vertikv.placement.driver.Turn;
+import io.vertikv.placement.driver.TickResult;
 import io.vertikv.placement.ids.IdWindow;
 import io.vertikv.placement.operator.Order;
 import io.vertikv.placement.operator.Step;
@@ -174,7 +174,7 @@ public final class SimulatedCluster {
 
   public ClusterState state() { return state; }
 
-  public Overview overview() { return driver.overview(now); }
+  public PlacementQueries overview() { return driver.overview(now); }
 
   public PlacementDriver driver() { return driver; }
 
@@ -225,7 +225,7 @@ public final class SimulatedCluster {
       now = tickAt;
       periodic();
       long began = System.nanoTime();
-      Turn turn = driver.tick(now);
+      TickResult turn = driver.tick(now);
       nanosInDriver += System.nanoTime() - began;
       turn.commands().forEach(this::apply);
       turn.orders().forEach(this::carryOut);

@@ -43,18 +43,18 @@ class RegionTableTest {
     return RegionReport.of(region, new Leadership(peers.get(leader).id(), term), new RegionSize(bytes, 1));
   }
 
-  private Admission.Believed believed(RegionReport report) {
-    return assertInstanceOf(Admission.Believed.class, table.admit(report, 0, 0));
+  private ReportOutcome.Accepted believed(RegionReport report) {
+    return assertInstanceOf(ReportOutcome.Accepted.class, table.admit(report, 0, 0));
   }
 
   private long stale(RegionReport report) {
-    return assertInstanceOf(Admission.Stale.class, table.admit(report, 0, 0)).known().id();
+    return assertInstanceOf(ReportOutcome.Stale.class, table.admit(report, 0, 0)).known().id();
   }
 
   @Test
   void childrenOfASplitMayBeHeardOfBeforeTheirParent() {
     believed(report(1, "-", 1, 1));
-    Admission.Believed child = believed(report(2, "-m", 2, 1));
+    ReportOutcome.Accepted child = believed(report(2, "-m", 2, 1));
     assertEquals(List.of(1L), child.superseded().stream().map(RegionEntry::id).toList());
     assertEquals(1, table.gaps(), "nobody has spoken for the rest yet, and nothing is invented for it");
     assertNull(table.at(Bytes.utf8("z")));
@@ -69,7 +69,7 @@ class RegionTableTest {
   void theTargetOfAMergeTakesThePlaceOfBoth() {
     believed(report(1, "-m", 4, 1));
     believed(report(2, "m-", 6, 1));
-    Admission.Believed merged = believed(report(2, "-", 7, 1));
+    ReportOutcome.Accepted merged = believed(report(2, "-", 7, 1));
     assertEquals(List.of(1L), merged.superseded().stream().map(RegionEntry::id).toList());
     assertEquals(2, stale(report(1, "-m", 5, 9)));
     assertEquals(1, table.size());

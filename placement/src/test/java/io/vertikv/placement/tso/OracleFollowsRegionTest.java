@@ -9,7 +9,7 @@ import io.vertikv.raft.progress.ProgressState;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.raft.ready.RoleName;
 import io.vertikv.raft.ready.SoftState;
-import io.vertikv.store.group.PeerAddresses;
+import io.vertikv.store.group.member.PeerAddresses;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

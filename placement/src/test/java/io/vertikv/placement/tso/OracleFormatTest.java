@@ -10,9 +10,9 @@ import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.ids.IdWindow;
 import io.vertikv.placement.ids.RequestKey;
+import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.ReadTier;
-import io.vertikv.store.engine.memory.MemoryEngine;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -27,7 +27,7 @@ class OracleFormatTest {
   private static final String CLUSTER = "02" + IDS
       + "00 0000000000000001 00 03 047a6f6e65 047261636b 04686f7374 08 0102030405060708 0000 0000";
   private static final String STATE = "03 " + NUMBERS + CLUSTER;
-  private static final OracleState APPLIED = new OracleState(9, 2, 1_700_000_000_000L,
+  private static final PlacementState APPLIED = new PlacementState(9, 2, 1_700_000_000_000L,
       ClusterState.PAUSED.with(IdWindow.EMPTY.with(REQUEST)));
 
   private static byte[] hex(String text) { return HexFormat.of().parseHex(text.replace(" ", "")); }
@@ -43,19 +43,19 @@ class OracleFormatTest {
 
   @Test
   void theStatesBytesArePinned() {
-    assertArrayEquals(hex(STATE), OracleState.encode(APPLIED));
-    assertEquals(APPLIED, OracleState.decode(hex(STATE)));
-    refusesOtherLengths(hex(STATE), OracleState::decode);
-    assertThrows(MalformedBytes.class, () -> OracleState.decode(hex("04" + STATE.substring(2))));
+    assertArrayEquals(hex(STATE), PlacementState.encode(APPLIED));
+    assertEquals(APPLIED, PlacementState.decode(hex(STATE)));
+    refusesOtherLengths(hex(STATE), PlacementState::decode);
+    assertThrows(MalformedBytes.class, () -> PlacementState.decode(hex("04" + STATE.substring(2))));
   }
 
   @Test
   void aDataFolderOfAnEarlierVersionIsReadAndSchedulesNothing() {
-    assertEquals(APPLIED, OracleState.decode(hex("02" + NUMBERS + IDS)), "before there was a record of the cluster");
-    refusesOtherLengths(hex("02" + NUMBERS + IDS), OracleState::decode);
-    OracleState first = new OracleState(9, 2, 1_700_000_000_000L, ClusterState.PAUSED);
-    assertEquals(first, OracleState.decode(hex("01" + NUMBERS)), "before there were ids");
-    assertEquals(ClusterState.PAUSED, OracleState.read(new MemoryEngine(), ReadTier.DISK).cluster(),
+    assertEquals(APPLIED, PlacementState.decode(hex("02" + NUMBERS + IDS)), "before there was a record of the cluster");
+    refusesOtherLengths(hex("02" + NUMBERS + IDS), PlacementState::decode);
+    PlacementState first = new PlacementState(9, 2, 1_700_000_000_000L, ClusterState.PAUSED);
+    assertEquals(first, PlacementState.decode(hex("01" + NUMBERS)), "before there were ids");
+    assertEquals(ClusterState.PAUSED, PlacementState.read(new MemoryEngine(), ReadTier.DISK).cluster(),
         "killed before its first flush: the log begins as it does for those that have flushed");
     for (SchedulerName scheduler : SchedulerName.values())
       assertFalse(first.cluster().config().runs(scheduler), scheduler.label());
@@ -63,26 +63,26 @@ class OracleFormatTest {
 
   @Test
   void idsThatWereNotGivenAreRefused() {
-    assertThrows(MalformedBytes.class, () -> OracleState.decode(hex(STATE.replace("66 0001", "65 0001"))));
-    assertThrows(MalformedBytes.class, () -> OracleState.decode(hex("02" + NUMBERS + "0000000000000064 0000")));
-    assertThrows(MalformedBytes.class, () -> OracleState.decode(hex("02" + NUMBERS + "0000000000000066 0101")));
+    assertThrows(MalformedBytes.class, () -> PlacementState.decode(hex(STATE.replace("66 0001", "65 0001"))));
+    assertThrows(MalformedBytes.class, () -> PlacementState.decode(hex("02" + NUMBERS + "0000000000000064 0000")));
+    assertThrows(MalformedBytes.class, () -> PlacementState.decode(hex("02" + NUMBERS + "0000000000000066 0101")));
   }
 
   @Test
   void theEntriesBytesArePinned() {
-    OracleEntry limit = new OracleEntry.Limit(1_700_000_000_000L);
-    assertArrayEquals(hex("02 01 0000018bcfe56800"), OracleEntry.encode(limit));
-    assertEquals(limit, OracleEntry.decode(hex("02 01 0000018bcfe56800")));
-    assertEquals(limit, OracleEntry.decode(hex("01 0000018bcfe56800")));
-    assertArrayEquals(hex("02 02" + KEY), OracleEntry.encode(new OracleEntry.NewId(REQUEST)));
-    assertEquals(new OracleEntry.NewId(REQUEST), OracleEntry.decode(hex("02 02" + KEY)));
-    refusesOtherLengths(hex("02 02" + KEY), OracleEntry::decode);
-    OracleEntry forget = new OracleEntry.Cluster(new ClusterCommand.ForgetStore(5));
-    assertArrayEquals(hex("02 03 0a 0104 0000000000000005"), OracleEntry.encode(forget));
-    assertEquals(forget, OracleEntry.decode(hex("02 03 0a 0104 0000000000000005")));
-    refusesOtherLengths(OracleEntry.encode(forget), OracleEntry::decode);
-    assertThrows(MalformedBytes.class, () -> OracleEntry.decode(hex("02 04" + KEY)));
-    assertThrows(MalformedBytes.class, () -> OracleEntry.decode(hex("03 02" + KEY)));
+    PlacementEntry limit = new PlacementEntry.Limit(1_700_000_000_000L);
+    assertArrayEquals(hex("02 01 0000018bcfe56800"), PlacementEntry.encode(limit));
+    assertEquals(limit, PlacementEntry.decode(hex("02 01 0000018bcfe56800")));
+    assertEquals(limit, PlacementEntry.decode(hex("01 0000018bcfe56800")));
+    assertArrayEquals(hex("02 02" + KEY), PlacementEntry.encode(new PlacementEntry.NewId(REQUEST)));
+    assertEquals(new PlacementEntry.NewId(REQUEST), PlacementEntry.decode(hex("02 02" + KEY)));
+    refusesOtherLengths(hex("02 02" + KEY), PlacementEntry::decode);
+    PlacementEntry forget = new PlacementEntry.Cluster(new ClusterCommand.ForgetStore(5));
+    assertArrayEquals(hex("02 03 0a 0104 0000000000000005"), PlacementEntry.encode(forget));
+    assertEquals(forget, PlacementEntry.decode(hex("02 03 0a 0104 0000000000000005")));
+    refusesOtherLengths(PlacementEntry.encode(forget), PlacementEntry::decode);
+    assertThrows(MalformedBytes.class, () -> PlacementEntry.decode(hex("02 04" + KEY)));
+    assertThrows(MalformedBytes.class, () -> PlacementEntry.decode(hex("03 02" + KEY)));
   }
 
   @Test

@@ -1,7 +1,8 @@
 package io.vertikv.placement.tso;
 
-import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.TestLoop;
+import io.vertikv.placement.cluster.ClusterState;
+import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.log.Payload;
@@ -10,13 +11,12 @@ import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.raft.ready.RoleName;
 import io.vertikv.raft.ready.SoftState;
 import io.vertikv.store.engine.EngineBatch;
-import io.vertikv.store.engine.memory.MemoryEngine;
 import io.vertikv.store.engine.ReadTier;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An oracle's group on several stores over a Raft that does what the test says, within what Raft promises: entries commit
+ * An placement group on several stores over a Raft that does what the test says, within what Raft promises: entries commit
  * in the log of the leader of the latest term only, and nobody is elected while another's lease runs.
  */
 public final class ScriptedGroup {
@@ -79,12 +79,12 @@ public final class ScriptedGroup {
     }
   }
 
-  public final class Store implements OracleReplica {
+  public final class Store implements PlacementReplica {
     final int number;
     public final TestLoop loop = new TestLoop();
     final MemoryEngine engine = new MemoryEngine();
     final List<LogEntry> log = new ArrayList<>();
-    public OracleGroup oracle;
+    public PlacementGroup oracle;
     long leaseUntil;
     long believedTerm;
     int applied;
@@ -95,15 +95,15 @@ public final class ScriptedGroup {
     private Store(int number) {
       this.number = number;
       EngineBatch batch = new EngineBatch();
-      OracleState.found(ClusterState.founded(3), batch);
+      PlacementState.found(ClusterState.founded(3), batch);
       engine.write(batch);
       start();
     }
 
     private void start() {
-      OracleState found = OracleState.read(engine, ReadTier.DISK);
+      PlacementState found = PlacementState.read(engine, ReadTier.DISK);
       applied = (int) found.index();
-      oracle = new OracleGroup(loop, found, (target, entries) -> {});
+      oracle = new PlacementGroup(loop, found, (target, entries) -> {});
       oracle.bind(this);
     }
 

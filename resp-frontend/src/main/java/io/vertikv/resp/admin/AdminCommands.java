@@ -1,7 +1,7 @@
 package io.vertikv.resp.admin;
 
 import io.vertikv.resp.cluster.ClusterHandlers;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.SessionCommand;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class AdminCommands {
 
   /** What a container's HELP answers. */
   static SessionCommand help(String... lines) {
-    Reply reply = Reply.array(List.of(lines).stream().map(Reply::simple).toList());
+    RespReply reply = RespReply.array(List.of(lines).stream().map(RespReply::simple).toList());
     return (session, args) -> reply;
   }
 }

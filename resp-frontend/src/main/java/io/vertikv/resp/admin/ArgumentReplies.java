@@ -2,7 +2,7 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.resp.command.Argument;
 import io.vertikv.resp.command.Argument.Type;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -14,34 +14,36 @@ final class ArgumentReplies {
 
   private ArgumentReplies() {}
 
-  static Reply of(List<Argument> arguments) { return new ArgumentReplies().all(arguments); }
+  static RespReply of(List<Argument> arguments) { return new ArgumentReplies().all(arguments); }
 
-  private Reply all(List<Argument> arguments) { return Reply.array(arguments.stream().map(this::one).toList()); }
-
-  private Reply one(Argument argument) {
-    List<Reply> flat = new ArrayList<>();
-    put(flat, "name", Reply.bulk(argument.name()));
-    put(flat, "type", Reply.bulk(argument.type().name().toLowerCase(Locale.ROOT).replace('_', '-')));
-    boolean group = argument.type() == Type.ONEOF || argument.type() == Type.BLOCK;
-    if (!group) put(flat, "display_text", Reply.bulk(argument.name()));
-    if (argument.type() == Type.KEY) put(flat, "key_spec_index", Reply.integer(keys++));
-    if (!argument.token().isEmpty()) put(flat, "token", Reply.bulk(argument.token()));
-    List<Reply> flags = flags(argument);
-    if (!flags.isEmpty()) put(flat, "flags", Reply.set(flags));
-    if (group) put(flat, "arguments", all(argument.arguments()));
-    return Reply.map(flat);
+  private RespReply all(List<Argument> arguments) {
+    return RespReply.array(arguments.stream().map(this::one).toList());
   }
 
-  private static List<Reply> flags(Argument argument) {
-    List<Reply> flags = new ArrayList<>();
-    if (argument.optional()) flags.add(Reply.simple("optional"));
-    if (argument.multiple()) flags.add(Reply.simple("multiple"));
-    if (argument.repeatsToken()) flags.add(Reply.simple("multiple_token"));
+  private RespReply one(Argument argument) {
+    List<RespReply> flat = new ArrayList<>();
+    put(flat, "name", RespReply.bulk(argument.name()));
+    put(flat, "type", RespReply.bulk(argument.type().name().toLowerCase(Locale.ROOT).replace('_', '-')));
+    boolean group = argument.type() == Type.ONEOF || argument.type() == Type.BLOCK;
+    if (!group) put(flat, "display_text", RespReply.bulk(argument.name()));
+    if (argument.type() == Type.KEY) put(flat, "key_spec_index", RespReply.integer(keys++));
+    if (!argument.token().isEmpty()) put(flat, "token", RespReply.bulk(argument.token()));
+    List<RespReply> flags = flags(argument);
+    if (!flags.isEmpty()) put(flat, "flags", RespReply.set(flags));
+    if (group) put(flat, "arguments", all(argument.arguments()));
+    return RespReply.map(flat);
+  }
+
+  private static List<RespReply> flags(Argument argument) {
+    List<RespReply> flags = new ArrayList<>();
+    if (argument.optional()) flags.add(RespReply.simple("optional"));
+    if (argument.multiple()) flags.add(RespReply.simple("multiple"));
+    if (argument.repeatsToken()) flags.add(RespReply.simple("multiple_token"));
     return flags;
   }
 
-  private static void put(List<Reply> flat, String name, Reply value) {
-    flat.add(Reply.bulk(name));
+  private static void put(List<RespReply> flat, String name, RespReply value) {
+    flat.add(RespReply.bulk(name));
     flat.add(value);
   }
 }

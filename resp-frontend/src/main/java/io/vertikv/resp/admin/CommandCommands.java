@@ -1,10 +1,10 @@
 package io.vertikv.resp.admin;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Command;
+import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.type.Glob;
@@ -43,8 +43,8 @@ final class CommandCommands {
 
   private final CommandDescription description;
   /** Made once for each command, by its full name: as objects they take ten times their bytes, and a block may ask a thousand times. */
-  private final Map<String, Reply> docs = new ConcurrentHashMap<>();
-  private final Map<String, Reply> infos = new ConcurrentHashMap<>();
+  private final Map<String, RespReply> docs = new ConcurrentHashMap<>();
+  private final Map<String, RespReply> infos = new ConcurrentHashMap<>();
 
   private CommandCommands(CommandDescription description) { this.description = description; }
 
@@ -55,7 +55,7 @@ final class CommandCommands {
         "COMMAND", commands::everything,
         "COMMAND|INFO", commands::info,
         "COMMAND|DOCS", commands::docs,
-        "COMMAND|COUNT", (session, args) -> Reply.integer(table(session).all().size()),
+        "COMMAND|COUNT", (session, args) -> RespReply.integer(table(session).all().size()),
         "COMMAND|LIST", commands::list,
         "COMMAND|GETKEYS", (session, args) -> keys.names(table(session), args),
         "COMMAND|GETKEYSANDFLAGS", (session, args) -> keys.namesAndFlags(table(session), args),
@@ -64,65 +64,66 @@ final class CommandCommands {
 
   private static CommandTable table(Session session) { return session.frontEnd().table(); }
 
-  private Reply everything(Session session, Args args) {
-    return Reply.array(table(session).all().stream().map(command -> infoOf(new Named(null, command))).toList());
+  private RespReply everything(Session session, Args args) {
+    return RespReply.array(table(session).all().stream().map(command -> infoOf(new Named(null, command))).toList());
   }
 
-  private Reply info(Session session, Args args) {
+  private RespReply info(Session session, Args args) {
     if (args.count() == 2) return everything(session, args);
-    List<Reply> found = new ArrayList<>();
+    List<RespReply> found = new ArrayList<>();
     for (int i = 2; i < args.count(); i++) {
       Named named = find(table(session), args.text(i));
-      found.add(named == null ? Reply.NIL : infoOf(named));
+      found.add(named == null ? RespReply.NIL : infoOf(named));
     }
-    return Reply.array(found);
+    return RespReply.array(found);
   }
 
-  private Reply docs(Session session, Args args) {
-    List<Reply> flat = new ArrayList<>();
+  private RespReply docs(Session session, Args args) {
+    List<RespReply> flat = new ArrayList<>();
     if (args.count() == 2) {
-      for (Command command : table(session).all()) addDocs(new Named(null, command), flat);
+      for (CommandSpec command : table(session).all()) addDocs(new Named(null, command), flat);
     }
     for (int i = 2; i < args.count(); i++) {
       Named named = find(table(session), args.text(i));
       if (named != null) addDocs(named, flat);
     }
-    return Reply.map(flat);
+    return RespReply.map(flat);
   }
 
-  private void addDocs(Named named, List<Reply> flat) {
-    flat.add(Reply.bulk(named.name()));
+  private void addDocs(Named named, List<RespReply> flat) {
+    flat.add(RespReply.bulk(named.name()));
     flat.add(docs.computeIfAbsent(named.name(), name -> description.docs(named.command())));
   }
 
-  private Reply infoOf(Named named) {
+  private RespReply infoOf(Named named) {
     return infos.computeIfAbsent(named.name(), name -> description.info(named.container(), named.command()));
   }
 
   /** A command, or a subcommand with its container. */
-  record Named(Command container, Command command) {
+  record Named(CommandSpec container, CommandSpec command) {
     String name() { return CommandDescription.name(container, command); }
   }
 
   /** By name, as {@code get} or {@code config|get}; null when there is none. */
   static Named find(CommandTable table, String name) {
     int bar = name.indexOf('|');
-    Command command = table.find(bar < 0 ? name : name.substring(0, bar));
+    CommandSpec command = table.find(bar < 0 ? name : name.substring(0, bar));
     if (command == null || bar < 0) return command == null ? null : new Named(null, command);
     String wanted = name.substring(bar + 1);
-    for (Command sub : command.subcommands()) if (sub.name().equalsIgnoreCase(wanted)) return new Named(command, sub);
+    for (CommandSpec sub : command.subcommands())
+      if (sub.name().equalsIgnoreCase(wanted)) return new Named(command, sub);
     return null;
   }
 
   /** Each container before its subcommands. */
-  private Reply list(Session session, Args args) {
+  private RespReply list(Session session, Args args) {
     Predicate<Named> filter = args.count() == 2 ? named -> true : filter(args);
-    List<Reply> names = new ArrayList<>();
-    for (Command command : table(session).all()) {
+    List<RespReply> names = new ArrayList<>();
+    for (CommandSpec command : table(session).all()) {
       add(new Named(null, command), filter, names);
-      for (Command sub : command.subcommands()) add(new Named(command, sub), filter, names);
+      for (CommandSpec sub : command.subcommands()) add(new Named(command, sub), filter, names);
     }
-    return Reply.array(names);
+    return RespReply.array(names);
   }
 
   private Predicate<Named> filter(Args args) {
@@ -140,7 +141,7 @@ final class CommandCommands {
     throw CommandError.SYNTAX;
   }
 
-  private static void add(Named named, Predicate<Named> filter, List<Reply> names) {
-    if (filter.test(named)) names.add(Reply.bulk(named.name()));
+  private static void add(Named named, Predicate<Named> filter, List<RespReply> names) {
+    if (filter.test(named)) names.add(RespReply.bulk(named.name()));
   }
 }

@@ -1,9 +1,9 @@
 package io.vertikv.resp.admin;
 
-import io.vertikv.resp.command.Command;
-import io.vertikv.resp.command.Command.Flag;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Flag;
 import io.vertikv.resp.command.Keys;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,31 +15,31 @@ final class CommandDescription {
   CommandDescription(CommandHints hints) { this.hints = hints; }
 
   /** In lower case; a subcommand with its container: {@code config|get}. */
-  static String name(Command container, Command command) {
+  static String name(CommandSpec container, CommandSpec command) {
     String own = command.name().toLowerCase(Locale.ROOT);
     return container == null ? own : container.name().toLowerCase(Locale.ROOT) + "|" + own;
   }
 
   /** Name, arity, flags, first key, last key, step, categories, tips, key specifications, subcommands. */
-  Reply info(Command container, Command command) {
+  RespReply info(CommandSpec container, CommandSpec command) {
     CommandHints.Hint hint = hints.of(name(container, command));
     Keys keys = command.keys();
-    return Reply.array(Reply.bulk(name(container, command)), Reply.integer(command.arity()),
-        Reply.set(flags(command).stream().map(Reply::simple).toList()), Reply.integer(keys.first()),
-        Reply.integer(keys.last()), Reply.integer(keys.step()),
-        Reply.set(categories(container, command).stream().map(Reply::simple).toList()),
-        Reply.set(hint.tips().stream().map(Reply::bulk).toList()),
-        Reply.set(hint.keySpecs().stream().map(KeySpec::reply).toList()),
+    return RespReply.array(RespReply.bulk(name(container, command)), RespReply.integer(command.arity()),
+        RespReply.set(flags(command).stream().map(RespReply::simple).toList()), RespReply.integer(keys.first()),
+        RespReply.integer(keys.last()), RespReply.integer(keys.step()),
+        RespReply.set(categories(container, command).stream().map(RespReply::simple).toList()),
+        RespReply.set(hint.tips().stream().map(RespReply::bulk).toList()),
+        RespReply.set(hint.keySpecs().stream().map(KeySpec::reply).toList()),
         subcommands(command));
   }
 
   /** As in Redis, none is an empty set. */
-  private Reply subcommands(Command command) {
-    if (command.subcommands().isEmpty()) return Reply.set(List.of());
-    return Reply.array(command.subcommands().stream().map(sub -> info(command, sub)).toList());
+  private RespReply subcommands(CommandSpec command) {
+    if (command.subcommands().isEmpty()) return RespReply.set(List.of());
+    return RespReply.array(command.subcommands().stream().map(sub -> info(command, sub)).toList());
   }
 
-  private static List<String> flags(Command command) {
+  private static List<String> flags(CommandSpec command) {
     List<String> flags = new ArrayList<>();
     // Redis keeps this one to itself.
     for (Flag flag : command.flags()) if (flag != Flag.MAY_REPLICATE) flags.add(flag.name().toLowerCase(Locale.ROOT));
@@ -48,7 +48,7 @@ final class CommandDescription {
   }
 
   /** Those that follow from the flags, and those that somebody decided. */
-  List<String> categories(Command container, Command command) {
+  List<String> categories(CommandSpec container, CommandSpec command) {
     List<String> categories = new ArrayList<>();
     for (String category : hints.of(name(container, command)).categories()) categories.add("@" + category);
     if (command.is(Flag.WRITE)) categories.add("@write");
@@ -59,24 +59,24 @@ final class CommandDescription {
     return categories;
   }
 
-  Reply docs(Command command) {
-    Command.Doc doc = command.doc();
-    List<Reply> flat = new ArrayList<>();
-    put(flat, "summary", Reply.bulk(doc.summary()));
-    put(flat, "since", Reply.bulk(doc.since()));
-    put(flat, "group", Reply.bulk(doc.group().name().toLowerCase(Locale.ROOT).replace('_', '-')));
-    if (!doc.complexity().isEmpty()) put(flat, "complexity", Reply.bulk(doc.complexity()));
+  RespReply docs(CommandSpec command) {
+    CommandSpec.Doc doc = command.doc();
+    List<RespReply> flat = new ArrayList<>();
+    put(flat, "summary", RespReply.bulk(doc.summary()));
+    put(flat, "since", RespReply.bulk(doc.since()));
+    put(flat, "group", RespReply.bulk(doc.group().name().toLowerCase(Locale.ROOT).replace('_', '-')));
+    if (!doc.complexity().isEmpty()) put(flat, "complexity", RespReply.bulk(doc.complexity()));
     if (!doc.arguments().isEmpty()) put(flat, "arguments", ArgumentReplies.of(doc.arguments()));
     if (!command.subcommands().isEmpty()) {
-      List<Reply> subs = new ArrayList<>();
-      for (Command sub : command.subcommands()) put(subs, name(command, sub), docs(sub));
-      put(flat, "subcommands", Reply.map(subs));
+      List<RespReply> subs = new ArrayList<>();
+      for (CommandSpec sub : command.subcommands()) put(subs, name(command, sub), docs(sub));
+      put(flat, "subcommands", RespReply.map(subs));
     }
-    return Reply.map(flat);
+    return RespReply.map(flat);
   }
 
-  private static void put(List<Reply> flat, String name, Reply value) {
-    flat.add(Reply.bulk(name));
+  private static void put(List<RespReply> flat, String name, RespReply value) {
+    flat.add(RespReply.bulk(name));
     flat.add(value);
   }
 }

@@ -1,10 +1,10 @@
 package io.vertikv.resp.admin;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Command;
+import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,24 +28,24 @@ final class CommandKeys {
 
   CommandKeys(CommandHints hints) { this.hints = hints; }
 
-  Reply names(CommandTable table, Args args) {
-    return Reply.array(find(table, args).stream().map(found -> Reply.bulk(found.name())).toList());
+  RespReply names(CommandTable table, Args args) {
+    return RespReply.array(find(table, args).stream().map(found -> RespReply.bulk(found.name())).toList());
   }
 
-  Reply namesAndFlags(CommandTable table, Args args) {
-    List<Reply> keys = new ArrayList<>();
+  RespReply namesAndFlags(CommandTable table, Args args) {
+    List<RespReply> keys = new ArrayList<>();
     for (Found found : find(table, args)) {
-      keys.add(Reply.array(Reply.bulk(found.name()),
-          Reply.set(found.flags().stream().map(Reply::simple).toList())));
+      keys.add(RespReply.array(RespReply.bulk(found.name()),
+          RespReply.set(found.flags().stream().map(RespReply::simple).toList())));
     }
-    return Reply.array(keys);
+    return RespReply.array(keys);
   }
 
   private List<Found> find(CommandTable table, Args args) {
     byte[][] asked = new byte[args.count() - 2][];
     for (int i = 0; i < asked.length; i++) asked[i] = args.bytes(i + 2);
     Args inner = Args.of(args.db(), asked);
-    Command command = table.find(inner);
+    CommandSpec command = table.find(inner);
     if (command == null) throw NO_COMMAND;
     String name = CommandDescription.name(null, command);
     if (!command.subcommands().isEmpty() && inner.count() > 1) {
@@ -60,7 +60,7 @@ final class CommandKeys {
     return keys(name, command, inner);
   }
 
-  private List<Found> keys(String name, Command command, Args args) {
+  private List<Found> keys(String name, CommandSpec command, Args args) {
     Map<Integer, List<String>> flags = new HashMap<>();
     List<KeySpec> specs = hints.of(name).keySpecs();
     for (KeySpec spec : specs) {
@@ -77,9 +77,9 @@ final class CommandKeys {
   }
 
   /** Without flags, and the key that the result goes to comes last. */
-  private static List<Found> keysByAtoi(Command command, KeySpec counted, Set<Integer> before, Args args) {
+  private static List<Found> keysByAtoi(CommandSpec command, KeySpec counted, Set<Integer> before, Args args) {
     List<Integer> positions = new ArrayList<>(counted.positionsByAtoi(args));
-    if (positions.isEmpty() && command.is(Command.Flag.NO_MANDATORY_KEYS)) return List.of();
+    if (positions.isEmpty() && command.is(CommandSpec.Flag.NO_MANDATORY_KEYS)) return List.of();
     if (positions.isEmpty()) throw BAD_ARGUMENTS;
     positions.addAll(before);
     return positions.stream().map(position -> new Found(args.bytes(position), List.of())).toList();

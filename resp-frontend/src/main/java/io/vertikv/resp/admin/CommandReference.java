@@ -1,7 +1,7 @@
 package io.vertikv.resp.admin;
 
-import io.vertikv.resp.command.Command;
-import io.vertikv.resp.command.Command.Group;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Group;
 import io.vertikv.resp.command.Syntax;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,17 +32,17 @@ public final class CommandReference {
 
   private CommandReference() {}
 
-  public static String markdown(Collection<Command> table) {
+  public static String markdown(Collection<CommandSpec> table) {
     StringBuilder text = new StringBuilder(HEAD);
     for (Group group : Group.values()) {
-      List<Command> commands = table.stream().filter(command -> command.doc().group() == group)
-          .sorted(Comparator.comparing(Command::name)).toList();
+      List<CommandSpec> commands = table.stream().filter(command -> command.doc().group() == group)
+          .sorted(Comparator.comparing(CommandSpec::name)).toList();
       if (commands.isEmpty()) continue;
       text.append("\n## ").append(title(group))
           .append("\n\n| command | arguments | since | complexity | what it does |\n|---|---|---|---|---|\n");
-      for (Command command : commands) {
+      for (CommandSpec command : commands) {
         row(text, command.name(), command.doc());
-        for (Command sub : command.subcommands()) row(text, command.name() + " " + sub.name(), sub.doc());
+        for (CommandSpec sub : command.subcommands()) row(text, command.name() + " " + sub.name(), sub.doc());
       }
     }
     return text.append('\n').append(differences()).toString();
@@ -53,13 +53,13 @@ public final class CommandReference {
     return Character.toUpperCase(words.charAt(0)) + words.substring(1);
   }
 
-  private static void row(StringBuilder text, String name, Command.Doc doc) {
+  private static void row(StringBuilder text, String name, CommandSpec.Doc doc) {
     text.append("| `").append(name).append("` | ").append(arguments(doc)).append(" | ").append(doc.since())
         .append(" | ").append(cell(doc.complexity()))
         .append(" | ").append(cell(doc.summary())).append(" |\n");
   }
 
-  private static String arguments(Command.Doc doc) {
+  private static String arguments(CommandSpec.Doc doc) {
     return doc.arguments().isEmpty() ? "" : '`' + cell(Syntax.shown(doc.arguments())) + '`';
   }
 

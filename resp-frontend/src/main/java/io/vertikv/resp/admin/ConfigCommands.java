@@ -2,9 +2,9 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
-import io.vertikv.resp.session.Answer;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.type.Glob;
@@ -51,7 +51,7 @@ final class ConfigCommands {
         "CONFIG|HELP", HELP);
   }
 
-  private Reply get(Session session, Args args) {
+  private RespReply get(Session session, Args args) {
     Map<Directive, byte[]> found = new LinkedHashMap<>();
     for (int i = 2; i < args.count(); i++) {
       byte[] asked = args.bytes(i);
@@ -62,12 +62,12 @@ final class ConfigCommands {
         if (pattern.matches(name)) found.putIfAbsent(directive, isName(asked) ? asked : name);
       }
     }
-    List<Reply> flat = new ArrayList<>();
+    List<RespReply> flat = new ArrayList<>();
     found.forEach((directive, name) -> {
-      flat.add(Reply.bulk(name));
-      flat.add(Reply.bulk(directive.value(session.frontEnd())));
+      flat.add(RespReply.bulk(name));
+      flat.add(RespReply.bulk(directive.value(session.frontEnd())));
     });
-    return Reply.map(flat);
+    return RespReply.map(flat);
   }
 
   private static boolean isName(byte[] asked) {
@@ -76,7 +76,7 @@ final class ConfigCommands {
   }
 
   /** All or nothing: every value is looked at before the first is set. */
-  private Reply set(Session session, Args args) {
+  private RespReply set(Session session, Args args) {
     if (args.count() % 2 != 0) throw CommandError.SYNTAX;
     FrontEnd frontEnd = session.frontEnd();
     List<Directive.Change> changes = new ArrayList<>();
@@ -93,13 +93,13 @@ final class ConfigCommands {
     for (Directive.Change change : changes) change.apply(frontEnd);
     boolean spreads = frontEnd.events().isShared()
         && seen.stream().anyMatch(directive -> directive.name().equals(Directives.EVENTS));
-    return spreads ? spread(session) : Reply.OK;
+    return spreads ? spread(session) : RespReply.OK;
   }
 
   /** Whoever is told OK need not ask which node leads a key. */
-  private static Reply spread(Session session) {
-    Answer answer = session.later();
-    session.frontEnd().events().spread(session.loop(), () -> answer.reply(Reply.OK));
+  private static RespReply spread(Session session) {
+    ReplyPromise answer = session.later();
+    session.frontEnd().events().spread(session.loop(), () -> answer.reply(RespReply.OK));
     return SessionCommand.LATER;
   }
 
@@ -113,8 +113,8 @@ final class ConfigCommands {
         "ERR CONFIG SET failed (possibly related to argument '" + directive.name() + "') - " + reason);
   }
 
-  private static Reply resetStatistics(Session session, Args args) {
+  private static RespReply resetStatistics(Session session, Args args) {
     session.frontEnd().resetStatistics();
-    return Reply.OK;
+    return RespReply.OK;
   }
 }

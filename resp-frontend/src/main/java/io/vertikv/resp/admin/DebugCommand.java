@@ -1,10 +1,10 @@
 package io.vertikv.resp.admin;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.ObjectCommand;
+import io.vertikv.resp.command.generic.ObjectCommand;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
-import io.vertikv.resp.session.Answer;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.type.Key;
@@ -38,27 +38,27 @@ final class DebugCommand {
 
   private DebugCommand() {}
 
-  static Reply run(Session session, Args args) {
+  static RespReply run(Session session, Args args) {
     if (args.is(1, "SLEEP") && args.count() == 3) return sleep(session, args);
     if (args.is(1, "PROTOCOL") && args.count() == 3) return ProtocolSamples.of(args.text(2), session.protocol());
     if (args.is(1, "OBJECT") && args.count() == 3) return object(session, args);
-    if (args.is(1, "JMAP") || args.is(1, "SET-ACTIVE-EXPIRE") && args.count() == 3) return Reply.OK;
-    if (args.is(1, "HELP")) return Reply.array(HELP.stream().map(Reply::simple).toList());
+    if (args.is(1, "JMAP") || args.is(1, "SET-ACTIVE-EXPIRE") && args.count() == 3) return RespReply.OK;
+    if (args.is(1, "HELP")) return RespReply.array(HELP.stream().map(RespReply::simple).toList());
     throw new CommandError("ERR unknown subcommand or wrong number of arguments for '" + args.text(1)
         + "'. Try DEBUG HELP.");
   }
 
-  private static Reply sleep(Session session, Args args) {
+  private static RespReply sleep(Session session, Args args) {
     double seconds = Numbers.toDouble(args.buffer(), args.offset(2), args.length(2));
     // As in Redis, what is no number is no time.
-    if (!(seconds > 0)) return Reply.OK;
+    if (!(seconds > 0)) return RespReply.OK;
     if (seconds > SLEEP_SECONDS_MAX) throw CommandError.OUT_OF_RANGE;
-    Answer answer = session.later();
-    session.loop().schedule((long) Math.ceil(seconds * 1000), () -> answer.reply(Reply.OK));
+    ReplyPromise answer = session.later();
+    session.loop().schedule((long) Math.ceil(seconds * 1000), () -> answer.reply(RespReply.OK));
     return SessionCommand.LATER;
   }
 
-  private static Reply object(Session session, Args args) {
+  private static RespReply object(Session session, Args args) {
     int db = session.db();
     byte[] name = args.bytes(2);
     byte[] header = new Key(session.frontEnd().databases().stored(db), name).header();
@@ -67,11 +67,11 @@ final class DebugCommand {
   }
 
   /** Redis' fields; what has no meaning here says 0. */
-  private static Reply describe(Tx tx, int db, byte[] name) {
+  private static RespReply describe(Tx tx, int db, byte[] name) {
     KeyEntry entry = KeyEntry.of(tx, new Key(db, name));
     if (!entry.exists()) throw CommandError.NO_SUCH_KEY;
     long bytes = ValueSize.bytes(tx, entry, SAMPLES);
-    return Reply.simple("Value at:0x0 refcount:1 encoding:" + ObjectCommand.encodingName(entry.header())
+    return RespReply.simple("Value at:0x0 refcount:1 encoding:" + ObjectCommand.encodingName(entry.header())
         + " serializedlength:" + bytes + " lru:0 lru_seconds_idle:0");
   }
 }

@@ -1,9 +1,9 @@
 package io.vertikv.resp.admin;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.reply.Reply;
-import io.vertikv.resp.session.Answer;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import java.nio.charset.StandardCharsets;
@@ -30,10 +30,10 @@ final class InfoCommand implements SessionCommand {
   }
 
   @Override
-  public Reply run(Session session, Args args) {
+  public RespReply run(Session session, Args args) {
     Set<InfoSection> wanted = wanted(args);
     if (wanted.isEmpty()) return text("");
-    Answer answer = session.later();
+    ReplyPromise answer = session.later();
     libraries(session, wanted, () -> databases(session, wanted, databases -> latencies(session, wanted, latencies -> {
       Findings findings = new Findings(session, facts, databases, latencies);
       StringBuilder text = new StringBuilder();
@@ -66,12 +66,12 @@ final class InfoCommand implements SessionCommand {
     }
     session.look(tx -> {
       session.frontEnd().scripts().look(tx);
-      return Reply.OK;
+      return RespReply.OK;
     }, looked -> then.run());
   }
 
   private static void databases(Session session, Set<InfoSection> wanted, Consumer<List<Database>> then,
-      Answer otherwise) {
+      ReplyPromise otherwise) {
     if (!wanted.contains(InfoSection.KEYSPACE)) {
       then.accept(List.of());
       return;
@@ -85,7 +85,7 @@ final class InfoCommand implements SessionCommand {
     else then.accept(java.util.Collections.emptySortedMap());
   }
 
-  private static Reply text(String text) {
-    return new Reply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
+  private static RespReply text(String text) {
+    return new RespReply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
   }
 }

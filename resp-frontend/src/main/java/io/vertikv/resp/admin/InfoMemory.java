@@ -2,8 +2,8 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.resp.admin.InfoCommand.Findings;
 import io.vertikv.resp.admin.InfoSection.Lines;
-import io.vertikv.resp.session.MemoryAccount;
-import io.vertikv.resp.session.ScriptReport;
+import io.vertikv.resp.session.stats.MemoryAccount;
+import io.vertikv.resp.session.stats.ScriptReport;
 import java.util.Locale;
 
 /** The section of INFO that is about memory: Redis' names for what a Java process with an engine beside its heap has. */

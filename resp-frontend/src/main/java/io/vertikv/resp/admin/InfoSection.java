@@ -4,7 +4,7 @@ import io.vertikv.resp.admin.InfoCommand.Database;
 import io.vertikv.resp.admin.InfoCommand.Findings;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.Channels;
-import io.vertikv.resp.session.Statistics;
+import io.vertikv.resp.session.stats.Statistics;
 import io.vertikv.resp.tracking.TrackingFigures;
 import java.util.EnumSet;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.vertikv.resp.admin;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.Numbers;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -84,40 +84,41 @@ record KeySpec(List<String> flags, String beginType, List<String> begin, String 
     return value.max(LONG_MIN).min(LONG_MAX).intValue();
   }
 
-  Reply reply() {
-    List<Reply> flat = new ArrayList<>();
-    flat.add(Reply.bulk("flags"));
-    flat.add(Reply.set(flags.stream().map(Reply::simple).toList()));
-    flat.add(Reply.bulk("begin_search"));
+  RespReply reply() {
+    List<RespReply> flat = new ArrayList<>();
+    flat.add(RespReply.bulk("flags"));
+    flat.add(RespReply.set(flags.stream().map(RespReply::simple).toList()));
+    flat.add(RespReply.bulk("begin_search"));
     flat.add(part(beginType, beginFields()));
-    flat.add(Reply.bulk("find_keys"));
+    flat.add(RespReply.bulk("find_keys"));
     flat.add(part(findType, findFields()));
-    return Reply.map(flat);
+    return RespReply.map(flat);
   }
 
-  private static Reply part(String type, List<Reply> fields) {
-    return Reply.map(List.of(Reply.bulk("type"), Reply.bulk(type), Reply.bulk("spec"), Reply.map(fields)));
+  private static RespReply part(String type, List<RespReply> fields) {
+    return RespReply
+        .map(List.of(RespReply.bulk("type"), RespReply.bulk(type), RespReply.bulk("spec"), RespReply.map(fields)));
   }
 
-  private List<Reply> beginFields() {
+  private List<RespReply> beginFields() {
     return switch (beginType) {
-      case "index" -> List.of(Reply.bulk("index"), Reply.integer(Long.parseLong(begin.get(0))));
-      case "keyword" -> List.of(Reply.bulk("keyword"), Reply.bulk(begin.get(0)), Reply.bulk("startfrom"),
-          Reply.integer(Long.parseLong(begin.get(1))));
+      case "index" -> List.of(RespReply.bulk("index"), RespReply.integer(Long.parseLong(begin.get(0))));
+      case "keyword" -> List.of(RespReply.bulk("keyword"), RespReply.bulk(begin.get(0)), RespReply.bulk("startfrom"),
+          RespReply.integer(Long.parseLong(begin.get(1))));
       default -> List.of();
     };
   }
 
-  private List<Reply> findFields() {
+  private List<RespReply> findFields() {
     List<String> names = switch (findType) {
       case "range" -> List.of("lastkey", "keystep", "limit");
       case "keynum" -> List.of("keynumidx", "firstkey", "keystep");
       default -> List.of();
     };
-    List<Reply> fields = new ArrayList<>();
+    List<RespReply> fields = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
-      fields.add(Reply.bulk(names.get(i)));
-      fields.add(Reply.integer(find.get(i)));
+      fields.add(RespReply.bulk(names.get(i)));
+      fields.add(RespReply.integer(find.get(i)));
     }
     return fields;
   }

@@ -2,8 +2,8 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.resp.admin.InfoCommand.Database;
 import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.reply.Reply;
-import io.vertikv.resp.session.Answer;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.Keyspace;
@@ -20,14 +20,14 @@ final class KeyspaceFigures {
 
   private final Session session;
   private final Consumer<List<Database>> then;
-  private final Answer otherwise;
+  private final ReplyPromise otherwise;
   private final long[] keys;
   private final long[] expires;
   private final long[] ttlMillis;
   /** By which the regions were read so far. */
   private long settings;
 
-  KeyspaceFigures(Session session, Consumer<List<Database>> then, Answer otherwise) {
+  KeyspaceFigures(Session session, Consumer<List<Database>> then, ReplyPromise otherwise) {
     this.session = session;
     this.then = then;
     this.otherwise = otherwise;
@@ -45,9 +45,9 @@ final class KeyspaceFigures {
       // Met outside of the region, it sends the operation to where it is.
       if (!tx.range().contains(from)) tx.get(from);
       share.read(tx, session.frontEnd().databasesFor(tx));
-      return Reply.OK;
+      return RespReply.OK;
     }, reply -> {
-      if (reply instanceof Reply.Failure) {
+      if (reply instanceof RespReply.Failure) {
         otherwise.reply(reply);
         return;
       }

@@ -1,12 +1,12 @@
 package io.vertikv.resp.admin;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Command;
-import io.vertikv.resp.reply.Reply;
-import io.vertikv.resp.session.Answer;
-import io.vertikv.resp.session.LatencyEvents;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.stats.LatencyEvents;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,18 +49,19 @@ final class LatencyCommands {
         "LATENCY|HELP", HELP);
   }
 
-  private static Reply text(String text) {
-    return new Reply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
+  private static RespReply text(String text) {
+    return new RespReply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static Reply latest(Session session, Args args) {
-    List<Reply> latest = new ArrayList<>();
+  private static RespReply latest(Session session, Args args) {
+    List<RespReply> latest = new ArrayList<>();
     for (LatencyEvents.Kind kind : session.frontEnd().latencyEvents().all()) {
       LatencyEvents.Sample last = kind.samples().getLast();
-      latest.add(Reply.array(Reply.bulk(kind.name()), Reply.integer(last.unixSeconds()), Reply.integer(last.millis()),
-          Reply.integer(kind.worstMillis())));
+      latest.add(RespReply.array(RespReply.bulk(kind.name()), RespReply.integer(last.unixSeconds()),
+          RespReply.integer(last.millis()),
+          RespReply.integer(kind.worstMillis())));
     }
-    return Reply.array(latest);
+    return RespReply.array(latest);
   }
 
   /** Null when nothing of this name ever took too long. */
@@ -69,32 +70,33 @@ final class LatencyCommands {
     return null;
   }
 
-  private static Reply history(Session session, Args args) {
+  private static RespReply history(Session session, Args args) {
     LatencyEvents.Kind kind = kind(session, args.text(2));
-    if (kind == null) return Reply.EMPTY_ARRAY;
-    return Reply.array(kind.samples().stream()
-        .map(sample -> Reply.array(Reply.integer(sample.unixSeconds()), Reply.integer(sample.millis()))).toList());
+    if (kind == null) return RespReply.EMPTY_ARRAY;
+    return RespReply.array(kind.samples().stream()
+        .map(sample -> RespReply.array(RespReply.integer(sample.unixSeconds()), RespReply.integer(sample.millis())))
+        .toList());
   }
 
-  private static Reply reset(Session session, Args args) {
+  private static RespReply reset(Session session, Args args) {
     LatencyEvents events = session.frontEnd().latencyEvents();
     int forgotten = 0;
     if (args.count() == 2) {
       for (LatencyEvents.Kind kind : events.all()) if (events.forget(kind.name())) forgotten++;
     }
     for (int i = 2; i < args.count(); i++) if (events.forget(args.text(i))) forgotten++;
-    return Reply.integer(forgotten);
+    return RespReply.integer(forgotten);
   }
 
-  private static Reply graph(Session session, Args args) {
+  private static RespReply graph(Session session, Args args) {
     LatencyEvents.Kind kind = kind(session, args.text(2));
-    if (kind == null) return Reply.error("ERR No samples available for event '" + args.text(2) + "'");
+    if (kind == null) return RespReply.error("ERR No samples available for event '" + args.text(2) + "'");
     return text(LatencyReport.graph(kind, session.loop().wallMillis() / 1000));
   }
 
   /** For a container, all of its subcommands. */
-  private static Reply histogram(Session session, Args args) {
-    Answer answer = session.later();
+  private static RespReply histogram(Session session, Args args) {
+    ReplyPromise answer = session.later();
     session.frontEnd().latencies(session.loop(), all -> answer.reply(histograms(wanted(session, args, all))));
     return SessionCommand.LATER;
   }
@@ -107,7 +109,7 @@ final class LatencyCommands {
       if (named == null) continue;
       String name = CommandDescription.name(named.container(), named.command());
       put(name, all, wanted);
-      for (Command sub : named.command().subcommands()) {
+      for (CommandSpec sub : named.command().subcommands()) {
         put(CommandDescription.name(named.command(), sub), all, wanted);
       }
     }
@@ -118,13 +120,13 @@ final class LatencyCommands {
     if (all.containsKey(name)) wanted.put(name, all.get(name));
   }
 
-  private static Reply histograms(SortedMap<String, Histogram> latencies) {
-    List<Reply> flat = new ArrayList<>();
+  private static RespReply histograms(SortedMap<String, Histogram> latencies) {
+    List<RespReply> flat = new ArrayList<>();
     latencies.forEach((name, latency) -> {
-      flat.add(Reply.bulk(name));
-      flat.add(Reply.map(List.of(Reply.bulk("calls"), Reply.integer(latency.getTotalCount()),
-          Reply.bulk("histogram_usec"), LatencyReport.buckets(latency))));
+      flat.add(RespReply.bulk(name));
+      flat.add(RespReply.map(List.of(RespReply.bulk("calls"), RespReply.integer(latency.getTotalCount()),
+          RespReply.bulk("histogram_usec"), LatencyReport.buckets(latency))));
     });
-    return Reply.map(flat);
+    return RespReply.map(flat);
   }
 }

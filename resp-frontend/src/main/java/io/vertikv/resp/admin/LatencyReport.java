@@ -1,8 +1,8 @@
 package io.vertikv.resp.admin;
 
-import io.vertikv.resp.reply.Reply;
-import io.vertikv.resp.session.LatencyEvents;
-import io.vertikv.resp.session.LatencyEvents.Sample;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.stats.LatencyEvents;
+import io.vertikv.resp.session.stats.LatencyEvents.Sample;
 import java.util.ArrayList;
 import java.util.List;
 import org.HdrHistogram.Histogram;
@@ -17,18 +17,18 @@ final class LatencyReport {
   private LatencyReport() {}
 
   /** Upper bounds in microseconds with how many calls took no longer, as far as each bound adds any. */
-  static Reply buckets(Histogram latency) {
-    List<Reply> flat = new ArrayList<>();
+  static RespReply buckets(Histogram latency) {
+    List<RespReply> flat = new ArrayList<>();
     long total = latency.getTotalCount();
     long before = 0;
     for (long bound = FIRST_BUCKET_NANOS; before < total; bound *= 2) {
       long until = latency.getCountBetweenValues(0, bound);
       if (until == before) continue;
-      flat.add(Reply.integer(bound / 1000));
-      flat.add(Reply.integer(until));
+      flat.add(RespReply.integer(bound / 1000));
+      flat.add(RespReply.integer(until));
       before = until;
     }
-    return Reply.map(flat);
+    return RespReply.map(flat);
   }
 
   static String advice(LatencyEvents events) {

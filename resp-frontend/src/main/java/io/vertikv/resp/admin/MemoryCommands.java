@@ -1,12 +1,12 @@
 package io.vertikv.resp.admin;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.reply.Reply;
-import io.vertikv.resp.session.Answer;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.session.MemoryAccount;
+import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.stats.MemoryAccount;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,13 +38,13 @@ final class MemoryCommands {
     return Map.of(
         "MEMORY|DOCTOR", (session, args) -> text(advice(facts.memory())),
         "MEMORY|MALLOC-STATS", (session, args) -> text(kinds(facts.memory())),
-        "MEMORY|PURGE", (session, args) -> Reply.OK,
+        "MEMORY|PURGE", (session, args) -> RespReply.OK,
         "MEMORY|STATS", (session, args) -> statistics(facts, session, args),
         "MEMORY|HELP", HELP);
   }
 
-  private static Reply text(String text) {
-    return new Reply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
+  private static RespReply text(String text) {
+    return new RespReply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
   }
 
   private static String advice(ServerFacts.Memory memory) {
@@ -59,43 +59,43 @@ final class MemoryCommands {
             memory.resident(), memory.residentPeak());
   }
 
-  private static Reply statistics(ServerFacts facts, Session session, Args args) {
-    Answer answer = session.later();
+  private static RespReply statistics(ServerFacts facts, Session session, Args args) {
+    ReplyPromise answer = session.later();
     new KeyspaceFigures(session, databases -> answer.reply(statistics(facts.memory(),
         databases.stream().mapToLong(database -> database.keys()).sum(), session.frontEnd())), answer).start();
     return SessionCommand.LATER;
   }
 
-  private static Reply statistics(ServerFacts.Memory memory, long keys, FrontEnd frontEnd) {
-    List<Reply> flat = new ArrayList<>();
-    put(flat, "peak.allocated", Reply.integer(memory.residentPeak()));
-    put(flat, "total.allocated", Reply.integer(memory.used()));
-    put(flat, "startup.allocated", Reply.integer(0));
-    put(flat, "replication.backlog", Reply.integer(0));
-    put(flat, "clients.slaves", Reply.integer(0));
-    put(flat, "clients.normal", Reply.integer(frontEnd.replyBytes()));
-    put(flat, "cluster.links", Reply.integer(0));
-    put(flat, "aof.buffer", Reply.integer(0));
-    put(flat, "lua.caches", Reply.integer(0));
-    put(flat, "functions.caches", Reply.integer(0));
-    put(flat, "keys.count", Reply.integer(keys));
-    put(flat, "keys.bytes-per-key", Reply.integer(0));
-    put(flat, "dataset.bytes", Reply.integer(memory.engine()));
-    put(flat, "allocator.allocated", Reply.integer(memory.used()));
-    put(flat, "allocator.resident", Reply.integer(memory.resident()));
-    put(flat, "fragmentation", Reply.decimal((double) memory.resident() / Math.max(1, memory.used())));
-    put(flat, "vertikv.heap.used", Reply.integer(memory.heapUsed()));
-    put(flat, "vertikv.direct.used", Reply.integer(memory.direct()));
-    put(flat, "vertikv.engine.used", Reply.integer(memory.engine()));
+  private static RespReply statistics(ServerFacts.Memory memory, long keys, FrontEnd frontEnd) {
+    List<RespReply> flat = new ArrayList<>();
+    put(flat, "peak.allocated", RespReply.integer(memory.residentPeak()));
+    put(flat, "total.allocated", RespReply.integer(memory.used()));
+    put(flat, "startup.allocated", RespReply.integer(0));
+    put(flat, "replication.backlog", RespReply.integer(0));
+    put(flat, "clients.slaves", RespReply.integer(0));
+    put(flat, "clients.normal", RespReply.integer(frontEnd.replyBytes()));
+    put(flat, "cluster.links", RespReply.integer(0));
+    put(flat, "aof.buffer", RespReply.integer(0));
+    put(flat, "lua.caches", RespReply.integer(0));
+    put(flat, "functions.caches", RespReply.integer(0));
+    put(flat, "keys.count", RespReply.integer(keys));
+    put(flat, "keys.bytes-per-key", RespReply.integer(0));
+    put(flat, "dataset.bytes", RespReply.integer(memory.engine()));
+    put(flat, "allocator.allocated", RespReply.integer(memory.used()));
+    put(flat, "allocator.resident", RespReply.integer(memory.resident()));
+    put(flat, "fragmentation", RespReply.decimal((double) memory.resident() / Math.max(1, memory.used())));
+    put(flat, "vertikv.heap.used", RespReply.integer(memory.heapUsed()));
+    put(flat, "vertikv.direct.used", RespReply.integer(memory.direct()));
+    put(flat, "vertikv.engine.used", RespReply.integer(memory.engine()));
     for (MemoryAccount account : frontEnd.memoryAccounts()) {
-      put(flat, "vertikv." + account.name() + ".used", Reply.integer(account.bytes()));
-      put(flat, "vertikv." + account.name() + ".max", Reply.integer(account.bytesMax()));
+      put(flat, "vertikv." + account.name() + ".used", RespReply.integer(account.bytes()));
+      put(flat, "vertikv." + account.name() + ".max", RespReply.integer(account.bytesMax()));
     }
-    return Reply.map(flat);
+    return RespReply.map(flat);
   }
 
-  private static void put(List<Reply> flat, String name, Reply value) {
-    flat.add(Reply.bulk(name));
+  private static void put(List<RespReply> flat, String name, RespReply value) {
+    flat.add(RespReply.bulk(name));
     flat.add(value);
   }
 }

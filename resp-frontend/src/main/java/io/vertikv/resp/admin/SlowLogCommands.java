@@ -2,10 +2,10 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
-import io.vertikv.resp.session.SlowLog;
+import io.vertikv.resp.session.stats.SlowLog;
 import java.util.Map;
 
 /** SLOWLOG and its subcommands. */
@@ -34,27 +34,28 @@ final class SlowLogCommands {
   static Map<String, SessionCommand> all() {
     return Map.of(
         "SLOWLOG|GET", SlowLogCommands::get,
-        "SLOWLOG|LEN", (session, args) -> Reply.integer(session.frontEnd().slowLog().size()),
+        "SLOWLOG|LEN", (session, args) -> RespReply.integer(session.frontEnd().slowLog().size()),
         "SLOWLOG|RESET", SlowLogCommands::reset,
         "SLOWLOG|HELP", HELP);
   }
 
-  private static Reply get(Session session, Args args) {
+  private static RespReply get(Session session, Args args) {
     if (args.count() > 3) throw TOO_MANY;
     long count = args.count() == 2 ? SHOWN : args.integer(2, BAD_COUNT);
     if (count < -1) throw BAD_COUNT;
     SlowLog log = session.frontEnd().slowLog();
-    return Reply.array(log.newest().limit(count < 0 ? Long.MAX_VALUE : count).map(SlowLogCommands::shown).toList());
+    return RespReply.array(log.newest().limit(count < 0 ? Long.MAX_VALUE : count).map(SlowLogCommands::shown).toList());
   }
 
-  private static Reply shown(SlowLog.Entry entry) {
-    return Reply.array(Reply.integer(entry.id()), Reply.integer(entry.unixSeconds()), Reply.integer(entry.micros()),
-        Reply.array(entry.arguments().stream().map(Reply::bulk).toList()), Reply.bulk(entry.peer()),
-        Reply.bulk(entry.client()));
+  private static RespReply shown(SlowLog.Entry entry) {
+    return RespReply.array(RespReply.integer(entry.id()), RespReply.integer(entry.unixSeconds()),
+        RespReply.integer(entry.micros()),
+        RespReply.array(entry.arguments().stream().map(RespReply::bulk).toList()), RespReply.bulk(entry.peer()),
+        RespReply.bulk(entry.client()));
   }
 
-  private static Reply reset(Session session, Args args) {
+  private static RespReply reset(Session session, Args args) {
     session.frontEnd().slowLog().clear();
-    return Reply.OK;
+    return RespReply.OK;
   }
 }

@@ -2,12 +2,12 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
-import io.vertikv.resp.session.ReplicaWait;
-import io.vertikv.resp.session.ReplicaWait.Where;
-import io.vertikv.resp.session.ReplicaWait.Wish;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.handler.ReplicaWait;
+import io.vertikv.resp.session.handler.ReplicaWait.Where;
+import io.vertikv.resp.session.handler.ReplicaWait.Requirement;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
@@ -38,32 +38,35 @@ final class StatusCommands {
   static Map<String, SessionCommand> all(ServerFacts facts) {
     return Map.of(
         "TIME", StatusCommands::time,
-        "LASTSAVE", (session, args) -> Reply.integer(facts.identity().startedUnixMillis() / 1000),
-        "ROLE", (session, args) -> Reply.array(Reply.bulk("master"), Reply.integer(0), Reply.EMPTY_ARRAY),
+        "LASTSAVE", (session, args) -> RespReply.integer(facts.identity().startedUnixMillis() / 1000),
+        "ROLE",
+        (session, args) -> RespReply.array(RespReply.bulk("master"), RespReply.integer(0), RespReply.EMPTY_ARRAY),
         "WAIT", (session, args) -> waitForReplicas(facts, session, args),
         "WAITAOF", (session, args) -> waitForDisks(facts, session, args),
         "LOLWUT", (session, args) -> picture(facts, args),
         "SHUTDOWN", (session, args) -> shutDown(facts, session, args));
   }
 
-  private static Reply time(Session session, Args args) {
+  private static RespReply time(Session session, Args args) {
     long millis = session.loop().wallMillis();
-    return Reply.array(Reply.bulk(Long.toString(millis / 1000)), Reply.bulk(Long.toString(millis % 1000 * 1000)));
+    return RespReply.array(RespReply.bulk(Long.toString(millis / 1000)),
+        RespReply.bulk(Long.toString(millis % 1000 * 1000)));
   }
 
   /**
    * Replies leave in order, and each when a majority has its write: so when this one leaves, as many others as make up the
    * majority have all earlier writes of the connection. Whether more of them have is looked at only when more are wanted.
    */
-  private static Reply waitForReplicas(ServerFacts facts, Session session, Args args) {
+  private static RespReply waitForReplicas(ServerFacts facts, Session session, Args args) {
     long timeoutMillis = timeoutMillis(session, args, 2);
     long wanted = Math.min(args.integer(1), Integer.MAX_VALUE);
     int majority = facts.replication().quorum();
-    return ReplicaWait.of(session, new Wish(Where.LOGS, wanted + 1, majority, stores -> Reply.integer(stores - 1)),
+    return ReplicaWait.of(session,
+        new Requirement(Where.LOGS, wanted + 1, majority, stores -> RespReply.integer(stores - 1)),
         timeoutMillis);
   }
 
-  private static Reply waitForDisks(ServerFacts facts, Session session, Args args) {
+  private static RespReply waitForDisks(ServerFacts facts, Session session, Args args) {
     long local = args.integer(1);
     if (local < 0 || local > 1) throw BAD_NUMLOCAL;
     long replicas = args.integer(2, MUST_BE_POSITIVE);
@@ -71,17 +74,17 @@ final class StatusCommands {
     long timeoutMillis = timeoutMillis(session, args, 3);
     // Which of them is the local one makes no difference: any of them may lead next.
     long stores = replicas == 0 ? local : Math.min(replicas, Integer.MAX_VALUE) + 1;
-    Wish wish = switch (facts.storage().sync()) {
-      case "always" -> new Wish(Where.LOGS, stores, facts.replication().quorum(), StatusCommands::disks);
-      case "interval" -> new Wish(Where.DISKS, stores, 0, StatusCommands::disks);
-      default -> new Wish(Where.NOWHERE, stores, 0, StatusCommands::disks);
+    Requirement wish = switch (facts.storage().sync()) {
+      case "always" -> new Requirement(Where.LOGS, stores, facts.replication().quorum(), StatusCommands::disks);
+      case "interval" -> new Requirement(Where.DISKS, stores, 0, StatusCommands::disks);
+      default -> new Requirement(Where.NOWHERE, stores, 0, StatusCommands::disks);
     };
     if (wish.where() == Where.NOWHERE && local > 0) throw NEVER_SYNCED;
     return ReplicaWait.of(session, wish, timeoutMillis);
   }
 
-  private static Reply disks(int stores) {
-    return Reply.array(Reply.integer(Math.min(stores, 1)), Reply.integer(Math.max(stores - 1, 0)));
+  private static RespReply disks(int stores) {
+    return RespReply.array(RespReply.integer(Math.min(stores, 1)), RespReply.integer(Math.max(stores - 1, 0)));
   }
 
   private static long timeoutMillis(Session session, Args args, int at) {
@@ -91,16 +94,16 @@ final class StatusCommands {
     return millis;
   }
 
-  private static Reply picture(ServerFacts facts, Args args) {
+  private static RespReply picture(ServerFacts facts, Args args) {
     // There is one picture for all versions.
     if (args.count() > 2 && args.is(1, "VERSION")) args.integer(2);
     String text = PICTURE + "VertiKV ver. " + facts.identity().version() + ", Redis ver. " + InfoServer.REDIS_VERSION
         + "\n";
-    return new Reply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
+    return new RespReply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** As in Redis, the client sees the connection close and no reply. */
-  private static Reply shutDown(ServerFacts facts, Session session, Args args) {
+  private static RespReply shutDown(ServerFacts facts, Session session, Args args) {
     boolean abort = false;
     for (int i = 1; i < args.count(); i++) {
       if (args.is(i, "SAVE")) throw NOTHING_TO_SAVE;
@@ -111,6 +114,6 @@ final class StatusCommands {
     if (abort) throw new CommandError("ERR No shutdown in progress.");
     session.closeWithoutReply();
     facts.shutDown();
-    return Reply.OK;
+    return RespReply.OK;
   }
 }

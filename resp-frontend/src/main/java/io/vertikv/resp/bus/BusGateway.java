@@ -40,7 +40,7 @@ public final class BusGateway {
   }
 
   private void received(Message<BusMessage> message) {
-    Asker asker = Asker.of(message);
+    BusCaller asker = BusCaller.of(message);
     Request request;
     try {
       request = (Request) message.body();

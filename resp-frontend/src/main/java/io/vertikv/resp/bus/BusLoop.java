@@ -12,7 +12,7 @@ final class BusLoop {
 
   private final FrontLoop loop;
   private final String address;
-  private final Map<Long, Conversation> conversations = new HashMap<>();
+  private final Map<Long, BusConnection> conversations = new HashMap<>();
 
   BusLoop(FrontLoop loop, String address) {
     this.loop = loop;
@@ -22,10 +22,10 @@ final class BusLoop {
   /** From any thread. */
   void execute(Runnable task) { loop.loop().execute(task); }
 
-  void received(long name, Request request, Asker asker) {
-    Conversation conversation = conversations.get(name);
+  void received(long name, Request request, BusCaller asker) {
+    BusConnection conversation = conversations.get(name);
     if (conversation == null && request.conversation() == Request.NEW) {
-      conversation = new Conversation(this, name);
+      conversation = new BusConnection(this, name);
       if (!conversation.open()) {
         asker.refuse("BUSY The server takes no more clients now. Nothing was done.");
         return;

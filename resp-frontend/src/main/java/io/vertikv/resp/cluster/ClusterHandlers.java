@@ -3,7 +3,7 @@ package io.vertikv.resp.cluster;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.type.KeyHash;
@@ -22,17 +22,17 @@ public final class ClusterHandlers {
   public static Map<String, SessionCommand> all(Supplier<ClusterMap> map) {
     ClusterHandlers handlers = new ClusterHandlers(map);
     return Map.ofEntries(
-        Map.entry("ASKING", (session, args) -> Reply.OK),
+        Map.entry("ASKING", (session, args) -> RespReply.OK),
         Map.entry("CLUSTER|COUNT-FAILURE-REPORTS", (session, args) -> {
           node(map.get(), args);
-          return Reply.integer(0);
+          return RespReply.integer(0);
         }),
         Map.entry("CLUSTER|HELP", (session, args) -> HELP),
         Map.entry("CLUSTER|INFO", (session, args) -> text(ClusterText.info(map.get()))),
-        Map.entry("CLUSTER|KEYSLOT", (session, args) -> Reply.integer(KeyHash.slot(args.bytes(2)))),
-        Map.entry("CLUSTER|LINKS", (session, args) -> Reply.EMPTY_ARRAY),
-        Map.entry("CLUSTER|MYID", (session, args) -> Reply.bulk(map.get().own().id())),
-        Map.entry("CLUSTER|MYSHARDID", (session, args) -> Reply.bulk(ownShard(map.get()).id())),
+        Map.entry("CLUSTER|KEYSLOT", (session, args) -> RespReply.integer(KeyHash.slot(args.bytes(2)))),
+        Map.entry("CLUSTER|LINKS", (session, args) -> RespReply.EMPTY_ARRAY),
+        Map.entry("CLUSTER|MYID", (session, args) -> RespReply.bulk(map.get().own().id())),
+        Map.entry("CLUSTER|MYSHARDID", (session, args) -> RespReply.bulk(ownShard(map.get()).id())),
         Map.entry("CLUSTER|NODES", handlers::nodes),
         Map.entry("CLUSTER|REPLICAS", handlers::replicas),
         Map.entry("CLUSTER|SHARDS", (session, args) -> ShardReplies.shards(map.get())),
@@ -40,18 +40,18 @@ public final class ClusterHandlers {
         Map.entry("CLUSTER|SLOTS", handlers::slots));
   }
 
-  private static Reply text(String text) {
-    return new Reply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
+  private static RespReply text(String text) {
+    return new RespReply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private Reply nodes(Session session, Args args) {
+  private RespReply nodes(Session session, Args args) {
     ClusterMap shown = map.get();
-    return text(ClusterText.nodes(shown, overTls(session, shown), Reader.of(session)));
+    return text(ClusterText.nodes(shown, overTls(session, shown), ClientView.of(session)));
   }
 
-  private Reply slots(Session session, Args args) {
+  private RespReply slots(Session session, Args args) {
     ClusterMap shown = map.get();
-    return ShardReplies.slots(shown, overTls(session, shown), Reader.of(session));
+    return ShardReplies.slots(shown, overTls(session, shown), ClientView.of(session));
   }
 
   /** In replies with one port for each node, who has come over TLS is told the other one. */
@@ -69,17 +69,17 @@ public final class ClusterHandlers {
     return Shard.of(map).stream().filter(shard -> shard.holds(map.own())).findFirst().orElseThrow();
   }
 
-  private Reply replicas(Session session, Args args) {
+  private RespReply replicas(Session session, Args args) {
     ClusterMap shown = map.get();
     Node node = node(shown, args);
     boolean overTls = overTls(session, shown);
     return Shard.of(shown).stream().filter(shard -> shard.master().equals(node)).findFirst()
-        .map(shard -> Reply.array(shard.replicas().stream()
-            .map(replica -> Reply.bulk(ClusterText.line(shown, shard, replica, overTls))).toList()))
+        .map(shard -> RespReply.array(shard.replicas().stream()
+            .map(replica -> RespReply.bulk(ClusterText.line(shown, shard, replica, overTls))).toList()))
         .orElseThrow(() -> new CommandError("ERR The specified node is not a master"));
   }
 
-  private static final Reply HELP = Reply.array(List.of(
+  private static final RespReply HELP = RespReply.array(List.of(
       "CLUSTER <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "COUNT-FAILURE-REPORTS <node-id>",
       "    Return number of failure reports for <node-id>.",
@@ -109,5 +109,5 @@ public final class ClusterHandlers {
       "    Return information about all network links between this node and its peers.",
       "    Output format is an array where each array element is a map containing attributes of a link",
       "HELP",
-      "    Print this help.").stream().map(Reply::simple).toList());
+      "    Print this help.").stream().map(RespReply::simple).toList());
 }

@@ -41,14 +41,14 @@ final class ClusterText {
     text.append(name).append(':').append(value).append("\r\n");
   }
 
-  static String nodes(ClusterMap map, boolean overTls, Reader reader) {
+  static String nodes(ClusterMap map, boolean overTls, ClientView reader) {
     List<Shard> shards = Shard.of(map);
     StringBuilder text = new StringBuilder();
     for (Node node : map.nodes()) {
       Shard shard = shards.stream().filter(each -> each.holds(node)).findFirst().orElseThrow();
       text.append(line(map, shard, node, overTls)).append('\n');
     }
-    if (reader == Reader.LETTUCE) for (Shard shard : shards) leadersAsReplicas(map, shard, overTls, text);
+    if (reader == ClientView.LETTUCE) for (Shard shard : shards) leadersAsReplicas(map, shard, overTls, text);
     return text.toString();
   }
 

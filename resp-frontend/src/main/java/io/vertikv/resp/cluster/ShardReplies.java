@@ -2,7 +2,7 @@ package io.vertikv.resp.cluster;
 
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.cluster.ClusterMap.Range;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -12,59 +12,61 @@ final class ShardReplies {
   private ShardReplies() {}
 
   /** Replicas that this node does not hear of are left out, as in Redis; the leader never is. */
-  static Reply slots(ClusterMap map, boolean overTls, Reader reader) {
-    Set<Long> leaders = reader == Reader.NODE_REDIS ? map.leaders() : Set.of();
-    List<Reply> ranges = new ArrayList<>();
+  static RespReply slots(ClusterMap map, boolean overTls, ClientView reader) {
+    Set<Long> leaders = reader == ClientView.NODE_REDIS ? map.leaders() : Set.of();
+    List<RespReply> ranges = new ArrayList<>();
     for (Range range : map.ranges()) {
       Node entry = map.entry(range);
-      List<Reply> items = new ArrayList<>(List.of(Reply.integer(range.first()), Reply.integer(range.last()),
+      List<RespReply> items = new ArrayList<>(List.of(RespReply.integer(range.first()), RespReply.integer(range.last()),
           endpoint(entry, overTls)));
       for (Node node : map.nodes())
         if (node != entry && node.reached() && range.replicas().contains(node.store())
             && !leaders.contains(node.store()))
           items.add(endpoint(node, overTls));
-      ranges.add(Reply.array(items));
+      ranges.add(RespReply.array(items));
     }
-    return Reply.array(ranges);
+    return RespReply.array(ranges);
   }
 
   /** The last item is for what else is known of a node's address: nothing. */
-  private static Reply endpoint(Node node, boolean overTls) {
-    return Reply.array(Reply.bulk(node.host()), Reply.integer(node.port(overTls)), Reply.bulk(node.id()),
-        Reply.map(List.of()));
+  private static RespReply endpoint(Node node, boolean overTls) {
+    return RespReply.array(RespReply.bulk(node.host()), RespReply.integer(node.port(overTls)),
+        RespReply.bulk(node.id()),
+        RespReply.map(List.of()));
   }
 
-  static Reply shards(ClusterMap map) {
-    return Reply.array(Shard.of(map).stream().map(ShardReplies::shard).toList());
+  static RespReply shards(ClusterMap map) {
+    return RespReply.array(Shard.of(map).stream().map(ShardReplies::shard).toList());
   }
 
-  private static Reply shard(Shard shard) {
-    List<Reply> slots = new ArrayList<>();
+  private static RespReply shard(Shard shard) {
+    List<RespReply> slots = new ArrayList<>();
     for (Range range : shard.ranges()) {
-      slots.add(Reply.integer(range.first()));
-      slots.add(Reply.integer(range.last()));
+      slots.add(RespReply.integer(range.first()));
+      slots.add(RespReply.integer(range.last()));
     }
-    List<Reply> nodes = new ArrayList<>(List.of(node(shard.master(), "master")));
+    List<RespReply> nodes = new ArrayList<>(List.of(node(shard.master(), "master")));
     for (Node replica : shard.replicas()) nodes.add(node(replica, "replica"));
-    return Reply.map(List.of(Reply.bulk("slots"), Reply.array(slots), Reply.bulk("nodes"), Reply.array(nodes)));
+    return RespReply
+        .map(List.of(RespReply.bulk("slots"), RespReply.array(slots), RespReply.bulk("nodes"), RespReply.array(nodes)));
   }
 
-  private static Reply node(Node node, String role) {
-    List<Reply> flat = new ArrayList<>();
-    put(flat, "id", Reply.bulk(node.id()));
-    if (node.port() != 0) put(flat, "port", Reply.integer(node.port()));
-    if (node.tlsPort() != 0) put(flat, "tls-port", Reply.integer(node.tlsPort()));
-    put(flat, "ip", Reply.bulk(node.host()));
-    put(flat, "endpoint", Reply.bulk(node.host()));
-    if (node.named()) put(flat, "hostname", Reply.bulk(node.host()));
-    put(flat, "role", Reply.bulk(role));
-    put(flat, "replication-offset", Reply.integer(node.offset()));
-    put(flat, "health", Reply.bulk(node.reached() ? "online" : "fail"));
-    return Reply.map(flat);
+  private static RespReply node(Node node, String role) {
+    List<RespReply> flat = new ArrayList<>();
+    put(flat, "id", RespReply.bulk(node.id()));
+    if (node.port() != 0) put(flat, "port", RespReply.integer(node.port()));
+    if (node.tlsPort() != 0) put(flat, "tls-port", RespReply.integer(node.tlsPort()));
+    put(flat, "ip", RespReply.bulk(node.host()));
+    put(flat, "endpoint", RespReply.bulk(node.host()));
+    if (node.named()) put(flat, "hostname", RespReply.bulk(node.host()));
+    put(flat, "role", RespReply.bulk(role));
+    put(flat, "replication-offset", RespReply.integer(node.offset()));
+    put(flat, "health", RespReply.bulk(node.reached() ? "online" : "fail"));
+    return RespReply.map(flat);
   }
 
-  private static void put(List<Reply> flat, String name, Reply value) {
-    flat.add(Reply.bulk(name));
+  private static void put(List<RespReply> flat, String name, RespReply value) {
+    flat.add(RespReply.bulk(name));
     flat.add(value);
   }
 }

@@ -1,9 +1,9 @@
 package io.vertikv.resp.command;
 
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
 import io.vertikv.resp.reply.ReplyItems;
 import io.vertikv.resp.reply.ReplyMeter;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.Numbers;
 import java.nio.charset.StandardCharsets;
@@ -82,7 +82,7 @@ public final class Args {
   }
 
   /** Where the items of a reply go that is as long as the data. */
-  public List<Reply> replyItems() {
+  public List<RespReply> replyItems() {
     return new ReplyItems(meter);
   }
 

@@ -1,10 +1,11 @@
 package io.vertikv.resp.command;
 
-import static io.vertikv.resp.command.Command.Group.CLUSTER;
+import static io.vertikv.resp.command.CommandSpec.Group.CLUSTER;
 
-import io.vertikv.resp.command.Command.Flag;
+import io.vertikv.resp.command.CommandSpec.Flag;
+import io.vertikv.resp.command.string.StringCommands;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.KeyHash;
 import io.vertikv.resp.type.KeyScan;
 import io.vertikv.txn.Tx;
@@ -22,13 +23,14 @@ final class ClusterCommands {
   private static final CommandError TOO_MANY = new CommandError(
       "ERR the names would fill more than " + StringCommands.REPLY_BYTES_MAX + " bytes, ask for fewer");
 
-  private static final List<Command> SUBCOMMANDS = List.of(
+  private static final List<CommandSpec> SUBCOMMANDS = List.of(
       open("COUNT-FAILURE-REPORTS", 3).with(Flag.ADMIN).syntax("node-id").doc(CLUSTER, "3.0.0", "O(1)",
           "Counts the nodes that hold a node for failed: always 0, the replicas of a region decide that among themselves."),
-      Command.read("COUNTKEYSINSLOT", 3, Keys.NONE, ClusterCommands::countKeys).without(Flag.READONLY).with(Flag.STALE)
+      CommandSpec.read("COUNTKEYSINSLOT", 3, Keys.NONE, ClusterCommands::countKeys).without(Flag.READONLY)
+          .with(Flag.STALE)
           .syntax("slot")
           .doc(CLUSTER, "3.0.0", "O(N) with N keys in the slot", "Counts the keys of a slot."),
-      Command.read("GETKEYSINSLOT", 4, Keys.NONE, ClusterCommands::keys).without(Flag.READONLY).with(Flag.STALE)
+      CommandSpec.read("GETKEYSINSLOT", 4, Keys.NONE, ClusterCommands::keys).without(Flag.READONLY).with(Flag.STALE)
           .syntax("slot count")
           .doc(CLUSTER, "3.0.0", "O(N) with N keys asked for", "Returns the names of keys of a slot."),
       open("HELP", 2).with(Flag.LOADING).doc(CLUSTER, "5.0.0", "O(1)", "Lists the subcommands."),
@@ -49,46 +51,46 @@ final class ClusterCommands {
       open("SLOTS", 2).with(Flag.LOADING).doc(CLUSTER, "3.0.0", NODES,
           "Tells ranges of slots with their leaders and followers."));
 
-  static final List<Command> TABLE = List.of(
-      Command.session("ASKING", 1).fast().doc(CLUSTER, "3.0.0", "O(1)",
+  static final List<CommandSpec> TABLE = List.of(
+      CommandSpec.session("ASKING", 1).fast().doc(CLUSTER, "3.0.0", "O(1)",
           "Does nothing: no node ever sends a client to another."),
-      Command.session("CLUSTER", -2).containing(SUBCOMMANDS)
+      CommandSpec.session("CLUSTER", -2).containing(SUBCOMMANDS)
           .doc(CLUSTER, "3.0.0", "Depends on subcommand.", "Tells cluster-aware clients where slots are led."));
 
   private ClusterCommands() {}
 
-  private static Command open(String name, int arity) { return Command.session(name, arity).with(Flag.STALE); }
+  private static CommandSpec open(String name, int arity) { return CommandSpec.session(name, arity).with(Flag.STALE); }
 
   private static int slot(long slot, CommandError otherwise) {
     if (slot < 0 || slot >= KeyHash.SLOTS) throw otherwise;
     return (int) slot;
   }
 
-  private static Reply countKeys(Tx tx, Args args) {
+  private static RespReply countKeys(Tx tx, Args args) {
     int slot = slot(args.integer(2), INVALID_SLOT);
     long count = 0;
     try (KeyScan keys = KeyScan.slot(tx, args.db(), slot)) {
       while (keys.next()) if (keys.alive()) count++;
     }
-    return Reply.integer(count);
+    return RespReply.integer(count);
   }
 
-  private static Reply keys(Tx tx, Args args) {
+  private static RespReply keys(Tx tx, Args args) {
     long asked = args.integer(2);
     long most = args.integer(3);
     int slot = slot(asked, INVALID_SLOT_OR_COUNT);
     if (most < 0) throw INVALID_SLOT_OR_COUNT;
-    List<Reply> names = new ArrayList<>();
+    List<RespReply> names = new ArrayList<>();
     long bytes = 0;
     try (KeyScan keys = KeyScan.slot(tx, args.db(), slot)) {
       while (names.size() < most && keys.next()) {
         if (!keys.alive()) continue;
         byte[] name = keys.name();
-        names.add(Reply.bulk(name));
+        names.add(RespReply.bulk(name));
         bytes += name.length;
         if (bytes > StringCommands.REPLY_BYTES_MAX) throw TOO_MANY;
       }
     }
-    return Reply.array(names);
+    return RespReply.array(names);
   }
 }

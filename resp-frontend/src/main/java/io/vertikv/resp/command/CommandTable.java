@@ -8,17 +8,17 @@ import java.util.Map;
 
 /** All commands, found by name in any case. Immutable. */
 public final class CommandTable {
-  private final Map<String, Command> byName = new LinkedHashMap<>();
-  private final Command[] commands;
+  private final Map<String, CommandSpec> byName = new LinkedHashMap<>();
+  private final CommandSpec[] commands;
   /** Open addressing by a hash of the name in upper case: no string is made to find a command. Index + 1, 0: free. */
   private final int[] buckets;
   private int longestName;
 
-  public CommandTable(List<Command> commands) {
-    this.commands = commands.toArray(Command[]::new);
+  public CommandTable(List<CommandSpec> commands) {
+    this.commands = commands.toArray(CommandSpec[]::new);
     buckets = new int[Integer.highestOneBit(Math.max(16, commands.size())) << 2];
     for (int i = 0; i < this.commands.length; i++) {
-      Command command = this.commands[i];
+      CommandSpec command = this.commands[i];
       if (byName.put(command.name(), command) != null) {
         throw new IllegalArgumentException(command.name() + " stands twice in the command table");
       }
@@ -30,7 +30,7 @@ public final class CommandTable {
   }
 
   /** The command that argument 0 names, or null. */
-  public Command find(Args args) {
+  public CommandSpec find(Args args) {
     int index = indexOf(args);
     return index < 0 ? null : commands[index];
   }
@@ -47,9 +47,9 @@ public final class CommandTable {
     }
   }
 
-  public Command find(String name) { return byName.get(name.toUpperCase(Locale.ROOT)); }
+  public CommandSpec find(String name) { return byName.get(name.toUpperCase(Locale.ROOT)); }
 
-  public Collection<Command> all() { return byName.values(); }
+  public Collection<CommandSpec> all() { return byName.values(); }
 
   private int hash(String name) {
     int hash = 0;

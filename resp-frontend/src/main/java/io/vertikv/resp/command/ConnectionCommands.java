@@ -1,16 +1,16 @@
 package io.vertikv.resp.command;
 
-import static io.vertikv.resp.command.Command.Group.CLUSTER;
-import static io.vertikv.resp.command.Command.Group.CONNECTION;
-import static io.vertikv.resp.command.Command.Group.SERVER;
+import static io.vertikv.resp.command.CommandSpec.Group.CLUSTER;
+import static io.vertikv.resp.command.CommandSpec.Group.CONNECTION;
+import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
 
-import io.vertikv.resp.command.Command.Flag;
+import io.vertikv.resp.command.CommandSpec.Flag;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** What concerns the connection itself: answered by the session, which finds the code by these names. */
 public final class ConnectionCommands {
-  private static final List<Command> CLIENT = List.of(
+  private static final List<CommandSpec> CLIENT = List.of(
       client("CACHING", 3, "6.0.0", "O(1)", "Instructs the server whether to track the keys in the next request.")
           .syntax("<YES | NO>"),
       client("GETNAME", 2, "2.6.9", "O(1)", "Returns the name of the connection."),
@@ -57,42 +57,42 @@ public final class ConnectionCommands {
       client("UNPAUSE", 2, "6.2.0", "O(N) Where N is the number of paused clients", "Resumes processing commands from "
           + "paused clients.").with(Flag.ADMIN));
 
-  private static final List<Command> OWN = List.of(
-      Command.session("AUTH", -2).syntax("[username] password")
+  private static final List<CommandSpec> OWN = List.of(
+      CommandSpec.session("AUTH", -2).syntax("[username] password")
           .with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.NO_AUTH, Flag.ALLOW_BUSY, Flag.SKIP_SLOWLOG)
           .doc(CONNECTION, "1.0.0", "O(N) where N is the number of passwords defined for the user",
               "Authenticates the connection."),
-      Command.session("CLIENT", -2).containing(CLIENT)
+      CommandSpec.session("CLIENT", -2).containing(CLIENT)
           .doc(CONNECTION, "2.4.0", "Depends on subcommand.", "A container for client connection commands."),
-      Command.session("ECHO", 2).syntax("message").with(Flag.LOADING, Flag.STALE, Flag.FAST)
+      CommandSpec.session("ECHO", 2).syntax("message").with(Flag.LOADING, Flag.STALE, Flag.FAST)
           .doc(CONNECTION, "1.0.0", "O(1)", "Returns the given string."),
-      Command.session("HELLO", -1).syntax("[protover [AUTH username password] [SETNAME clientname]]")
+      CommandSpec.session("HELLO", -1).syntax("[protover [AUTH username password] [SETNAME clientname]]")
           .with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.NO_AUTH, Flag.ALLOW_BUSY, Flag.SKIP_SLOWLOG)
           .doc(CONNECTION, "6.0.0", "O(1)", "Handshakes with the server."),
-      Command.session("MONITOR", 1).with(Flag.ADMIN, Flag.NOSCRIPT, Flag.LOADING, Flag.STALE)
+      CommandSpec.session("MONITOR", 1).with(Flag.ADMIN, Flag.NOSCRIPT, Flag.LOADING, Flag.STALE)
           .doc(SERVER, "1.0.0", "O(1)", "Shows all commands that this node runs, as they come."),
-      Command.session("PING", -1).syntax("[message]").fast().doc(CONNECTION, "1.0.0", "O(1)",
+      CommandSpec.session("PING", -1).syntax("[message]").fast().doc(CONNECTION, "1.0.0", "O(1)",
           "Returns the server's liveliness response."),
-      Command.session("QUIT", -1)
+      CommandSpec.session("QUIT", -1)
           .with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.NO_AUTH, Flag.ALLOW_BUSY)
           .doc(CONNECTION, "1.0.0", "O(1)", "Closes the connection."),
-      Command.session("READONLY", 1).with(Flag.LOADING, Flag.STALE, Flag.FAST).doc(CLUSTER, "3.0.0", "O(1)",
+      CommandSpec.session("READONLY", 1).with(Flag.LOADING, Flag.STALE, Flag.FAST).doc(CLUSTER, "3.0.0", "O(1)",
           "Lets reads of the connection be answered by the replica of the node that it is made to."),
-      Command.session("READWRITE", 1).with(Flag.LOADING, Flag.STALE, Flag.FAST).doc(CLUSTER, "3.0.0", "O(1)",
+      CommandSpec.session("READWRITE", 1).with(Flag.LOADING, Flag.STALE, Flag.FAST).doc(CLUSTER, "3.0.0", "O(1)",
           "Has all commands of the connection answered by the leader again."),
-      Command.session("RESET", 1)
+      CommandSpec.session("RESET", 1)
           .with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.NO_AUTH, Flag.ALLOW_BUSY)
           .doc(CONNECTION, "6.2.0", "O(1)", "Resets the connection."),
-      Command.session("SELECT", 2).syntax("index").with(Flag.LOADING, Flag.STALE, Flag.FAST)
+      CommandSpec.session("SELECT", 2).syntax("index").with(Flag.LOADING, Flag.STALE, Flag.FAST)
           .doc(CONNECTION, "1.0.0", "O(1)", "Changes the selected database."));
 
   /** With what it listens to. */
-  public static final List<Command> TABLE = Stream.concat(OWN.stream(), PubSubCommands.TABLE.stream()).toList();
+  public static final List<CommandSpec> TABLE = Stream.concat(OWN.stream(), PubSubCommands.TABLE.stream()).toList();
 
   private ConnectionCommands() {}
 
-  private static Command client(String name, int arity, String since, String complexity, String summary) {
-    return Command.session(name, arity).with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE)
+  private static CommandSpec client(String name, int arity, String since, String complexity, String summary) {
+    return CommandSpec.session(name, arity).with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE)
         .doc(CONNECTION, since, complexity, summary);
   }
 }

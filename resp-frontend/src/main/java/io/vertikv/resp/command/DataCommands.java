@@ -1,11 +1,30 @@
 package io.vertikv.resp.command;
 
+import io.vertikv.resp.command.collection.BlockingCommands;
+import io.vertikv.resp.command.collection.HashCommands;
+import io.vertikv.resp.command.collection.ListCommands;
+import io.vertikv.resp.command.collection.SetAlgebraCommands;
+import io.vertikv.resp.command.collection.SetCommands;
+import io.vertikv.resp.command.collection.SortedSetCommands;
+import io.vertikv.resp.command.generic.DumpCommands;
+import io.vertikv.resp.command.generic.ExpireCommands;
+import io.vertikv.resp.command.generic.GenericCommands;
+import io.vertikv.resp.command.generic.KeyMoveCommands;
+import io.vertikv.resp.command.generic.KeyspaceCommands;
+import io.vertikv.resp.command.generic.ObjectCommand;
+import io.vertikv.resp.command.generic.SortCommands;
+import io.vertikv.resp.command.string.BitfieldCommands;
+import io.vertikv.resp.command.string.BitmapCommands;
+import io.vertikv.resp.command.string.CounterCommands;
+import io.vertikv.resp.command.string.LcsCommand;
+import io.vertikv.resp.command.string.StringCommands;
+import io.vertikv.resp.command.string.StringPartCommands;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The tables of all data types, in the order of the command reference. */
 public final class DataCommands {
-  public static final List<Command> TABLE = Stream
+  public static final List<CommandSpec> TABLE = Stream
       .of(GenericCommands.TABLE, ExpireCommands.TABLE, KeyMoveCommands.TABLE,
           KeyspaceCommands.TABLE, ObjectCommand.TABLE, DumpCommands.TABLE, SortCommands.TABLE, StringCommands.TABLE,
           StringPartCommands.TABLE,

@@ -1,16 +1,16 @@
 package io.vertikv.resp.command;
 
-import static io.vertikv.resp.command.Command.Group.SERVER;
+import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
 
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
-import io.vertikv.resp.type.StoredNumbers;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.type.DatabaseNumbers;
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.txn.Settings;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 
 /**
- * SWAPDB. Which stored database stands behind each number is among the settings of all regions, see {@link StoredNumbers}; {@link Databases} is what
+ * SWAPDB. Which stored database stands behind each number is among the settings of all regions, see {@link DatabaseNumbers}; {@link Databases} is what
  * everybody looks at. While an older program may still take part, it is a record of one region, and SWAPDB needs all data there.
  */
 public final class DatabaseMap {
@@ -21,37 +21,38 @@ public final class DatabaseMap {
   private DatabaseMap() {}
 
   /** The command's line. */
-  static Command swap(Databases databases) {
-    return Command.write("SWAPDB", 3, Keys.NONE, (tx, args) -> swap(tx, args, databases)).syntax("index1 index2").fast()
+  static CommandSpec swap(Databases databases) {
+    return CommandSpec.write("SWAPDB", 3, Keys.NONE, (tx, args) -> swap(tx, args, databases)).syntax("index1 index2")
+        .fast()
         .alone()
         .doc(SERVER, "4.0.0", "O(1)", "Swaps two databases for all clients at once.");
   }
 
-  private static Reply swap(Tx tx, Args args, Databases databases) {
+  private static RespReply swap(Tx tx, Args args, Databases databases) {
     int count = databases.count();
     int first = index(args, 1, BAD_FIRST);
     int second = index(args, 2, BAD_SECOND);
     if (first < 0 || first >= count || second < 0 || second >= count) throw NO_DATABASE;
     // This node may be the last one to hear that all programs know of settings.
     boolean settles = databases.settles() || tx.settings().number() != 0;
-    if (!settles) databases.restore(StoredNumbers.swapInRecord(tx, first, second).toArray());
-    else if (first != second) StoredNumbers.swap(tx, first, second);
-    return Reply.OK;
+    if (!settles) databases.restore(DatabaseNumbers.swapInRecord(tx, first, second).toArray());
+    else if (first != second) DatabaseNumbers.swap(tx, first, second);
+    return RespReply.OK;
   }
 
   /** Databases were swapped by an older program, and the regions have not agreed on that yet. */
   public static boolean isUnsettled(Tx tx) {
-    return tx.settings().number() == 0 && tx.get(StoredNumbers.place()) != null;
+    return tx.settings().number() == 0 && tx.get(DatabaseNumbers.place()) != null;
   }
 
   /** All regions agree on what an older program has left. Only in an operation that has them to itself. */
   public static void settle(Tx tx) {
-    if (isUnsettled(tx)) StoredNumbers.settleRecord(tx);
+    if (isUnsettled(tx)) DatabaseNumbers.settleRecord(tx);
   }
 
   /** What {@code settings} say, for so many databases. */
-  public static Databases of(Settings settings, int count) {
-    return new Databases(count, StoredNumbers.of(settings));
+  public static Databases of(SharedSettings settings, int count) {
+    return new Databases(count, DatabaseNumbers.of(settings));
   }
 
   private static int index(Args args, int at, CommandError otherwise) {
@@ -62,11 +63,11 @@ public final class DatabaseMap {
 
   /** False where the data cannot say: one of several regions, and then no databases are swapped any more. */
   public static boolean isIn(KeyRange region) {
-    return StoredNumbers.areIn(region);
+    return DatabaseNumbers.areIn(region);
   }
 
   /** Makes {@code databases} what the data says. */
   public static void load(Tx tx, Databases databases) {
-    databases.restore(StoredNumbers.ofRecord(tx).toArray());
+    databases.restore(DatabaseNumbers.ofRecord(tx).toArray());
   }
 }

@@ -1,6 +1,6 @@
 package io.vertikv.resp.command;
 
-import io.vertikv.resp.type.StoredNumbers;
+import io.vertikv.resp.type.DatabaseNumbers;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -15,7 +15,7 @@ public final class Databases {
   private final int count;
   private final BooleanSupplier settles;
   /** Null: the regions have agreed on nothing. */
-  private final StoredNumbers settled;
+  private final DatabaseNumbers settled;
   /** Never changed in place: a reader on another loop sees all of a swap or nothing. Null: each number is itself. */
   private volatile int[] stored;
 
@@ -31,7 +31,7 @@ public final class Databases {
     this.settled = null;
   }
 
-  Databases(int count, StoredNumbers settled) {
+  Databases(int count, DatabaseNumbers settled) {
     this.count = count;
     this.settles = () -> true;
     this.settled = settled;

@@ -1,18 +1,18 @@
 package io.vertikv.resp.command;
 
-import static io.vertikv.resp.command.Command.Group.PUBSUB;
+import static io.vertikv.resp.command.CommandSpec.Group.PUBSUB;
 
-import io.vertikv.resp.command.Command.Flag;
+import io.vertikv.resp.command.CommandSpec.Flag;
 import java.util.List;
 
 /** Channels: answered by the session, which finds the code by these names. */
 final class PubSubCommands {
   private static final String BY_CHANNELS = "O(N) where N is the number of channels to subscribe to.";
 
-  private static final List<Command> PUBSUB_SUBCOMMANDS = List.of(
+  private static final List<CommandSpec> PUBSUB_SUBCOMMANDS = List.of(
       look("CHANNELS", -2, "2.8.0", "O(N) where N is the number of active channels, and assuming constant time pattern "
           + "matching (relatively short channels and patterns)", "Returns the active channels.").syntax("[pattern]"),
-      Command.session("HELP", 2).with(Flag.LOADING, Flag.STALE)
+      CommandSpec.session("HELP", 2).with(Flag.LOADING, Flag.STALE)
           .doc(PUBSUB, "6.2.0", "O(1)", "Returns helpful text about the different subcommands."),
       look("NUMPAT", 2, "2.8.0", "O(1)", "Returns a count of unique pattern subscriptions."),
       look("NUMSUB", -2, "2.8.0", "O(N) for the NUMSUB subcommand, where N is the number of requested channels",
@@ -23,47 +23,48 @@ final class PubSubCommands {
       look("SHARDNUMSUB", -2, "7.0.0", "O(N) for the SHARDNUMSUB subcommand, where N is the number of requested shard "
           + "channels", "Returns the count of subscribers of shard channels.").syntax("[shardchannel...]"));
 
-  static final List<Command> TABLE = List.of(
-      listen(Command.session("PSUBSCRIBE", -2)).syntax("pattern...").doc(PUBSUB, "2.0.0",
+  static final List<CommandSpec> TABLE = List.of(
+      listen(CommandSpec.session("PSUBSCRIBE", -2)).syntax("pattern...").doc(PUBSUB, "2.0.0",
           "O(N) where N is the number of patterns to subscribe to.",
           "Listens for messages published to channels that match one or more patterns."),
-      speak(Command.session("PUBLISH", 3)).syntax("channel message").doc(PUBSUB, "2.0.0",
+      speak(CommandSpec.session("PUBLISH", 3)).syntax("channel message").doc(PUBSUB, "2.0.0",
           "O(N+M) where N is the number of clients subscribed to the receiving channel and M is the total number of "
               + "subscribed patterns (by any client).",
           "Posts a message to a channel."),
-      Command.session("PUBSUB", -2).containing(PUBSUB_SUBCOMMANDS).doc(PUBSUB, "2.8.0", "Depends on subcommand.",
+      CommandSpec.session("PUBSUB", -2).containing(PUBSUB_SUBCOMMANDS).doc(PUBSUB, "2.8.0", "Depends on subcommand.",
           "A container for Pub/Sub commands."),
-      listen(Command.session("PUNSUBSCRIBE", -1)).syntax("[pattern...]").doc(PUBSUB, "2.0.0",
+      listen(CommandSpec.session("PUNSUBSCRIBE", -1)).syntax("[pattern...]").doc(PUBSUB, "2.0.0",
           "O(N) where N is the number of patterns to unsubscribe.",
           "Stops listening to messages published to channels that match one or more patterns."),
-      speak(Command.session("SPUBLISH", 3, Keys.at(1))).syntax("shardchannel message").doc(PUBSUB, "7.0.0",
+      speak(CommandSpec.session("SPUBLISH", 3, Keys.at(1))).syntax("shardchannel message").doc(PUBSUB, "7.0.0",
           "O(N) where N is the number of clients subscribed to the receiving shard channel.",
           "Post a message to a shard channel"),
-      listen(Command.session("SSUBSCRIBE", -2, Keys.range(1, -1, 1))).syntax("shardchannel...").doc(PUBSUB, "7.0.0",
+      listen(CommandSpec.session("SSUBSCRIBE", -2, Keys.range(1, -1, 1))).syntax("shardchannel...").doc(PUBSUB, "7.0.0",
           "O(N) where N is the number of shard channels to subscribe to.",
           "Listens for messages published to shard channels."),
-      listen(Command.session("SUBSCRIBE", -2)).syntax("channel...").doc(PUBSUB, "2.0.0", BY_CHANNELS,
+      listen(CommandSpec.session("SUBSCRIBE", -2)).syntax("channel...").doc(PUBSUB, "2.0.0", BY_CHANNELS,
           "Listens for messages published to channels."),
-      listen(Command.session("SUNSUBSCRIBE", -1, Keys.range(1, -1, 1))).syntax("[shardchannel...]").doc(PUBSUB, "7.0.0",
+      listen(CommandSpec.session("SUNSUBSCRIBE", -1, Keys.range(1, -1, 1))).syntax("[shardchannel...]").doc(PUBSUB,
+          "7.0.0",
           "O(N) where N is the number of shard channels to unsubscribe.",
           "Stops listening to messages posted to shard channels."),
-      listen(Command.session("UNSUBSCRIBE", -1)).syntax("[channel...]").doc(PUBSUB, "2.0.0",
+      listen(CommandSpec.session("UNSUBSCRIBE", -1)).syntax("[channel...]").doc(PUBSUB, "2.0.0",
           "O(N) where N is the number of channels to unsubscribe.",
           "Stops listening to messages posted to channels."));
 
   private PubSubCommands() {}
 
-  private static Command look(String name, int arity, String since, String complexity, String summary) {
-    return Command.session(name, arity).with(Flag.PUBSUB, Flag.LOADING, Flag.STALE)
+  private static CommandSpec look(String name, int arity, String since, String complexity, String summary) {
+    return CommandSpec.session(name, arity).with(Flag.PUBSUB, Flag.LOADING, Flag.STALE)
         .doc(PUBSUB, since, complexity, summary);
   }
 
-  private static Command listen(Command command) {
+  private static CommandSpec listen(CommandSpec command) {
     return command.with(Flag.PUBSUB, Flag.NOSCRIPT, Flag.LOADING, Flag.STALE);
   }
 
   /** CLIENT PAUSE WRITE holds them back. */
-  private static Command speak(Command command) {
+  private static CommandSpec speak(CommandSpec command) {
     return command.with(Flag.PUBSUB, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.MAY_REPLICATE);
   }
 }

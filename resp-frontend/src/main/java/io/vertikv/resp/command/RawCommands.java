@@ -1,12 +1,13 @@
 package io.vertikv.resp.command;
 
-import static io.vertikv.resp.command.Command.Group.RAW;
+import static io.vertikv.resp.command.CommandSpec.Group.RAW;
 
+import io.vertikv.resp.command.string.StringCommands;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
-import io.vertikv.resp.type.RawEntry;
-import io.vertikv.resp.type.RawKeys;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.Slice;
+import io.vertikv.resp.type.raw.RawEntry;
+import io.vertikv.resp.type.raw.RawKeys;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,22 +21,23 @@ public final class RawCommands {
   static final String SINCE = "VertiKV";
   private static final String EXPIRY = "[EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds]";
 
-  public static final List<Command> TABLE = List.of(
-      Command.read("RAW.GET", 2, raw(Keys.at(1)), (tx, args) -> value(RawEntry.of(tx, args.bytes(1)))).syntax("key")
+  public static final List<CommandSpec> TABLE = List.of(
+      CommandSpec.read("RAW.GET", 2, raw(Keys.at(1)), (tx, args) -> value(RawEntry.of(tx, args.bytes(1)))).syntax("key")
           .fast().doc(RAW, SINCE, "O(1)", "Returns the value of a raw key."),
-      Command.read("RAW.MGET", -2, raw(Keys.range(1, -1, 1)), RawCommands::getMany).syntax("key...").fast()
+      CommandSpec.read("RAW.MGET", -2, raw(Keys.range(1, -1, 1)), RawCommands::getMany).syntax("key...").fast()
           .doc(RAW, SINCE, "O(N) with N keys", "Returns the values of many raw keys, nulls where there is none."),
-      Command.write("RAW.SET", -3, raw(Keys.at(1)), RawCommands::set).syntax("key value " + EXPIRY).denyOom().fast()
+      CommandSpec.write("RAW.SET", -3, raw(Keys.at(1)), RawCommands::set).syntax("key value " + EXPIRY).denyOom().fast()
           .doc(RAW, SINCE, "O(1)", "Sets the value of a raw key, perhaps with a time to die."),
-      Command.write("RAW.MSET", -3, raw(Keys.range(1, -1, 2)), RawCommands::setMany).syntax("(key value)...").denyOom()
+      CommandSpec.write("RAW.MSET", -3, raw(Keys.range(1, -1, 2)), RawCommands::setMany).syntax("(key value)...")
+          .denyOom()
           .doc(RAW, SINCE, "O(N) with N keys", "Sets the values of many raw keys at once, wherever they lie."),
-      Command.write("RAW.CAS", -4, raw(Keys.at(1)), RawCommands::compareAndSet)
+      CommandSpec.write("RAW.CAS", -4, raw(Keys.at(1)), RawCommands::compareAndSet)
           .syntax("key <ABSENT | IS expected> value " + EXPIRY).denyOom().fast()
           .doc(RAW, SINCE, "O(1)",
               "Sets a raw key only if it is absent, or is what was expected; returns whether it did, and the value before."),
-      Command.write("RAW.DEL", -2, raw(Keys.range(1, -1, 1)), RawCommands::delete).syntax("key...")
+      CommandSpec.write("RAW.DEL", -2, raw(Keys.range(1, -1, 1)), RawCommands::delete).syntax("key...")
           .doc(RAW, SINCE, "O(N) with N keys", "Removes raw keys."),
-      Command.read("RAW.PTTL", 2, raw(Keys.at(1)), RawCommands::timeLeft).syntax("key").fast()
+      CommandSpec.read("RAW.PTTL", 2, raw(Keys.at(1)), RawCommands::timeLeft).syntax("key").fast()
           .doc(RAW, SINCE, "O(1)", "Tells how many milliseconds a raw key has left: -1 for ever, -2 there is none."));
 
   private RawCommands() {}
@@ -60,12 +62,12 @@ public final class RawCommands {
     };
   }
 
-  private static Reply value(RawEntry entry) {
-    return entry.value() == null ? Reply.NIL : StringCommands.bulk(entry.value());
+  private static RespReply value(RawEntry entry) {
+    return entry.value() == null ? RespReply.NIL : StringCommands.bulk(entry.value());
   }
 
-  private static Reply getMany(Tx tx, Args args) {
-    List<Reply> values = new ArrayList<>(args.count() - 1);
+  private static RespReply getMany(Tx tx, Args args) {
+    List<RespReply> values = new ArrayList<>(args.count() - 1);
     long bytes = 0;
     for (int i = 1; i < args.count(); i++) {
       RawEntry entry = RawEntry.of(tx, args.bytes(i));
@@ -73,21 +75,21 @@ public final class RawCommands {
       if (bytes > StringCommands.REPLY_BYTES_MAX) throw StringCommands.REPLY_TOO_LONG;
       values.add(value(entry));
     }
-    return Reply.array(values);
+    return RespReply.array(values);
   }
 
-  private static Reply set(Tx tx, Args args) {
+  private static RespReply set(Tx tx, Args args) {
     put(tx, RawEntry.of(tx, args.bytes(1)), args, 2, expireAtMillis(tx, args, 3, "raw.set"));
-    return Reply.OK;
+    return RespReply.OK;
   }
 
-  private static Reply setMany(Tx tx, Args args) {
+  private static RespReply setMany(Tx tx, Args args) {
     if (args.count() % 2 == 0) throw Parse.wrongArity(args);
     for (int i = 1; i < args.count(); i += 2) put(tx, RawEntry.of(tx, args.bytes(i)), args, i + 1, 0);
-    return Reply.OK;
+    return RespReply.OK;
   }
 
-  private static Reply compareAndSet(Tx tx, Args args) {
+  private static RespReply compareAndSet(Tx tx, Args args) {
     boolean absent = args.is(2, "ABSENT");
     int valueAt = absent ? 3 : 4;
     if (!absent && !args.is(2, "IS") || valueAt >= args.count()) throw CommandError.SYNTAX;
@@ -96,19 +98,19 @@ public final class RawCommands {
     Slice before = entry.value();
     boolean as = absent ? before == null : before != null && before.equals(slice(args, 3));
     if (as) put(tx, entry, args, valueAt, expireAt);
-    return Reply.array(Reply.integer(as ? 1 : 0), before == null ? Reply.NIL : StringCommands.bulk(before));
+    return RespReply.array(RespReply.integer(as ? 1 : 0), before == null ? RespReply.NIL : StringCommands.bulk(before));
   }
 
-  private static Reply delete(Tx tx, Args args) {
+  private static RespReply delete(Tx tx, Args args) {
     long removed = 0;
     for (int i = 1; i < args.count(); i++) if (RawEntry.of(tx, args.bytes(i)).remove()) removed++;
-    return Reply.integer(removed);
+    return RespReply.integer(removed);
   }
 
-  private static Reply timeLeft(Tx tx, Args args) {
+  private static RespReply timeLeft(Tx tx, Args args) {
     RawEntry entry = RawEntry.of(tx, args.bytes(1));
-    if (entry.value() == null) return Reply.integer(-2);
-    return Reply.integer(entry.expireAtMillis() == 0 ? -1 : entry.expireAtMillis() - tx.nowMillis());
+    if (entry.value() == null) return RespReply.integer(-2);
+    return RespReply.integer(entry.expireAtMillis() == 0 ? -1 : entry.expireAtMillis() - tx.nowMillis());
   }
 
   /** A value that would be dead at once is not stored. */

@@ -1,13 +1,14 @@
 package io.vertikv.resp.command;
 
-import static io.vertikv.resp.command.Command.Group.RAW;
+import static io.vertikv.resp.command.CommandSpec.Group.RAW;
 
+import io.vertikv.resp.command.string.StringCommands;
 import io.vertikv.resp.rdb.Crc64;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
-import io.vertikv.resp.type.RawKeys;
-import io.vertikv.resp.type.RawScan;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.Slice;
+import io.vertikv.resp.type.raw.RawKeys;
+import io.vertikv.resp.type.raw.RawScan;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
@@ -27,14 +28,14 @@ public final class RawRangeCommands {
   /** Bytes of keys and values after which a reply ends. */
   private static final int BYTES_MAX = 1 << 20;
 
-  public static final List<Command> TABLE = List.of(
-      Command.read("RAW.SCAN", -3, new RangeKeys(), RawRangeCommands::scan).syntax("from to [COUNT count] [REV]")
+  public static final List<CommandSpec> TABLE = List.of(
+      CommandSpec.read("RAW.SCAN", -3, new RangeKeys(), RawRangeCommands::scan).syntax("from to [COUNT count] [REV]")
           .doc(RAW, RawCommands.SINCE, "O(N) with N keys returned",
               "Returns where to go on, and keys with their values, in order or backwards."),
-      Command.read("RAW.CHECKSUM", 3, new RangeKeys(), RawRangeCommands::checksum).syntax("from to")
+      CommandSpec.read("RAW.CHECKSUM", 3, new RangeKeys(), RawRangeCommands::checksum).syntax("from to")
           .doc(RAW, RawCommands.SINCE, "O(N) with N keys looked at",
               "Returns where to go on, then of the keys and values: a checksum to be combined by XOR, their number, their bytes."),
-      Command.write("RAW.DELRANGE", 3, new RangeKeys(), RawRangeCommands::delete).syntax("from to").alone()
+      CommandSpec.write("RAW.DELRANGE", 3, new RangeKeys(), RawRangeCommands::delete).syntax("from to").alone()
           .doc(RAW, RawCommands.SINCE, "O(1)",
               "Removes all raw keys of a range, region by region; returns where to go on."));
 
@@ -57,23 +58,23 @@ public final class RawRangeCommands {
     return false;
   }
 
-  private static Reply scan(Tx tx, Args args) {
+  private static RespReply scan(Tx tx, Args args) {
     int count = count(args);
     boolean backwards = isBackwards(args);
-    List<Reply> found = new ArrayList<>();
+    List<RespReply> found = new ArrayList<>();
     long bytes = 0;
     byte[] last = null;
     try (RawScan scan = RawScan.of(tx, args.bytes(1), args.bytes(2),
         backwards ? Direction.BACKWARD : Direction.FORWARD)) {
       while (scan.next()) {
         byte[] key = scan.key();
-        if (found.size() >= 2 * count || bytes > BYTES_MAX) return page(backwards ? last : key, Reply.array(found));
-        found.add(Reply.bulk(key));
+        if (found.size() >= 2 * count || bytes > BYTES_MAX) return page(backwards ? last : key, RespReply.array(found));
+        found.add(RespReply.bulk(key));
         found.add(StringCommands.bulk(scan.value()));
         bytes += key.length + scan.value().length();
         last = key;
       }
-      return page(scan.beyond(), Reply.array(found));
+      return page(scan.beyond(), RespReply.array(found));
     }
   }
 
@@ -87,14 +88,14 @@ public final class RawRangeCommands {
     return count;
   }
 
-  private static Reply page(byte[] next, Reply... more) {
-    List<Reply> all = new ArrayList<>(List.of(more));
-    all.addFirst(Reply.bulk(next));
-    return Reply.array(all);
+  private static RespReply page(byte[] next, RespReply... more) {
+    List<RespReply> all = new ArrayList<>(List.of(more));
+    all.addFirst(RespReply.bulk(next));
+    return RespReply.array(all);
   }
 
   /** Of each key and its value the CRC of: length of the key u32, key, value. */
-  private static Reply checksum(Tx tx, Args args) {
+  private static RespReply checksum(Tx tx, Args args) {
     long sum = 0;
     long keys = 0;
     long bytes = 0;
@@ -113,9 +114,11 @@ public final class RawRangeCommands {
     }
   }
 
-  private static Reply sums(byte[] next, long sum, long keys, long bytes) {
-    return page(next, Reply.integer(sum), Reply.integer(keys), Reply.integer(bytes));
+  private static RespReply sums(byte[] next, long sum, long keys, long bytes) {
+    return page(next, RespReply.integer(sum), RespReply.integer(keys), RespReply.integer(bytes));
   }
 
-  private static Reply delete(Tx tx, Args args) { return Reply.bulk(RawScan.clear(tx, args.bytes(1), args.bytes(2))); }
+  private static RespReply delete(Tx tx, Args args) {
+    return RespReply.bulk(RawScan.clear(tx, args.bytes(1), args.bytes(2)));
+  }
 }

@@ -1,7 +1,7 @@
 package io.vertikv.resp.command;
 
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.Glob;
 import io.vertikv.resp.type.Slice;
 import java.util.List;
@@ -11,16 +11,16 @@ import java.util.List;
  *
  * @param type the name of the only type to show, null for any; SCAN has it
  */
-record ScanArgs(long count, Glob pattern, String type) {
+public record ScanArgs(long count, Glob pattern, String type) {
   private static final CommandError INVALID_CURSOR = new CommandError("ERR invalid cursor");
-  private static final Reply END = Reply.bulk("0");
+  private static final RespReply END = RespReply.bulk("0");
   /** The answer for a key that is not there. */
-  static final Reply NOTHING = Reply.array(END, Reply.EMPTY_ARRAY);
+  public static final RespReply NOTHING = RespReply.array(END, RespReply.EMPTY_ARRAY);
   private static final int COUNT = 10;
   private static final Glob ALL = Glob.of(new byte[]{'*'});
 
   /** An unsigned number as strtoul reads it: a sign is taken, and nothing at all is 0. */
-  static long cursor(Args args, int position) {
+  public static long cursor(Args args, int position) {
     String text = args.text(position);
     boolean negative = text.startsWith("-");
     String digits = negative || text.startsWith("+") ? text.substring(1) : text;
@@ -35,12 +35,12 @@ record ScanArgs(long count, Glob pattern, String type) {
   }
 
   /** MATCH and COUNT from this position on. */
-  static ScanArgs of(Args args, int from) {
+  public static ScanArgs of(Args args, int from) {
     return of(args, from, false);
   }
 
   /** MATCH, COUNT and TYPE from this position on. */
-  static ScanArgs ofKeys(Args args, int from) {
+  public static ScanArgs ofKeys(Args args, int from) {
     return of(args, from, true);
   }
 
@@ -64,12 +64,12 @@ record ScanArgs(long count, Glob pattern, String type) {
     return new ScanArgs(count, pattern, type);
   }
 
-  boolean shows(Slice name) {
+  public boolean shows(Slice name) {
     return pattern.matchesAll() || pattern.matches(name.array(), name.offset(), name.length());
   }
 
-  static Reply reply(long scanned, List<Reply> shown) {
-    Reply cursor = scanned == 0 ? END : Reply.bulk(Long.toUnsignedString(scanned));
-    return Reply.array(cursor, Reply.array(shown));
+  public static RespReply reply(long scanned, List<RespReply> shown) {
+    RespReply cursor = scanned == 0 ? END : RespReply.bulk(Long.toUnsignedString(scanned));
+    return RespReply.array(cursor, RespReply.array(shown));
   }
 }

@@ -5,7 +5,7 @@ import io.vertikv.resp.type.LongDouble;
 import io.vertikv.resp.type.Numbers;
 
 /** How long a command may wait, as it is told in seconds with fractions (timeout.c, getTimeoutFromObjectOrReply). */
-final class Timeout {
+public final class Timeout {
   private static final CommandError NO_NUMBER = new CommandError("ERR timeout is not a float or out of range");
   private static final CommandError NEGATIVE = new CommandError("ERR timeout is negative");
   private static final CommandError TOO_LONG = new CommandError("ERR timeout is out of range");
@@ -15,7 +15,7 @@ final class Timeout {
   private Timeout() {}
 
   /** Rounded up; 0: for ever. */
-  static long millis(Args args, int at) {
+  public static long millis(Args args, int at) {
     double seconds = Numbers.toDoubleInRange(args.buffer(), args.offset(at), args.length(at));
     if (Double.isNaN(seconds)) return beyondDouble(args, at);
     double millis = Math.ceil(seconds * 1000);

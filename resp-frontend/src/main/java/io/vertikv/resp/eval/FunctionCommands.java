@@ -1,13 +1,13 @@
 package io.vertikv.resp.eval;
 
-import static io.vertikv.resp.command.Command.Group.SCRIPTING;
+import static io.vertikv.resp.command.CommandSpec.Group.SCRIPTING;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Command;
-import io.vertikv.resp.command.Command.Flag;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Flag;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.type.Glob;
 import io.vertikv.txn.Tx;
@@ -75,21 +75,21 @@ final class FunctionCommands {
 
   private FunctionCommands() {}
 
-  static List<Command> table(Functions functions) {
+  static List<CommandSpec> table(Functions functions) {
     return List.of(
-        Command.write("FCALL", -3, ScriptCommands.KEYS, (tx, args) -> functions.call(tx, args, false))
+        CommandSpec.write("FCALL", -3, ScriptCommands.KEYS, (tx, args) -> functions.call(tx, args, false))
             .without(Flag.WRITE)
             .with(Flag.NOSCRIPT, Flag.STALE, Flag.SKIP_MONITOR, Flag.NO_MANDATORY_KEYS).departing(functions)
             .syntax("function numkeys [key...] [arg...]").doc(SCRIPTING, "7.0.0", COST, "Invokes a function."),
-        Command.read("FCALL_RO", -3, ScriptCommands.KEYS, (tx, args) -> functions.call(tx, args, true))
+        CommandSpec.read("FCALL_RO", -3, ScriptCommands.KEYS, (tx, args) -> functions.call(tx, args, true))
             .with(Flag.NOSCRIPT, Flag.STALE, Flag.SKIP_MONITOR, Flag.NO_MANDATORY_KEYS).departing(functions)
             .syntax("function numkeys [key...] [arg...]")
             .doc(SCRIPTING, "7.0.0", COST, "Invokes a read-only function."),
-        Command.session("FUNCTION", -2).containing(subcommands(functions))
+        CommandSpec.session("FUNCTION", -2).containing(subcommands(functions))
             .doc(SCRIPTING, "7.0.0", "Depends on subcommand.", "A container for function commands."));
   }
 
-  private static List<Command> subcommands(Functions functions) {
+  private static List<CommandSpec> subcommands(Functions functions) {
     return List.of(
         changes(functions, "DELETE", 3, (tx, args) -> functions.delete(tx, args.text(2))).syntax("library-name")
             .doc(SCRIPTING, "7.0.0", "O(1)", "Deletes a library and its functions."),
@@ -98,9 +98,9 @@ final class FunctionCommands {
         changes(functions, "FLUSH", -2, (tx, args) -> flush(functions, tx, args)).syntax("[ASYNC | SYNC]")
             .doc(SCRIPTING, "7.0.0", "O(N) where N is the number of functions deleted",
                 "Deletes all libraries and functions."),
-        Command.session("HELP", 2).with(Flag.LOADING, Flag.STALE)
+        CommandSpec.session("HELP", 2).with(Flag.LOADING, Flag.STALE)
             .doc(SCRIPTING, "7.0.0", "O(1)", "Returns helpful text about the different subcommands."),
-        Command.session("KILL", 2).with(Flag.NOSCRIPT, Flag.ALLOW_BUSY)
+        CommandSpec.session("KILL", 2).with(Flag.NOSCRIPT, Flag.ALLOW_BUSY)
             .doc(SCRIPTING, "7.0.0", "O(1)", "Terminates a function during execution."),
         reads(functions, "LIST", -2, (tx, args) -> list(functions, tx, args))
             .syntax("[LIBRARYNAME library-name-pattern] [WITHCODE]").doc(SCRIPTING, "7.0.0",
@@ -111,22 +111,22 @@ final class FunctionCommands {
         changes(functions, "RESTORE", -3, (tx, args) -> restore(functions, tx, args)).denyOom()
             .syntax("serialized-value [FLUSH | APPEND | REPLACE]").doc(SCRIPTING, "7.0.0",
                 "O(N) where N is the number of functions on the payload", "Restores all libraries from a payload."),
-        Command.session("STATS", 2).with(Flag.NOSCRIPT, Flag.ALLOW_BUSY)
+        CommandSpec.session("STATS", 2).with(Flag.NOSCRIPT, Flag.ALLOW_BUSY)
             .doc(SCRIPTING, "7.0.0", "O(1)", "Returns information about a function during execution."));
   }
 
-  private static Command changes(Functions functions, String name, int arity, Command.Handler handler) {
-    return Command.write(name, arity, ELSEWHERE, handler).with(Flag.NOSCRIPT).alone().departing(functions);
+  private static CommandSpec changes(Functions functions, String name, int arity, CommandSpec.Handler handler) {
+    return CommandSpec.write(name, arity, ELSEWHERE, handler).with(Flag.NOSCRIPT).alone().departing(functions);
   }
 
-  private static Command reads(Functions functions, String name, int arity, Command.Handler handler) {
-    return Command.read(name, arity, ELSEWHERE, handler).without(Flag.READONLY).with(Flag.NOSCRIPT)
+  private static CommandSpec reads(Functions functions, String name, int arity, CommandSpec.Handler handler) {
+    return CommandSpec.read(name, arity, ELSEWHERE, handler).without(Flag.READONLY).with(Flag.NOSCRIPT)
         .departing(functions);
   }
 
   static Map<String, SessionCommand> code(Functions functions) {
     return Map.of(
-        "FUNCTION|HELP", (session, args) -> Reply.array(HELP.stream().map(Reply::simple).toList()));
+        "FUNCTION|HELP", (session, args) -> RespReply.array(HELP.stream().map(RespReply::simple).toList()));
   }
 
   private static CommandError arity(String name) {
@@ -134,7 +134,7 @@ final class FunctionCommands {
         + "'. Try FUNCTION HELP.");
   }
 
-  private static Reply load(Functions functions, Tx tx, Args args) {
+  private static RespReply load(Functions functions, Tx tx, Args args) {
     int last = args.count() - 1;
     boolean replaces = false;
     for (int i = 2; i < last; i++) {
@@ -145,13 +145,13 @@ final class FunctionCommands {
     return functions.load(tx, args, args.bytes(last), replaces);
   }
 
-  private static Reply flush(Functions functions, Tx tx, Args args) {
+  private static RespReply flush(Functions functions, Tx tx, Args args) {
     if (args.count() > 3) throw arity(args.text(1));
     if (args.count() == 3 && !args.is(2, "SYNC") && !args.is(2, "ASYNC")) throw FLUSH_HOW;
     return functions.flush(tx);
   }
 
-  private static Reply restore(Functions functions, Tx tx, Args args) {
+  private static RespReply restore(Functions functions, Tx tx, Args args) {
     if (args.count() > 4) throw arity(args.text(1));
     Functions.Policy policy = Functions.Policy.APPEND;
     if (args.count() == 4) {
@@ -162,7 +162,7 @@ final class FunctionCommands {
     return functions.restore(tx, args, args.bytes(2), policy);
   }
 
-  private static Reply list(Functions functions, Tx tx, Args args) {
+  private static RespReply list(Functions functions, Tx tx, Args args) {
     boolean withText = false;
     String pattern = null;
     for (int i = 2; i < args.count(); i++) {

@@ -1,6 +1,6 @@
 package io.vertikv.resp.eval;
 
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.Glob;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -8,47 +8,48 @@ import java.util.List;
 
 /** Libraries as FUNCTION LIST and FUNCTION STATS tell of them. */
 final class FunctionReplies {
-  private static final Reply ENGINE = Reply.bulk("LUA");
+  private static final RespReply ENGINE = RespReply.bulk("LUA");
 
   private FunctionReplies() {}
 
   /** @param names of libraries that are wanted; null: all */
-  static Reply list(Libraries libraries, Glob names, boolean withText) {
-    List<Reply> all = new ArrayList<>();
+  static RespReply list(Libraries libraries, Glob names, boolean withText) {
+    List<RespReply> all = new ArrayList<>();
     for (Library library : libraries.all()) {
       if (names == null || names.matches(library.name().getBytes(StandardCharsets.US_ASCII)))
         all.add(library(library, withText));
     }
-    return Reply.array(all);
+    return RespReply.array(all);
   }
 
-  private static Reply library(Library library, boolean withText) {
-    List<Reply> functions = library.functions().stream().map(FunctionReplies::function).toList();
-    List<Reply> fields = new ArrayList<>(List.of(Reply.bulk("library_name"), Reply.bulk(library.name()),
-        Reply.bulk("engine"), ENGINE, Reply.bulk("functions"), Reply.array(functions)));
-    if (withText) fields.addAll(List.of(Reply.bulk("library_code"), Reply.bulk(library.text())));
-    return Reply.map(fields);
+  private static RespReply library(Library library, boolean withText) {
+    List<RespReply> functions = library.functions().stream().map(FunctionReplies::function).toList();
+    List<RespReply> fields = new ArrayList<>(List.of(RespReply.bulk("library_name"), RespReply.bulk(library.name()),
+        RespReply.bulk("engine"), ENGINE, RespReply.bulk("functions"), RespReply.array(functions)));
+    if (withText) fields.addAll(List.of(RespReply.bulk("library_code"), RespReply.bulk(library.text())));
+    return RespReply.map(fields);
   }
 
-  private static Reply function(LibraryFunction function) {
-    return Reply.map(List.of(Reply.bulk("name"), Reply.bulk(function.name()), Reply.bulk("description"),
-        Reply.bulk(function.description()), Reply.bulk("flags"),
-        Reply.set(ScriptFlag.words(function.flags()).stream().map(Reply::simple).toList())));
+  private static RespReply function(LibraryFunction function) {
+    return RespReply.map(List.of(RespReply.bulk("name"), RespReply.bulk(function.name()), RespReply.bulk("description"),
+        RespReply.bulk(function.description()), RespReply.bulk("flags"),
+        RespReply.set(ScriptFlag.words(function.flags()).stream().map(RespReply::simple).toList())));
   }
 
   /** @param running null: no function has run for long */
-  static Reply stats(RunningFunction running, Libraries libraries) {
-    Reply script = running == null
-        ? Reply.NIL
-        : Reply.map(List.of(Reply.bulk("name"), Reply.bulk(running.name()), Reply.bulk("command"),
-            Reply.array(running.command().stream().map(Reply::bulk).toList()), Reply.bulk("duration_ms"),
-            Reply.integer(running.millis())));
-    return Reply.map(List.of(Reply.bulk("running_script"), script, Reply.bulk("engines"), engines(libraries)));
+  static RespReply stats(RunningFunction running, Libraries libraries) {
+    RespReply script = running == null
+        ? RespReply.NIL
+        : RespReply.map(List.of(RespReply.bulk("name"), RespReply.bulk(running.name()), RespReply.bulk("command"),
+            RespReply.array(running.command().stream().map(RespReply::bulk).toList()), RespReply.bulk("duration_ms"),
+            RespReply.integer(running.millis())));
+    return RespReply
+        .map(List.of(RespReply.bulk("running_script"), script, RespReply.bulk("engines"), engines(libraries)));
   }
 
-  private static Reply engines(Libraries libraries) {
-    return Reply.map(List.of(ENGINE, Reply.map(List.of(Reply.bulk("libraries_count"),
-        Reply.integer(libraries.all().size()), Reply.bulk("functions_count"),
-        Reply.integer(libraries.functionCount())))));
+  private static RespReply engines(Libraries libraries) {
+    return RespReply.map(List.of(ENGINE, RespReply.map(List.of(RespReply.bulk("libraries_count"),
+        RespReply.integer(libraries.all().size()), RespReply.bulk("functions_count"),
+        RespReply.integer(libraries.functionCount())))));
   }
 }

@@ -1,11 +1,11 @@
 package io.vertikv.resp.eval;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Command;
+import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.rdb.BadPayload;
 import io.vertikv.resp.rdb.RdbFunctions;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionGateway;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** What FUNCTION and FCALL do on a transaction. Any thread. */
-final class Functions implements Command.Departure {
+final class Functions implements CommandSpec.BeforeSend {
   private static final CommandError NOT_YET = new CommandError(
       "ERR Functions can be used when all nodes of the cluster run a program that knows them");
   private static final CommandError UNKNOWN = new CommandError("ERR Function not found");
@@ -42,7 +42,7 @@ final class Functions implements Command.Departure {
     this.everywhere = everywhere;
   }
 
-  void follow(Loop loop, RegionGateway regions) { stored.whenMissed(new LibraryLook(stored, loop, regions)::begin); }
+  void follow(Loop loop, RegionGateway regions) { stored.whenMissed(new LibraryFetch(stored, loop, regions)::begin); }
 
   void toldAtEachNode(boolean told) { toldAtEachNode = told; }
 
@@ -73,7 +73,7 @@ final class Functions implements Command.Departure {
     return interpreter.slow().function(nowNanos);
   }
 
-  Reply call(Tx tx, Args args, boolean readOnly) {
+  RespReply call(Tx tx, Args args, boolean readOnly) {
     Interpreter.requireLua();
     Libraries.Found found = stored.at(tx).function(args.text(1));
     if (found == null) throw UNKNOWN;
@@ -96,7 +96,7 @@ final class Functions implements Command.Departure {
     });
   }
 
-  Reply load(Tx tx, Args args, byte[] text, boolean replaces) {
+  RespReply load(Tx tx, Args args, byte[] text, boolean replaces) {
     String name = Library.nameIn(text);
     Libraries before = stored.at(tx);
     Library same = before.library(name);
@@ -104,7 +104,7 @@ final class Functions implements Command.Departure {
     if (same != null && !replaces && !(isThere && toldAtEachNode)) throw exists(name);
     if (!isThere)
       stored.change(tx, before.with(library(tx, args, name, text)));
-    return Reply.bulk(name);
+    return RespReply.bulk(name);
   }
 
   private static CommandError exists(String name) {
@@ -116,11 +116,12 @@ final class Functions implements Command.Departure {
     Library last = loaded;
     if (last != null && Arrays.equals(last.text(), text)) return last;
     String hash = Script.hash(text);
-    Reply registered = interpreter.load(tx, args, machine -> machine.compileLibrary(hash, text));
-    if (registered instanceof Reply.Failure(String error))
+    RespReply registered = interpreter.load(tx, args, machine -> machine.compileLibrary(hash, text));
+    if (registered instanceof RespReply.Failure(String error))
       throw new CommandError("ERR Error registering functions: " + error);
     List<LibraryFunction> functions = new ArrayList<>();
-    for (Reply each : ((Reply.Array) registered).items()) functions.add(function(((Reply.Array) each).items()));
+    for (RespReply each : ((RespReply.Array) registered).items())
+      functions.add(function(((RespReply.Array) each).items()));
     if (functions.isEmpty()) throw NO_FUNCTIONS;
     Library made = new Library(name, hash, text, List.copyOf(functions));
     loaded = made;
@@ -128,34 +129,34 @@ final class Functions implements Command.Departure {
   }
 
   /** As redis.lua lays it out: name, description or false, flags. */
-  private static LibraryFunction function(List<Reply> parts) {
+  private static LibraryFunction function(List<RespReply> parts) {
     return new LibraryFunction(new String(bytes(parts.get(0)), StandardCharsets.UTF_8),
-        bytes(parts.get(1)), (int) ((Reply.Int) parts.get(2)).value());
+        bytes(parts.get(1)), (int) ((RespReply.Int) parts.get(2)).value());
   }
 
-  private static byte[] bytes(Reply text) {
-    return text instanceof Reply.Bulk(byte[] array, int offset, int length)
+  private static byte[] bytes(RespReply text) {
+    return text instanceof RespReply.Bulk(byte[] array, int offset, int length)
         ? Arrays.copyOfRange(array, offset, offset + length)
         : null;
   }
 
-  Reply delete(Tx tx, String name) {
+  RespReply delete(Tx tx, String name) {
     Libraries before = stored.at(tx);
     if (before.library(name) == null) {
-      if (toldAtEachNode) return Reply.OK;
+      if (toldAtEachNode) return RespReply.OK;
       throw NO_LIBRARY;
     }
     stored.change(tx, before.without(name));
-    return Reply.OK;
+    return RespReply.OK;
   }
 
-  Reply flush(Tx tx) {
+  RespReply flush(Tx tx) {
     stored.change(tx, Libraries.NONE);
-    return Reply.OK;
+    return RespReply.OK;
   }
 
-  Reply dump(Tx tx) {
-    return Reply.bulk(RdbFunctions.encode(stored.at(tx).all().stream().map(Library::text).toList()));
+  RespReply dump(Tx tx) {
+    return RespReply.bulk(RdbFunctions.encode(stored.at(tx).all().stream().map(Library::text).toList()));
   }
 
   /** What to do with libraries that are there. */
@@ -163,7 +164,7 @@ final class Functions implements Command.Departure {
     FLUSH, APPEND, REPLACE
   }
 
-  Reply restore(Tx tx, Args args, byte[] payload, Policy policy) {
+  RespReply restore(Tx tx, Args args, byte[] payload, Policy policy) {
     Libraries restored = Libraries.NONE;
     for (byte[] text : texts(payload)) {
       String name = Library.nameIn(text);
@@ -181,7 +182,7 @@ final class Functions implements Command.Departure {
     }
     for (Library library : restored.all()) all = all.with(library);
     stored.change(tx, all);
-    return Reply.OK;
+    return RespReply.OK;
   }
 
   private static List<byte[]> texts(byte[] payload) {

@@ -5,7 +5,7 @@ import io.vertikv.resp.lua.LuaLibrary;
 import io.vertikv.resp.lua.LuaStack;
 import io.vertikv.resp.lua.LuaStack.Type;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.txn.Tx;
 import java.util.function.Consumer;
@@ -63,14 +63,14 @@ final class Interpreter implements AutoCloseable {
   }
 
   /** @param arguments pushes the two values for redis.lua */
-  Reply run(Tx tx, Args args, Program program, Consumer<LuaStack> arguments) {
+  RespReply run(Tx tx, Args args, Program program, Consumer<LuaStack> arguments) {
     ScriptBudget budget = new ScriptBudget(tx, nanoTime);
     return run(tx, args, program, budget, arguments,
         located -> LuaReplies.error(located.text + located.place(program.name)));
   }
 
   /** Loads a library: answers what it has registered, or its error without its place. */
-  Reply load(Tx tx, Args args, ToIntFunction<ScriptMachine> library) {
+  RespReply load(Tx tx, Args args, ToIntFunction<ScriptMachine> library) {
     return run(tx, args, new Program("", true, true, library), ScriptBudget.ofLibrary(tx, nanoTime), stack -> {
       stack.pushNil();
       stack.pushNil();
@@ -89,14 +89,14 @@ final class Interpreter implements AutoCloseable {
     }
   }
 
-  private Reply run(Tx tx, Args args, Program program, ScriptBudget budget, Consumer<LuaStack> arguments,
+  private RespReply run(Tx tx, Args args, Program program, ScriptBudget budget, Consumer<LuaStack> arguments,
       Wording wording) {
     ScriptMachine machine = machines.take();
     ScriptRun run = new ScriptRun(calls, frontEnd, tx, args, program, budget, this, machine.lua()::line);
     try {
       int compiled = program.compiled.applyAsInt(machine);
       return machine.lua().run(compiled, budget.bytesMax(), run, arguments, (stack, failed) -> failed
-          ? Reply.error(wording.of(failure(stack, program.name, budget)))
+          ? RespReply.error(wording.of(failure(stack, program.name, budget)))
           : LuaReplies.read(stack, run.resp()));
     } finally {
       run.ended();

@@ -3,7 +3,7 @@ package io.vertikv.resp.eval;
 import io.vertikv.resp.lua.LuaStack;
 import io.vertikv.resp.lua.LuaStack.Type;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.Numbers;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,49 +21,49 @@ final class LuaReplies {
   private LuaReplies() {}
 
   /** @param resp protocol that the script has chosen */
-  static void push(LuaStack stack, Reply reply, int resp) {
+  static void push(LuaStack stack, RespReply reply, int resp) {
     switch (reply) {
-      case Reply.Bulk(byte[] array, int offset, int length) -> stack.push(array, offset, length);
-      case Reply.Int(long value) -> stack.push((double) value);
-      case Reply.Simple(String text) -> pushField(stack, "ok", text);
-      case Reply.Failure(String text) -> pushError(stack, text);
-      case Reply.Nil _ -> {
+      case RespReply.Bulk(byte[] array, int offset, int length) -> stack.push(array, offset, length);
+      case RespReply.Int(long value) -> stack.push((double) value);
+      case RespReply.Simple(String text) -> pushField(stack, "ok", text);
+      case RespReply.Failure(String text) -> pushError(stack, text);
+      case RespReply.Nil _ -> {
         if (resp == 3) stack.pushNil();
         else stack.push(false);
       }
-      case Reply.Array(List<Reply> items) -> pushItems(stack, items, resp);
-      case Reply.Push(List<Reply> items) -> pushItems(stack, items, resp);
-      case Reply.MapOf(List<Reply> flat) -> {
+      case RespReply.Array(List<RespReply> items) -> pushItems(stack, items, resp);
+      case RespReply.Push(List<RespReply> items) -> pushItems(stack, items, resp);
+      case RespReply.MapOf(List<RespReply> flat) -> {
         if (resp == 3) pushMap(stack, flat);
         else pushItems(stack, flat, resp);
       }
-      case Reply.Pairs(List<Reply> flat) -> {
+      case RespReply.Pairs(List<RespReply> flat) -> {
         if (resp == 3) pushPairs(stack, flat);
         else pushItems(stack, flat, resp);
       }
-      case Reply.SetOf(List<Reply> items) -> {
+      case RespReply.SetOf(List<RespReply> items) -> {
         if (resp == 3) pushSet(stack, items);
         else pushItems(stack, items, resp);
       }
-      case Reply.Decimal(double value) -> {
+      case RespReply.Decimal(double value) -> {
         if (resp == 3) pushNumber(stack, value);
         else stack.push(Numbers.text(value));
       }
-      case Reply.Bool(boolean value) -> {
+      case RespReply.Bool(boolean value) -> {
         if (resp == 3) stack.push(value);
         else stack.push(value ? 1.0 : 0.0);
       }
-      case Reply.BigNumber(String digits) -> {
+      case RespReply.BigNumber(String digits) -> {
         if (resp == 3) pushField(stack, "big_number", digits);
         else stack.push(digits);
       }
-      case Reply.Verbatim(String format, byte[] text) -> {
+      case RespReply.Verbatim(String format, byte[] text) -> {
         if (resp == 3) pushVerbatim(stack, format, text);
         else stack.push(text);
       }
-      case Reply.Attributed(List<Reply> _, Reply of) -> push(stack, of, resp);
-      case Reply.After(Reply.Push _, Reply then) -> push(stack, then, resp);
-      case Reply.Several _ -> throw new IllegalArgumentException("no command on data answers several times");
+      case RespReply.Attributed(List<RespReply> _, RespReply of) -> push(stack, of, resp);
+      case RespReply.After(RespReply.Push _, RespReply then) -> push(stack, then, resp);
+      case RespReply.Several _ -> throw new IllegalArgumentException("no command on data answers several times");
     }
   }
 
@@ -82,7 +82,7 @@ final class LuaReplies {
     stack.setField();
   }
 
-  private static void pushItems(LuaStack stack, List<Reply> items, int resp) {
+  private static void pushItems(LuaStack stack, List<RespReply> items, int resp) {
     requireRoom(stack);
     stack.pushTable(items.size(), 0);
     for (int i = 0; i < items.size(); i++) {
@@ -96,7 +96,7 @@ final class LuaReplies {
     if (!stack.reserve(8)) throw TOO_DEEP;
   }
 
-  private static void pushPairs(LuaStack stack, List<Reply> flat) {
+  private static void pushPairs(LuaStack stack, List<RespReply> flat) {
     requireRoom(stack);
     stack.pushTable(flat.size() / 2, 0);
     for (int i = 0; i < flat.size(); i += 2) {
@@ -105,7 +105,7 @@ final class LuaReplies {
     }
   }
 
-  private static void pushMap(LuaStack stack, List<Reply> flat) {
+  private static void pushMap(LuaStack stack, List<RespReply> flat) {
     requireRoom(stack);
     stack.pushTable(0, 1);
     stack.push("map");
@@ -118,12 +118,12 @@ final class LuaReplies {
     stack.setField();
   }
 
-  private static void pushSet(LuaStack stack, List<Reply> items) {
+  private static void pushSet(LuaStack stack, List<RespReply> items) {
     requireRoom(stack);
     stack.pushTable(0, 1);
     stack.push("set");
     stack.pushTable(0, items.size());
-    for (Reply item : items) {
+    for (RespReply item : items) {
       push(stack, item, 3);
       stack.push(true);
       stack.setField();
@@ -150,7 +150,7 @@ final class LuaReplies {
   }
 
   /** The last value on the stack as a reply; it stays there. */
-  static Reply read(LuaStack stack, int resp) {
+  static RespReply read(LuaStack stack, int resp) {
     return new Reader(stack, resp).read(0);
   }
 
@@ -164,26 +164,27 @@ final class LuaReplies {
       this.resp = resp;
     }
 
-    private Reply read(int depth) {
+    private RespReply read(int depth) {
       bytes += ITEM_BYTES;
       return switch (stack.type(-1)) {
         case STRING -> {
           bytes += stack.length(-1);
           if (bytes > REPLY_BYTES_MAX) throw TOO_LONG;
-          yield Reply.bulk(stack.bytes(-1));
+          yield RespReply.bulk(stack.bytes(-1));
         }
-        case NUMBER -> Reply.integer(LuaFunctions.cut(stack.number(-1)));
-        case BOOLEAN -> resp == 3 ? new Reply.Bool(stack.bool(-1)) : stack.bool(-1) ? Reply.integer(1) : Reply.NIL;
+        case NUMBER -> RespReply.integer(LuaFunctions.cut(stack.number(-1)));
+        case BOOLEAN ->
+          resp == 3 ? new RespReply.Bool(stack.bool(-1)) : stack.bool(-1) ? RespReply.integer(1) : RespReply.NIL;
         case TABLE -> table(depth + 1);
-        case NIL, OTHER -> Reply.NIL;
+        case NIL, OTHER -> RespReply.NIL;
       };
     }
 
-    private Reply table(int depth) {
+    private RespReply table(int depth) {
       if (depth > DEPTH_MAX || !stack.reserve(8)) throw TOO_DEEP;
       if (bytes > REPLY_BYTES_MAX) throw TOO_LONG;
       int at = stack.count();
-      Reply special = text(at, "err", Type.STRING);
+      RespReply special = text(at, "err", Type.STRING);
       if (special == null) special = text(at, "ok", Type.STRING);
       if (special == null) special = text(at, "double", Type.NUMBER);
       if (special == null) special = entries(at, "map", depth);
@@ -193,21 +194,21 @@ final class LuaReplies {
       return special != null ? special : items(at, depth);
     }
 
-    private Reply text(int table, String name, Type type) {
+    private RespReply text(int table, String name, Type type) {
       stack.field(table, name);
-      Reply found = stack.type(-1) != type
+      RespReply found = stack.type(-1) != type
           ? null
           : switch (name) {
-            case "err" -> Reply.error(error(stack.text(-1)));
-            case "ok" -> Reply.simple(line(stack.text(-1)));
-            case "double" -> Reply.decimal(stack.number(-1));
-            default -> new Reply.BigNumber(line(stack.text(-1)));
+            case "err" -> RespReply.error(error(stack.text(-1)));
+            case "ok" -> RespReply.simple(line(stack.text(-1)));
+            case "double" -> RespReply.decimal(stack.number(-1));
+            default -> new RespReply.BigNumber(line(stack.text(-1)));
           };
       stack.pop(1);
       return found;
     }
 
-    private Reply entries(int table, String name, int depth) {
+    private RespReply entries(int table, String name, int depth) {
       stack.field(table, name);
       if (stack.type(-1) != Type.TABLE) {
         stack.pop(1);
@@ -215,28 +216,28 @@ final class LuaReplies {
       }
       int at = stack.count();
       boolean map = name.equals("map");
-      List<Reply> all = new ArrayList<>();
+      List<RespReply> all = new ArrayList<>();
       stack.pushNil();
       while (stack.next(at)) {
-        Reply value = map ? read(depth) : null;
+        RespReply value = map ? read(depth) : null;
         stack.pop(1);
         all.add(read(depth));
         if (map) all.add(value);
       }
       stack.pop(1);
-      return map ? Reply.map(all) : Reply.set(all);
+      return map ? RespReply.map(all) : RespReply.set(all);
     }
 
-    private Reply verbatim(int table) {
+    private RespReply verbatim(int table) {
       stack.field(table, "verbatim_string");
-      Reply found = null;
+      RespReply found = null;
       if (stack.type(-1) == Type.TABLE) {
         int at = stack.count();
         stack.field(at, "format");
         stack.field(at, "string");
         if (stack.type(-1) == Type.STRING && stack.type(-2) == Type.STRING) {
           String format = (stack.text(-2) + "   ").substring(0, 3);
-          found = new Reply.Verbatim(format, stack.bytes(-1));
+          found = new RespReply.Verbatim(format, stack.bytes(-1));
         }
         stack.pop(2);
       }
@@ -245,8 +246,8 @@ final class LuaReplies {
     }
 
     /** Up to the first nil. */
-    private Reply items(int table, int depth) {
-      List<Reply> items = new ArrayList<>();
+    private RespReply items(int table, int depth) {
+      List<RespReply> items = new ArrayList<>();
       for (int i = 1;; i++) {
         stack.item(table, i);
         if (stack.type(-1) == Type.NIL) break;
@@ -254,7 +255,7 @@ final class LuaReplies {
         stack.pop(1);
       }
       stack.pop(1);
-      return Reply.array(items);
+      return RespReply.array(items);
     }
   }
 

@@ -1,12 +1,12 @@
 package io.vertikv.resp.eval;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Command;
-import io.vertikv.resp.command.Command.Flag;
-import io.vertikv.resp.command.Command.Group;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Flag;
+import io.vertikv.resp.command.CommandSpec.Group;
 import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.EventKind;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.txn.Tx;
@@ -30,8 +30,8 @@ final class ScriptCalls {
   ScriptCalls(CommandTable table) { this.table = table; }
 
   /** @throws CommandError there is none, or the script may not call it */
-  Command find(Args args, boolean readOnly) {
-    Command command = lookUp(args);
+  CommandSpec find(Args args, boolean readOnly) {
+    CommandSpec command = lookUp(args);
     if (command == null) throw UNKNOWN;
     if (!command.accepts(args.count())) throw ARITY;
     if (command.is(Flag.NOSCRIPT)) throw NOT_ALLOWED;
@@ -41,16 +41,16 @@ final class ScriptCalls {
   }
 
   /** Null: there is none. */
-  Command lookUp(Args args) {
-    Command command = table.find(args);
+  CommandSpec lookUp(Args args) {
+    CommandSpec command = table.find(args);
     if (command == null || command.subcommands().isEmpty() || args.count() < 2) return command;
-    for (Command each : command.subcommands()) if (args.is(1, each.name())) return each;
+    for (CommandSpec each : command.subcommands()) if (args.is(1, each.name())) return each;
     return null;
   }
 
   /** One that fails leaves nothing. */
-  Reply run(Command command, Tx tx, Args args) {
-    Command.Handler handler = command.handler() != null ? command.handler() : containing(args);
+  RespReply run(CommandSpec command, Tx tx, Args args) {
+    CommandSpec.Handler handler = command.handler() != null ? command.handler() : containing(args);
     if (handler == null) throw NOT_ALLOWED;
     if (command.exclusive()) throw ALONE;
     if (WHOLE_KEYSPACE.contains(command.name())) {
@@ -61,13 +61,13 @@ final class ScriptCalls {
     int savepoint = tx.savepoint();
     int events = tx.tally().events().happened().size();
     EventKind.tellMisses(tx, !command.is(Flag.WRITE));
-    Reply reply;
+    RespReply reply;
     try {
       reply = handler.run(tx, args);
     } catch (CommandError error) {
-      reply = Reply.error(error.text());
+      reply = RespReply.error(error.text());
     }
-    if (reply instanceof Reply.Failure) {
+    if (reply instanceof RespReply.Failure) {
       tx.rollbackTo(savepoint);
       tx.tally().events().undoAfter(events);
     }
@@ -75,7 +75,7 @@ final class ScriptCalls {
   }
 
   /** The code of some subcommands is with their container. */
-  private Command.Handler containing(Args args) {
+  private CommandSpec.Handler containing(Args args) {
     return table.find(args).handler();
   }
 }

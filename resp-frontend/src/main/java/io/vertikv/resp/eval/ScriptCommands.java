@@ -1,13 +1,13 @@
 package io.vertikv.resp.eval;
 
-import static io.vertikv.resp.command.Command.Group.SCRIPTING;
+import static io.vertikv.resp.command.CommandSpec.Group.SCRIPTING;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Command;
-import io.vertikv.resp.command.Command.Flag;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Flag;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +61,7 @@ final class ScriptCommands {
     public boolean movable() { return true; }
   };
 
-  static List<Command> table(Scripts scripts) {
+  static List<CommandSpec> table(Scripts scripts) {
     return List.of(
         runs(scripts, "EVAL", false, (tx, args) -> scripts.eval(tx, args, false))
             .syntax("script numkeys [key...] [arg...]")
@@ -75,33 +75,33 @@ final class ScriptCommands {
         runs(scripts, "EVAL_RO", true, (tx, args) -> scripts.eval(tx, args, true))
             .syntax("script numkeys [key...] [arg...]")
             .doc(SCRIPTING, "7.0.0", COST, "Executes a read-only server-side Lua script."),
-        Command.session("SCRIPT", -2).containing(subcommands())
+        CommandSpec.session("SCRIPT", -2).containing(subcommands())
             .doc(SCRIPTING, "2.6.0", "Depends on subcommand.", "A container for Lua scripts management commands."));
   }
 
-  private static Command runs(Scripts scripts, String name, boolean reads, Command.Handler handler) {
-    Command command = reads
-        ? Command.read(name, -3, KEYS, handler)
-        : Command.write(name, -3, KEYS, handler).without(
+  private static CommandSpec runs(Scripts scripts, String name, boolean reads, CommandSpec.Handler handler) {
+    CommandSpec command = reads
+        ? CommandSpec.read(name, -3, KEYS, handler)
+        : CommandSpec.write(name, -3, KEYS, handler).without(
             Flag.WRITE);
     return command.with(Flag.NOSCRIPT, Flag.STALE, Flag.SKIP_MONITOR, Flag.NO_MANDATORY_KEYS).departing(scripts);
   }
 
-  private static List<Command> subcommands() {
+  private static List<CommandSpec> subcommands() {
     return List.of(
-        Command.session("DEBUG", 3).syntax("<YES | SYNC | NO>").with(Flag.NOSCRIPT)
+        CommandSpec.session("DEBUG", 3).syntax("<YES | SYNC | NO>").with(Flag.NOSCRIPT)
             .doc(SCRIPTING, "3.2.0", "O(1)", "Sets the debug mode of server-side Lua scripts."),
-        Command.session("EXISTS", -3).syntax("sha1...").with(Flag.NOSCRIPT).doc(SCRIPTING, "2.6.0",
+        CommandSpec.session("EXISTS", -3).syntax("sha1...").with(Flag.NOSCRIPT).doc(SCRIPTING, "2.6.0",
             "O(N) with N being the number of scripts to check (so checking a single script is an O(1) operation).",
             "Determines whether server-side Lua scripts exist in the script cache."),
-        Command.session("FLUSH", -2).syntax("[ASYNC | SYNC]").with(Flag.NOSCRIPT).doc(SCRIPTING, "2.6.0",
+        CommandSpec.session("FLUSH", -2).syntax("[ASYNC | SYNC]").with(Flag.NOSCRIPT).doc(SCRIPTING, "2.6.0",
             "O(N) with N being the number of scripts in cache",
             "Removes all server-side Lua scripts from the script cache."),
-        Command.session("HELP", 2).with(Flag.LOADING, Flag.STALE)
+        CommandSpec.session("HELP", 2).with(Flag.LOADING, Flag.STALE)
             .doc(SCRIPTING, "5.0.0", "O(1)", "Returns helpful text about the different subcommands."),
-        Command.session("KILL", 2).with(Flag.NOSCRIPT, Flag.ALLOW_BUSY)
+        CommandSpec.session("KILL", 2).with(Flag.NOSCRIPT, Flag.ALLOW_BUSY)
             .doc(SCRIPTING, "2.6.0", "O(1)", "Terminates a server-side Lua script during execution."),
-        Command.session("LOAD", 3).syntax("script").with(Flag.NOSCRIPT, Flag.STALE).doc(SCRIPTING, "2.6.0",
+        CommandSpec.session("LOAD", 3).syntax("script").with(Flag.NOSCRIPT, Flag.STALE).doc(SCRIPTING, "2.6.0",
             "O(N) with N being the length in bytes of the script body.",
             "Loads a server-side Lua script to the script cache."));
   }
@@ -111,24 +111,24 @@ final class ScriptCommands {
         "SCRIPT|DEBUG", (session, args) -> debug(args),
         "SCRIPT|EXISTS", (session, args) -> exist(scripts, args),
         "SCRIPT|FLUSH", (session, args) -> flush(scripts, session, args),
-        "SCRIPT|HELP", (session, args) -> Reply.array(HELP.stream().map(Reply::simple).toList()),
+        "SCRIPT|HELP", (session, args) -> RespReply.array(HELP.stream().map(RespReply::simple).toList()),
         "SCRIPT|KILL", (session, args) -> scripts.kill(session, false),
         "SCRIPT|LOAD", (session, args) -> scripts.load(session, args.bytes(2)));
   }
 
-  private static Reply debug(Args args) {
-    if (args.is(2, "NO")) return Reply.OK;
+  private static RespReply debug(Args args) {
+    if (args.is(2, "NO")) return RespReply.OK;
     throw args.is(2, "YES") || args.is(2, "SYNC") ? NO_DEBUGGER : DEBUG_HOW;
   }
 
-  private static Reply exist(Scripts scripts, Args args) {
-    List<Reply> each = new ArrayList<>(args.count() - 2);
+  private static RespReply exist(Scripts scripts, Args args) {
+    List<RespReply> each = new ArrayList<>(args.count() - 2);
     for (int i = 2; i < args.count(); i++)
-      each.add(Reply.integer(scripts.texts().find(args.text(i).toLowerCase(Locale.ROOT)) == null ? 0 : 1));
-    return Reply.array(each);
+      each.add(RespReply.integer(scripts.texts().find(args.text(i).toLowerCase(Locale.ROOT)) == null ? 0 : 1));
+    return RespReply.array(each);
   }
 
-  private static Reply flush(Scripts scripts, Session session, Args args) {
+  private static RespReply flush(Scripts scripts, Session session, Args args) {
     if (args.count() > 3 || args.count() == 3 && !args.is(2, "SYNC") && !args.is(2, "ASYNC")) throw FLUSH_HOW;
     return scripts.flush(session);
   }

@@ -1,8 +1,8 @@
 package io.vertikv.resp.eval;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Command;
-import io.vertikv.resp.command.Command.Flag;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Flag;
 import io.vertikv.resp.lua.LuaHost;
 import io.vertikv.resp.lua.LuaStack;
 import io.vertikv.resp.lua.LuaStack.Type;
@@ -10,7 +10,7 @@ import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.Publication;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.type.Numbers;
 import io.vertikv.store.bytes.Bytes;
@@ -32,7 +32,7 @@ final class ScriptRun implements LuaHost {
       "ERR Lua redis lib command arguments must be strings or integers");
   /** Nobody hears it: the script is run again where the region is led. */
   private static final CommandError VAIN = new CommandError("ERR the script was ended since nothing will come of it");
-  private static final Reply PONG = Reply.simple("PONG");
+  private static final RespReply PONG = RespReply.simple("PONG");
   /** Up to here a double holds every integer. */
   private static final double INTEGER_MAX = 1L << 52;
 
@@ -51,7 +51,7 @@ final class ScriptRun implements LuaHost {
   private boolean wrote;
   private int db;
   private int resp = 2;
-  private Reply time;
+  private RespReply time;
 
   /** @param line that is running now; while {@link #ran} is told */
   ScriptRun(ScriptCalls calls, FrontEnd frontEnd, Tx tx, Args script, Interpreter.Program program, ScriptBudget budget,
@@ -117,7 +117,7 @@ final class ScriptRun implements LuaHost {
       case 14 -> LuaFunctions.bitwise(stack);
       case 15 -> {
         Args args = arguments(stack);
-        Command command = args == null ? null : calls.lookUp(args);
+        CommandSpec command = args == null ? null : calls.lookUp(args);
         stack.push(command != null && command.accepts(args.count()));
         yield 1;
       }
@@ -137,24 +137,24 @@ final class ScriptRun implements LuaHost {
 
   /** Results: the reply; behind an error, true. */
   private int command(LuaStack stack) {
-    Reply reply;
+    RespReply reply;
     try {
       reply = run(stack);
     } catch (CommandError error) {
-      reply = Reply.error(error.text());
+      reply = RespReply.error(error.text());
     }
     if (RespEncoder.lengthUpTo(reply, budget.bytesMax()) > budget.bytesMax()) throw budget.memoryIsFull();
     LuaReplies.push(stack, reply, resp);
-    if (!(reply instanceof Reply.Failure)) return 1;
+    if (!(reply instanceof RespReply.Failure)) return 1;
     stack.push(true);
     return 2;
   }
 
-  private Reply run(LuaStack stack) {
+  private RespReply run(LuaStack stack) {
     if (stack.count() == 1) throw NO_ARGUMENTS;
     Args args = arguments(stack);
     if (args == null) throw ODD_ARGUMENTS;
-    Command command = calls.find(args, readOnly);
+    CommandSpec command = calls.find(args, readOnly);
     if (command.is(Flag.DENYOOM) && frontEnd.roomLacking() != null) throw noRoom(frontEnd.roomLacking());
     if (command.is(Flag.WRITE)) {
       wrote = true;
@@ -162,7 +162,7 @@ final class ScriptRun implements LuaHost {
     }
     return switch (command.name()) {
       case "PING" -> ping(args);
-      case "ECHO" -> Reply.bulk(args.bytes(1));
+      case "ECHO" -> RespReply.bulk(args.bytes(1));
       case "TIME" -> time();
       case "SELECT" -> select(args);
       case "PUBLISH" -> publish(args, ChannelKind.CHANNEL);
@@ -177,15 +177,15 @@ final class ScriptRun implements LuaHost {
   }
 
   /** When the script's transaction is committed; if it runs again, only what the last run says. */
-  private Reply publish(Args args, ChannelKind kind) {
+  private RespReply publish(Args args, ChannelKind kind) {
     Bytes channel = Bytes.of(args.bytes(1));
-    frontEnd.events().publish(tx, new Publication(kind, channel, new Reply.Bulk(args.bytes(2), 0, args.length(2))));
-    return Reply.integer(frontEnd.channels().receivers(kind, channel));
+    frontEnd.events().publish(tx, new Publication(kind, channel, new RespReply.Bulk(args.bytes(2), 0, args.length(2))));
+    return RespReply.integer(frontEnd.channels().receivers(kind, channel));
   }
 
-  private static Reply ping(Args args) {
+  private static RespReply ping(Args args) {
     if (args.count() > 2) throw new CommandError("ERR wrong number of arguments for 'ping' command");
-    return args.count() == 1 ? PONG : Reply.bulk(args.bytes(1));
+    return args.count() == 1 ? PONG : RespReply.bulk(args.bytes(1));
   }
 
   /** From 2 on; null when one is neither text nor number. */
@@ -229,21 +229,21 @@ final class ScriptRun implements LuaHost {
   }
 
   /** The same for the whole script. Within a millisecond it differs from run to run: people make names of it. */
-  private Reply time() {
+  private RespReply time() {
     if (time == null) {
       long millis = tx.nowMillis();
       long micros = readOnly ? 0 : Math.floorMod(tx.uniqueId(), 1000L);
-      time = Reply.array(Reply.bulk(Numbers.text(millis / 1000)),
-          Reply.bulk(Numbers.text(millis % 1000 * 1000 + micros)));
+      time = RespReply.array(RespReply.bulk(Numbers.text(millis / 1000)),
+          RespReply.bulk(Numbers.text(millis % 1000 * 1000 + micros)));
     }
     return time;
   }
 
   /** For what the script calls from here on. */
-  private Reply select(Args args) {
+  private RespReply select(Args args) {
     long number = args.integer(1);
     if (number < 0 || number >= args.databaseCount()) throw new CommandError("ERR DB index is out of range");
     db = args.stored((int) number);
-    return Reply.OK;
+    return RespReply.OK;
   }
 }

@@ -1,15 +1,15 @@
 package io.vertikv.resp.eval;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Command;
+import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.lua.LuaLibrary;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
-import io.vertikv.resp.session.Answer;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.session.ScriptReport;
+import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.stats.ScriptReport;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.Tx;
@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** The scripts and functions of a node. Any thread may run one. */
-public final class Scripts implements Command.Departure, ScriptReport, AutoCloseable {
+public final class Scripts implements CommandSpec.BeforeSend, ScriptReport, AutoCloseable {
   private static final CommandError NOT_KNOWN = new CommandError("NOSCRIPT No matching script. Please use EVAL.");
   private static final CommandError NEGATIVE_KEYS = new CommandError("ERR Number of keys can't be negative");
   private static final CommandError TOO_MANY_KEYS = new CommandError(
@@ -111,7 +111,7 @@ public final class Scripts implements Command.Departure, ScriptReport, AutoClose
   }
 
   /** Their lines of the command table. */
-  public List<Command> commands() {
+  public List<CommandSpec> commands() {
     return Stream.concat(ScriptCommands.table(this).stream(), FunctionCommands.table(functions).stream()).toList();
   }
 
@@ -127,36 +127,36 @@ public final class Scripts implements Command.Departure, ScriptReport, AutoClose
   ScriptTexts texts() { return texts; }
 
   /** SCRIPT LOAD. @throws CommandError it is no script */
-  Reply load(Session session, byte[] text) {
+  RespReply load(Session session, byte[] text) {
     Interpreter.requireLua();
     Script script = Script.of(text);
     boolean isNew = !texts.isLoaded(script.hash());
     if (texts.find(script.hash()) == null) interpreter.check(machine -> machine.compile(script));
     ScriptTexts.Kept loaded = texts.load(script, session.loop().wallMillis());
-    return whenTold(session, loaded, isNew, Reply.bulk(script.hash()));
+    return whenTold(session, loaded, isNew, RespReply.bulk(script.hash()));
   }
 
   /** SCRIPT FLUSH */
-  Reply flush(Session session) {
+  RespReply flush(Session session) {
     texts.flush(session.loop().wallMillis());
-    return whenTold(session, null, true, Reply.OK);
+    return whenTold(session, null, true, RespReply.OK);
   }
 
   /** SCRIPT KILL, FUNCTION KILL: wherever in the cluster it runs. */
-  Reply kill(Session session, boolean functions) {
-    SlowScripts.Killing here = interpreter.slow().kill(functions);
+  RespReply kill(Session session, boolean functions) {
+    SlowScripts.KillOutcome here = interpreter.slow().kill(functions);
     if (shared == null) return SlowScripts.reply(here, functions);
-    Answer answer = session.later();
+    ReplyPromise answer = session.later();
     shared.kill(functions, here, session.loop(), came -> answer.reply(SlowScripts.reply(came, functions)));
     return SessionCommand.LATER;
   }
 
   /** While a function keeps the data from answering, the libraries are told as they were known last. */
-  private Reply functionStats(Session session) {
+  private RespReply functionStats(Session session) {
     RunningFunction here = functions.running(session.loop().nanoTime());
     if (here != null) return FunctionReplies.stats(here, functions.known());
     if (shared == null) return session.transact(Mode.READ, tx -> FunctionReplies.stats(null, functions.at(tx)));
-    Answer answer = session.later();
+    ReplyPromise answer = session.later();
     shared.findFunction(session.loop(), running -> {
       if (running != null) answer.reply(FunctionReplies.stats(running, functions.known()));
       else session.look(tx -> FunctionReplies.stats(null, functions.at(tx)), answer::reply);
@@ -164,21 +164,21 @@ public final class Scripts implements Command.Departure, ScriptReport, AutoClose
     return SessionCommand.LATER;
   }
 
-  private Reply whenTold(Session session, ScriptTexts.Kept loaded, boolean isNew, Reply reply) {
+  private RespReply whenTold(Session session, ScriptTexts.Kept loaded, boolean isNew, RespReply reply) {
     if (shared == null) return reply;
-    Answer answer = session.later();
+    ReplyPromise answer = session.later();
     shared.tell(loaded, isNew, session.loop(), () -> answer.reply(reply));
     return SessionCommand.LATER;
   }
 
-  Reply eval(Tx tx, Args args, boolean readOnly) {
+  RespReply eval(Tx tx, Args args, boolean readOnly) {
     Interpreter.requireLua();
     requireKeys(args);
     Script script = Script.of(args.bytes(1));
     return run(tx, args, script, readOnly, true);
   }
 
-  Reply evalByHash(Tx tx, Args args, boolean readOnly) {
+  RespReply evalByHash(Tx tx, Args args, boolean readOnly) {
     Interpreter.requireLua();
     if (args.length(1) != HASH_LENGTH) throw NOT_KNOWN;
     requireKeys(args);
@@ -227,7 +227,7 @@ public final class Scripts implements Command.Departure, ScriptReport, AutoClose
     return Args.of(args.db(), all);
   }
 
-  private Reply run(Tx tx, Args args, Script script, boolean readOnly, boolean isNew) {
+  private RespReply run(Tx tx, Args args, Script script, boolean readOnly, boolean isNew) {
     if (readOnly && script.saysThatItWrites()) throw WRITES;
     return interpreter.run(tx, args,
         new Interpreter.Program(script.hash(), false, readOnly || script.readOnly(), machine -> {

@@ -18,7 +18,7 @@ import java.util.List;
  *   2 HASHES  (loaded ms u64 | SHA-1, 20 bytes)*                        which of these are not known there, or from an earlier moment?
  *   4 RUNNING                                                           count 0: a function that runs there for long
  *   3 KILL    of functions u8                                           count 1: what runs there for long
- * answer    version u8 = 1 | flushed ms u64 | count varint | varint*     indexes of hashes that are not known, or {@link SlowScripts.Killing}
+ * answer    version u8 = 1 | flushed ms u64 | count varint | varint*     indexes of hashes that are not known, or {@link SlowScripts.KillOutcome}
  *     | to RUNNING, if there is one: name sized | ms varint | count varint | word sized*
  * </pre>
  */

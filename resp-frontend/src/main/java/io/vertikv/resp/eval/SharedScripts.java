@@ -1,7 +1,7 @@
 package io.vertikv.resp.eval;
 
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.RequestDesk;
+import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.Transport.ReplyTarget;
 import io.vertikv.store.rpc.Transport.RequestFailure;
@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * not answer within a second. A store that was away is offered the hashes of all scripts, and takes the texts that it lacks. When all stores stop, they are forgotten.
  * Only for its loop, but for {@link #tell}, {@link #kill} and {@link #findFunction}.
  */
-public final class SharedScripts implements RequestDesk.Clerk {
+public final class SharedScripts implements RequestDispatcher.RequestHandler {
   private static final long ANSWER_NANOS = 1_000_000_000L;
   /** Of texts in one request, and a longer one alone. */
   private static final int REQUEST_BYTES = 1 << 20;
@@ -76,9 +76,9 @@ public final class SharedScripts implements RequestDesk.Clerk {
    * @param here what has come of that at this one
    * @param then hears on the caller's loop what came of it anywhere
    */
-  void kill(boolean functions, SlowScripts.Killing here, Loop caller, Consumer<SlowScripts.Killing> then) {
+  void kill(boolean functions, SlowScripts.KillOutcome here, Loop caller, Consumer<SlowScripts.KillOutcome> then) {
     home.execute(() -> {
-      SlowScripts.Killing[] came = {here};
+      SlowScripts.KillOutcome[] came = {here};
       int[] open = {1};
       Runnable heard = () -> {
         if (--open[0] == 0) caller.execute(() -> then.accept(came[0]));
@@ -86,7 +86,7 @@ public final class SharedScripts implements RequestDesk.Clerk {
       others.forEach((store, other) -> {
         open[0]++;
         ask(store, other, ScriptsWire.kill(texts.flushedMillis(), functions), answer -> {
-          for (int number : answer.numbers()) came[0] = came[0].or(SlowScripts.Killing.values()[number]);
+          for (int number : answer.numbers()) came[0] = came[0].or(SlowScripts.KillOutcome.values()[number]);
         }, heard);
       });
       transport.flush();

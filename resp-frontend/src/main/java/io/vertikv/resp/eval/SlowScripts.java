@@ -2,7 +2,7 @@ package io.vertikv.resp.eval;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -11,10 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Scripts and functions that have run on this node for longer than {@code busy-reply-threshold}: those that can be killed. Any thread. */
 final class SlowScripts {
   /** What came of a SCRIPT KILL or FUNCTION KILL, the least first; their numbers are told to other stores. */
-  enum Killing {
+  enum KillOutcome {
     NOT_BUSY, OF_THE_OTHER_KIND, HAS_WRITTEN, KILLED;
 
-    Killing or(Killing other) { return compareTo(other) >= 0 ? this : other; }
+    KillOutcome or(KillOutcome other) { return compareTo(other) >= 0 ? this : other; }
   }
 
   static final class Slow {
@@ -58,12 +58,12 @@ final class SlowScripts {
   }
 
   /** All of the kind that have not written. */
-  Killing kill(boolean functions) {
-    Killing came = Killing.NOT_BUSY;
+  KillOutcome kill(boolean functions) {
+    KillOutcome came = KillOutcome.NOT_BUSY;
     for (Slow each : running) {
       came = came.or(each.hasWritten
-          ? Killing.HAS_WRITTEN
-          : each.isFunction == functions ? Killing.KILLED : Killing.OF_THE_OTHER_KIND);
+          ? KillOutcome.HAS_WRITTEN
+          : each.isFunction == functions ? KillOutcome.KILLED : KillOutcome.OF_THE_OTHER_KIND);
       if (!each.hasWritten && each.isFunction == functions) each.isKilled = true;
     }
     return came;
@@ -75,12 +75,12 @@ final class SlowScripts {
         + " KILL or SHUTDOWN NOSAVE.";
   }
 
-  static Reply reply(Killing came, boolean functions) {
+  static RespReply reply(KillOutcome came, boolean functions) {
     return switch (came) {
-      case KILLED -> Reply.OK;
-      case NOT_BUSY -> Reply.error("NOTBUSY No scripts in execution right now.");
-      case OF_THE_OTHER_KIND -> Reply.error(busy(!functions));
-      case HAS_WRITTEN -> Reply.error(
+      case KILLED -> RespReply.OK;
+      case NOT_BUSY -> RespReply.error("NOTBUSY No scripts in execution right now.");
+      case OF_THE_OTHER_KIND -> RespReply.error(busy(!functions));
+      case HAS_WRITTEN -> RespReply.error(
           "UNKILLABLE Sorry the script already executed write commands against the dataset. You can either wait the script "
               + "termination or kill the server in a hard way using the SHUTDOWN NOSAVE command.");
     };

@@ -1,12 +1,12 @@
 package io.vertikv.resp.eval;
 
+import io.vertikv.resp.type.DatabaseNumbers;
 import io.vertikv.resp.type.Encoding;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.RedisKeys;
-import io.vertikv.resp.type.StoredNumbers;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.store.bytes.Bytes;
-import io.vertikv.txn.Settings;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 
 /**
@@ -17,11 +17,11 @@ import io.vertikv.txn.Tx;
 final class StoredLibraries {
   private static final byte[] RECORD = RedisKeys.libraries();
 
-  private record Seen(Settings settings, Bytes digest) {}
+  private record Seen(SharedSettings settings, Bytes digest) {}
 
   private volatile Libraries known = Libraries.NONE;
   /** Settings change seldom, and transactions hand out the same object until they do. */
-  private volatile Seen seen = new Seen(Settings.NONE, Bytes.EMPTY);
+  private volatile Seen seen = new Seen(SharedSettings.NONE, Bytes.EMPTY);
   private volatile Runnable missed = () -> {};
 
   /** @param by what is run when a region tells of libraries that this node does not know and the region has not: {@link #at} anywhere else brings them */
@@ -60,10 +60,10 @@ final class StoredLibraries {
     return Libraries.decode(header.bytes(), header.bodyOffset(), header.bodyLength());
   }
 
-  private Bytes digestIn(Settings settings) {
+  private Bytes digestIn(SharedSettings settings) {
     Seen last = seen;
     if (last.settings == settings) return last.digest;
-    Bytes digest = settings.number() == 0 ? Bytes.EMPTY : StoredNumbers.of(settings).libraries();
+    Bytes digest = settings.number() == 0 ? Bytes.EMPTY : DatabaseNumbers.of(settings).libraries();
     seen = new Seen(settings, digest);
     return digest;
   }
@@ -77,7 +77,7 @@ final class StoredLibraries {
       byte[] all = next.toByteArray();
       tx.put(RECORD, Header.of(ValueType.STRING, Encoding.PLAIN, 0, all, 0, all.length).bytes());
     }
-    StoredNumbers.settleLibraries(tx, next.digest());
+    DatabaseNumbers.settleLibraries(tx, next.digest());
     // Should that come to nothing, the next one to look finds another digest.
     known = next;
   }

@@ -5,13 +5,13 @@ import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.Channels;
 import io.vertikv.resp.pubsub.LoopChannels;
 import io.vertikv.resp.pubsub.Publication;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.EventKind;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.AccessCounts;
 import io.vertikv.txn.KeyEvents;
-import io.vertikv.txn.Tally;
 import io.vertikv.txn.Tx;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class KeyspaceEvents {
   private final Channels channels;
   private final LongAdder lost = new LongAdder();
   private volatile int kinds;
-  private volatile Way way;
+  private volatile LoopQueue way;
   /** Null: there are no other stores. */
   private volatile SharedSetting shared;
 
@@ -33,7 +33,7 @@ public final class KeyspaceEvents {
 
   /** Before the first command: from here on they are published by this loop, best that of the regions. */
   public void leaveFrom(Loop loop) {
-    way = new Way(loop);
+    way = new LoopQueue(loop);
   }
 
   /** The letters of {@link EventKind}. */
@@ -74,7 +74,7 @@ public final class KeyspaceEvents {
   public boolean tellsOfMisses() { return EventKind.MISS.isIn(wanted()); }
 
   /** Before something is run. */
-  public void listen(Tally tally, boolean reads) {
+  public void listen(AccessCounts tally, boolean reads) {
     int wanted = wanted();
     tally.events().want(reads ? EventKind.whileReading(wanted) : wanted);
   }
@@ -101,12 +101,12 @@ public final class KeyspaceEvents {
   }
 
   /** Of its loop, but for {@link #take}. */
-  private final class Way {
+  private final class LoopQueue {
     private final Loop loop;
     private final LoopChannels out;
     private boolean crowded;
 
-    Way(Loop loop) {
+    LoopQueue(Loop loop) {
       this.loop = loop;
       out = new LoopChannels(channels, loop, loop::execute);
     }
@@ -133,7 +133,7 @@ public final class KeyspaceEvents {
 
     private void publish(String prefix, byte[] channel, byte[] text) {
       Bytes name = new ByteWriter().raw(prefix.getBytes(StandardCharsets.US_ASCII)).raw(channel).toBytes();
-      publish(new Publication(ChannelKind.CHANNEL, name, new Reply.Bulk(text, 0, text.length)));
+      publish(new Publication(ChannelKind.CHANNEL, name, new RespReply.Bulk(text, 0, text.length)));
     }
 
     private void publish(Publication message) {

@@ -4,7 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.RequestDesk;
+import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.Transport.ReplyTarget;
@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  * setting   version u8 = 1 | number u64 | store u64 | kinds u32
  * </pre>
  */
-public final class SharedSetting implements RequestDesk.Clerk {
+public final class SharedSetting implements RequestDispatcher.RequestHandler {
   private static final int VERSION = 1;
   private static final long ANSWER_NANOS = 1_000_000_000L;
 

@@ -1,7 +1,7 @@
 package io.vertikv.resp.protocol;
 
 import io.netty.buffer.ByteBuf;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import java.util.ArrayDeque;
 import java.util.List;
 
@@ -10,11 +10,11 @@ public final class LongReply {
   private static final int CRLF = '\r' << 8 | '\n';
 
   private static final class Items {
-    final List<Reply> all;
+    final List<RespReply> all;
     final boolean inPairs;
     int next;
 
-    Items(List<Reply> all, boolean inPairs) {
+    Items(List<RespReply> all, boolean inPairs) {
       this.all = all;
       this.inPairs = inPairs;
     }
@@ -23,11 +23,11 @@ public final class LongReply {
   private final int version;
   private final ArrayDeque<Items> open = new ArrayDeque<>();
   /** A string of which a part was written; null: none. */
-  private Reply.Bulk cut;
+  private RespReply.Bulk cut;
   private int written;
 
   /** @param version of the protocol, 2 or 3 */
-  public LongReply(Reply reply, int version) {
+  public LongReply(RespReply reply, int version) {
     this.version = version;
     open.push(new Items(List.of(reply), false));
   }
@@ -45,24 +45,24 @@ public final class LongReply {
 
   private void write(Items items, ByteBuf out, int bytes) {
     if (items.inPairs && items.next % 2 == 0) RespEncoder.beginItems('*', 2, out);
-    Reply next = items.all.get(items.next++);
+    RespReply next = items.all.get(items.next++);
     switch (next) {
-      case Reply.Bulk bulk when bulk.length() > bytes -> {
+      case RespReply.Bulk bulk when bulk.length() > bytes -> {
         RespEncoder.beginBulk(bulk.length(), out);
         cut = bulk;
         written = 0;
       }
-      case Reply.Array(List<Reply> all) -> open('*', all.size(), all, false, out);
-      case Reply.SetOf(List<Reply> all) -> open(version == 3 ? '~' : '*', all.size(), all, false, out);
-      case Reply.MapOf(List<Reply> all) when version == 3 -> open('%', all.size() / 2, all, false, out);
-      case Reply.MapOf(List<Reply> all) -> open('*', all.size(), all, false, out);
-      case Reply.Pairs(List<Reply> all) when version == 3 -> open('*', all.size() / 2, all, true, out);
-      case Reply.Pairs(List<Reply> all) -> open('*', all.size(), all, false, out);
+      case RespReply.Array(List<RespReply> all) -> open('*', all.size(), all, false, out);
+      case RespReply.SetOf(List<RespReply> all) -> open(version == 3 ? '~' : '*', all.size(), all, false, out);
+      case RespReply.MapOf(List<RespReply> all) when version == 3 -> open('%', all.size() / 2, all, false, out);
+      case RespReply.MapOf(List<RespReply> all) -> open('*', all.size(), all, false, out);
+      case RespReply.Pairs(List<RespReply> all) when version == 3 -> open('*', all.size() / 2, all, true, out);
+      case RespReply.Pairs(List<RespReply> all) -> open('*', all.size(), all, false, out);
       default -> RespEncoder.write(next, version, out);
     }
   }
 
-  private void open(char type, int count, List<Reply> all, boolean inPairs, ByteBuf out) {
+  private void open(char type, int count, List<RespReply> all, boolean inPairs, ByteBuf out) {
     RespEncoder.beginItems(type, count, out);
     open.push(new Items(all, inPairs));
   }

@@ -21,16 +21,17 @@ import java.util.Arrays;
  */
 public final class RespDecoder {
   /** The largest sizes, in bytes and counts; see RespConfig. */
-  public record Bounds(int bulkBytesMax, int argumentsMax, int inlineBytesMax, int requestBytesMax, Stranger stranger) {
+  public record Bounds(int bulkBytesMax, int argumentsMax, int inlineBytesMax, int requestBytesMax,
+      UnauthenticatedLimits stranger) {
     public Bounds(int bulkBytesMax, int argumentsMax, int inlineBytesMax, int requestBytesMax) {
-      this(bulkBytesMax, argumentsMax, inlineBytesMax, requestBytesMax, Stranger.DEFAULT);
+      this(bulkBytesMax, argumentsMax, inlineBytesMax, requestBytesMax, UnauthenticatedLimits.DEFAULT);
     }
   }
 
   /** What a client may send before it has authenticated. */
-  public record Stranger(int argumentsMax, int bulkBytesMax) {
+  public record UnauthenticatedLimits(int argumentsMax, int bulkBytesMax) {
     /** Redis' own. */
-    public static final Stranger DEFAULT = new Stranger(10, 16_384);
+    public static final UnauthenticatedLimits DEFAULT = new UnauthenticatedLimits(10, 16_384);
   }
 
   private static final byte[] NOTHING = new byte[0];

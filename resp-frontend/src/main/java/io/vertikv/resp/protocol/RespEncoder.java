@@ -2,7 +2,7 @@ package io.vertikv.resp.protocol;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.Numbers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -26,42 +26,42 @@ public final class RespEncoder {
   private RespEncoder() {}
 
   /** @param version 2 or 3 */
-  public static void write(Reply reply, int version, ByteBuf out) {
+  public static void write(RespReply reply, int version, ByteBuf out) {
     switch (reply) {
-      case Reply.Bulk(byte[] array, int offset, int length) -> bulk(array, offset, length, out);
-      case Reply.Simple(String text) -> {
-        if (reply == Reply.OK) out.writeBytes(OK);
+      case RespReply.Bulk(byte[] array, int offset, int length) -> bulk(array, offset, length, out);
+      case RespReply.Simple(String text) -> {
+        if (reply == RespReply.OK) out.writeBytes(OK);
         else line('+', text, out);
       }
-      case Reply.Int(long value) -> head(':', value, out);
-      case Reply.Nil(boolean array) -> out.writeBytes(version == 3 ? NIL_3 : array ? NIL_ARRAY_2 : NIL_2);
-      case Reply.Failure(String text) -> line('-', text, out);
-      case Reply.Array(List<Reply> items) -> items('*', items.size(), items, version, out);
-      case Reply.MapOf(List<Reply> flat) ->
+      case RespReply.Int(long value) -> head(':', value, out);
+      case RespReply.Nil(boolean array) -> out.writeBytes(version == 3 ? NIL_3 : array ? NIL_ARRAY_2 : NIL_2);
+      case RespReply.Failure(String text) -> line('-', text, out);
+      case RespReply.Array(List<RespReply> items) -> items('*', items.size(), items, version, out);
+      case RespReply.MapOf(List<RespReply> flat) ->
         items(version == 3 ? '%' : '*', version == 3 ? flat.size() / 2 : flat.size(),
             flat, version, out);
-      case Reply.Pairs(List<Reply> flat) -> pairs(flat, version, out);
-      case Reply.SetOf(List<Reply> items) -> items(version == 3 ? '~' : '*', items.size(), items, version, out);
-      case Reply.Push(List<Reply> items) -> items(version == 3 ? '>' : '*', items.size(), items, version, out);
-      case Reply.Decimal(double value) -> decimal(value, version, out);
-      case Reply.Bool(boolean value) -> {
+      case RespReply.Pairs(List<RespReply> flat) -> pairs(flat, version, out);
+      case RespReply.SetOf(List<RespReply> items) -> items(version == 3 ? '~' : '*', items.size(), items, version, out);
+      case RespReply.Push(List<RespReply> items) -> items(version == 3 ? '>' : '*', items.size(), items, version, out);
+      case RespReply.Decimal(double value) -> decimal(value, version, out);
+      case RespReply.Bool(boolean value) -> {
         if (version == 3) line('#', value ? "t" : "f", out);
         else head(':', value ? 1 : 0, out);
       }
-      case Reply.BigNumber(String digits) -> {
+      case RespReply.BigNumber(String digits) -> {
         if (version == 3) line('(', digits, out);
         else bulk(digits, out);
       }
-      case Reply.Verbatim(String format, byte[] text) -> verbatim(format, text, version, out);
-      case Reply.Attributed(List<Reply> attributes, Reply about) -> {
+      case RespReply.Verbatim(String format, byte[] text) -> verbatim(format, text, version, out);
+      case RespReply.Attributed(List<RespReply> attributes, RespReply about) -> {
         if (version == 3) items('|', attributes.size() / 2, attributes, version, out);
         write(about, version, out);
       }
-      case Reply.After(Reply.Push push, Reply then) -> {
+      case RespReply.After(RespReply.Push push, RespReply then) -> {
         write(push, version, out);
         write(then, version, out);
       }
-      case Reply.Several(List<Reply> replies) -> {
+      case RespReply.Several(List<RespReply> replies) -> {
         for (int i = 0, n = replies.size(); i < n; i++) write(replies.get(i), version, out);
       }
     }
@@ -77,12 +77,12 @@ public final class RespEncoder {
 
   static void beginBulk(int length, ByteBuf out) { head('$', length, out); }
 
-  private static void items(char type, int count, List<Reply> items, int version, ByteBuf out) {
+  private static void items(char type, int count, List<RespReply> items, int version, ByteBuf out) {
     head(type, count, out);
     for (int i = 0, n = items.size(); i < n; i++) write(items.get(i), version, out);
   }
 
-  private static void pairs(List<Reply> flat, int version, ByteBuf out) {
+  private static void pairs(List<RespReply> flat, int version, ByteBuf out) {
     if (version == 2) {
       items('*', flat.size(), flat, version, out);
       return;
@@ -149,26 +149,27 @@ public final class RespEncoder {
    * Bytes that the reply will take, no less and a few more; stops counting above the limit. Asked before an aggregate is
    * written: it may repeat one value often enough to exceed any memory.
    */
-  public static long lengthUpTo(Reply reply, long limit) {
+  public static long lengthUpTo(RespReply reply, long limit) {
     return switch (reply) {
-      case Reply.Bulk bulk -> bulk.length() + (bulk.length() <= 999 ? SHORT_BULK_HEAD : HEAD_MAX);
-      case Reply.Verbatim verbatim -> verbatim.text().length + HEAD_MAX;
-      case Reply.Simple(String text) -> 3L * text.length() + HEAD_MAX;
-      case Reply.Failure(String text) -> 3L * text.length() + HEAD_MAX;
-      case Reply.BigNumber(String digits) -> digits.length() + HEAD_MAX;
-      case Reply.Array(List<Reply> items) -> lengthUpTo(items, limit);
-      case Reply.MapOf(List<Reply> items) -> lengthUpTo(items, limit);
-      case Reply.Pairs(List<Reply> items) -> lengthUpTo(items, limit) + items.size() / 2 * HEAD_MAX;
-      case Reply.SetOf(List<Reply> items) -> lengthUpTo(items, limit);
-      case Reply.Push(List<Reply> items) -> lengthUpTo(items, limit);
-      case Reply.Attributed(List<Reply> items, Reply about) -> lengthUpTo(items, limit) + lengthUpTo(about, limit);
-      case Reply.After(Reply.Push push, Reply then) -> lengthUpTo(push, limit) + lengthUpTo(then, limit);
-      case Reply.Several(List<Reply> replies) -> lengthUpTo(replies, limit);
-      case Reply.Int _,Reply.Nil _,Reply.Decimal _,Reply.Bool _ -> HEAD_MAX;
+      case RespReply.Bulk bulk -> bulk.length() + (bulk.length() <= 999 ? SHORT_BULK_HEAD : HEAD_MAX);
+      case RespReply.Verbatim verbatim -> verbatim.text().length + HEAD_MAX;
+      case RespReply.Simple(String text) -> 3L * text.length() + HEAD_MAX;
+      case RespReply.Failure(String text) -> 3L * text.length() + HEAD_MAX;
+      case RespReply.BigNumber(String digits) -> digits.length() + HEAD_MAX;
+      case RespReply.Array(List<RespReply> items) -> lengthUpTo(items, limit);
+      case RespReply.MapOf(List<RespReply> items) -> lengthUpTo(items, limit);
+      case RespReply.Pairs(List<RespReply> items) -> lengthUpTo(items, limit) + items.size() / 2 * HEAD_MAX;
+      case RespReply.SetOf(List<RespReply> items) -> lengthUpTo(items, limit);
+      case RespReply.Push(List<RespReply> items) -> lengthUpTo(items, limit);
+      case RespReply.Attributed(List<RespReply> items, RespReply about) ->
+        lengthUpTo(items, limit) + lengthUpTo(about, limit);
+      case RespReply.After(RespReply.Push push, RespReply then) -> lengthUpTo(push, limit) + lengthUpTo(then, limit);
+      case RespReply.Several(List<RespReply> replies) -> lengthUpTo(replies, limit);
+      case RespReply.Int _,RespReply.Nil _,RespReply.Decimal _,RespReply.Bool _ -> HEAD_MAX;
     };
   }
 
-  private static long lengthUpTo(List<Reply> items, long limit) {
+  private static long lengthUpTo(List<RespReply> items, long limit) {
     long bytes = HEAD_MAX;
     for (int i = 0, n = items.size(); i < n && bytes <= limit; i++) bytes += lengthUpTo(items.get(i), limit - bytes);
     return bytes;

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** What the clients of this node have subscribed to, on how many connections of which loop. Any thread. */
 public final class Channels {
-  private final List<ConcurrentHashMap<Bytes, Interest>> byKind = new ArrayList<>();
+  private final List<ConcurrentHashMap<Bytes, SubscriberCounts>> byKind = new ArrayList<>();
   private final List<LoopChannels> loops = new CopyOnWriteArrayList<>();
   private volatile ClusterChannels cluster;
   private final AtomicInteger subscribers = new AtomicInteger();
@@ -21,7 +21,7 @@ public final class Channels {
     for (int i = 0; i < ChannelKind.values().length; i++) byKind.add(new ConcurrentHashMap<>());
   }
 
-  ConcurrentHashMap<Bytes, Interest> of(ChannelKind kind) {
+  ConcurrentHashMap<Bytes, SubscriberCounts> of(ChannelKind kind) {
     return byKind.get(kind.ordinal());
   }
 
@@ -41,9 +41,9 @@ public final class Channels {
 
   private void change(ChannelKind kind, Bytes name, int loop, int change) {
     of(kind).compute(name, (key, old) -> {
-      Interest now = (old == null ? Interest.none(kind, name.array()) : old).with(loop, change);
-      if (old == null && cluster != null) cluster.own().add(new Wish(kind, name));
-      if (now.total() == 0 && cluster != null) cluster.own().remove(new Wish(kind, name));
+      SubscriberCounts now = (old == null ? SubscriberCounts.none(kind, name.array()) : old).with(loop, change);
+      if (old == null && cluster != null) cluster.own().add(new ChannelInterest(kind, name));
+      if (now.total() == 0 && cluster != null) cluster.own().remove(new ChannelInterest(kind, name));
       return now.total() == 0 ? null : now;
     });
   }
@@ -101,7 +101,7 @@ public final class Channels {
   }
 
   public int subscribersOf(ChannelKind kind, Bytes name) {
-    Interest interest = of(kind).get(name);
+    SubscriberCounts interest = of(kind).get(name);
     return interest == null ? 0 : interest.total();
   }
 
@@ -109,7 +109,7 @@ public final class Channels {
   public long receivers(ChannelKind kind, Bytes channel) {
     long receivers = subscribersOf(kind, channel);
     if (kind != ChannelKind.CHANNEL) return receivers;
-    for (Interest each : of(ChannelKind.PATTERN).values())
+    for (SubscriberCounts each : of(ChannelKind.PATTERN).values())
       if (each.pattern().matches(channel.array())) receivers += each.total();
     return receivers;
   }

@@ -1,7 +1,7 @@
 package io.vertikv.resp.pubsub;
 
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.RequestDesk;
+import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.Transport.ReplyTarget;
 import io.vertikv.store.rpc.Transport.RequestFailure;
@@ -17,7 +17,7 @@ import java.util.function.Function;
  * Channels over all stores of a cluster. Each store tells the others what it wants to hear of; what is published goes to those that
  * do, from the publisher's loop, in his order. It goes at most once: what a broken connection has lost stays lost.
  */
-public final class ClusterChannels implements RequestDesk.Clerk {
+public final class ClusterChannels implements RequestDispatcher.RequestHandler {
   private static final long ANSWER_NANOS = 2_000_000_000L;
   /** Messages share a request until it is this long. */
   private static final int REQUEST_BYTES = 1 << 20;
@@ -30,9 +30,9 @@ public final class ClusterChannels implements RequestDesk.Clerk {
   private final Transport transport;
   private final Function<Loop, Transport> transports;
   private final long life;
-  private final OwnWishes own;
-  private final OtherWishes others = new OtherWishes();
-  private final Outlet outlet;
+  private final LocalInterests own;
+  private final RemoteInterests others = new RemoteInterests();
+  private final Publisher outlet;
   private final Map<Origin, Last> heard = new HashMap<>();
   private final LongAdder lost = new LongAdder();
 
@@ -45,14 +45,14 @@ public final class ClusterChannels implements RequestDesk.Clerk {
     this.transports = transports;
     this.life = life;
     transport = transports.apply(home);
-    own = new OwnWishes(home, transport, life);
-    outlet = new Outlet(channels, home, Outlet.NO_NUMBER, home::execute);
+    own = new LocalInterests(home, transport, life);
+    outlet = new Publisher(channels, home, Publisher.NO_NUMBER, home::execute);
     channels.spread(this);
   }
 
-  OwnWishes own() { return own; }
+  LocalInterests own() { return own; }
 
-  OtherWishes others() { return others; }
+  RemoteInterests others() { return others; }
 
   /** Now and then, on the home loop. @param members all other stores that understand this */
   public void look(Collection<Long> members) {
@@ -72,18 +72,18 @@ public final class ClusterChannels implements RequestDesk.Clerk {
   }
 
   /** Made on the loop that uses it, once. @param number of the loop */
-  Way wayTo(long store, Loop loop, int number) {
-    return new StoreWay(store, loop, transports.apply(loop), number);
+  PublicationQueue wayTo(long store, Loop loop, int number) {
+    return new StoreQueue(store, loop, transports.apply(loop), number);
   }
 
-  private final class StoreWay extends Way {
+  private final class StoreQueue extends PublicationQueue {
     private final long store;
     private final Loop loop;
     private final Transport transport;
     private final int loopNumber;
     private long number;
 
-    StoreWay(long store, Loop loop, Transport transport, int loopNumber) {
+    StoreQueue(long store, Loop loop, Transport transport, int loopNumber) {
       super(loop);
       this.store = store;
       this.loop = loop;
@@ -138,7 +138,7 @@ public final class ClusterChannels implements RequestDesk.Clerk {
   @Override
   public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
     switch (PubSubWire.read(payload)) {
-      case PubSubWire.Wishes told ->
+      case PubSubWire.Interests told ->
         answer.accept(others.take(fromStore, told) ? PubSubWire.TAKEN : PubSubWire.SEND_ALL);
       case PubSubWire.Messages told -> hear(fromStore, told, answer);
     }

@@ -46,7 +46,7 @@ public final class LoopChannels {
   private final Loop loop;
   private final int number;
   private final List<Map<Bytes, Listeners>> byKind = new ArrayList<>();
-  private final Outlet outlet;
+  private final Publisher outlet;
 
   /** @param turn takes what is to be done at the end of this turn */
   public LoopChannels(Channels channels, Loop loop, Consumer<Runnable> turn) {
@@ -54,7 +54,7 @@ public final class LoopChannels {
     this.loop = loop;
     for (int i = 0; i < ChannelKind.values().length; i++) byKind.add(new HashMap<>());
     number = channels.add(this);
-    outlet = new Outlet(channels, loop, number, turn);
+    outlet = new Publisher(channels, loop, number, turn);
   }
 
   Loop loop() { return loop; }
@@ -71,8 +71,8 @@ public final class LoopChannels {
 
   /** Runs the task on this loop once they do. Who subscribes in it misses nothing that is published after his reply. */
   public void announce(ChannelKind kind, List<Bytes> names, Runnable then) {
-    List<Wish> news = names.stream().distinct().map(name -> new Wish(kind, name)).toList();
-    OwnWishes own = channels.cluster().own();
+    List<ChannelInterest> news = names.stream().distinct().map(name -> new ChannelInterest(kind, name)).toList();
+    LocalInterests own = channels.cluster().own();
     own.announce(news, loop, () -> {
       then.run();
       news.forEach(own::remove);

@@ -3,7 +3,7 @@ package io.vertikv.resp.pubsub;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertikv.resp.protocol.RespEncoder;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import java.util.List;
 
 /**
@@ -32,11 +32,11 @@ public final class Message {
   /** What stands before channel and text: {@code message}, or {@code pmessage} and the pattern. */
   static byte[] head(ChannelKind kind, byte[] pattern) {
     ByteBuf out = Unpooled.buffer();
-    List<Reply> words = kind == ChannelKind.PATTERN
-        ? List.of(Reply.bulk(kind.message()), Reply.bulk(pattern))
-        : List.of(Reply.bulk(kind.message()));
+    List<RespReply> words = kind == ChannelKind.PATTERN
+        ? List.of(RespReply.bulk(kind.message()), RespReply.bulk(pattern))
+        : List.of(RespReply.bulk(kind.message()));
     RespEncoder.beginPush(words.size() + 2, out);
-    for (Reply word : words) RespEncoder.write(word, 2, out);
+    for (RespReply word : words) RespEncoder.write(word, 2, out);
     byte[] head = new byte[out.readableBytes()];
     out.readBytes(head);
     return head;

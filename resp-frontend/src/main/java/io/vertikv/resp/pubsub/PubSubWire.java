@@ -1,6 +1,6 @@
 package io.vertikv.resp.pubsub;
 
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
@@ -32,27 +32,28 @@ final class PubSubWire {
   static final byte[] SEND_ALL = {1, 2};
 
   private static final int VERSION = 1;
-  private static final int WISHES = 1;
+  private static final int INTERESTS = 1;
   private static final int MESSAGES = 2;
   private static final int HEAD_BYTES = 32;
   private static final int ITEM_BYTES = 12;
 
   /** One of the two requests. */
-  sealed interface Said permits Wishes, Messages {}
+  sealed interface Body permits Interests, Messages {}
 
-  record Change(Wish wish, boolean wanted) {}
+  record Change(ChannelInterest interest, boolean wanted) {}
 
   /** @param number of the request since the sender's life began */
-  record Wishes(long life, long number, int form, List<Change> changes) implements Said {}
+  record Interests(long life, long number, int form, List<Change> changes) implements Body {}
 
   /** @param loop of the sender; each has numbers of its own */
-  record Messages(long life, int loop, long number, List<Publication> publications) implements Said {}
+  record Messages(long life, int loop, long number, List<Publication> publications) implements Body {}
 
   private PubSubWire() {}
 
-  static byte[] wishes(long life, long number, int form, Collection<Wish> names, Predicate<Wish> wanted) {
-    ByteWriter out = begin(WISHES, life, HEAD_BYTES).u64(number).u8(form).varint(names.size());
-    for (Wish each : names)
+  static byte[] interests(long life, long number, int form, Collection<ChannelInterest> names,
+      Predicate<ChannelInterest> wanted) {
+    ByteWriter out = begin(INTERESTS, life, HEAD_BYTES).u64(number).u8(form).varint(names.size());
+    for (ChannelInterest each : names)
       out.u8(each.kind().ordinal()).u8(wanted.test(each) ? 1 : 0).sized(each.name().array());
     return out.toByteArray();
   }
@@ -71,15 +72,15 @@ final class PubSubWire {
     return new ByteWriter(bytes).u8(RequestKind.PUBSUB.code()).u8(VERSION).u8(what).u64(life);
   }
 
-  static Said read(byte[] payload) {
+  static Body read(byte[] payload) {
     ByteReader in = new ByteReader(payload);
     if (in.u8() != RequestKind.PUBSUB.code()) throw new MalformedBytes("not about channels");
     int version = in.u8();
     if (version != VERSION) throw new MalformedBytes("version " + version + " of what is said about channels");
     int what = in.u8();
     long life = in.u64();
-    Said read = switch (what) {
-      case WISHES -> new Wishes(life, in.u64(), in.u8(), changes(in));
+    Body read = switch (what) {
+      case INTERESTS -> new Interests(life, in.u64(), in.u8(), changes(in));
       case MESSAGES -> new Messages(life, in.u16(), in.u64(), publications(in));
       default -> throw new MalformedBytes("unknown words about channels: " + what);
     };
@@ -92,7 +93,7 @@ final class PubSubWire {
     for (long left = count(in); left > 0; left--) {
       ChannelKind kind = kind(in);
       boolean wanted = in.u8() == 1;
-      changes.add(new Change(new Wish(kind, Bytes.of(in.sized())), wanted));
+      changes.add(new Change(new ChannelInterest(kind, Bytes.of(in.sized())), wanted));
     }
     return changes;
   }
@@ -103,7 +104,7 @@ final class PubSubWire {
       ChannelKind kind = kind(in);
       Bytes channel = Bytes.of(in.sized());
       byte[] text = in.sized();
-      publications.add(new Publication(kind, channel, new Reply.Bulk(text, 0, text.length)));
+      publications.add(new Publication(kind, channel, new RespReply.Bulk(text, 0, text.length)));
     }
     return publications;
   }

@@ -3,7 +3,7 @@ package io.vertikv.resp.pubsub;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertikv.resp.protocol.RespEncoder;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.bytes.Bytes;
 
 /**
@@ -18,12 +18,12 @@ public final class Publication {
 
   private final ChannelKind kind;
   private final Bytes channel;
-  private Reply.Bulk text;
+  private RespReply.Bulk text;
   private final int textLength;
   private byte[] encoded;
 
   /** @param kind {@link ChannelKind#CHANNEL} or {@link ChannelKind#SHARD} */
-  public Publication(ChannelKind kind, Bytes channel, Reply.Bulk text) {
+  public Publication(ChannelKind kind, Bytes channel, RespReply.Bulk text) {
     this.kind = kind;
     this.channel = channel;
     this.text = text;
@@ -34,7 +34,7 @@ public final class Publication {
   void encode() {
     if (encoded != null) return;
     ByteBuf out = Unpooled.buffer(channel.length() + textLength + HEADS_BYTES_MAX);
-    RespEncoder.write(Reply.bulk(channel.array()), 2, out);
+    RespEncoder.write(RespReply.bulk(channel.array()), 2, out);
     RespEncoder.write(text, 2, out);
     encoded = new byte[out.readableBytes()];
     out.readBytes(encoded);

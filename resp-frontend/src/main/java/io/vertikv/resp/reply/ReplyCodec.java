@@ -48,34 +48,35 @@ public final class ReplyCodec {
 
   private ReplyCodec() {}
 
-  public static void write(Reply reply, ByteWriter out) { write(reply, out, DEPTH_MAX); }
+  public static void write(RespReply reply, ByteWriter out) { write(reply, out, DEPTH_MAX); }
 
-  private static void write(Reply reply, ByteWriter out, int depth) {
+  private static void write(RespReply reply, ByteWriter out, int depth) {
     if (depth == 0) throw new IllegalArgumentException("a reply nests deeper than " + DEPTH_MAX);
     switch (reply) {
-      case Reply.Simple(String text) -> text(out.u8(SIMPLE), text);
-      case Reply.Failure(String text) -> text(out.u8(FAILURE), text);
-      case Reply.Int(long value) -> out.u8(INT).u64(value);
-      case Reply.Bulk(byte[] array, int offset, int length) -> out.u8(BULK).varint(length).raw(array, offset, length);
-      case Reply.Nil(boolean array) -> out.u8(array ? NIL_ARRAY : NIL);
-      case Reply.BigNumber(String digits) -> text(out.u8(BIG_NUMBER), digits);
-      case Reply.Decimal(double value) -> out.u8(DECIMAL).u64(Double.doubleToRawLongBits(value));
-      case Reply.Bool(boolean value) -> out.u8(value ? TRUE : FALSE);
-      case Reply.Array(List<Reply> items) -> all(items, out.u8(ARRAY), depth);
-      case Reply.MapOf(List<Reply> flat) -> all(flat, out.u8(MAP), depth);
-      case Reply.Pairs(List<Reply> flat) -> all(flat, out.u8(PAIRS), depth);
-      case Reply.SetOf(List<Reply> items) -> all(items, out.u8(SET), depth);
-      case Reply.Push(List<Reply> items) -> all(items, out.u8(PUSH), depth);
-      case Reply.Verbatim(String format, byte[] text) -> text(out.u8(VERBATIM), format).sized(text);
-      case Reply.Attributed(List<Reply> attributes, Reply of) -> {
+      case RespReply.Simple(String text) -> text(out.u8(SIMPLE), text);
+      case RespReply.Failure(String text) -> text(out.u8(FAILURE), text);
+      case RespReply.Int(long value) -> out.u8(INT).u64(value);
+      case RespReply.Bulk(byte[] array, int offset, int length) ->
+        out.u8(BULK).varint(length).raw(array, offset, length);
+      case RespReply.Nil(boolean array) -> out.u8(array ? NIL_ARRAY : NIL);
+      case RespReply.BigNumber(String digits) -> text(out.u8(BIG_NUMBER), digits);
+      case RespReply.Decimal(double value) -> out.u8(DECIMAL).u64(Double.doubleToRawLongBits(value));
+      case RespReply.Bool(boolean value) -> out.u8(value ? TRUE : FALSE);
+      case RespReply.Array(List<RespReply> items) -> all(items, out.u8(ARRAY), depth);
+      case RespReply.MapOf(List<RespReply> flat) -> all(flat, out.u8(MAP), depth);
+      case RespReply.Pairs(List<RespReply> flat) -> all(flat, out.u8(PAIRS), depth);
+      case RespReply.SetOf(List<RespReply> items) -> all(items, out.u8(SET), depth);
+      case RespReply.Push(List<RespReply> items) -> all(items, out.u8(PUSH), depth);
+      case RespReply.Verbatim(String format, byte[] text) -> text(out.u8(VERBATIM), format).sized(text);
+      case RespReply.Attributed(List<RespReply> attributes, RespReply of) -> {
         all(attributes, out.u8(ATTRIBUTED), depth);
         write(of, out, depth - 1);
       }
-      case Reply.After(Reply.Push push, Reply then) -> {
+      case RespReply.After(RespReply.Push push, RespReply then) -> {
         write(push, out.u8(AFTER), depth - 1);
         write(then, out, depth - 1);
       }
-      case Reply.Several _ -> throw new IllegalArgumentException("only the front end answers several times");
+      case RespReply.Several _ -> throw new IllegalArgumentException("only the front end answers several times");
     }
   }
 
@@ -83,57 +84,57 @@ public final class ReplyCodec {
     return out.sized(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static void all(List<Reply> items, ByteWriter out, int depth) {
+  private static void all(List<RespReply> items, ByteWriter out, int depth) {
     out.varint(items.size());
-    for (Reply item : items) write(item, out, depth - 1);
+    for (RespReply item : items) write(item, out, depth - 1);
   }
 
   /** @throws MalformedBytes when it is none that this version knows */
-  public static Reply read(ByteReader in) {
+  public static RespReply read(ByteReader in) {
     return read(in, DEPTH_MAX);
   }
 
-  private static Reply read(ByteReader in, int depth) {
+  private static RespReply read(ByteReader in, int depth) {
     if (depth == 0) throw new MalformedBytes("a reply nests deeper than " + DEPTH_MAX);
     int kind = in.u8();
     return switch (kind) {
       case SIMPLE -> simple(text(in));
-      case FAILURE -> Reply.error(text(in));
-      case INT -> Reply.integer(in.u64());
-      case BULK -> Reply.bulk(in.sized());
-      case NIL -> Reply.NIL;
-      case NIL_ARRAY -> Reply.NIL_ARRAY;
-      case BIG_NUMBER -> new Reply.BigNumber(text(in));
-      case DECIMAL -> Reply.decimal(Double.longBitsToDouble(in.u64()));
-      case FALSE -> new Reply.Bool(false);
-      case TRUE -> new Reply.Bool(true);
-      case ARRAY -> Reply.array(all(in, depth));
-      case MAP -> new Reply.MapOf(all(in, depth));
-      case PAIRS -> new Reply.Pairs(all(in, depth));
-      case SET -> new Reply.SetOf(all(in, depth));
-      case PUSH -> new Reply.Push(all(in, depth));
-      case VERBATIM -> new Reply.Verbatim(text(in), in.sized());
-      case ATTRIBUTED -> new Reply.Attributed(all(in, depth), read(in, depth - 1));
-      case AFTER -> new Reply.After(push(in, depth - 1), read(in, depth - 1));
+      case FAILURE -> RespReply.error(text(in));
+      case INT -> RespReply.integer(in.u64());
+      case BULK -> RespReply.bulk(in.sized());
+      case NIL -> RespReply.NIL;
+      case NIL_ARRAY -> RespReply.NIL_ARRAY;
+      case BIG_NUMBER -> new RespReply.BigNumber(text(in));
+      case DECIMAL -> RespReply.decimal(Double.longBitsToDouble(in.u64()));
+      case FALSE -> new RespReply.Bool(false);
+      case TRUE -> new RespReply.Bool(true);
+      case ARRAY -> RespReply.array(all(in, depth));
+      case MAP -> new RespReply.MapOf(all(in, depth));
+      case PAIRS -> new RespReply.Pairs(all(in, depth));
+      case SET -> new RespReply.SetOf(all(in, depth));
+      case PUSH -> new RespReply.Push(all(in, depth));
+      case VERBATIM -> new RespReply.Verbatim(text(in), in.sized());
+      case ATTRIBUTED -> new RespReply.Attributed(all(in, depth), read(in, depth - 1));
+      case AFTER -> new RespReply.After(push(in, depth - 1), read(in, depth - 1));
       default -> throw new MalformedBytes("a reply of unknown kind " + kind);
     };
   }
 
-  private static Reply simple(String text) { return text.equals("OK") ? Reply.OK : Reply.simple(text); }
+  private static RespReply simple(String text) { return text.equals("OK") ? RespReply.OK : RespReply.simple(text); }
 
   private static String text(ByteReader in) { return new String(in.sized(), StandardCharsets.UTF_8); }
 
-  private static Reply.Push push(ByteReader in, int depth) {
-    if (read(in, depth) instanceof Reply.Push push) return push;
+  private static RespReply.Push push(ByteReader in, int depth) {
+    if (read(in, depth) instanceof RespReply.Push push) return push;
     throw new MalformedBytes("what goes out before a reply must be a push");
   }
 
-  private static List<Reply> all(ByteReader in, int depth) {
+  private static List<RespReply> all(ByteReader in, int depth) {
     long count = in.varint();
     if (count < 0 || count > in.remaining()) {
       throw new MalformedBytes(count + " replies in " + in.remaining() + " bytes");
     }
-    List<Reply> items = new ReplyItems(ReplyMeter.NONE);
+    List<RespReply> items = new ReplyItems(ReplyMeter.NONE);
     for (long i = 0; i < count; i++) items.add(read(in, depth - 1));
     return items;
   }

@@ -10,7 +10,7 @@ import java.util.RandomAccess;
  * The items of a reply that is as long as the data: there may be millions, and most are a few bytes. Short strings are copied next to each other, which
  * takes a fifth of an object for each. Items are only added.
  */
-public final class ReplyItems extends AbstractList<Reply> implements RandomAccess {
+public final class ReplyItems extends AbstractList<RespReply> implements RandomAccess {
   /** Most replies end before it would be worth it. */
   private static final int PLAIN = 256;
   private static final int PAGE_BITS = 10;
@@ -22,7 +22,7 @@ public final class ReplyItems extends AbstractList<Reply> implements RandomAcces
   private static final int STEP_BYTES = 16 << 10;
 
   private final ReplyMeter meter;
-  private final List<Reply> first = new ArrayList<>();
+  private final List<RespReply> first = new ArrayList<>();
   private final List<Page> pages = new ArrayList<>();
   private int size;
   private long unsaidBytes;
@@ -34,33 +34,33 @@ public final class ReplyItems extends AbstractList<Reply> implements RandomAcces
     private final int[] ends = new int[PAGE];
     private byte[] bytes = new byte[PAGE * 16];
     /** Null: all items are short strings. */
-    private Reply[] others;
+    private RespReply[] others;
     private int count;
     private int used;
 
-    void add(Reply item) {
-      if (item instanceof Reply.Bulk(byte[] array, int offset, int length) && length <= COPIED_BYTES_MAX) {
+    void add(RespReply item) {
+      if (item instanceof RespReply.Bulk(byte[] array, int offset, int length) && length <= COPIED_BYTES_MAX) {
         if (used + length > bytes.length) bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, used + length));
         System.arraycopy(array, offset, bytes, used, length);
         used += length;
       } else {
-        if (others == null) others = new Reply[PAGE];
+        if (others == null) others = new RespReply[PAGE];
         others[count] = item;
       }
       ends[count++] = used;
       if (count == PAGE) bytes = Arrays.copyOf(bytes, used);
     }
 
-    Reply get(int at) {
+    RespReply get(int at) {
       if (others != null && others[at] != null) return others[at];
       int start = at == 0 ? 0 : ends[at - 1];
-      return new Reply.Bulk(bytes, start, ends[at] - start);
+      return new RespReply.Bulk(bytes, start, ends[at] - start);
     }
   }
 
   @Override
-  public boolean add(Reply item) {
-    unsaidBytes += OVERHEAD_BYTES + (item instanceof Reply.Bulk bulk ? bulk.length() : 0);
+  public boolean add(RespReply item) {
+    unsaidBytes += OVERHEAD_BYTES + (item instanceof RespReply.Bulk bulk ? bulk.length() : 0);
     if (unsaidBytes >= STEP_BYTES) {
       meter.grows(unsaidBytes);
       unsaidBytes = 0;
@@ -72,7 +72,7 @@ public final class ReplyItems extends AbstractList<Reply> implements RandomAcces
   }
 
   @Override
-  public Reply get(int index) {
+  public RespReply get(int index) {
     if (index < PLAIN) return first.get(index);
     int behind = index - PLAIN;
     return pages.get(behind >> PAGE_BITS).get(behind & PAGE - 1);

@@ -1,2 +1,2 @@
-/** What a command answers, as values: {@link io.vertikv.resp.reply.Reply}. No bytes of the protocol here. */
+/** What a command answers, as values: {@link io.vertikv.resp.reply.RespReply}. No bytes of the protocol here. */
 package io.vertikv.resp.reply;

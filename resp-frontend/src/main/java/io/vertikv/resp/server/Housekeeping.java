@@ -2,9 +2,9 @@ package io.vertikv.resp.server;
 
 import io.vertikv.resp.session.ExpiredKeys;
 import io.vertikv.resp.type.ExpirySweep;
-import io.vertikv.resp.type.Found;
 import io.vertikv.resp.type.GarbageCollection;
 import io.vertikv.resp.type.Reminder;
+import io.vertikv.resp.type.SweepBatch;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
@@ -56,8 +56,8 @@ public final class Housekeeping {
   private final LongSupplier writes;
   private final LongSupplier idleMillisMax;
   private final ExpiredKeys expired;
-  private final Chore<Reminder> expiry;
-  private final Chore<byte[]> collection;
+  private final Job<Reminder> expiry;
+  private final Job<byte[]> collection;
   private boolean stopped;
 
   /**
@@ -69,10 +69,10 @@ public final class Housekeeping {
     this.writes = writes;
     this.idleMillisMax = pace.idleMillisMax;
     this.expired = expired;
-    this.expiry = new Chore<>("expiry", pace.expiryMillis, pace.expiredPerRound,
+    this.expiry = new Job<>("expiry", pace.expiryMillis, pace.expiredPerRound,
         new Kind<>(ExpirySweep::find, ExpirySweep::nextMillis, ExpirySweep::settle,
             (reminder, each) -> each.accept(reminder.headerKey())));
-    this.collection = new Chore<>("collection", COLLECTION_MILLIS, PARTS_PER_ROUND,
+    this.collection = new Job<>("collection", COLLECTION_MILLIS, PARTS_PER_ROUND,
         new Kind<>(GarbageCollection::find, tx -> Long.MAX_VALUE, GarbageCollection::delete, (part, each) -> {}));
   }
 
@@ -91,16 +91,17 @@ public final class Housekeeping {
    * @param settle does them; true: there may be more that can be done at once
    * @param reads names the keys that are read to settle a thing: those on disk are loaded together
    */
-  private record Kind<W>(BiConsumer<Tx, Found<W>> find, ToLongFunction<Tx> next, BiPredicate<Tx, Found<W>> settle,
+  private record Kind<W>(BiConsumer<Tx, SweepBatch<W>> find, ToLongFunction<Tx> next,
+      BiPredicate<Tx, SweepBatch<W>> settle,
       BiConsumer<W, Consumer<byte[]>> reads) {}
 
   /** Something to find and something to do about it, again and again. */
-  private final class Chore<W> {
+  private final class Job<W> {
     private final String name;
     private final long pauseMillis;
     private final int perRound;
     private final Kind<W> kind;
-    private Found<W> work = new Found<>(0);
+    private SweepBatch<W> work = new SweepBatch<>(0);
     /** Null: the next round looks from the start. */
     private W behind;
     private int pauses;
@@ -111,7 +112,7 @@ public final class Housekeeping {
     private long nothingBeforeMillis;
     private long writesSeen;
 
-    Chore(String name, long pauseMillis, int perRound, Kind<W> kind) {
+    Job(String name, long pauseMillis, int perRound, Kind<W> kind) {
       this.name = name;
       this.pauseMillis = pauseMillis;
       this.perRound = perRound;
@@ -143,7 +144,7 @@ public final class Housekeeping {
     }
 
     private void find(Tx tx) {
-      work = new Found<>(perRound, behind);
+      work = new SweepBatch<>(perRound, behind);
       kind.find.accept(tx, work);
       nothingBeforeMillis = work.isEmpty() ? kind.next.applyAsLong(tx) : 0;
     }

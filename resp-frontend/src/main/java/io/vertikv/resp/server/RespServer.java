@@ -3,7 +3,7 @@ package io.vertikv.resp.server;
 import io.netty.channel.ChannelHandlerContext;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
-import io.vertikv.resp.session.Regions;
+import io.vertikv.resp.session.RegionFacts;
 import io.vertikv.resp.session.RespConfig;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.VertxLoop;
@@ -41,7 +41,7 @@ public final class RespServer extends VerticleBase {
 
   private final FrontEnd frontEnd;
   private final Function<Loop, RegionGateway> gateways;
-  private final Regions regions;
+  private final RegionFacts regions;
   private Loop loop;
   private FrontLoop frontLoop;
   private final Optional<SecurePort> secure;
@@ -56,11 +56,11 @@ public final class RespServer extends VerticleBase {
   }
 
   public RespServer(FrontEnd frontEnd, Function<Loop, RegionGateway> gateways, Optional<SecurePort> secure) {
-    this(frontEnd, gateways, Regions.one(), secure);
+    this(frontEnd, gateways, RegionFacts.one(), secure);
   }
 
   /** @param regions of the same gateways; any loop */
-  public RespServer(FrontEnd frontEnd, Function<Loop, RegionGateway> gateways, Regions regions,
+  public RespServer(FrontEnd frontEnd, Function<Loop, RegionGateway> gateways, RegionFacts regions,
       Optional<SecurePort> secure) {
     this.frontEnd = frontEnd;
     this.regions = regions;

@@ -1,10 +1,16 @@
 package io.vertikv.resp.session;
 
-import static io.vertikv.resp.session.DataOperation.COMMAND_BYTES;
+import static io.vertikv.resp.session.operation.DataOperation.COMMAND_BYTES;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.client.ClientRegistry;
+import io.vertikv.resp.session.operation.BlockingOperation;
+import io.vertikv.resp.session.operation.DataOperation;
+import io.vertikv.resp.session.operation.ExecOperation;
+import io.vertikv.resp.session.output.SessionReply;
+import io.vertikv.resp.session.stats.LoopStatistics;
 import io.vertikv.txn.region.RegionOperation.Mode;
 
 /**
@@ -14,7 +20,7 @@ import io.vertikv.txn.region.RegionOperation.Mode;
 final class Dispatcher {
   private final FrontLoop frontLoop;
   private final FrontEnd frontEnd;
-  private final Routes routes;
+  private final BoundCommands routes;
   private final LoopStatistics statistics;
 
   Dispatcher(FrontLoop frontLoop) {
@@ -25,7 +31,7 @@ final class Dispatcher {
   }
 
   void dispatch(Session session, Args args) {
-    Route route = routes.find(args);
+    BoundCommand route = routes.find(args);
     if (route == null) {
       refuseUnknown(session, args);
       return;
@@ -33,23 +39,23 @@ final class Dispatcher {
     if (!route.subcommands.isEmpty() && args.count() > 1) {
       route = route.subcommand(args);
       if (route == null) {
-        refuse(session, null, Refusal.unknownSubcommand(args));
+        refuse(session, null, Errors.unknownSubcommand(args));
         return;
       }
     }
     session.client().lastCommand(route.name);
     if (!route.command.accepts(args.count())) {
-      refuse(session, route, Refusal.arity(route.name));
+      refuse(session, route, Errors.arity(route.name));
     } else if (!session.state().authenticated() && !route.openToStrangers) {
-      refuse(session, route, Refusal.NO_AUTH);
+      refuse(session, route, Errors.NO_AUTH);
     } else if (frontEnd.roomLacking() != null && grows(session, route)) {
-      refuse(session, route, Refusal.noRoom(frontEnd.roomLacking()));
+      refuse(session, route, Errors.noRoom(frontEnd.roomLacking()));
     } else if (route.departure != null && route.departure.obstacle() != null) {
       refuse(session, route, route.departure.obstacle());
     } else if (session.state().onlyListens() && !route.whileListening) {
-      refuse(session, route, Refusal.onlyListens(route.name));
+      refuse(session, route, Errors.onlyListens(route.name));
     } else if (session.state().monitors() && route.handler != null) {
-      refuse(session, route, Refusal.ONLY_MONITORS);
+      refuse(session, route, Errors.ONLY_MONITORS);
     } else if (frontEnd.clients().pause() != null && mustWait(session, route, args)) {
       session.pause(args, route);
     } else {
@@ -58,9 +64,9 @@ final class Dispatcher {
   }
 
   /** Behind all checks; also where a command goes on after a pause. */
-  void admitted(Session session, Route route, Args args) {
-    Block block = session.state().block();
-    if (route.blocks && !frontEnd.knowsWaiting()) refuse(session, route, Refusal.UNKNOWN_TO_SOME);
+  void admitted(Session session, BoundCommand route, Args args) {
+    MultiBlock block = session.state().block();
+    if (route.blocks && !frontEnd.knowsWaiting()) refuse(session, route, Errors.UNKNOWN_TO_SOME);
     else if (block != null && !route.neverQueued) queue(session, block, route, args);
     else
       if (session.state().transaction() != null && route.handler != null) inTransaction(session, route, args);
@@ -75,32 +81,32 @@ final class Dispatcher {
             answer(session, route, args);
   }
 
-  private void inTransaction(Session session, Route route, Args args) {
-    if (route.wholeKeyspace || route.onSlot || route.onRange) refuse(session, route, Refusal.IN_TRANSACTION);
+  private void inTransaction(Session session, BoundCommand route, Args args) {
+    if (route.wholeKeyspace || route.onSlot || route.onRange) refuse(session, route, Errors.IN_TRANSACTION);
     else
       if (route.mode != Mode.READ && session.state().transaction().onlyReads())
-        refuse(session, route, Refusal.ONLY_READS);
+        refuse(session, route, Errors.ONLY_READS);
       else
         if (session.state().transaction().bytes() > frontEnd.config().limits().blockBytesMax())
-          refuse(session, route, Refusal.TRANSACTION_TOO_LARGE);
+          refuse(session, route, Errors.TRANSACTION_TOO_LARGE);
         else
           session.submit(session.enqueue(new DataOperation(session, route, args), args.totalBytes() + COMMAND_BYTES));
   }
 
-  private void queue(Session session, Block block, Route route, Args args) {
+  private void queue(Session session, MultiBlock block, BoundCommand route, Args args) {
     if (route.refusedInBlock) {
-      refuse(session, route, Refusal.IN_BLOCK);
+      refuse(session, route, Errors.IN_BLOCK);
     } else if (frontLoop.load().inputExhausted(session.intake().inputBytes())) {
-      refuse(session, route, Refusal.OVERLOADED);
+      refuse(session, route, Errors.OVERLOADED);
     } else if (!block.add(route, args, frontEnd.config().limits().blockBytesMax())) {
-      refuse(session, route, Refusal.BLOCK_TOO_LARGE);
+      refuse(session, route, Errors.BLOCK_TOO_LARGE);
     } else {
-      session.reply(Reply.QUEUED);
+      session.reply(RespReply.QUEUED);
     }
   }
 
-  private void answer(Session session, Route route, Args args) {
-    Reply reply = session.run(route, args);
+  private void answer(Session session, BoundCommand route, Args args) {
+    RespReply reply = session.run(route, args);
     if (reply == ExecOperation.IN_LINE) return;
     if (reply != SessionCommand.LATER) {
       session.reply(reply);
@@ -116,14 +122,14 @@ final class Dispatcher {
   }
 
   /** CLIENT PAUSE; a block that was queued before the pause is held back at its EXEC. */
-  boolean mustWait(Session session, Route route, Args args) {
+  boolean mustWait(Session session, BoundCommand route, Args args) {
     ClientRegistry.Pause pause = frontEnd.clients().pause();
     if (pause == null || pause.untilNanos() - frontLoop.loop().nanoTime() <= 0) return false;
     if (!pause.writesOnly()) return true;
     return route.isExec ? session.state().block() != null && session.state().block().mayWrite() : route.mayWrite(args);
   }
 
-  private static boolean grows(Session session, Route route) {
+  private static boolean grows(Session session, BoundCommand route) {
     return route.isExec ? session.state().block() != null && session.state().block().mayGrow() : route.grows;
   }
 
@@ -133,15 +139,15 @@ final class Dispatcher {
       session.close();
       return;
     }
-    refuse(session, null, Refusal.unknownCommand(args));
+    refuse(session, null, Errors.unknownCommand(args));
   }
 
   /** An error before anything ran; a block that was being queued will not run. */
-  private void refuse(Session session, Route route, CommandError error) {
+  private void refuse(Session session, BoundCommand route, CommandError error) {
     if (route != null) statistics.rejected[route.index]++;
     CommandError shown = error;
     if (route != null && route.isExec) {
-      shown = Refusal.execAborted(error);
+      shown = Errors.execAborted(error);
       session.state().endBlock();
     } else if (session.state().block() != null) {
       session.state().block().spoil();
@@ -149,6 +155,6 @@ final class Dispatcher {
       session.state().spoil();
     }
     statistics.error(shown.text());
-    session.reply(Reply.error(shown.text()));
+    session.reply(RespReply.error(shown.text()));
   }
 }

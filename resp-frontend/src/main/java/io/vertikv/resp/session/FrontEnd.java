@@ -5,14 +5,30 @@ import io.vertikv.resp.command.DatabaseMap;
 import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.pubsub.Channels;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.client.ClientRegistry;
+import io.vertikv.resp.session.handler.ClientHandlers;
+import io.vertikv.resp.session.handler.ConnectionHandlers;
+import io.vertikv.resp.session.handler.PubSubHandlers;
+import io.vertikv.resp.session.handler.PubSubQueries;
+import io.vertikv.resp.session.handler.TrackingHandlers;
+import io.vertikv.resp.session.handler.TransactionHandlers;
+import io.vertikv.resp.session.operation.WorkOperation;
+import io.vertikv.resp.session.output.ReplyMemory;
+import io.vertikv.resp.session.stats.Latencies;
+import io.vertikv.resp.session.stats.LatencyEvents;
+import io.vertikv.resp.session.stats.MemoryAccount;
+import io.vertikv.resp.session.stats.ScriptReport;
+import io.vertikv.resp.session.stats.SlowLog;
+import io.vertikv.resp.session.stats.StageTimes;
+import io.vertikv.resp.session.stats.Statistics;
 import io.vertikv.resp.tracking.Tracking;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.txn.Settings;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionOperation.Mode;
-import io.vertikv.txn.route.RouteCache;
+import io.vertikv.txn.route.cache.RouteCache;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +51,7 @@ import org.HdrHistogram.Histogram;
 public final class FrontEnd {
   private final AtomicReference<RespConfig> config;
   private final CommandTable table;
-  private final Routes routes;
+  private final BoundCommands routes;
   private final Databases databases;
   private final Databases storedDatabases;
   private final ClientRegistry clients = new ClientRegistry();
@@ -60,7 +76,7 @@ public final class FrontEnd {
   /** Made last; operations of one moment want the same nearly always. */
   private volatile Settled settled;
 
-  private record Settled(Settings settings, Databases databases) {}
+  private record Settled(SharedSettings settings, Databases databases) {}
 
   /** What {@link #databases} is worth, while the regions have agreed on nothing, to an operation that runs on this node. */
   private enum MapState {
@@ -84,7 +100,7 @@ public final class FrontEnd {
     all.putAll(TransactionHandlers.all());
     all.putAll(PubSubHandlers.all());
     all.putAll(PubSubQueries.all());
-    routes = new Routes(table, all);
+    routes = new BoundCommands(table, all);
   }
 
   public RespConfig config() { return config.get(); }
@@ -111,7 +127,7 @@ public final class FrontEnd {
     counts = allKnow;
   }
 
-  boolean countsCopies() { return counts.getAsBoolean(); }
+  public boolean countsCopies() { return counts.getAsBoolean(); }
 
   public ScriptReport scripts() { return scripts; }
 
@@ -136,7 +152,7 @@ public final class FrontEnd {
   }
 
   /** For an operation that names them as they are stored. */
-  Databases storedDatabases() {
+  public Databases storedDatabases() {
     return storedDatabases;
   }
 
@@ -146,21 +162,21 @@ public final class FrontEnd {
   }
 
   /** The latest that was heard of. */
-  Settings settings() {
+  public SharedSettings settings() {
     return known.settings();
   }
 
   /** Walks may say which database is stored: every program of the cluster understands that. */
-  boolean settles() {
+  public boolean settles() {
     return databases.settles() || known.settings().number() != 0;
   }
 
   /** A region has them. */
-  void learn(Settings current) {
+  public void learn(SharedSettings current) {
     known.learn(current);
   }
 
-  Databases databasesOf(Settings settings) {
+  public Databases databasesOf(SharedSettings settings) {
     if (settings.number() == 0) return databases;
     Settled last = settled;
     if (last == null || !last.settings.equals(settings)) {
@@ -190,7 +206,7 @@ public final class FrontEnd {
   /** Event loops that serve connections. */
   public int loops() { return clients.loops().size(); }
 
-  ReplyMemory replyMemory() { return replyMemory; }
+  public ReplyMemory replyMemory() { return replyMemory; }
 
   /** Of long replies that clients have not taken yet. Any thread. */
   public long replyBytes() {
@@ -250,13 +266,13 @@ public final class FrontEnd {
   }
 
   /** A swap that came from another node may yet fail, and nobody here would be told. */
-  void doubtDatabases() {
+  public void doubtDatabases() {
     if (mapState == MapState.KNOWN && regionLoop != null) mapState = MapState.DOUBTED;
   }
 
   /** The map of the databases for an operation that runs, as its region has it. */
   public Databases databasesFor(Tx tx) {
-    Settings settings = tx.settings();
+    SharedSettings settings = tx.settings();
     return settings.number() == 0 ? databasesOfRecord(tx) : databasesOf(settings);
   }
 
@@ -276,21 +292,21 @@ public final class FrontEnd {
   }
 
   /** For an operation that runs alone at the leader and may swap databases: the map that SWAPDB changes, made right. */
-  Databases databasesReloaded(Tx tx) {
+  public Databases databasesReloaded(Tx tx) {
     if (tx.settings().number() != 0) return databasesOf(tx.settings());
     if (DatabaseMap.isIn(tx.range())) DatabaseMap.load(tx, databases);
     return databases;
   }
 
   /** The data may have another map of the databases than {@link #databases}: a swap was not completed. */
-  void reloadDatabases(FrontLoop loop, Lane lane) {
+  public void reloadDatabases(FrontLoop loop, Lane lane) {
     loop.submit(new WorkOperation(lane, Mode.READ, null, tx -> {
       if (mapState == MapState.KNOWN) DatabaseMap.load(tx, databases);
-      return Reply.OK;
+      return RespReply.OK;
     }, reply -> {}));
   }
 
-  Routes routes() { return routes; }
+  public BoundCommands routes() { return routes; }
 
   /** Sums of all loops, for INFO: a moment's view, not a snapshot. */
   public Statistics statistics() {

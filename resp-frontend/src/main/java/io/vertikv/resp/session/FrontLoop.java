@@ -1,19 +1,24 @@
 package io.vertikv.resp.session;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Command.Flag;
+import io.vertikv.resp.command.CommandSpec.Flag;
 import io.vertikv.resp.pubsub.LoopChannels;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.client.ClientRegistry;
+import io.vertikv.resp.session.client.Monitors;
+import io.vertikv.resp.session.output.SubscriberBacklog;
+import io.vertikv.resp.session.stats.LoopStatistics;
+import io.vertikv.resp.session.stats.StageTimes;
 import io.vertikv.resp.tracking.TrackingLoop;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.txn.region.CopiesPending;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
-import io.vertikv.txn.region.RequestId;
-import io.vertikv.txn.region.Waiting;
+import io.vertikv.txn.region.ReplicationWaitHandle;
+import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
+import io.vertikv.txn.region.once.RequestId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -35,13 +40,13 @@ public final class FrontLoop {
   private final FrontEnd frontEnd;
   private final Loop loop;
   private final RegionGateway gateway;
-  private final Regions regions;
+  private final RegionFacts regions;
   private final LoopStatistics statistics;
   private final StageTimes stageTimes = new StageTimes();
   private final Dispatcher dispatcher;
-  private final Turn turn;
+  private final TurnBatcher turn;
   private final LoopLoad load;
-  private final Backlog backlog;
+  private final SubscriberBacklog backlog;
   private final Monitors monitors = new Monitors(this);
   private final LoopChannels channels;
   private final TrackingLoop tracking;
@@ -56,10 +61,10 @@ public final class FrontLoop {
 
   /** For one region. */
   public FrontLoop(FrontEnd frontEnd, Loop loop, RegionGateway gateway) {
-    this(frontEnd, loop, gateway, Regions.one());
+    this(frontEnd, loop, gateway, RegionFacts.one());
   }
 
-  public FrontLoop(FrontEnd frontEnd, Loop loop, RegionGateway gateway, Regions regions) {
+  public FrontLoop(FrontEnd frontEnd, Loop loop, RegionGateway gateway, RegionFacts regions) {
     this.frontEnd = frontEnd;
     this.loop = loop;
     this.gateway = gateway;
@@ -67,8 +72,8 @@ public final class FrontLoop {
     statistics = new LoopStatistics(frontEnd.routes().count());
     dispatcher = new Dispatcher(this);
     load = new LoopLoad(frontEnd);
-    turn = new Turn(loop, gateway, stageTimes);
-    backlog = new Backlog(frontEnd);
+    turn = new TurnBatcher(loop, gateway, stageTimes);
+    backlog = new SubscriberBacklog(frontEnd);
     channels = new LoopChannels(frontEnd.channels(), loop, turn::leaving);
     tracking = new TrackingLoop(frontEnd.tracking(), loop);
   }
@@ -111,7 +116,7 @@ public final class FrontLoop {
     }
     statistics.connections++;
     if (!frontEnd.clients().admit(frontEnd.config().limits().connectionsMax())) {
-      connection.send(Session.encoded(connection, Reply.error(Refusal.TOO_MANY_CLIENTS.text())));
+      connection.send(Session.encoded(connection, RespReply.error(Errors.TOO_MANY_CLIENTS.text())));
       connection.flush();
       connection.closeAfterSending();
       return null;
@@ -129,80 +134,80 @@ public final class FrontLoop {
     if (drained != null) endDrainWhenEmpty();
   }
 
-  FrontEnd frontEnd() { return frontEnd; }
+  public FrontEnd frontEnd() { return frontEnd; }
 
   public Loop loop() { return loop; }
 
-  Regions regions() { return regions; }
+  public RegionFacts regions() { return regions; }
 
-  LoopStatistics statistics() { return statistics; }
+  public LoopStatistics statistics() { return statistics; }
 
-  StageTimes stageTimes() { return stageTimes; }
+  public StageTimes stageTimes() { return stageTimes; }
 
   Dispatcher dispatcher() { return dispatcher; }
 
-  Turn turn() { return turn; }
+  public TurnBatcher turn() { return turn; }
 
   LoopLoad load() { return load; }
 
-  Backlog backlog() { return backlog; }
+  public SubscriberBacklog backlog() { return backlog; }
 
-  Monitors monitors() { return monitors; }
+  public Monitors monitors() { return monitors; }
 
   /** The subscribers of this loop. */
-  LoopChannels channels() {
+  public LoopChannels channels() {
     return channels;
   }
 
   /** The clients of this loop that cache what they read. */
-  TrackingLoop tracking() {
+  public TrackingLoop tracking() {
     return tracking;
   }
 
   /** Null: it is not one of this loop. */
-  Session session(long id) {
+  public Session session(long id) {
     return sessions.get(id);
   }
 
   /** In the order of their ids. */
-  Collection<Session> sessions() { return sessions.values(); }
+  public Collection<Session> sessions() { return sessions.values(); }
 
   /** A transaction that stays open, over all regions. */
-  OpenTransaction begin() {
+  public OpenTransaction begin() {
     return gateway.begin();
   }
 
-  void submit(RegionOperation operation) {
+  public void submit(RegionOperation operation) {
     gateway.submit(operation);
     turn.submitted();
   }
 
   /** See {@link RegionGateway#await}. */
-  Waiting await(WaitingOperation operation) {
+  public WaitHandle await(WaitingOperation operation) {
     turn.submitted();
     return gateway.await(operation);
   }
 
   /** See {@link RegionGateway#awaitCopies}. */
-  CopiesPending awaitCopies(Lane lane, int wanted, IntConsumer told) {
+  public ReplicationWaitHandle awaitCopies(Lane lane, int wanted, IntConsumer told) {
     turn.submitted();
     return gateway.awaitCopies(lane, wanted, told);
   }
 
   /** See {@link RegionGateway#awaitDisks}. */
-  CopiesPending awaitDisks(Lane lane, int wanted, IntConsumer told) {
+  public ReplicationWaitHandle awaitDisks(Lane lane, int wanted, IntConsumer told) {
     turn.submitted();
     return gateway.awaitDisks(lane, wanted, told);
   }
 
   /** See {@link RegionGateway#submitAgain}. */
-  void submitAgain(RegionOperation operation, RequestId name) {
+  public void submitAgain(RegionOperation operation, RequestId name) {
     gateway.submitAgain(operation, name);
     turn.submitted();
   }
 
   /** A command has run; failure is its error reply, or null. */
-  void executed(Session session, Route route, Args args, long nanos, Reply failure) {
+  public void executed(Session session, BoundCommand route, Args args, long nanos, RespReply failure) {
     int index = route.index;
     statistics.ran(index, nanos);
     // An EXEC that has begun is shown behind what it runs.
@@ -214,7 +219,7 @@ public final class FrontLoop {
     frontEnd.latencyEvents().executed(route.command.is(Flag.FAST), loop, nanos);
     if (failure != null) {
       statistics.failed[index]++;
-      statistics.error(((Reply.Failure) failure).text());
+      statistics.error(((RespReply.Failure) failure).text());
     }
   }
 
@@ -239,7 +244,7 @@ public final class FrontLoop {
   }
 
   /** Each tries its command again; those that still have to wait come back. */
-  void resumePaused() {
+  public void resumePaused() {
     if (pauseEnd != null) pauseEnd.cancel();
     pauseEnd = null;
     List<Session> waiting = paused;

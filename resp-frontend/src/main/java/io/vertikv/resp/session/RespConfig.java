@@ -42,16 +42,16 @@ public record RespConfig(String host, int port, int backlog, int databases, Stri
    */
   public record Limits(int connectionsMax, int bulkBytesMax, int argumentsMax, int inlineBytesMax, int requestBytesMax,
       long blockBytesMax, int outstandingMax, int inputBytesMax, int outputBytesHigh, long outputBytesMax,
-      RespDecoder.Stranger stranger, Load load, Subscribers subscribers) {
+      RespDecoder.UnauthenticatedLimits stranger, Load load, Subscribers subscribers) {
     public Limits(int connectionsMax, int bulkBytesMax, int argumentsMax, int inlineBytesMax, int requestBytesMax,
         long blockBytesMax, int outstandingMax, int inputBytesMax, int outputBytesHigh, long outputBytesMax) {
       this(connectionsMax, bulkBytesMax, argumentsMax, inlineBytesMax, requestBytesMax, blockBytesMax, outstandingMax,
-          inputBytesMax, outputBytesHigh, outputBytesMax, RespDecoder.Stranger.DEFAULT, Load.DEFAULT);
+          inputBytesMax, outputBytesHigh, outputBytesMax, RespDecoder.UnauthenticatedLimits.DEFAULT, Load.DEFAULT);
     }
 
     public Limits(int connectionsMax, int bulkBytesMax, int argumentsMax, int inlineBytesMax, int requestBytesMax,
         long blockBytesMax, int outstandingMax, int inputBytesMax, int outputBytesHigh, long outputBytesMax,
-        RespDecoder.Stranger stranger, Load load) {
+        RespDecoder.UnauthenticatedLimits stranger, Load load) {
       this(connectionsMax, bulkBytesMax, argumentsMax, inlineBytesMax, requestBytesMax, blockBytesMax, outstandingMax,
           inputBytesMax, outputBytesHigh, outputBytesMax, stranger, load, Subscribers.DEFAULT);
     }

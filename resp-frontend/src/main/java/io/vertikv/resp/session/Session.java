@@ -4,7 +4,14 @@ import io.netty.buffer.ByteBuf;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.client.Client;
+import io.vertikv.resp.session.client.Subscriptions;
+import io.vertikv.resp.session.operation.DataReply;
+import io.vertikv.resp.session.operation.WorkOperation;
+import io.vertikv.resp.session.output.OutputBuffer;
+import io.vertikv.resp.session.output.PendingReply;
+import io.vertikv.resp.session.output.ReplyWriter;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.OpenTransaction;
@@ -14,8 +21,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * One connection, on one loop. {@link Intake} takes commands from its input, the dispatcher says what happens to them,
- * {@link Delivery} sends what comes of them in order, and {@link SessionState} is what they leave for the next ones. Here it is
+ * One connection, on one loop. {@link FlowControl} takes commands from its input, the dispatcher says what happens to them,
+ * {@link ReplyWriter} sends what comes of them in order, and {@link SessionState} is what they leave for the next ones. Here it is
  * held together: how a session command runs, how one waits, how a connection ends.
  */
 public final class Session {
@@ -25,19 +32,19 @@ public final class Session {
   private final RespConfig.Limits limits;
   private final Client client;
   private final SessionState state = new SessionState();
-  private final Delivery delivery;
-  private final Intake intake;
+  private final ReplyWriter delivery;
+  private final FlowControl intake;
 
   private boolean closing;
   /** The connection is gone; what it had brought may still be run. */
   private boolean gone;
   private boolean closed;
-  private Deferred deferred;
+  private DeferredReply deferred;
   private boolean inExec;
   private Args pausedArgs;
-  private Route pausedRoute;
+  private BoundCommand pausedRoute;
   /** Null: no command that may wait is under way. */
-  private Blocked blocking;
+  private BlockedCommand blocking;
 
   Session(long id, FrontLoop frontLoop, Connection connection) {
     this.id = id;
@@ -46,8 +53,8 @@ public final class Session {
     RespConfig config = frontLoop.frontEnd().config();
     limits = config.limits();
     client = new Client(frontLoop.loop().nanoTime());
-    delivery = new Delivery(this, new Output(this, connection, limits.outputBytesHigh()));
-    intake = new Intake(this, connection, delivery, limits);
+    delivery = new ReplyWriter(this, new OutputBuffer(this, connection, limits.outputBytesHigh()));
+    intake = new FlowControl(this, connection, delivery, limits);
     authenticated(config.password().isEmpty());
   }
 
@@ -67,8 +74,8 @@ public final class Session {
 
   /** A request that cannot be finished cannot be skipped either. */
   private void overloaded() {
-    frontLoop.statistics().error(Refusal.OVERLOADED.text());
-    reply(Reply.error(Refusal.OVERLOADED.text()));
+    frontLoop.statistics().error(Errors.OVERLOADED.text());
+    reply(RespReply.error(Errors.OVERLOADED.text()));
     closeAfterReplies();
   }
 
@@ -88,42 +95,42 @@ public final class Session {
   }
 
   /** Runs a session command; LATER: its answer is to be had by {@link #takeAnswer}. */
-  Reply run(Route route, Args args) {
+  RespReply run(BoundCommand route, Args args) {
     long start = frontLoop.loop().nanoTime();
-    Reply reply;
+    RespReply reply;
     try {
       reply = route.session.run(this, args);
       // A block measures its replies together.
       if (!inExec && RespEncoder.lengthUpTo(reply, limits.outputBytesMax()) > limits.outputBytesMax())
-        throw Refusal.REPLY_TOO_LARGE;
+        throw Errors.REPLY_TOO_LARGE;
     } catch (CommandError error) {
-      reply = Reply.error(error.text());
+      reply = RespReply.error(error.text());
     }
-    Reply failure = reply instanceof Reply.Failure ? reply : null;
+    RespReply failure = reply instanceof RespReply.Failure ? reply : null;
     frontLoop.executed(this, route, args, frontLoop.loop().nanoTime() - start, failure);
     return reply;
   }
 
   /** For a session command that answers later: see {@link SessionCommand}. */
-  public Answer later() {
-    deferred = new Deferred();
+  public ReplyPromise later() {
+    deferred = new DeferredReply();
     return deferred;
   }
 
   /** Asked by a session command: whether anything that came before it has no answer yet. */
-  boolean hasUnanswered() {
+  public boolean hasUnanswered() {
     return delivery.outstanding() > (inExec ? 1 : 0);
   }
 
-  boolean isInExec() { return inExec; }
+  public boolean isInExec() { return inExec; }
 
   /** Asked by a command that has its place in the line of replies: whether any before it has no answer yet. */
-  boolean hasEarlier() {
+  public boolean hasEarlier() {
     return delivery.outstanding() > 1;
   }
 
   /** Runs a session command of a block, while EXEC has its place in the line of replies. */
-  Reply runInExec(Route route, Args args) {
+  public RespReply runInExec(BoundCommand route, Args args) {
     inExec = true;
     try {
       return run(route, args);
@@ -133,40 +140,40 @@ public final class Session {
   }
 
   /** For a session command that answers later: runs the task once all that came before the command is answered, perhaps now. */
-  void whenAnswered(Runnable task) {
+  public void whenAnswered(Runnable task) {
     if (hasUnanswered()) delivery.whenFirst(task);
     else task.run();
   }
 
-  Deferred takeAnswer() {
-    Deferred taken = deferred;
+  public DeferredReply takeAnswer() {
+    DeferredReply taken = deferred;
     if (taken == null) throw new IllegalStateException("a command answers later and has not taken an Answer");
     deferred = null;
     return taken;
   }
 
   /** For a session command: runs the work as one operation on the data and answers with its outcome. Returns LATER. */
-  public Reply transact(Mode mode, Function<Tx, Reply> work) {
+  public RespReply transact(Mode mode, Function<Tx, RespReply> work) {
     return transact(mode, null, work);
   }
 
   /** The same for work on one Redis key. @param header of it; null: on none */
-  public Reply transact(Mode mode, byte[] header, Function<Tx, Reply> work) {
+  public RespReply transact(Mode mode, byte[] header, Function<Tx, RespReply> work) {
     frontLoop.submit(new WorkOperation(state.lane(), mode, header, work, later()));
     return SessionCommand.LATER;
   }
 
   /** For a session command that has more to do than that: reads, then hands on the outcome, a failure too. */
-  public void look(Function<Tx, Reply> work, Consumer<Reply> then) {
+  public void look(Function<Tx, RespReply> work, Consumer<RespReply> then) {
     look(null, work, then);
   }
 
   /** The same in the region of a key; null: in any. */
-  public void look(byte[] key, Function<Tx, Reply> work, Consumer<Reply> then) {
+  public void look(byte[] key, Function<Tx, RespReply> work, Consumer<RespReply> then) {
     frontLoop.submit(new WorkOperation(state.lane(), Mode.READ, key, work, then::accept));
   }
 
-  void pause(Args args, Route route) {
+  void pause(Args args, BoundCommand route) {
     pausedArgs = args;
     pausedRoute = route;
     intake.hold();
@@ -177,7 +184,7 @@ public final class Session {
   void retryPaused() {
     if (closed) return;
     Args args = pausedArgs;
-    Route route = pausedRoute;
+    BoundCommand route = pausedRoute;
     if (frontLoop.dispatcher().mustWait(this, route, args)) {
       frontLoop.pause(this, frontLoop.frontEnd().clients().pause());
       return;
@@ -189,27 +196,27 @@ public final class Session {
     intake.release();
   }
 
-  boolean isPaused() { return pausedArgs != null; }
+  public boolean isPaused() { return pausedArgs != null; }
 
   /** No further command is taken until {@link #unblocked}. */
-  void blocks(Blocked by) {
+  public void blocks(BlockedCommand by) {
     blocking = by;
     intake.hold();
   }
 
-  void unblocked() {
+  public void unblocked() {
     blocking = null;
     intake.release();
   }
 
   /** Null: no command that may wait is under way. */
-  Blocked blocking() {
+  public BlockedCommand blocking() {
     return blocking;
   }
 
-  boolean isBlocked() { return blocking != null && blocking.isBlocked(); }
+  public boolean isBlocked() { return blocking != null && blocking.isBlocked(); }
 
-  void open(OpenTransaction begun) {
+  public void open(OpenTransaction begun) {
     state.open(begun);
     // It may have waited for its timestamp for longer than its client for it.
     if (closed) state.dropTransaction();
@@ -219,17 +226,17 @@ public final class Session {
    * For a session command that drops it. The answer waits for those of the transaction's commands: they have yet to read, and what comes next could
    * change that.
    */
-  Reply dropTransaction(Reply then) {
+  public RespReply dropTransaction(RespReply then) {
     boolean isFirst = state.transaction() == null || !hasUnanswered();
     state.dropTransaction();
     if (isFirst) return then;
-    Answer answer = later();
+    ReplyPromise answer = later();
     whenAnswered(() -> answer.reply(then));
     return SessionCommand.LATER;
   }
 
   /** To the regions, or to the transaction that is open. */
-  void submit(RegionOperation operation) {
+  public void submit(RegionOperation operation) {
     OpenTransaction transaction = state.transaction();
     if (transaction == null) {
       frontLoop.submit(operation);
@@ -241,12 +248,12 @@ public final class Session {
   }
 
   /** False: nothing can be sent to it that it has not asked for. */
-  boolean hearsMessages() {
+  public boolean hearsMessages() {
     return connection.hearsMessages();
   }
 
   /** Made when there are none. */
-  Subscriptions subscriptions() {
+  public Subscriptions subscriptions() {
     if (state.subscriptions() == null) {
       state.subscriptions(new Subscriptions(frontLoop.channels(), delivery));
       frontEnd().channels().subscribers(1);
@@ -254,14 +261,14 @@ public final class Session {
     return state.subscriptions();
   }
 
-  void forgetEmptySubscriptions() {
+  public void forgetEmptySubscriptions() {
     if (state.subscriptions() == null || !state.subscriptions().isEmpty()) return;
     state.subscriptions(null);
     frontEnd().channels().subscribers(-1);
   }
 
   /** RESET, or the end. */
-  void stopListening() {
+  public void stopListening() {
     stopTracking();
     if (state.monitors()) frontLoop.monitors().remove(this);
     if (state.subscriptions() == null) return;
@@ -270,7 +277,7 @@ public final class Session {
   }
 
   /** CLIENT TRACKING OFF. */
-  void stopTracking() {
+  public void stopTracking() {
     if (state.tracking() == null) return;
     state.tracking().end();
     state.tracking(null);
@@ -285,7 +292,7 @@ public final class Session {
   }
 
   /** The same for a command that keeps so much in memory until it is answered. */
-  <T extends DataReply> T enqueue(T pending, long bytes) {
+  public <T extends DataReply> T enqueue(T pending, long bytes) {
     long expected = bytes + (pending.route.repliesWithData ? intake.forecast().next() : 0);
     pending.weighs(expected);
     intake.outstanding(expected);
@@ -294,17 +301,17 @@ public final class Session {
   }
 
   /** The reply of the command that is being dispatched. */
-  void reply(Reply reply) { delivery.reply(reply); }
+  void reply(RespReply reply) { delivery.reply(reply); }
 
   /** The client has taken so much of long replies, or never will. */
-  void taken(long replyBytes) {
+  public void taken(long replyBytes) {
     if (replyBytes == 0) return;
     intake.made(-replyBytes);
     frontEnd().replyMemory().use(-replyBytes);
   }
 
   /** A place in the line has its reply, and what its command kept in memory is free. */
-  void answered(long bytes) {
+  public void answered(long bytes) {
     intake.settled(bytes);
     if (closed) return;
     delivery.sendAnswered();
@@ -325,7 +332,7 @@ public final class Session {
     intake.madeRoom();
   }
 
-  static ByteBuf encoded(Connection connection, Reply reply) {
+  static ByteBuf encoded(Connection connection, RespReply reply) {
     ByteBuf bytes = connection.buffer();
     RespEncoder.write(reply, 2, bytes);
     return bytes;
@@ -355,7 +362,7 @@ public final class Session {
   public void drain() {
     if (closing || closed) return;
     intake.drain();
-    if (blocking != null) blocking.release(Blocked.Release.CLOSE);
+    if (blocking != null) blocking.release(BlockedCommand.Release.CLOSE);
   }
 
   /** Closes at once; replies that have not left are lost, and commands that have not begun are not run. */
@@ -412,15 +419,15 @@ public final class Session {
 
   public FrontEnd frontEnd() { return frontLoop.frontEnd(); }
 
-  FrontLoop frontLoop() { return frontLoop; }
+  public FrontLoop frontLoop() { return frontLoop; }
 
-  Client client() { return client; }
+  public Client client() { return client; }
 
-  SessionState state() { return state; }
+  public SessionState state() { return state; }
 
-  Intake intake() { return intake; }
+  public FlowControl intake() { return intake; }
 
-  Delivery delivery() { return delivery; }
+  public ReplyWriter delivery() { return delivery; }
 
   /** The number that SELECT chose. */
   public int db() { return state.db(); }
@@ -430,7 +437,7 @@ public final class Session {
 
   public void speak(int protocol) { state.speak(protocol); }
 
-  void authenticated(boolean authenticated) {
+  public void authenticated(boolean authenticated) {
     state.authenticated(authenticated);
     intake.decoder().trust(authenticated);
   }
@@ -455,15 +462,15 @@ public final class Session {
   }
 
   /** Replies and messages that the client has not taken. */
-  long unsent() {
+  public long unsent() {
     return closed ? 0 : delivery.unsentBytes() + delivery.waitingBytes();
   }
 
   /** It takes no further command. */
-  boolean isClosing() { return closing; }
+  public boolean isClosing() { return closing; }
 
   /** The connection is gone; what it had brought may still be run. */
   boolean isGone() { return gone; }
 
-  boolean isClosed() { return closed; }
+  public boolean isClosed() { return closed; }
 }

@@ -1,8 +1,8 @@
 package io.vertikv.resp.tracking;
 
-import io.vertikv.resp.tracking.TrackingWire.Vouched;
+import io.vertikv.resp.tracking.TrackingWire.Continuity;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.RequestDesk;
+import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import java.util.Collection;
 import java.util.HashSet;
@@ -14,12 +14,12 @@ import java.util.function.LongPredicate;
 
 /**
  * Client-side caching over all stores: any may lead the region of a key. A store whose clients cache asks all others to tell what they change
- * ({@link ChangesHeard}), and they do, at once and at most once ({@link ChangesTold}). What got lost is noticed: by who has sent it, and told with the next
+ * ({@link ChangeReceiver}), and they do, at once and at most once ({@link ChangeSender}). What got lost is noticed: by who has sent it, and told with the next
  * answer; or because there is none.
  *
  * <p>So a write that was acknowledged is hidden by what a client has cached for {@link #HIDDEN_MILLIS_MAX} at most, whatever happens between.
  */
-public final class ClusterTracking implements RequestDesk.Clerk {
+public final class ClusterTracking implements RequestDispatcher.RequestHandler {
   /** A message that got lost: a second until that is certain, one until this store asks again, one for the answer; and the rest for busy machines. */
   public static final long HIDDEN_MILLIS_MAX = 5_000;
 
@@ -30,8 +30,8 @@ public final class ClusterTracking implements RequestDesk.Clerk {
   private final long life;
   private final LongPredicate reaches;
   private final BooleanSupplier known;
-  private final ChangesHeard heard;
-  private final ChangesTold told;
+  private final ChangeReceiver heard;
+  private final ChangeSender told;
   private Collection<Long> members = List.of();
   private volatile boolean asked;
   /** Nobody tracks before the others are known who are to tell: what he has cached by then would be invalid a moment later. */
@@ -53,8 +53,8 @@ public final class ClusterTracking implements RequestDesk.Clerk {
     this.life = life;
     this.reaches = reaches;
     this.known = known;
-    heard = new ChangesHeard(home, transport, life, reaches, () -> node.tellHere(Changed.PERHAPS));
-    told = new ChangesTold(home, transport, self);
+    heard = new ChangeReceiver(home, transport, life, reaches, () -> node.tellHere(ChangedKeys.PERHAPS));
+    told = new ChangeSender(home, transport, self);
     node.spread(this, () -> ready);
   }
 
@@ -83,7 +83,7 @@ public final class ClusterTracking implements RequestDesk.Clerk {
     node.listen();
   }
 
-  void tell(Changed change) {
+  void tell(ChangedKeys change) {
     if (!asked) return;
     if (home.inLoop()) told.tell(change);
     else home.execute(() -> told.tell(change));
@@ -92,12 +92,12 @@ public final class ClusterTracking implements RequestDesk.Clerk {
   @Override
   public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
     switch (TrackingWire.read(payload, self)) {
-      case TrackingWire.Ask(long asker) -> {
+      case TrackingWire.Subscribe(long asker) -> {
         long unbroken = told.asked(fromStore, asker);
         listen();
-        answer.accept(TrackingWire.vouched(new Vouched(life, unbroken, unreached())));
+        answer.accept(TrackingWire.vouched(new Continuity(life, unbroken, unreached())));
       }
-      case TrackingWire.Changes(long asker, List<Changed> changes) -> {
+      case TrackingWire.Changes(long asker, List<ChangedKeys> changes) -> {
         if (asker == life) changes.forEach(node::tellHere);
         answer.accept(TrackingWire.TAKEN);
       }

@@ -101,7 +101,7 @@ final class TrackedKeys {
     return reading != null && reading.since <= then;
   }
 
-  void changed(Bytes key, Changed change) {
+  void changed(Bytes key, ChangedKeys change) {
     Readers readers = keys.get(key);
     if (readers == null) return;
     now++;
@@ -110,7 +110,7 @@ final class TrackedKeys {
     if (readers.others != null) readers.others.forEach((each, reading) -> tell(each, reading, key, change));
   }
 
-  private void tell(Tracker tracker, Reading reading, Bytes key, Changed change) {
+  private void tell(Tracker tracker, Reading reading, Bytes key, ChangedKeys change) {
     Origin own = change.own(tracker);
     boolean knows = own != null && tracker.knowsOwn();
     long then = own == null ? Tracker.UNKNOWN : tracker.submittedAt(own, key);

@@ -16,7 +16,7 @@ final class TrackedPrefixes {
   private static final class Listeners {
     final Set<Tracker> all = new LinkedHashSet<>();
     /** Of this turn, with who has changed them last. */
-    final Map<Bytes, Changed> changed = new TreeMap<>();
+    final Map<Bytes, ChangedKeys> changed = new TreeMap<>();
   }
 
   private final TrackingFigures figures;
@@ -49,7 +49,7 @@ final class TrackedPrefixes {
   }
 
   /** True: it is the first of this turn that somebody wants to hear of. */
-  boolean changed(Bytes key, Changed change) {
+  boolean changed(Bytes key, ChangedKeys change) {
     boolean first = touched.isEmpty();
     for (int length : lengths.keySet()) {
       if (length > key.length()) break;
@@ -68,16 +68,16 @@ final class TrackedPrefixes {
         .toList();
     touched.clear();
     for (Listeners each : now) {
-      Map<Bytes, Changed> changed = new TreeMap<>(each.changed);
+      Map<Bytes, ChangedKeys> changed = new TreeMap<>(each.changed);
       each.changed.clear();
       for (Tracker tracker : List.copyOf(each.all)) tell(tracker, changed);
     }
   }
 
-  private static void tell(Tracker tracker, Map<Bytes, Changed> changed) {
+  private static void tell(Tracker tracker, Map<Bytes, ChangedKeys> changed) {
     List<Bytes> keys = new ArrayList<>(changed.size());
     Origin own = null;
-    for (Map.Entry<Bytes, Changed> each : changed.entrySet()) {
+    for (Map.Entry<Bytes, ChangedKeys> each : changed.entrySet()) {
       Origin his = each.getValue().own(tracker);
       if (his != null && tracker.knowsOwn()) continue;
       if (his != null) own = his;

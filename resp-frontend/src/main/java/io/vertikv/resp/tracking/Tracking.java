@@ -65,38 +65,38 @@ public final class Tracking {
   /** Regions are to be listened to, or not. */
   synchronized void listen() {
     boolean wanted = figures.clients() > 0 || cluster != null && cluster.isAsked();
-    regions.listen(wanted ? new Ear() : null);
+    regions.listen(wanted ? new ChangeListener() : null);
   }
 
   /** To the clients of this node. */
-  void tellHere(Changed change) {
+  void tellHere(ChangedKeys change) {
     for (TrackingLoop each : loops) each.tell(change);
   }
 
-  private void tell(Changed change) {
+  private void tell(ChangedKeys change) {
     tellHere(change);
     if (cluster != null) cluster.tell(change);
   }
 
-  private final class Ear implements CommittedChanges.Listener {
+  private final class ChangeListener implements CommittedChanges.Listener {
     @Override
     public void changed(Origin origin, List<byte[]> keys, List<KeyRange> ranges) {
       for (KeyRange each : ranges) {
         if (each.intersect(RedisKeys.databases()).isEmpty()) continue;
-        tell(Changed.all(origin));
+        tell(ChangedKeys.all(origin));
         return;
       }
       Set<Bytes> names = new LinkedHashSet<>();
       for (byte[] each : keys) if (RedisKeys.isOfKey(each)) names.add(Bytes.of(RedisKeys.keyOf(each).name()));
-      if (!names.isEmpty()) tell(new Changed(origin, List.copyOf(names)));
+      if (!names.isEmpty()) tell(new ChangedKeys(origin, List.copyOf(names)));
     }
 
     /** SWAPDB. Redis tells nobody. */
     @Override
-    public void renamed() { tell(Changed.PERHAPS); }
+    public void renamed() { tell(ChangedKeys.PERHAPS); }
 
     /** A store that is alone has led all of its regions for as long as it has had clients. */
     @Override
-    public void unsure() { if (cluster != null) tell(Changed.PERHAPS); }
+    public void unsure() { if (cluster != null) tell(ChangedKeys.PERHAPS); }
   }
 }

@@ -76,7 +76,7 @@ public final class TrackingLoop {
   }
 
   /** Any thread. */
-  void tell(Changed change) {
+  void tell(ChangedKeys change) {
     if (!listens) return;
     if (loop.inLoop()) {
       hear(change);
@@ -94,11 +94,11 @@ public final class TrackingLoop {
   /** What is dropped from here on is told by the next one. */
   private void hearOfTooMuch() {
     crowded.set(false);
-    hear(Changed.PERHAPS);
+    hear(ChangedKeys.PERHAPS);
   }
 
-  private void hear(Changed change) {
-    if (change == Changed.PERHAPS) {
+  private void hear(ChangedKeys change) {
+    if (change == ChangedKeys.PERHAPS) {
       doubt();
     } else if (change.isAll()) {
       keys.clear();

@@ -35,15 +35,17 @@ final class TrackingWire {
 
   static final byte[] TAKEN = {VERSION};
 
-  sealed interface Said permits Ask, Changes {}
+  sealed interface Body permits Subscribe, Changes {}
 
-  record Ask(long life) implements Said {}
+  record Subscribe(long life) implements Body {}
 
-  record Changes(long life, List<Changed> changes) implements Said {}
+  record Changes(long life, List<ChangedKeys> changes) implements Body {}
 
   /** Of one who tells. */
-  record Vouched(long life, long unbroken, Set<Long> unreached) {
-    boolean continues(Vouched before) { return before != null && life == before.life && unbroken == before.unbroken; }
+  record Continuity(long life, long unbroken, Set<Long> unreached) {
+    boolean continues(Continuity before) {
+      return before != null && life == before.life && unbroken == before.unbroken;
+    }
   }
 
   private TrackingWire() {}
@@ -55,12 +57,12 @@ final class TrackingWire {
   static byte[] ask(long life) { return begin(ASK).u64(life).toByteArray(); }
 
   /** @param self where the changes were made */
-  static byte[] changes(long life, List<Changed> changes, long self) {
+  static byte[] changes(long life, List<ChangedKeys> changes, long self) {
     ByteWriter out = begin(CHANGES).u64(life).varint(changes.size());
-    for (Changed each : changes) {
+    for (ChangedKeys each : changes) {
       Origin origin = each.origin();
       long store = origin == null ? 0 : origin.store() == 0 ? self : origin.store();
-      out.u8(each == Changed.PERHAPS ? PERHAPS : each.isAll() ? ALL : NAMES).u64(store)
+      out.u8(each == ChangedKeys.PERHAPS ? PERHAPS : each.isAll() ? ALL : NAMES).u64(store)
           .u64(origin == null ? 0 : origin.client());
       if (each.isAll()) continue;
       out.varint(each.names().size());
@@ -69,13 +71,13 @@ final class TrackingWire {
     return out.toByteArray();
   }
 
-  static byte[] vouched(Vouched now) {
+  static byte[] vouched(Continuity now) {
     ByteWriter out = new ByteWriter().u8(VERSION).u64(now.life).u64(now.unbroken).varint(now.unreached.size());
     for (long store : now.unreached) out.u64(store);
     return out.toByteArray();
   }
 
-  static Vouched vouched(byte[] answer) {
+  static Continuity vouched(byte[] answer) {
     ByteReader in = new ByteReader(answer);
     version(in);
     long life = in.u64();
@@ -83,16 +85,16 @@ final class TrackingWire {
     Set<Long> unreached = new HashSet<>();
     for (long left = count(in); left > 0; left--) unreached.add(in.u64());
     in.expectEnd();
-    return new Vouched(life, unbroken, unreached);
+    return new Continuity(life, unbroken, unreached);
   }
 
   /** @param self who reads it */
-  static Said read(byte[] payload, long self) {
+  static Body read(byte[] payload, long self) {
     ByteReader in = new ByteReader(payload, 1, payload.length - 1);
     version(in);
     int what = in.u8();
-    Said read = switch (what) {
-      case ASK -> new Ask(in.u64());
+    Body read = switch (what) {
+      case ASK -> new Subscribe(in.u64());
       case CHANGES -> new Changes(in.u64(), changes(in, self));
       default -> throw new MalformedBytes("unknown words about changed keys: " + what);
     };
@@ -100,17 +102,17 @@ final class TrackingWire {
     return read;
   }
 
-  private static List<Changed> changes(ByteReader in, long self) {
-    List<Changed> changes = new ArrayList<>();
+  private static List<ChangedKeys> changes(ByteReader in, long self) {
+    List<ChangedKeys> changes = new ArrayList<>();
     for (long left = count(in); left > 0; left--) {
       int form = in.u8();
       long store = in.u64();
       long client = in.u64();
       Origin origin = store == 0 ? null : new Origin(store == self ? 0 : store, client, null);
       changes.add(switch (form) {
-        case NAMES -> new Changed(origin, names(in));
-        case ALL -> Changed.all(origin);
-        case PERHAPS -> Changed.PERHAPS;
+        case NAMES -> new ChangedKeys(origin, names(in));
+        case ALL -> ChangedKeys.all(origin);
+        case PERHAPS -> ChangedKeys.PERHAPS;
         default -> throw new MalformedBytes("unknown form of a change: " + form);
       });
     }

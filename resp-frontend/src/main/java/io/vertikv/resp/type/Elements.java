@@ -2,7 +2,7 @@ package io.vertikv.resp.type;
 
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
-import io.vertikv.txn.Overlay;
+import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,8 +26,8 @@ import java.util.random.RandomGenerator;
  *
  * Element writes go to the transaction at once; the header, which holds the size, is its owner's to write.
  */
-final class Elements {
-  static final byte[] NO_VALUE = new byte[0];
+public final class Elements {
+  public static final byte[] NO_VALUE = new byte[0];
 
   private static final long POSITIONS = 1L << 32;
   private static final int FAIR_STEPS = 16;
@@ -59,30 +59,30 @@ final class Elements {
   }
 
   /** Those that a header of this key tells of. */
-  static Elements of(Tx tx, Key key, Header header, int valueAt) {
+  public static Elements of(Tx tx, Key key, Header header, int valueAt) {
     return new Elements(tx, key, header.generation(), header.size(), valueAt);
   }
 
   /** None yet, under a generation that nothing was ever written to. */
-  static Elements fresh(Tx tx, Key key, int valueAt) {
+  public static Elements fresh(Tx tx, Key key, int valueAt) {
     return new Elements(tx, key, tx.uniqueId(), 0, valueAt);
   }
 
-  long size() { return size; }
+  public long size() { return size; }
 
-  long generation() { return generation; }
+  public long generation() { return generation; }
 
   /** True when the header in the keyspace tells another size, or nothing of these elements at all. */
   boolean resized() {
     return resized;
   }
 
-  Header header(ValueType type, long expireAtMillis) {
+  public Header header(ValueType type, long expireAtMillis) {
     return Header.ofParts(type, Encoding.ELEMENTS, expireAtMillis, generation, size, NO_VALUE);
   }
 
   /** The element's record, or null. */
-  byte[] get(byte[] name) {
+  public byte[] get(byte[] name) {
     return tx.get(RedisKeys.element(key, generation, name));
   }
 
@@ -96,7 +96,7 @@ final class Elements {
   }
 
   /** Adds an element without a value; false when it is there already. */
-  boolean add(byte[] name) {
+  public boolean add(byte[] name) {
     byte[] element = RedisKeys.element(key, generation, name);
     if (tx.get(element) != null) return false;
     tx.put(element, NO_VALUE);
@@ -105,12 +105,12 @@ final class Elements {
   }
 
   /** Puts an element that is known to be new. */
-  void append(byte[] name, byte[] record) {
+  public void append(byte[] name, byte[] record) {
     tx.put(RedisKeys.element(key, generation, name), record);
     resize(1);
   }
 
-  boolean remove(byte[] name) {
+  public boolean remove(byte[] name) {
     byte[] element = RedisKeys.element(key, generation, name);
     if (tx.get(element) == null) return false;
     tx.delete(element);
@@ -128,30 +128,30 @@ final class Elements {
    * A removed element stays in the engine until that compacts, and walks step over it: in a queue there are soon thousands for each that lives. So after
    * many removals the living ones move to a new generation. Their positions, and so cursors, stay. For an owner with no other parts, before it writes its header.
    */
-  void shedDead() {
+  public void shedDead() {
     if (!worn) return;
     worn = false;
-    List<Overlay.Entry> living = new ArrayList<>();
+    List<OverlayCursor.Entry> living = new ArrayList<>();
     long bytes = 0;
     try (Cursor cursor = from(0)) {
       while (cursor.next()) {
-        Overlay.Entry element = new Overlay.Entry(cursor.key(), cursor.value());
+        OverlayCursor.Entry element = new OverlayCursor.Entry(cursor.key(), cursor.value());
         bytes += element.key().length + element.value().length;
         if (bytes > MOVED_BYTES_MAX) return;
         living.add(element);
       }
     }
     generation = tx.uniqueId();
-    for (Overlay.Entry each : living) tx.put(RedisKeys.moved(each.key(), key, key, generation), each.value());
+    for (OverlayCursor.Entry each : living) tx.put(RedisKeys.moved(each.key(), key, key, generation), each.value());
   }
 
   /** Puts another record in the place of an element's that is known to be there. */
-  void replace(byte[] name, byte[] record) {
+  public void replace(byte[] name, byte[] record) {
     tx.put(RedisKeys.element(key, generation, name), record);
   }
 
   /** Removes an element that is known to be there. */
-  void drop(byte[] name) {
+  public void drop(byte[] name) {
     tx.delete(RedisKeys.element(key, generation, name));
     resize(-1);
   }
@@ -161,7 +161,7 @@ final class Elements {
     resized = true;
   }
 
-  void each(Element.Visitor visitor) {
+  public void each(Element.Visitor visitor) {
     try (Cursor cursor = from(0)) {
       while (cursor.next()) visitor.element(name(cursor), value(cursor));
     }
@@ -174,7 +174,7 @@ final class Elements {
    * @param scanned 0 at the start, then what the last call returned
    * @return 0 when nothing is left
    */
-  long scan(long scanned, long count, Element.Visitor visitor) {
+  public long scan(long scanned, long count, Element.Visitor visitor) {
     if (Long.compareUnsigned(scanned, POSITIONS) >= 0) return 0;
     long shown = 0;
     long last = -1;
@@ -191,7 +191,7 @@ final class Elements {
   }
 
   /** A random element; there must be one. */
-  Element any(RandomGenerator random) {
+  public Element any(RandomGenerator random) {
     long skip = random.nextLong(Math.min(FAIR_STEPS, size));
     try (Cursor cursor = from(random.nextLong(POSITIONS))) {
       for (; cursor.next(); skip--) if (skip == 0) return element(cursor);
@@ -200,23 +200,23 @@ final class Elements {
   }
 
   /** So many different elements, at most {@link #size}. */
-  List<Element> distinct(int count, RandomGenerator random) {
-    if (count > size / SEEK_STEPS) return number(Draw.distinct(size, count, random));
+  public List<Element> distinct(int count, RandomGenerator random) {
+    if (count > size / SEEK_STEPS) return number(RandomIndices.distinct(size, count, random));
     Map<Slice, Element> chosen = LinkedHashMap.newLinkedHashMap(count);
     for (int misses = 0; chosen.size() < count;) {
       Element element = any(random);
       boolean again = chosen.putIfAbsent(element.name(), element) != null;
       // Only elements whose names were made to collide lie so badly that this does not end soon.
-      if (again && ++misses > count + SEEK_STEPS) return number(Draw.distinct(size, count, random));
+      if (again && ++misses > count + SEEK_STEPS) return number(RandomIndices.distinct(size, count, random));
     }
     return new ArrayList<>(chosen.values());
   }
 
   /** So many elements in any order, any of them any number of times; there must be one. */
-  List<Element> repeated(int count, RandomGenerator random) {
+  public List<Element> repeated(int count, RandomGenerator random) {
     if (count > size / SEEK_STEPS) {
-      List<Element> drawn = number(Draw.repeated(size, count, random));
-      Draw.shuffle(drawn, random);
+      List<Element> drawn = number(RandomIndices.repeated(size, count, random));
+      RandomIndices.shuffle(drawn, random);
       return drawn;
     }
     List<Element> drawn = new ArrayList<>(count);

@@ -1,5 +1,7 @@
 package io.vertikv.resp.type;
 
+import io.vertikv.resp.type.raw.RawEntry;
+import io.vertikv.resp.type.raw.RawKeys;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Tx;
 
@@ -12,7 +14,7 @@ public final class ExpirySweep {
   private ExpirySweep() {}
 
   /** Due reminders, earliest first. Reads only, until it has found enough. */
-  public static void find(Tx tx, Found<Reminder> found) {
+  public static void find(Tx tx, SweepBatch<Reminder> found) {
     try (Cursor due = found.behind() == null ? Reminder.expiring(tx) : found.behind().expiringBehind(tx)) {
       while (!found.isFull() && due.next()) {
         Reminder reminder = Reminder.of(due);
@@ -33,13 +35,13 @@ public final class ExpirySweep {
    *
    * @return true when more may be due already; what is in the hands of transactions stays, and there is no use in coming back at once
    */
-  public static boolean settle(Tx tx, Found<Reminder> found) {
+  public static boolean settle(Tx tx, SweepBatch<Reminder> found) {
     boolean all = true;
     long writtenBytes = 0;
     // An earlier run of this round may have come further.
     found.reach(found.behind());
     for (Reminder reminder : found.items()) {
-      if (Found.isEnough(writtenBytes)) return all;
+      if (SweepBatch.isEnough(writtenBytes)) return all;
       if (tx.isHeld(reminder.headerKey())) all = false;
       else if (reminder.isStale(tx)) tx.remind(reminder.headerKey(), reminder.dueMillis(), 0);
       else if (reminder.isOfExpired(tx)) {
@@ -63,7 +65,7 @@ public final class ExpirySweep {
    * @return true when more may be due already
    */
   public static boolean run(Tx tx, int remindersMax) {
-    Found<Reminder> found = new Found<>(remindersMax);
+    SweepBatch<Reminder> found = new SweepBatch<>(remindersMax);
     find(tx, found);
     return settle(tx, found);
   }

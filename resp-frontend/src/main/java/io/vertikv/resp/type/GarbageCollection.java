@@ -27,7 +27,7 @@ public final class GarbageCollection {
   }
 
   /** Keys to delete: parts first, a task only behind all of its parts. Reads only, until it has found enough. */
-  public static void find(Tx tx, Found<byte[]> found) {
+  public static void find(Tx tx, SweepBatch<byte[]> found) {
     byte[] behind = found.behind();
     byte[] begun = behind == null ? new byte[0] : RedisKeys.garbageOf(behind);
     try (Cursor tasks = tx.due(DUE_MILLIS, begun, DUE_MILLIS)) {
@@ -46,7 +46,7 @@ public final class GarbageCollection {
   }
 
   /** @return true when more may be left; where nobody may write now there is time later */
-  public static boolean delete(Tx tx, Found<byte[]> found) {
+  public static boolean delete(Tx tx, SweepBatch<byte[]> found) {
     found.reach(found.behind());
     if (found.isEmpty() || tx.isHeld(found.items().getFirst())) return false;
     for (byte[] key : found.items()) {
@@ -63,13 +63,13 @@ public final class GarbageCollection {
    * @return true when more may be left
    */
   public static boolean run(Tx tx, int keysMax) {
-    Found<byte[]> found = new Found<>(keysMax);
+    SweepBatch<byte[]> found = new SweepBatch<>(keysMax);
     find(tx, found);
     return delete(tx, found);
   }
 
   /** Where history is kept, what is deleted is written there. */
-  private static void collect(Tx tx, KeyRange parts, Found<byte[]> found) {
+  private static void collect(Tx tx, KeyRange parts, SweepBatch<byte[]> found) {
     if (found.isFull() || parts.isEmpty()) return;
     boolean moves = tx.keepsHistory();
     try (Cursor cursor = tx.scan(parts, Direction.FORWARD)) {

@@ -75,7 +75,7 @@ public final class KeyEntry {
   }
 
   /** Tells what a command has done to the value. One that has lost its last element is gone. */
-  void tell(EventKind kind, String what) {
+  public void tell(EventKind kind, String what) {
     kind.tell(tx, what, key);
     if (live == null) EventKind.GENERIC.tell(tx, "del", key);
   }

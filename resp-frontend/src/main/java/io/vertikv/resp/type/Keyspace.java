@@ -1,5 +1,6 @@
 package io.vertikv.resp.type;
 
+import io.vertikv.resp.type.raw.RawKeys;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Tx;

@@ -42,7 +42,7 @@ public final class Packed {
   }
 
   /** The elements in a part of a record that is not a header. */
-  static Packed in(byte[] bytes, int offset, int length) {
+  public static Packed in(byte[] bytes, int offset, int length) {
     return new Packed(bytes, offset, length);
   }
 

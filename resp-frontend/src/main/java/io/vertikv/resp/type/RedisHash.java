@@ -164,14 +164,14 @@ public final class RedisHash {
   public List<Element> distinct(long count, RandomGenerator random) {
     int wanted = Math.toIntExact(Math.min(count, size()));
     if (elements != null) return elements.distinct(wanted, random);
-    return numbers(Draw.distinct(size(), wanted, random));
+    return numbers(RandomIndices.distinct(size(), wanted, random));
   }
 
   /** So many fields, any of them any number of times; there must be one. */
   public List<Element> repeated(int count, RandomGenerator random) {
     if (elements != null) return elements.repeated(count, random);
-    List<Element> drawn = numbers(Draw.repeated(size(), count, random));
-    Draw.shuffle(drawn, random);
+    List<Element> drawn = numbers(RandomIndices.repeated(size(), count, random));
+    RandomIndices.shuffle(drawn, random);
     return drawn;
   }
 

@@ -32,7 +32,7 @@ import java.util.Arrays;
 public final class RedisKeys {
   private static final byte DATA = 'd';
   private static final byte META = 'm';
-  static final byte HEADER = 0;
+  public static final byte HEADER = 0;
   private static final byte ELEMENT = 1;
   private static final byte SCORES = 2;
   private static final byte RANKS = 3;
@@ -99,7 +99,7 @@ public final class RedisKeys {
   }
 
   /** Where a member with a score lies. */
-  static byte[] place(double score, byte[] member) {
+  public static byte[] place(double score, byte[] member) {
     byte[] bytes = new byte[8 + member.length];
     putLong(bytes, 0, OrderedBytes.orderedDouble(score));
     System.arraycopy(member, 0, bytes, 8, member.length);
@@ -107,7 +107,7 @@ public final class RedisKeys {
   }
 
   /** The members by score from a place on, which is in the key. */
-  static byte[] scoreBlock(Key key, long generation, byte[] lower) {
+  public static byte[] scoreBlock(Key key, long generation, byte[] lower) {
     int prefix = key.header().length - 1;
     byte[] bytes = Arrays.copyOf(key.header(), prefix + 1 + GENERATION + lower.length);
     bytes[prefix] = SCORES;
@@ -117,7 +117,7 @@ public final class RedisKeys {
   }
 
   /** One of the two records of a rank node: its bounds, part 0, or its counts, part 1. */
-  static byte[] rankNode(Key key, long generation, int level, boolean counts, byte[] lower) {
+  public static byte[] rankNode(Key key, long generation, int level, boolean counts, byte[] lower) {
     int prefix = key.header().length - 1;
     byte[] bytes = Arrays.copyOf(key.header(), prefix + 1 + GENERATION + 2 + lower.length);
     bytes[prefix] = RANKS;
@@ -129,7 +129,7 @@ public final class RedisKeys {
   }
 
   /** All rank nodes of one generation. */
-  static KeyRange ranks(Key key, long generation) {
+  public static KeyRange ranks(Key key, long generation) {
     return part(key, RANKS, generation);
   }
 

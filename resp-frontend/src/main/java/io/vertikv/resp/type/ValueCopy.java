@@ -1,6 +1,7 @@
 package io.vertikv.resp.type;
 
 import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.type.string.RedisString;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;

@@ -1,5 +1,8 @@
 package io.vertikv.resp.type;
 
+import io.vertikv.resp.type.list.ListBlock;
+import io.vertikv.resp.type.string.Segments;
+import io.vertikv.resp.type.zset.RankTree;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;

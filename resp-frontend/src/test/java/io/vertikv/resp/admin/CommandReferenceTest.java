@@ -3,7 +3,7 @@ package io.vertikv.resp.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.vertikv.resp.command.Command;
+import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.server.TestServer;
 import java.io.IOException;
@@ -26,14 +26,14 @@ class CommandReferenceTest {
   @Test
   void everyCommandIsDocumented() {
     List<String> silent = new ArrayList<>();
-    for (Command command : TestServer.table().all()) {
+    for (CommandSpec command : TestServer.table().all()) {
       note(command, "", silent);
-      for (Command sub : command.subcommands()) note(sub, command.name() + " ", silent);
+      for (CommandSpec sub : command.subcommands()) note(sub, command.name() + " ", silent);
     }
     assertEquals(List.of(), silent);
   }
 
-  private static void note(Command command, String container, List<String> silent) {
+  private static void note(CommandSpec command, String container, List<String> silent) {
     if (command.doc().summary().isEmpty() || command.doc().complexity().isEmpty())
       silent.add(container + command.name());
   }
@@ -42,7 +42,7 @@ class CommandReferenceTest {
   void hintsAndTableAgreeOnWhereKeysAre() {
     CommandHints hints = CommandHints.load();
     List<String> differing = new ArrayList<>();
-    for (Command command : TestServer.table().all()) {
+    for (CommandSpec command : TestServer.table().all()) {
       List<KeySpec> specs = hints.of(CommandDescription.name(null, command)).keySpecs();
       Keys keys = command.keys();
       boolean has = keys.first() != 0 || keys.movable();

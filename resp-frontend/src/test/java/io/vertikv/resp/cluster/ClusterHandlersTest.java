@@ -9,7 +9,7 @@ import io.netty.buffer.Unpooled;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.cluster.ClusterMap.Range;
 import io.vertikv.resp.protocol.RespEncoder;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.script.RespText;
 import io.vertikv.resp.server.TestServer;
 import io.vertikv.resp.server.Wire;
@@ -34,7 +34,7 @@ class ClusterHandlersTest {
     return map(new Range(0, 16383, leader, List.of(1L, 2L, 3L).stream().filter(store -> store != leader).toList()));
   }
 
-  private static String shown(Reply reply, int version) throws IOException {
+  private static String shown(RespReply reply, int version) throws IOException {
     ByteBuf bytes = Unpooled.buffer();
     RespEncoder.write(reply, version, bytes);
     return String.join("\n", RespText.read(new ByteBufInputStream(bytes)));
@@ -45,7 +45,7 @@ class ClusterHandlersTest {
     assertEquals(A + " 10.0.0.1:6379@16379 myself,slave " + B + " 0 0 4 connected\n"
         + B + " 10.0.0.2:6379@16379 master - 0 0 4 connected 0-16383\n"
         + C + " three.example:6379@16379,three.example slave " + B + " 0 0 4 connected\n",
-        ClusterText.nodes(oneRegion(2), false, Reader.ANYBODY));
+        ClusterText.nodes(oneRegion(2), false, ClientView.ANYBODY));
   }
 
   @Test
@@ -65,16 +65,16 @@ class ClusterHandlersTest {
                        2) (integer) 6379
                        3) "%s"
                        4) (empty array)""".formatted(B, A, C),
-        shown(ShardReplies.slots(oneRegion(2), false, Reader.ANYBODY), 2));
-    assertTrue(shown(ShardReplies.slots(oneRegion(2), false, Reader.ANYBODY), 3).contains("4) (empty hash)"));
+        shown(ShardReplies.slots(oneRegion(2), false, ClientView.ANYBODY), 2));
+    assertTrue(shown(ShardReplies.slots(oneRegion(2), false, ClientView.ANYBODY), 3).contains("4) (empty hash)"));
   }
 
   @Test
   void whoComesOverTlsIsToldThatPortWhereThereIsOne() throws IOException {
-    String slots = shown(ShardReplies.slots(oneRegion(2), true, Reader.ANYBODY), 2);
+    String slots = shown(ShardReplies.slots(oneRegion(2), true, ClientView.ANYBODY), 2);
     assertEquals(2, slots.split("6380", -1).length - 1, slots);
     assertEquals(1, slots.split("6379", -1).length - 1, slots);
-    assertTrue(ClusterText.nodes(oneRegion(2), true, Reader.ANYBODY).contains(B + " 10.0.0.2:6380@16379 "));
+    assertTrue(ClusterText.nodes(oneRegion(2), true, ClientView.ANYBODY).contains(B + " 10.0.0.2:6380@16379 "));
   }
 
   @Test
@@ -112,8 +112,9 @@ class ClusterHandlersTest {
   @Test
   void whileNoLeaderIsKnownThisNodeStandsForIt() throws IOException {
     ClusterMap map = oneRegion(ClusterMap.NOBODY);
-    assertTrue(ClusterText.nodes(map, false, Reader.ANYBODY).contains(" myself,master - 0 0 4 connected 0-16383\n"));
-    assertTrue(shown(ShardReplies.slots(map, false, Reader.ANYBODY), 2).contains("3) 1) \"10.0.0.1\""));
+    assertTrue(
+        ClusterText.nodes(map, false, ClientView.ANYBODY).contains(" myself,master - 0 0 4 connected 0-16383\n"));
+    assertTrue(shown(ShardReplies.slots(map, false, ClientView.ANYBODY), 2).contains("3) 1) \"10.0.0.1\""));
     String info = ClusterText.info(map);
     assertTrue(info.startsWith("cluster_state:fail\r\ncluster_slots_assigned:16384\r\ncluster_slots_ok:0\r\n"), info);
     assertTrue(info.contains("cluster_slots_fail:16384\r\n"), info);
@@ -125,21 +126,21 @@ class ClusterHandlersTest {
     ClusterMap follows = new ClusterMap(4, 1, List.of(ONE, TWO, silent),
         List.of(new Range(0, 16383, 2, List.of(1L, 3L))));
     assertTrue(
-        ClusterText.nodes(follows, false, Reader.ANYBODY).contains(" slave,fail? " + B + " 0 0 4 disconnected\n"));
-    assertTrue(!shown(ShardReplies.slots(follows, false, Reader.ANYBODY), 2).contains("10.0.0.3"));
+        ClusterText.nodes(follows, false, ClientView.ANYBODY).contains(" slave,fail? " + B + " 0 0 4 disconnected\n"));
+    assertTrue(!shown(ShardReplies.slots(follows, false, ClientView.ANYBODY), 2).contains("10.0.0.3"));
     assertTrue(shown(ShardReplies.shards(follows), 2).contains("\"fail\""));
     ClusterMap leads = new ClusterMap(4, 1, List.of(ONE, TWO, silent),
         List.of(new Range(0, 16383, 3, List.of(1L, 2L))));
     assertTrue(ClusterText.info(leads).contains("cluster_state:ok\r\n"));
     assertTrue(ClusterText.info(leads).contains("cluster_slots_pfail:16384\r\n"));
-    assertTrue(shown(ShardReplies.slots(leads, false, Reader.ANYBODY), 2).contains("3) 1) \"10.0.0.3\""));
+    assertTrue(shown(ShardReplies.slots(leads, false, ClientView.ANYBODY), 2).contains("3) 1) \"10.0.0.3\""));
   }
 
   @Test
   void manyRegionsMakeEveryLeaderAMasterAndGapsAreNotAssigned() {
     ClusterMap map = map(new Range(0, 99, 1, List.of(2L, 3L)), new Range(100, 100, 2, List.of(1L, 3L)),
         new Range(200, 16383, 1, List.of(2L, 3L)));
-    String nodes = ClusterText.nodes(map, false, Reader.ANYBODY);
+    String nodes = ClusterText.nodes(map, false, ClientView.ANYBODY);
     assertTrue(nodes.contains(" myself,master - 0 0 4 connected 0-99 200-16383\n"), nodes);
     assertTrue(nodes.contains(" master - 0 0 4 connected 100\n"), nodes);
     assertTrue(nodes.contains(" slave " + A + " 0 0 4 connected\n"), nodes);
@@ -158,7 +159,7 @@ class ClusterHandlersTest {
 
   @Test
   void nodeRedisIsToldOfNoNodeThatIsBothMasterAndReplica() throws IOException {
-    String slots = shown(ShardReplies.slots(mixed(), false, Reader.NODE_REDIS), 2);
+    String slots = shown(ShardReplies.slots(mixed(), false, ClientView.NODE_REDIS), 2);
     for (String master : List.of("10.0.0.1", "10.0.0.2", "three.example"))
       assertEquals(2, slots.split(master, -1).length, slots);
     assertTrue(slots.contains("4) 1) \"10.0.0.4\""), slots);
@@ -166,8 +167,8 @@ class ClusterHandlersTest {
 
   @Test
   void lettuceFindsReplicasOfEveryMasterInTheListOfNodes() {
-    String nodes = ClusterText.nodes(mixed(), false, Reader.LETTUCE);
-    assertTrue(nodes.startsWith(ClusterText.nodes(mixed(), false, Reader.ANYBODY)), nodes);
+    String nodes = ClusterText.nodes(mixed(), false, ClientView.LETTUCE);
+    assertTrue(nodes.startsWith(ClusterText.nodes(mixed(), false, ClientView.ANYBODY)), nodes);
     List<String> more = nodes.lines().skip(4).toList();
     String ofOne = "a".repeat(20);
     assertEquals(List.of(
@@ -208,7 +209,7 @@ class ClusterHandlersTest {
   @Test
   void aNodeThatHoldsNothingIsAMasterWithoutSlots() {
     ClusterMap map = map(new Range(0, 16383, 2, List.of(1L)));
-    assertTrue(ClusterText.nodes(map, false, Reader.ANYBODY).endsWith(" master - 0 0 4 connected\n"));
+    assertTrue(ClusterText.nodes(map, false, ClientView.ANYBODY).endsWith(" master - 0 0 4 connected\n"));
     assertEquals(2, Shard.of(map).size());
   }
 

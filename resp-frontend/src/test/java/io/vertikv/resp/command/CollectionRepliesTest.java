@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.vertikv.resp.command.collection.ListCommands;
+import io.vertikv.resp.command.collection.SortedSetCommands;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.script.MemoryTx;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -89,13 +91,13 @@ class CollectionRepliesTest {
     return out.toString(StandardCharsets.ISO_8859_1).strip().replace("\r\n", " ");
   }
 
-  private Reply run(String command) {
+  private RespReply run(String command) {
     Args args = Args.of(0,
         Arrays.stream(command.split(" ")).map(w -> w.getBytes(StandardCharsets.ISO_8859_1)).toArray(byte[][]::new));
     try {
       return COMMANDS.find(args).handler().run(tx, args);
     } catch (CommandError error) {
-      return Reply.error(error.text());
+      return RespReply.error(error.text());
     }
   }
 }

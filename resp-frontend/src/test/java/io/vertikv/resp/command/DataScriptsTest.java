@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Sessions with data, without a server: what is stored beneath can be looked at when they have ended. */
-class DataScriptsTest {
-  static final CommandTable COMMANDS = new CommandTable(DataCommands.TABLE);
+public class DataScriptsTest {
+  public static final CommandTable COMMANDS = new CommandTable(DataCommands.TABLE);
 
   static Stream<Path> sessions() {
     return Stream.of("string", "bitmap", "generic", "sort", "hash", "set", "list", "zset", "dump", "raw")

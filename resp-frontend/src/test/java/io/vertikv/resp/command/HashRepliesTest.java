@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertikv.resp.protocol.RespEncoder;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.type.Encoding;
 import io.vertikv.resp.type.Header;
@@ -94,9 +94,9 @@ class HashRepliesTest {
     Set<String> shown = new HashSet<>();
     String cursor = "0";
     do {
-      List<Reply> reply = ((Reply.Array) run(command.formatted(cursor))).items();
+      List<RespReply> reply = ((RespReply.Array) run(command.formatted(cursor))).items();
       cursor = text(reply.getFirst());
-      List<Reply> items = ((Reply.Array) reply.get(1)).items();
+      List<RespReply> items = ((RespReply.Array) reply.get(1)).items();
       for (int i = 0; i < items.size(); i += step) {
         assertTrue(shown.add(text(items.get(i))));
         if (step == 2) assertEquals(text(items.get(i)).replace('f', 'v'), text(items.get(i + 1)));
@@ -105,8 +105,8 @@ class HashRepliesTest {
     return shown.size();
   }
 
-  private static String text(Reply reply) {
-    Reply.Bulk bulk = (Reply.Bulk) reply;
+  private static String text(RespReply reply) {
+    RespReply.Bulk bulk = (RespReply.Bulk) reply;
     return new String(bulk.array(), bulk.offset(), bulk.length(), StandardCharsets.ISO_8859_1);
   }
 
@@ -129,14 +129,14 @@ class HashRepliesTest {
     return out.toString(StandardCharsets.ISO_8859_1).strip().replace("\r\n", " ");
   }
 
-  private Reply run(String command) {
+  private RespReply run(String command) {
     byte[][] words = Arrays.stream(command.split(" ")).map(w -> w.getBytes(StandardCharsets.ISO_8859_1))
         .toArray(byte[][]::new);
     Args args = Args.of(0, words);
     try {
       return DataScriptsTest.COMMANDS.find(args).handler().run(tx, args);
     } catch (io.vertikv.resp.reply.CommandError error) {
-      return Reply.error(error.text());
+      return RespReply.error(error.text());
     }
   }
 }

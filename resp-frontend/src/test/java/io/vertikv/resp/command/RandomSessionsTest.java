@@ -2,6 +2,10 @@ package io.vertikv.resp.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.vertikv.resp.command.collection.ListCommands;
+import io.vertikv.resp.command.collection.SetCommands;
+import io.vertikv.resp.command.collection.SortedSetCommands;
+import io.vertikv.resp.command.generic.GenericCommands;
 import io.vertikv.resp.script.TableTarget;
 import io.vertikv.resp.script.TcpTarget;
 import io.vertikv.resp.type.StoredParts;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.script.MemoryTx;
+import io.vertikv.resp.type.DatabaseNumbers;
 import io.vertikv.resp.type.Keyspace;
-import io.vertikv.resp.type.StoredNumbers;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import java.nio.charset.StandardCharsets;
@@ -89,12 +89,12 @@ class LibrariesTest {
     StoredLibraries here = new StoredLibraries();
     here.change(tx, Libraries.NONE.with(library("a", "f")));
     Keyspace.clearAll(tx, 16);
-    StoredNumbers.swap(tx, 0, 1);
+    DatabaseNumbers.swap(tx, 0, 1);
     assertEquals(1, new StoredLibraries().at(tx).functionCount());
     Bytes settled = tx.settings().content();
     here.change(tx, Libraries.NONE);
     assertNotEquals(settled, tx.settings().content());
     assertEquals(0, tx.data().size());
-    assertArrayEquals(new int[]{1, 0}, StoredNumbers.of(tx.settings()).toArray());
+    assertArrayEquals(new int[]{1, 0}, DatabaseNumbers.of(tx.settings()).toArray());
   }
 }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.pubsub.Stores.Ear;
 import io.vertikv.resp.pubsub.Stores.Store;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Messages go to the stores that want them, once, in order; and what a broken link has lost of wishes is told again. */
+/** Messages go to the stores that want them, once, in order; and what a broken link has lost of interests is told again. */
 class ClusterChannelsTest {
   private final Stores stores = new Stores(3);
   private final Ear ear = new Ear();
@@ -94,7 +94,7 @@ class ClusterChannelsTest {
     Store many = stores.store(1);
     String name = "x".repeat(1 << 20);
     List<Bytes> names = new ArrayList<>();
-    for (int i = 0; i <= OwnWishes.WEIGHT_MAX >> 20; i++) names.add(Bytes.utf8(name + i));
+    for (int i = 0; i <= LocalInterests.WEIGHT_MAX >> 20; i++) names.add(Bytes.utf8(name + i));
     for (Bytes each : names) many.loop.subscribe(ChannelKind.CHANNEL, each, ear);
     stores.run();
     int before = stores.requests;
@@ -195,11 +195,11 @@ class ClusterChannelsTest {
 
   @Test
   void requestsLookLikeThis() {
-    Wish wish = new Wish(ChannelKind.PATTERN, Bytes.utf8("a*"));
+    ChannelInterest interest = new ChannelInterest(ChannelKind.PATTERN, Bytes.utf8("a*"));
     assertEquals("0c01010000000000000007000000000000000101010101" + "02612a",
-        hex(PubSubWire.wishes(7, 1, PubSubWire.CHANGES, List.of(wish), any -> true)));
+        hex(PubSubWire.interests(7, 1, PubSubWire.CHANGES, List.of(interest), any -> true)));
     Publication publication = new Publication(ChannelKind.SHARD, Bytes.utf8("ab"),
-        new Reply.Bulk(new byte[]{1, 2, 3}, 1, 2));
+        new RespReply.Bulk(new byte[]{1, 2, 3}, 1, 2));
     publication.encode();
     byte[] messages = PubSubWire.messages(7, 3, 1, List.of(publication));
     assertEquals("0c0102000000000000000700030000000000000001" + "0102" + "026162" + "020203", hex(messages));

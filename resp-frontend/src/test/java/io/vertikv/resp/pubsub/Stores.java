@@ -2,7 +2,7 @@ package io.vertikv.resp.pubsub;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.server.TaskLoop;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Loop;
@@ -76,7 +76,7 @@ final class Stores {
 
     long publish(ChannelKind kind, String channel, String text) {
       byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-      return loop.publish(new Publication(kind, Bytes.utf8(channel), new Reply.Bulk(bytes, 0, bytes.length)), null);
+      return loop.publish(new Publication(kind, Bytes.utf8(channel), new RespReply.Bulk(bytes, 0, bytes.length)), null);
     }
   }
 

@@ -14,29 +14,30 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ReplyCodecTest {
-  private static final Reply.Push PUSH = new Reply.Push(List.of(Reply.bulk("p")));
+  private static final RespReply.Push PUSH = new RespReply.Push(List.of(RespReply.bulk("p")));
   /** One of every kind. */
-  private static final Map<String, Reply> GOLDEN = Map.ofEntries(
-      Map.entry("01026f6b", Reply.simple("ok")),
-      Map.entry("0203455252", Reply.error("ERR")),
-      Map.entry("03fffffffffffffffe", Reply.integer(-2)),
-      Map.entry("04020062", new Reply.Bulk(new byte[]{9, 0, 'b', 9}, 1, 2)),
-      Map.entry("05", Reply.NIL),
-      Map.entry("06", Reply.NIL_ARRAY),
-      Map.entry("07023432", new Reply.BigNumber("42")),
-      Map.entry("083ff8000000000000", Reply.decimal(1.5)),
-      Map.entry("09", new Reply.Bool(false)),
-      Map.entry("0a", new Reply.Bool(true)),
-      Map.entry("0b020506", Reply.array(Reply.NIL, Reply.NIL_ARRAY)),
-      Map.entry("0c02050a", Reply.map(List.of(Reply.NIL, new Reply.Bool(true)))),
-      Map.entry("0d020509", Reply.pairs(List.of(Reply.NIL, new Reply.Bool(false)))),
-      Map.entry("0e0105", Reply.set(List.of(Reply.NIL))),
+  private static final Map<String, RespReply> GOLDEN = Map.ofEntries(
+      Map.entry("01026f6b", RespReply.simple("ok")),
+      Map.entry("0203455252", RespReply.error("ERR")),
+      Map.entry("03fffffffffffffffe", RespReply.integer(-2)),
+      Map.entry("04020062", new RespReply.Bulk(new byte[]{9, 0, 'b', 9}, 1, 2)),
+      Map.entry("05", RespReply.NIL),
+      Map.entry("06", RespReply.NIL_ARRAY),
+      Map.entry("07023432", new RespReply.BigNumber("42")),
+      Map.entry("083ff8000000000000", RespReply.decimal(1.5)),
+      Map.entry("09", new RespReply.Bool(false)),
+      Map.entry("0a", new RespReply.Bool(true)),
+      Map.entry("0b020506", RespReply.array(RespReply.NIL, RespReply.NIL_ARRAY)),
+      Map.entry("0c02050a", RespReply.map(List.of(RespReply.NIL, new RespReply.Bool(true)))),
+      Map.entry("0d020509", RespReply.pairs(List.of(RespReply.NIL, new RespReply.Bool(false)))),
+      Map.entry("0e0105", RespReply.set(List.of(RespReply.NIL))),
       Map.entry("0f01040170", PUSH),
-      Map.entry("10037478740176", new Reply.Verbatim("txt", new byte[]{'v'})),
-      Map.entry("1102050a06", new Reply.Attributed(List.of(Reply.NIL, new Reply.Bool(true)), Reply.NIL_ARRAY)),
-      Map.entry("120f0104017005", new Reply.After(PUSH, Reply.NIL)));
+      Map.entry("10037478740176", new RespReply.Verbatim("txt", new byte[]{'v'})),
+      Map.entry("1102050a06",
+          new RespReply.Attributed(List.of(RespReply.NIL, new RespReply.Bool(true)), RespReply.NIL_ARRAY)),
+      Map.entry("120f0104017005", new RespReply.After(PUSH, RespReply.NIL)));
 
-  private static byte[] bytes(Reply reply) {
+  private static byte[] bytes(RespReply reply) {
     ByteWriter out = new ByteWriter();
     ReplyCodec.write(reply, out);
     return out.toByteArray();
@@ -51,13 +52,13 @@ class ReplyCodecTest {
       in.expectEnd();
     });
     // Several replies to one command are the front end's, and never travel.
-    assertEquals(Reply.class.getPermittedSubclasses().length - 1, GOLDEN.values().stream().map(Reply::getClass)
+    assertEquals(RespReply.class.getPermittedSubclasses().length - 1, GOLDEN.values().stream().map(RespReply::getClass)
         .distinct().count(), "a kind of reply is missing here");
   }
 
   @Test
   void everyCutIsNoticed() {
-    byte[] whole = bytes(Reply.array(List.copyOf(GOLDEN.values())));
+    byte[] whole = bytes(RespReply.array(List.copyOf(GOLDEN.values())));
     for (int length = 0; length < whole.length; length++) {
       byte[] part = Arrays.copyOf(whole, length);
       assertThrows(MalformedBytes.class, () -> ReplyCodec.read(new ByteReader(part)), "cut at " + length);
@@ -66,10 +67,10 @@ class ReplyCodecTest {
 
   @Test
   void nothingNestsWithoutEnd() {
-    Reply deep = Reply.NIL;
-    for (int i = 1; i < ReplyCodec.DEPTH_MAX; i++) deep = Reply.array(deep);
+    RespReply deep = RespReply.NIL;
+    for (int i = 1; i < ReplyCodec.DEPTH_MAX; i++) deep = RespReply.array(deep);
     bytes(deep);
-    Reply tooDeep = Reply.array(deep);
+    RespReply tooDeep = RespReply.array(deep);
     assertThrows(IllegalArgumentException.class, () -> bytes(tooDeep));
     byte[] hostile = new byte[10_000];
     for (int i = 0; i < hostile.length; i++) hostile[i] = (byte) (i % 2 == 0 ? 11 : 1);

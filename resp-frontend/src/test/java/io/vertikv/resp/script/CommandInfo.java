@@ -1,6 +1,6 @@
 package io.vertikv.resp.script;
 
-import io.vertikv.resp.command.Command;
+import io.vertikv.resp.command.CommandSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,11 +21,11 @@ public final class CommandInfo {
   private CommandInfo() {}
 
   /** By name, as {@code config|get}; without those that the server does not know. */
-  public static SortedMap<String, String> of(Collection<Command> table, ScriptTarget server) throws IOException {
+  public static SortedMap<String, String> of(Collection<CommandSpec> table, ScriptTarget server) throws IOException {
     SortedMap<String, String> all = new TreeMap<>();
-    for (Command command : table) {
+    for (CommandSpec command : table) {
       put(command.name(), server, all);
-      for (Command sub : command.subcommands()) put(command.name() + "|" + sub.name(), server, all);
+      for (CommandSpec sub : command.subcommands()) put(command.name() + "|" + sub.name(), server, all);
     }
     return all;
   }

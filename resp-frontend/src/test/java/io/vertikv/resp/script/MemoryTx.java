@@ -2,16 +2,16 @@ package io.vertikv.resp.script;
 
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.AccessCounts;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Participant;
-import io.vertikv.txn.Settings;
-import io.vertikv.txn.Tally;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Origin;
-import io.vertikv.txn.region.Waiter;
+import io.vertikv.txn.region.wait.Waiter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -34,12 +34,12 @@ public final class MemoryTx implements Tx {
   private final RandomGenerator random = new Random(42);
   private long nowMillis = 1_700_000_000_000L;
   private long uniqueId = 1000;
-  private final Tally tally = new Tally();
+  private final AccessCounts tally = new AccessCounts();
   private final List<Runnable> following = new ArrayList<>();
   private final List<byte[]> written = new ArrayList<>();
   private final List<KeyRange> deleted = new ArrayList<>();
   private long writes;
-  private Settings settings = Settings.NONE;
+  private SharedSettings settings = SharedSettings.NONE;
   private byte[] held;
   private boolean awaits;
 
@@ -72,7 +72,7 @@ public final class MemoryTx implements Tx {
   }
 
   @Override
-  public Tally tally() { return tally; }
+  public AccessCounts tally() { return tally; }
 
   /** Somebody has the unit that begins with this key in hand; null: nobody has any. */
   public void hold(byte[] unit) {
@@ -286,11 +286,11 @@ public final class MemoryTx implements Tx {
   }
 
   @Override
-  public Settings settings() { return settings; }
+  public SharedSettings settings() { return settings; }
 
   @Override
-  public void settle(Settings next) {
-    Settings before = settings;
+  public void settle(SharedSettings next) {
+    SharedSettings before = settings;
     settings = next;
     undo.add(() -> settings = before);
   }

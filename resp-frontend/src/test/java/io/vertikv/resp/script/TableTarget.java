@@ -4,11 +4,11 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufInputStream;
 import io.netty.buffer.Unpooled;
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Command;
+import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -35,15 +35,15 @@ public final class TableTarget implements ScriptTarget {
   @Override
   public List<String> receive(int client) { throw new UnsupportedOperationException("every command is answered once"); }
 
-  private Reply run(int client, List<byte[]> arguments) {
+  private RespReply run(int client, List<byte[]> arguments) {
     Args args = Args.of(databases.getOrDefault(client, 0), arguments.toArray(byte[][]::new));
     if (args.is(0, "SELECT")) {
       databases.put(client, (int) args.integer(1));
-      return Reply.OK;
+      return RespReply.OK;
     }
     if (args.is(0, "DEBUG") && args.is(1, "SLEEP")) {
       tx.advance((long) (args.decimal(2) * 1000));
-      return Reply.OK;
+      return RespReply.OK;
     }
     if (args.is(0, "FLUSHALL") && table.find(args) == null) {
       tx.deleteRange(io.vertikv.store.bytes.KeyRange.ALL);
@@ -52,20 +52,21 @@ public final class TableTarget implements ScriptTarget {
         tx.count(2 * db + 1, -tx.counter(2 * db + 1));
       }
       tx.reminders().clear();
-      return Reply.OK;
+      return RespReply.OK;
     }
-    Command command = table.find(args);
-    if (command == null) return Reply.error("ERR unknown command '" + args.text(0) + "', with args beginning with: ");
+    CommandSpec command = table.find(args);
+    if (command == null)
+      return RespReply.error("ERR unknown command '" + args.text(0) + "', with args beginning with: ");
     if (!command.accepts(args.count())) {
       String name = command.name().toLowerCase(Locale.ROOT);
-      return Reply.error("ERR wrong number of arguments for '" + name + "' command");
+      return RespReply.error("ERR wrong number of arguments for '" + name + "' command");
     }
     int savepoint = tx.savepoint();
     try {
       return command.handler().run(tx, args);
     } catch (CommandError error) {
       tx.rollbackTo(savepoint);
-      return Reply.error(error.text());
+      return RespReply.error(error.text());
     }
   }
 

@@ -1,13 +1,13 @@
 package io.vertikv.resp.server;
 
-import io.vertikv.resp.command.Command;
+import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.command.ConnectionCommands;
 import io.vertikv.resp.command.DataCommands;
 import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.command.TransactionCommands;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.session.SessionCommand;
@@ -38,12 +38,12 @@ public final class BenchServer {
   private BenchServer() {}
 
   public static void main(String[] arguments) {
-    List<Command> commands = new ArrayList<>(ConnectionCommands.TABLE);
+    List<CommandSpec> commands = new ArrayList<>(ConnectionCommands.TABLE);
     commands.addAll(TransactionCommands.TABLE);
     commands.addAll(DataCommands.TABLE);
     SessionCommand none = (session, args) -> { throw CommandError.SYNTAX; };
-    SessionCommand config = (session, args) -> Reply.EMPTY_ARRAY;
-    commands.add(Command.session("CONFIG", -2));
+    SessionCommand config = (session, args) -> RespReply.EMPTY_ARRAY;
+    commands.add(CommandSpec.session("CONFIG", -2));
     FrontEnd frontEnd = new FrontEnd(RespConfig.defaults().listeningOn("127.0.0.1", Integer.parseInt(arguments[0])),
         new CommandTable(commands), Map.of("INFO", none, "DEBUG", none, "CONFIG", config), new Databases());
     Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));

@@ -6,19 +6,19 @@ import io.vertikv.resp.type.RedisUnits;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.coordinate.Coordinator;
-import io.vertikv.txn.coordinate.ReadMoments;
+import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.coordinate.TransactionCounters;
 import io.vertikv.txn.region.CommittedChanges;
-import io.vertikv.txn.region.CopiesPending;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
-import io.vertikv.txn.region.RequestId;
-import io.vertikv.txn.region.Waiting;
+import io.vertikv.txn.region.ReplicationWaitHandle;
+import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
-import io.vertikv.txn.route.RouteCache;
+import io.vertikv.txn.region.once.RequestId;
+import io.vertikv.txn.route.cache.RouteCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -65,7 +65,7 @@ public final class MemoryGateway {
   }
 
   /** An operation that waits until somebody writes what it wants. */
-  private final class Stay implements Waiting {
+  private final class Stay implements WaitHandle {
     private final WaitingOperation operation;
     private final Loop loop;
 
@@ -139,8 +139,9 @@ public final class MemoryGateway {
     /** The real one. Nothing is held here while it commits, so it gets a door that does everything at once. */
     @Override
     public OpenTransaction begin() {
-      return new Coordinator(new Coordinator.Ground(loop, new Door(loop, 0), new RouteCache(), RedisUnits.INSTANCE,
-          told -> told.accept(Timestamps.of(loop.wallMillis(), 0)), new ReadMoments(), ClusterVersion.newest()), random,
+      return new Coordinator(new Coordinator.Environment(loop, new Door(loop, 0), new RouteCache(), RedisUnits.INSTANCE,
+          told -> told.accept(Timestamps.of(loop.wallMillis(), 0)), new ReadTimestamps(), ClusterVersion.newest()),
+          random,
           PATIENCE_NANOS,
           new TransactionCounters())
           .begin();
@@ -150,7 +151,7 @@ public final class MemoryGateway {
     public void submit(RegionOperation operation) { waiting.add(operation); }
 
     @Override
-    public Waiting await(WaitingOperation operation) {
+    public WaitHandle await(WaitingOperation operation) {
       Stay stay = new Stay(operation, loop);
       oneAtATime.lock();
       try {
@@ -164,8 +165,8 @@ public final class MemoryGateway {
 
     /** There is no other store. */
     @Override
-    public CopiesPending awaitCopies(Lane lane, int wanted, IntConsumer told) {
-      return new CopiesPending() {
+    public ReplicationWaitHandle awaitCopies(Lane lane, int wanted, IntConsumer told) {
+      return new ReplicationWaitHandle() {
         @Override
         public void withdraw() { loop.execute(() -> told.accept(1)); }
 

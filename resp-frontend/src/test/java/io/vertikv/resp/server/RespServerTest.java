@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.session.RespConfig.Limits;
-import io.vertikv.resp.session.SlowLog;
-import io.vertikv.resp.session.Statistics;
+import io.vertikv.resp.session.stats.SlowLog;
+import io.vertikv.resp.session.stats.Statistics;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.io.ByteArrayOutputStream;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Argument;
-import io.vertikv.resp.command.Command;
-import io.vertikv.resp.command.Command.Group;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Group;
 import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.script.ScriptTest;
 import io.vertikv.resp.script.SessionScript;
@@ -60,12 +60,12 @@ class ScriptCoverageTest {
     Set<String> mentioned = new HashSet<>();
     for (Exchange each : script) {
       Args args = Args.of(0, each.command().toArray(byte[][]::new));
-      Command command = table.find(args);
+      CommandSpec command = table.find(args);
       if (command == null || each.reply().isEmpty()) continue;
-      Command sub = subcommand(command, each);
+      CommandSpec sub = subcommand(command, each);
       Set<String> kinds = shown.computeIfAbsent(name(command, sub), any -> new TreeSet<>());
       kinds.add(kind(each.reply().getFirst()));
-      Command keyed = sub == null ? command : sub;
+      CommandSpec keyed = sub == null ? command : sub;
       if (keyed.accepts(args.count())) {
         keyed.keys().each(args, i -> { if (!mentioned.contains(each.word(i))) kinds.add("absent"); });
       }
@@ -79,27 +79,27 @@ class ScriptCoverageTest {
     return reply.contains("wrong number of arguments for") ? "arity" : "refused";
   }
 
-  private static Command subcommand(Command command, Exchange each) {
+  private static CommandSpec subcommand(CommandSpec command, Exchange each) {
     if (each.command().size() < 2) return null;
     String wanted = each.word(1);
     return command.subcommands().stream().filter(sub -> sub.name().equalsIgnoreCase(wanted)).findFirst().orElse(null);
   }
 
-  private static String name(Command command, Command sub) {
+  private static String name(CommandSpec command, CommandSpec sub) {
     return sub == null ? command.name() : command.name() + '|' + sub.name();
   }
 
   private List<String> without(String kind, Predicate<Named> expected) {
     List<Named> all = new ArrayList<>();
-    for (Command command : table.all()) {
+    for (CommandSpec command : table.all()) {
       if (command.subcommands().isEmpty()) all.add(new Named(command.name(), command));
-      for (Command sub : command.subcommands()) all.add(new Named(name(command, sub), sub));
+      for (CommandSpec sub : command.subcommands()) all.add(new Named(name(command, sub), sub));
     }
     return all.stream().filter(expected).map(Named::name)
         .filter(name -> !shown.getOrDefault(name, Set.of()).contains(kind)).sorted().toList();
   }
 
-  private record Named(String name, Command command) {}
+  private record Named(String name, CommandSpec command) {}
 
   @Test
   void everyCommandAnswers() {

@@ -3,7 +3,7 @@ package io.vertikv.resp.server;
 import io.vertikv.resp.admin.AdminCommands;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Command;
+import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.command.ConnectionCommands;
 import io.vertikv.resp.command.DataCommands;
@@ -13,7 +13,7 @@ import io.vertikv.resp.command.ServerCommands;
 import io.vertikv.resp.command.TransactionCommands;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.Reply;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.RespConfig;
@@ -42,7 +42,7 @@ import java.util.stream.Stream;
  */
 public final class TestServer implements AutoCloseable {
   private static final int TIMEOUT_SECONDS = 20;
-  private static final Command HALFWAY = Command.write("HALFWAY", 2, Keys.at(1), TestServer::halfway);
+  private static final CommandSpec HALFWAY = CommandSpec.write("HALFWAY", 2, Keys.at(1), TestServer::halfway);
 
   private final Vertx vertx;
   private final Scripts scripts;
@@ -110,25 +110,25 @@ public final class TestServer implements AutoCloseable {
     return table(new Databases(), List.of(), new Scripts(() -> true, () -> true, System::nanoTime));
   }
 
-  private static CommandTable table(Databases databases, List<Command> more, Scripts scripts) {
+  private static CommandTable table(Databases databases, List<CommandSpec> more, Scripts scripts) {
     return new CommandTable(
-        Stream.of(lines(databases, more), scripts.commands()).flatMap(List::<Command>stream).toList());
+        Stream.of(lines(databases, more), scripts.commands()).flatMap(List::<CommandSpec>stream).toList());
   }
 
-  private static List<Command> lines(Databases databases, List<Command> more) {
+  private static List<CommandSpec> lines(Databases databases, List<CommandSpec> more) {
     return Stream.of(ConnectionCommands.TABLE, TransactionCommands.TABLE, DataCommands.TABLE,
-        ServerCommands.table(databases), more).flatMap(List::<Command>stream).toList();
+        ServerCommands.table(databases), more).flatMap(List::<CommandSpec>stream).toList();
   }
 
   /** The data's clock is moved; nobody waits. */
-  private Reply debug(SessionCommand debug, Session session, Args args) {
+  private RespReply debug(SessionCommand debug, Session session, Args args) {
     if (!args.is(1, "SLEEP") || args.count() != 3 || !args.text(2).matches("[0-9.]+")) return debug.run(session, args);
     region.tx().advance((long) (args.decimal(2) * 1000));
-    return Reply.OK;
+    return RespReply.OK;
   }
 
   /** Nothing of it may stay. */
-  private static Reply halfway(Tx tx, Args args) {
+  private static RespReply halfway(Tx tx, Args args) {
     KeyEntry entry = KeyEntry.of(tx, args.key(1));
     entry.write(Header.of(ValueType.STRING, Encoding.PLAIN, 0, Numbers.text(-1)));
     throw CommandError.SYNTAX;

@@ -5,11 +5,11 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.region.RegionEpoch;
+import io.vertikv.txn.AccessCounts;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Participant;
-import io.vertikv.txn.Settings;
-import io.vertikv.txn.Tally;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.region.OpenTransaction;
@@ -18,17 +18,17 @@ import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.ActionOperation;
-import io.vertikv.txn.route.OperationReader;
-import io.vertikv.txn.route.PortableOperation;
-import io.vertikv.txn.route.RouteCache;
+import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.WalkingOperation;
-import io.vertikv.txn.route.WideOperations;
+import io.vertikv.txn.route.cache.RouteCache;
+import io.vertikv.txn.route.remote.OperationReader;
+import io.vertikv.txn.route.remote.PortableOperation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** A key space in memory that is cut into regions; what is asked of them travels as bytes. Sends each operation where its keys are. */
-final class SplitKeyspace implements RegionGateway {
+public final class SplitKeyspace implements RegionGateway {
   /** As the region's executor sees it. */
   private static final class Outside extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -40,7 +40,7 @@ final class SplitKeyspace implements RegionGateway {
   private final List<Region> regions = new ArrayList<>();
   private final List<RegionOperation> waiting = new ArrayList<>();
   /** Null: nobody runs operations over several regions. */
-  private WideOperations wide;
+  private CrossRegionExecutor wide;
   private RegionFailure failing;
   private int failsAfter;
   private Runnable interrupting;
@@ -48,28 +48,28 @@ final class SplitKeyspace implements RegionGateway {
   private int asked;
   private boolean walking;
 
-  SplitKeyspace(OperationReader reader) {
+  public SplitKeyspace(OperationReader reader) {
     this.reader = reader;
     regions.add(new Region(KeyRange.ALL, 1, 1));
     routes.put(List.of(regions.getFirst().route()));
   }
 
-  RouteCache routes() { return routes; }
+  public RouteCache routes() { return routes; }
 
-  List<KeyRange> ranges() { return regions.stream().map(Tx::range).toList(); }
+  public List<KeyRange> ranges() { return regions.stream().map(Tx::range).toList(); }
 
   /** Of all regions, each once. */
-  List<Settings> settings() {
+  public List<SharedSettings> settings() {
     return regions.stream().map(Region::settings).distinct().toList();
   }
 
-  void split(byte[] at) {
+  public void split(byte[] at) {
     splitSecretly(at);
     routes.put(regions.stream().map(Region::route).toList());
   }
 
   /** Nobody is told. */
-  void splitSecretly(byte[] at) {
+  public void splitSecretly(byte[] at) {
     Region old = of(at);
     if (java.util.Arrays.equals(old.range.start(), at)) return;
     old.version++;
@@ -80,18 +80,18 @@ final class SplitKeyspace implements RegionGateway {
   }
 
   /** Operations so far; one that walks is many. */
-  int asked() { return asked; }
+  public int asked() { return asked; }
 
-  void runWide(WideOperations by) { wide = by; }
+  public void runWide(CrossRegionExecutor by) { wide = by; }
 
   /** Done before the next operation but so many is run. */
-  void interruptAfter(int operations, Runnable by) {
+  public void interruptAfter(int operations, Runnable by) {
     interruptedAfter = operations;
     interrupting = by;
   }
 
   /** So many operations from now on are run, and the next one fails. */
-  void failAfter(int operations, RegionFailure failure) {
+  public void failAfter(int operations, RegionFailure failure) {
     failsAfter = operations;
     failing = failure;
   }
@@ -166,7 +166,7 @@ final class SplitKeyspace implements RegionGateway {
       else if (mayBeWide(operation)) runWide(operation);
       else operation.failed(new RegionFailure.SeveralRegions());
       return;
-    } catch (Settings.Differ differ) {
+    } catch (SharedSettings.Differ differ) {
       operation.failed(new RegionFailure.OtherSettings(differ.there()));
       return;
     }
@@ -201,7 +201,7 @@ final class SplitKeyspace implements RegionGateway {
     private final long[] counters = new long[64];
     private KeyRange range;
     private long version;
-    private Settings settings = Settings.NONE;
+    private SharedSettings settings = SharedSettings.NONE;
 
     Region(KeyRange range, long id, long version) {
       this.range = range;
@@ -263,10 +263,10 @@ final class SplitKeyspace implements RegionGateway {
     public void deleteRange(KeyRange wanted) { data.deleteRange(range.intersect(wanted)); }
 
     @Override
-    public Settings settings() { return settings; }
+    public SharedSettings settings() { return settings; }
 
     @Override
-    public void settle(Settings next) { settings = next; }
+    public void settle(SharedSettings next) { settings = next; }
 
     @Override
     public int savepoint() { return data.savepoint(); }
@@ -275,7 +275,7 @@ final class SplitKeyspace implements RegionGateway {
     public void rollbackTo(int savepoint) { data.rollbackTo(savepoint); }
 
     @Override
-    public Tally tally() { return data.tally(); }
+    public AccessCounts tally() { return data.tally(); }
 
     @Override
     public Participant participant() { return data.participant(); }

@@ -238,16 +238,17 @@ class ClusterTrackingTest {
   @Test
   void requestsLookLikeThis() {
     assertEquals("0f01010000000000000005", HexFormat.of().formatHex(TrackingWire.ask(5)));
-    List<Changed> changes = List.of(new Changed(new Origin(0, 9, null), List.of(Bytes.utf8("a"), Bytes.utf8("b"))),
-        Changed.all(new Origin(3, 9, null)), Changed.PERHAPS);
+    List<ChangedKeys> changes = List.of(
+        new ChangedKeys(new Origin(0, 9, null), List.of(Bytes.utf8("a"), Bytes.utf8("b"))),
+        ChangedKeys.all(new Origin(3, 9, null)), ChangedKeys.PERHAPS);
     byte[] told = TrackingWire.changes(5, changes, 2);
     assertEquals("0f0102000000000000000503" + "010000000000000002000000000000000902" + "01610162"
         + "0200000000000000030000000000000009" + "0300000000000000000000000000000000", HexFormat.of().formatHex(told));
     TrackingWire.Changes read = (TrackingWire.Changes) TrackingWire.read(told, 3);
-    assertEquals(List.of(new Changed(new Origin(2, 9, null), List.of(Bytes.utf8("a"), Bytes.utf8("b"))),
-        Changed.all(new Origin(0, 9, null)), Changed.PERHAPS), read.changes());
+    assertEquals(List.of(new ChangedKeys(new Origin(2, 9, null), List.of(Bytes.utf8("a"), Bytes.utf8("b"))),
+        ChangedKeys.all(new Origin(0, 9, null)), ChangedKeys.PERHAPS), read.changes());
     assertEquals("01" + "0000000000000007" + "0000000000000008" + "01" + "0000000000000003",
-        HexFormat.of().formatHex(TrackingWire.vouched(new TrackingWire.Vouched(7, 8, Set.of(3L)))));
+        HexFormat.of().formatHex(TrackingWire.vouched(new TrackingWire.Continuity(7, 8, Set.of(3L)))));
     for (int length = 1; length < told.length; length++) {
       byte[] cut = java.util.Arrays.copyOf(told, length);
       assertThrows(MalformedBytes.class, () -> TrackingWire.read(cut, 3));

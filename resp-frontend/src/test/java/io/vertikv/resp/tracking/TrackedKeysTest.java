@@ -21,7 +21,7 @@ class TrackedKeysTest {
   private final TestTracker two = new TestTracker(2, false);
 
   private void changes(long client, Bytes key) {
-    keys.changed(key, new Changed(new Origin(0, client, null), List.of(key)));
+    keys.changed(key, new ChangedKeys(new Origin(0, client, null), List.of(key)));
   }
 
   @Test

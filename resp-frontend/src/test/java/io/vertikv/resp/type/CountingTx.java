@@ -8,7 +8,7 @@ import io.vertikv.txn.Version;
 import java.util.random.RandomGenerator;
 
 /** Counts the records that are read by key, and refuses to scan. */
-record CountingTx(Tx below, int[] reads) implements Tx {
+public record CountingTx(Tx below, int[] reads) implements Tx {
   @Override
   public byte[] get(byte[] key) {
     reads[0]++;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.script.MemoryTx;
+import io.vertikv.resp.type.string.RedisString;
+import io.vertikv.resp.type.string.Segments;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -100,14 +102,14 @@ class ExpirySweepTest {
     List<Reminder> all = find(6, null).items();
     assertEquals(all.subList(3, 6), find(6, all.get(2)).items(), "though all are due at the same time");
 
-    Found<Reminder> round = find(4, null);
+    SweepBatch<Reminder> round = find(4, null);
     tx.hold(all.get(2).headerKey());
     ExpirySweep.settle(tx, round);
     assertEquals(List.of(all.get(2), all.get(4), all.get(5)), find(6, round.reached()).items());
   }
 
-  private Found<Reminder> find(int count, Reminder behind) {
-    Found<Reminder> found = new Found<>(count, behind);
+  private SweepBatch<Reminder> find(int count, Reminder behind) {
+    SweepBatch<Reminder> found = new SweepBatch<>(count, behind);
     ExpirySweep.find(tx, found);
     return found;
   }

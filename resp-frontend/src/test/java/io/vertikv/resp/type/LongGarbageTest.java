@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.script.MemoryTx;
+import io.vertikv.resp.type.set.RedisSet;
+import io.vertikv.resp.type.string.RedisString;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -65,9 +67,9 @@ class LongGarbageTest {
         RedisString.of(tx, key(k)).set(new byte[100_000], 0);
         KeyEntry.of(tx, key(k)).remove();
       }
-      Found<byte[]> round = new Found<>(0);
+      SweepBatch<byte[]> round = new SweepBatch<>(0);
       do {
-        round = new Found<>(perRound, round.reached());
+        round = new SweepBatch<>(perRound, round.reached());
         GarbageCollection.find(tx, round);
       } while (GarbageCollection.delete(tx, round));
       assertTrue(tx.data().isEmpty() && tx.reminders().isEmpty(), perRound + " a round");

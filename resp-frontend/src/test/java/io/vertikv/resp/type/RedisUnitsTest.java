@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.vertikv.resp.type.raw.RawKeys;
 import io.vertikv.store.bytes.KeyRange;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

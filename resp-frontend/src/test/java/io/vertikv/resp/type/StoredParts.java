@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.script.MemoryTx;
+import io.vertikv.resp.type.raw.RawKeys;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,7 +13,7 @@ public final class StoredParts {
   private StoredParts() {}
 
   /** Does what the garbage tasks say, as the region's leader will. */
-  static void collectGarbage(MemoryTx tx) {
+  public static void collectGarbage(MemoryTx tx) {
     List<byte[]> tasks = new ArrayList<>();
     for (byte[] key : tx.reminders().keySet()) if (RedisKeys.isGarbage(key)) tasks.add(key);
     for (byte[] task : tasks) {
@@ -40,7 +41,7 @@ public final class StoredParts {
   }
 
   /** The key, when it exists, has exactly the elements that its header tells of, and nothing else is stored. */
-  static void assertComplete(MemoryTx tx, Key key) {
+  public static void assertComplete(MemoryTx tx, Key key) {
     assertOwned(tx, key);
     byte[] stored = tx.data().get(key.header());
     Header header = stored == null ? null : Header.decode(stored);
@@ -52,7 +53,7 @@ public final class StoredParts {
   }
 
   /** The same where there is one key at most, and it is counted. */
-  static void assertOwned(MemoryTx tx, Key key) {
+  public static void assertOwned(MemoryTx tx, Key key) {
     assertOwned(tx);
     assertEquals(KeyEntry.of(tx, key).exists() ? 1 : 0, tx.counter(KeyEntry.keysCounter(key.db())));
   }

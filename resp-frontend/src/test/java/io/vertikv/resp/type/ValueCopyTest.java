@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.script.MemoryTx;
+import io.vertikv.resp.type.list.ListEnd;
+import io.vertikv.resp.type.list.RedisList;
+import io.vertikv.resp.type.string.RedisString;
+import io.vertikv.resp.type.zset.RedisZset;
 import io.vertikv.txn.Direction;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

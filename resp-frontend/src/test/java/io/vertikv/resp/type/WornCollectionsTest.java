@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.script.MemoryTx;
+import io.vertikv.resp.type.set.RedisSet;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;

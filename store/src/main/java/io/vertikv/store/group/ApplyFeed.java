@@ -3,6 +3,7 @@ package io.vertikv.store.group;
 import io.vertikv.raft.log.IndexRange;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.group.member.GroupRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

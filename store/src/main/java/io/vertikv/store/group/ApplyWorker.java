@@ -4,10 +4,12 @@ import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
-import io.vertikv.store.loop.Lane;
-import io.vertikv.store.loop.LaneWork;
+import io.vertikv.store.group.member.GroupRecord;
+import io.vertikv.store.group.member.LostPeers;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.loop.ThreadLane;
+import io.vertikv.store.loop.SerialWork;
+import io.vertikv.store.loop.SerialWorker;
+import io.vertikv.store.loop.ThreadWorker;
 import io.vertikv.store.raftlog.GroupLog;
 import io.vertikv.store.raftlog.StoredEntry;
 import java.util.ArrayList;
@@ -41,7 +43,7 @@ public final class ApplyWorker {
   private static final long REST_NANOS = 500_000;
   private static final long FULL_DISK_RETRY_NANOS = 200_000_000;
 
-  private final Lane.Factory lanes;
+  private final SerialWorker.Factory lanes;
   private final Engine engine;
   private final Consumer<RuntimeException> failed;
   private final MpscUnboundedArrayQueue<Task> queue = new MpscUnboundedArrayQueue<>(QUEUE_CHUNK);
@@ -50,7 +52,7 @@ public final class ApplyWorker {
   private int writtenBytes;
   /** The engine had no room for the batch. */
   private boolean held;
-  private Lane lane;
+  private SerialWorker lane;
   /** Whoever adds a task need not wake the lane: it comes back by itself. */
   private volatile boolean resting;
   private volatile boolean closing;
@@ -70,10 +72,10 @@ public final class ApplyWorker {
 
   /** @param failed told once, on the thread, that nothing will be applied any more */
   public ApplyWorker(Engine engine, Consumer<RuntimeException> failed) {
-    this(ThreadLane::start, engine, failed);
+    this(ThreadWorker::start, engine, failed);
   }
 
-  public ApplyWorker(Lane.Factory lanes, Engine engine, Consumer<RuntimeException> failed) {
+  public ApplyWorker(SerialWorker.Factory lanes, Engine engine, Consumer<RuntimeException> failed) {
     this.lanes = lanes;
     this.engine = engine;
     this.failed = failed;
@@ -110,7 +112,7 @@ public final class ApplyWorker {
     failed.accept(failure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failure));
   }
 
-  private final class Work implements LaneWork {
+  private final class Work implements SerialWork {
     @Override
     public long step() {
       resting = false;

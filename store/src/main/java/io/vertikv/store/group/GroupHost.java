@@ -3,7 +3,7 @@ package io.vertikv.store.group;
 import io.vertikv.raft.RaftConfig;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.raftlog.LogSink;
+import io.vertikv.store.raftlog.writer.LogSink;
 import java.util.concurrent.Executor;
 
 /**

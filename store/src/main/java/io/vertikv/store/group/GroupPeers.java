@@ -6,6 +6,8 @@ import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.MembershipPayload;
 import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.store.engine.EngineReader;
+import io.vertikv.store.group.member.GroupRecord;
+import io.vertikv.store.group.member.PeerAddresses;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -38,11 +40,11 @@ public final class GroupPeers {
   private boolean outgrowsDeparted;
 
   /** Blocks, as {@link #reread} does. */
-  GroupPeers(EngineReader engine, RaftGroup.Seat seat) {
+  GroupPeers(EngineReader engine, RaftGroup.Identity identity) {
     this.engine = engine;
-    this.group = seat.group();
-    addresses = seat.addresses();
-    members = seat.founders();
+    this.group = identity.group();
+    addresses = identity.addresses();
+    members = identity.founders();
     reread();
   }
 

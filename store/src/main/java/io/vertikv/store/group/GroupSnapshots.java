@@ -9,7 +9,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.RequestDesk;
+import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.snapshot.RegionPoint;
 import io.vertikv.store.snapshot.RegionSource;
@@ -38,11 +38,11 @@ import org.slf4j.LoggerFactory;
  * Ties the groups of one loop to the transfer of snapshots: what a leader's node needs is sent, what arrives is offered to
  * the node that it is for, and what that node wants is put in place. Only for its loop.
  */
-public final class GroupSnapshots implements SnapshotHost, RequestDesk.Clerk {
+public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.RequestHandler {
   private static final Logger LOG = LoggerFactory.getLogger(GroupSnapshots.class);
 
   /** Where it lives; workers may block. */
-  public record Place(Loop loop, Executor workers, Transport transport, Engine engine, SnapshotStore store) {}
+  public record Environment(Loop loop, Executor workers, Transport transport, Engine engine, SnapshotStore store) {}
 
   /** What a state machine does while its state in the engine is replaced; on the loop but where it says otherwise. */
   public interface Replica {
@@ -84,7 +84,7 @@ public final class GroupSnapshots implements SnapshotHost, RequestDesk.Clerk {
    * A snapshot that has arrived and is being installed. Until its peer says that it goes on from there, the log must not be
    * cut beyond it: or else the peer would need the next one at once, and so on for ever under load.
    */
-  private record Landing(RaftGroup group, long peer, long index, long sinceNanos) {
+  private record PendingInstall(RaftGroup group, long peer, long index, long sinceNanos) {
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     boolean isOver(long nowNanos) {
@@ -98,13 +98,13 @@ public final class GroupSnapshots implements SnapshotHost, RequestDesk.Clerk {
   private static final Tally FAILED = new Tally(0, 1, 0);
   private static final Tally INSTALLED = new Tally(0, 0, 1);
 
-  private final Place place;
+  private final Environment place;
   private final LoopGroups groups;
   private final SnapshotSender sender;
   private final SnapshotReceiver receiver;
   private final Consumer<RuntimeException> fatal;
   private final Map<Long, Tally> tallies = new HashMap<>();
-  private final List<Landing> landings = new ArrayList<>();
+  private final List<PendingInstall> landings = new ArrayList<>();
   private Bounds bounds = group -> null;
 
   /**
@@ -112,15 +112,15 @@ public final class GroupSnapshots implements SnapshotHost, RequestDesk.Clerk {
    *
    * @param fatal told when the engine failed halfway through a restore: only the next start can mend that
    */
-  public GroupSnapshots(Place place, SnapshotConfig config, LoopGroups groups, Consumer<RuntimeException> fatal) {
+  public GroupSnapshots(Environment place, SnapshotConfig config, LoopGroups groups, Consumer<RuntimeException> fatal) {
     this.place = place;
     this.groups = groups;
     this.fatal = fatal;
     sender = new SnapshotSender(
-        new SnapshotSender.Place(place.loop(), place.workers(), place.transport(), place.engine(), place.store()),
+        new SnapshotSender.Environment(place.loop(), place.workers(), place.transport(), place.engine(), place.store()),
         config);
     receiver = new SnapshotReceiver(
-        new SnapshotReceiver.Place(place.loop(), place.workers(), place.engine(), place.store(), this), config);
+        new SnapshotReceiver.Environment(place.loop(), place.workers(), place.engine(), place.store(), this), config);
   }
 
   /**
@@ -147,7 +147,7 @@ public final class GroupSnapshots implements SnapshotHost, RequestDesk.Clerk {
   /** Entries up to this index may go as far as snapshots under way are concerned. */
   public long cutLimit(long group) {
     long limit = sender.pinnedIndex(group).orElse(Long.MAX_VALUE);
-    for (Landing landing : landings) {
+    for (PendingInstall landing : landings) {
       if (landing.group.id() == group) limit = Math.min(limit, landing.index);
     }
     return limit;
@@ -256,7 +256,7 @@ public final class GroupSnapshots implements SnapshotHost, RequestDesk.Clerk {
     }
 
     private void arrived(RaftGroup group, long peer, long index) {
-      landings.add(new Landing(group, peer, index, place.loop().nanoTime()));
+      landings.add(new PendingInstall(group, peer, index, place.loop().nanoTime()));
       group.snapshotArrived(peer, index);
     }
 

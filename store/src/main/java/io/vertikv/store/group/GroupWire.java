@@ -12,7 +12,7 @@ import io.vertikv.store.rpc.Transport;
 public final class GroupWire {
   private final Loop loop;
   private final Transport transport;
-  private final Elections elections = new Elections();
+  private final ElectionLimiter elections = new ElectionLimiter();
   private boolean flushing;
 
   public GroupWire(Loop loop, Transport transport) {
@@ -20,7 +20,7 @@ public final class GroupWire {
     this.transport = transport;
   }
 
-  Elections elections() { return elections; }
+  ElectionLimiter elections() { return elections; }
 
   void send(long group, long store, Envelope envelope) {
     transport.send(store, new GroupMessage(group, envelope.to(), envelope.message()));

@@ -5,6 +5,7 @@ import io.vertikv.raft.log.EntryRead;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.log.LogReader;
 import io.vertikv.raft.membership.MembershipPayload;
+import io.vertikv.store.group.member.LostPeers;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.CorruptLog;
 import io.vertikv.store.raftlog.GroupLog;

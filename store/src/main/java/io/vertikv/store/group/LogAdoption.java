@@ -2,7 +2,7 @@ package io.vertikv.store.group;
 
 import io.vertikv.store.raftlog.GroupLog;
 import io.vertikv.store.raftlog.LogOperation;
-import io.vertikv.store.raftlog.RaftLog;
+import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.StoredMark;
 import io.vertikv.store.raftlog.StoredState;
 import java.util.List;
@@ -17,7 +17,7 @@ public final class LogAdoption {
   private LogAdoption() {}
 
   /** True when the log had to be reset. Before the log's writer starts. */
-  public static boolean adopt(RaftLog log, long group, long appliedIndex, long appliedTerm) {
+  public static boolean adopt(SegmentedLog log, long group, long appliedIndex, long appliedTerm) {
     GroupLog stored = log.group(group);
     boolean fits = appliedIndex < stored.firstIndex() - 1 || stored.term(appliedIndex) == appliedTerm;
     if (appliedIndex == 0 || fits) return false;

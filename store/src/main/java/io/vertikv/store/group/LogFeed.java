@@ -6,12 +6,12 @@ import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.message.Envelope;
 import io.vertikv.raft.message.SnapshotMark;
 import io.vertikv.raft.ready.LogAppend;
-import io.vertikv.store.raftlog.AckTarget;
-import io.vertikv.store.raftlog.Admission;
 import io.vertikv.store.raftlog.LogOperation;
 import io.vertikv.store.raftlog.StoredEntry;
 import io.vertikv.store.raftlog.StoredMark;
 import io.vertikv.store.raftlog.StoredState;
+import io.vertikv.store.raftlog.writer.AckTarget;
+import io.vertikv.store.raftlog.writer.LogAdmission;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,9 +87,9 @@ final class LogFeed {
 
   void retry() {
     while (!refused.isEmpty()) {
-      Admission admission = host.log().append(refused.peek(), host.loop(), target);
-      diskFull = admission == Admission.DISK_FULL;
-      if (admission != Admission.ACCEPTED) return;
+      LogAdmission admission = host.log().append(refused.peek(), host.loop(), target);
+      diskFull = admission == LogAdmission.DISK_FULL;
+      if (admission != LogAdmission.ACCEPTED) return;
       refused.poll();
     }
   }

@@ -1,8 +1,9 @@
 package io.vertikv.store.group;
 
+import io.vertikv.store.group.member.RemovalNotices;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Mailbox;
-import io.vertikv.store.rpc.RequestDesk;
+import io.vertikv.store.rpc.RequestDispatcher;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -19,7 +20,7 @@ import java.util.function.LongPredicate;
  */
 public final class LoopGroups implements Mailbox {
   /** A message for a group that does not exist here: the chance to create it. */
-  public interface Strangers {
+  public interface UnknownGroups {
     /** Null: drop the message. */
     RaftGroup meet(long fromStore, GroupMessage message);
   }
@@ -29,23 +30,23 @@ public final class LoopGroups implements Mailbox {
     void broke(RaftGroup group, RuntimeException evidence);
   }
 
-  private final RequestDesk requests;
-  private final Strangers strangers;
+  private final RequestDispatcher requests;
+  private final UnknownGroups strangers;
   /** Null: nobody is told who has left. */
-  private DepartureNotices notices;
+  private RemovalNotices notices;
   private Breakdown breakdown = (group, evidence) -> {
     throw evidence;
   };
   private final LinkedHashMap<Long, RaftGroup> groups = new LinkedHashMap<>();
   private final Set<RaftGroup> touched = new LinkedHashSet<>();
 
-  public LoopGroups(RequestDesk requests, Strangers strangers) {
+  public LoopGroups(RequestDispatcher requests, UnknownGroups strangers) {
     this.requests = requests;
     this.strangers = strangers;
   }
 
   /** From now on peers that have left are told so when they send messages. */
-  public void tellDeparted(DepartureNotices told) {
+  public void tellDeparted(RemovalNotices told) {
     notices = told;
   }
 

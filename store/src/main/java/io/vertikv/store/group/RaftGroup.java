@@ -22,10 +22,13 @@ import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.raft.ready.ReadOutcome;
 import io.vertikv.raft.ready.Ready;
 import io.vertikv.raft.ready.SnapshotNeed;
-import io.vertikv.store.raftlog.AckTarget;
+import io.vertikv.store.group.member.GroupRecord;
+import io.vertikv.store.group.member.LostPeers;
+import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.raftlog.GroupLog;
 import io.vertikv.store.raftlog.LogOperation;
 import io.vertikv.store.raftlog.StoredState;
+import io.vertikv.store.raftlog.writer.AckTarget;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -58,11 +61,11 @@ public final class RaftGroup implements AckTarget {
    * @param founders  who takes part until a membership change is applied
    * @param addresses where they live; those of later peers travel with the membership
    */
-  public record Seat(long group, long peer, Membership founders, PeerAddresses addresses) {
+  public record Identity(long group, long peer, Membership founders, PeerAddresses addresses) {
     /** The only replica. */
-    public static Seat alone(long group, long peer) {
+    public static Identity alone(long group, long peer) {
       Membership self = Membership.of(PeerSet.of(peer));
-      return new Seat(group, peer, self, PeerAddresses.NONE);
+      return new Identity(group, peer, self, PeerAddresses.NONE);
     }
   }
 
@@ -73,7 +76,7 @@ public final class RaftGroup implements AckTarget {
    */
   public record Machine(GroupListener listener, ApplyTarget target, SnapshotPort snapshots, long appliedIndex) {}
 
-  private final Seat seat;
+  private final Identity identity;
   private final GroupHost host;
   private final GroupLog log;
   private final GroupListener listener;
@@ -104,31 +107,31 @@ public final class RaftGroup implements AckTarget {
   private Runnable copied;
 
   /** @param log the group's part of the store's log; read here, so call this where blocking is allowed */
-  public RaftGroup(GroupHost host, Seat seat, Machine machine, GroupLog log, RandomGenerator random) {
+  public RaftGroup(GroupHost host, Identity identity, Machine machine, GroupLog log, RandomGenerator random) {
     this.host = host;
-    this.seat = seat;
+    this.identity = identity;
     this.log = log;
     listener = machine.listener();
     snapshots = machine.snapshots();
-    peers = new GroupPeers(host.engine(), seat);
+    peers = new GroupPeers(host.engine(), identity);
     compacted = log.mark().index();
     StoredState state = log.state();
-    LostPeers lost = LostPeers.read(host.engine(), seat.group());
+    LostPeers lost = LostPeers.read(host.engine(), identity.group());
     HostedLog reader = new HostedLog(log, lost, held, host);
-    logFeed = new LogFeed(seat.group(), host, reader, held, state, this);
-    applyFeed = new ApplyFeed(seat.group(), host, machine, new ApplyWorker.Past(log, lost), held, peers::committed);
-    Membership membership = GroupRecord.membership(host.engine(), seat.group()).orElse(seat.founders());
+    logFeed = new LogFeed(identity.group(), host, reader, held, state, this);
+    applyFeed = new ApplyFeed(identity.group(), host, machine, new ApplyWorker.Past(log, lost), held, peers::committed);
+    Membership membership = GroupRecord.membership(host.engine(), identity.group()).orElse(identity.founders());
     RestoredState restored = new RestoredState(new HardState(state.term(), state.vote(), state.commit()), membership,
         machine.appliedIndex(), reader);
-    node = new RaftNode(host.raft(), seat.peer(), restored, random, host.loop().nanoTime());
+    node = new RaftNode(host.raft(), identity.peer(), restored, random, host.loop().nanoTime());
     reader.recoveredMemberships().forEach(peers::learn);
     reader.neverBlock(this::entriesLoaded);
     activeNanos = host.loop().nanoTime() - idleNanosMax();
   }
 
-  public long id() { return seat.group(); }
+  public long id() { return identity.group(); }
 
-  public long peer() { return seat.peer(); }
+  public long peer() { return identity.peer(); }
 
   /**
    * Before the start, of a replica that was made empty: it takes nothing but a snapshot. Entries from the log's beginning might
@@ -146,7 +149,7 @@ public final class RaftGroup implements AckTarget {
   /** The only voter need not wait for anyone. */
   public void start() {
     Membership now = node.membership();
-    if (now.voters().size() == 1 && now.isVoter(seat.peer())) node.campaign();
+    if (now.voters().size() == 1 && now.isVoter(identity.peer())) node.campaign();
     pump();
   }
 
@@ -172,7 +175,7 @@ public final class RaftGroup implements AckTarget {
   }
 
   private void tickNode(long nowNanos) {
-    Elections elections = host.wire().elections();
+    ElectionLimiter elections = host.wire().elections();
     boolean mayBegin = !node.isLeader() && !node.isCampaigning();
     if (mayBegin && !elections.mayBegin(nowNanos)) return;
     node.tick(nowNanos);
@@ -298,7 +301,7 @@ public final class RaftGroup implements AckTarget {
     for (int i = 0; i < members.size(); i++) {
       long peer = members.at(i);
       long store = peers.storeOf(peer);
-      if (peer == seat.peer() || store == 0) continue;
+      if (peer == identity.peer() || store == 0) continue;
       boolean missed = node.misses(peer);
       boolean relied = !missed && (node.isLeader() || node.isQuiesced() && peer == node.leader());
       if (!(missed || relied) || relied == reached.test(store)) continue;
@@ -350,7 +353,9 @@ public final class RaftGroup implements AckTarget {
     if (retired) return;
     // While a snapshot replaces state and log, what the engine has flushed says nothing about the log.
     if (restoring != null) return;
-    long unwanted = pressed ? pinned : Math.min(pinned, WantedLog.until(node.status(), node.isLeader(), host.limits()));
+    long unwanted = pressed
+        ? pinned
+        : Math.min(pinned, LogRetention.until(node.status(), node.isLeader(), host.limits()));
     long upTo = Math.min(applyFeed.applied(), Math.min(flushed, unwanted));
     if (upTo <= compacted) {
       if (flushed >= applyFeed.applied()) mayCompact = false;
@@ -431,7 +436,7 @@ public final class RaftGroup implements AckTarget {
     if (!leads()) return stores;
     RaftStatus status = node.status();
     Set<Long> broken = brokenPeers();
-    if (status.stableIndex() >= index) stores.add(peers.storeOf(seat.peer()));
+    if (status.stableIndex() >= index) stores.add(peers.storeOf(identity.peer()));
     for (RaftStatus.PeerStatus peer : status.peers())
       if (peer.matched() >= index && !broken.contains(peer.peer())) stores.add(peers.storeOf(peer.peer()));
     return stores;
@@ -556,7 +561,7 @@ public final class RaftGroup implements AckTarget {
     for (int i = 0; i < envelopes.size(); i++) {
       Envelope envelope = envelopes.get(i);
       long store = peers.storeOf(envelope.to());
-      if (store != 0) host.wire().send(seat.group(), store, envelope);
+      if (store != 0) host.wire().send(identity.group(), store, envelope);
     }
   }
 

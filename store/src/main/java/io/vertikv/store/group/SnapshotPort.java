@@ -26,7 +26,7 @@ public interface SnapshotPort {
   void send(RaftGroup group, SnapshotNeed need, long store);
 
   /**
-   * Replaces the state in the engine by the verified snapshot, {@link GroupRecord} and applied index included, so that a
+   * Replaces the state in the engine by the verified snapshot, {@code GroupRecord} and applied index included, so that a
    * crash finds the old state or all of the new one, never less once {@code done} was told. Nothing of the group is being
    * applied meanwhile. {@code done} is told once, not within this call.
    */

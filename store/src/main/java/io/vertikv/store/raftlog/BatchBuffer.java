@@ -1,5 +1,6 @@
 package io.vertikv.store.raftlog;
 
+import io.vertikv.store.raftlog.device.LogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

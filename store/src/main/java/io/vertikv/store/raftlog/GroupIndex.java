@@ -21,7 +21,7 @@ final class GroupIndex {
   private long[] places = new long[INITIAL_SLOTS];
   private int[] lengths = new int[INITIAL_SLOTS];
   private StoredEntry[] cached = new StoredEntry[INITIAL_SLOTS];
-  private TermRuns terms = TermRuns.EMPTY;
+  private StoredTerms terms = StoredTerms.EMPTY;
   private StoredMark mark = StoredMark.ZERO;
   private StoredState state = StoredState.NONE;
   private GroupHealth health = GroupHealth.HEALTHY;
@@ -93,7 +93,7 @@ final class GroupIndex {
     stateMark(mark, place);
     first = mark.index() + 1;
     last = Math.max(last, mark.index());
-    terms = first > last ? TermRuns.EMPTY : terms.from(first);
+    terms = first > last ? StoredTerms.EMPTY : terms.from(first);
     if (first - base > places.length / 2) {
       int live = (int) (last + 1 - first);
       resize(first, Math.max(INITIAL_SLOTS, live + (live >> 1)));
@@ -104,7 +104,7 @@ final class GroupIndex {
   void reset(StoredMark mark, long place) {
     releaseEntries(first, last);
     stateMark(mark, place);
-    terms = TermRuns.EMPTY;
+    terms = StoredTerms.EMPTY;
     base = first = mark.index() + 1;
     last = mark.index();
     resize(base, INITIAL_SLOTS);
@@ -132,7 +132,7 @@ final class GroupIndex {
     statePlace = markPlace = 0;
     mark = StoredMark.ZERO;
     state = StoredState.NONE;
-    terms = TermRuns.EMPTY;
+    terms = StoredTerms.EMPTY;
     base = first = 1;
     last = 0;
     resize(base, INITIAL_SLOTS);

@@ -6,7 +6,8 @@ package io.vertikv.store.raftlog;
  *
  * @param base index of slot 0
  */
-record IndexView(long base, long first, long last, long[] places, int[] lengths, StoredEntry[] cached, TermRuns terms,
+record IndexView(long base, long first, long last, long[] places, int[] lengths, StoredEntry[] cached,
+    StoredTerms terms,
     StoredMark mark, StoredState state, GroupHealth health) {
 
   long place(long index) { return places[slot(index)]; }

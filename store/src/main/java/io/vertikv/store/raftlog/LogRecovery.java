@@ -1,6 +1,8 @@
 package io.vertikv.store.raftlog;
 
 import io.vertikv.store.raftlog.RecoveryReport.Damage;
+import io.vertikv.store.raftlog.device.LogDevice;
+import io.vertikv.store.raftlog.device.LogFile;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;

@@ -7,7 +7,7 @@ package io.vertikv.store.raftlog;
  * @param bufferBytes          the write buffer: a batch up to this size is one device write
  * @param cacheBytesMax        payload bytes of the newest entries kept in memory
  * @param rewriteAboveSegments live entries of old segments are moved forward only when there are more segments
- * @param rewriteBytesMax      bytes moved forward in one call of {@link RaftLog#reclaim}
+ * @param rewriteBytesMax      bytes moved forward in one call of {@link SegmentedLog#reclaim}
  */
 public record RaftLogConfig(int segmentBytes, int bufferBytes, long cacheBytesMax, int rewriteAboveSegments,
     int rewriteBytesMax) {

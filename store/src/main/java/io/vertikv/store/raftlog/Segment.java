@@ -1,5 +1,7 @@
 package io.vertikv.store.raftlog;
 
+import io.vertikv.store.raftlog.device.LogFile;
+
 /** One open segment and how much of it is still needed. Owned by the log's writer; readers use only the file. */
 final class Segment {
   final long sequence;

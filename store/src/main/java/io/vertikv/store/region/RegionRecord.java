@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /**
  * What a replica has applied of its region's range and epoch: written in the same engine batch as the applied index, so that
  * a restart finds both of one moment. A store holds a replica of every region for which it holds this record. It lies among
- * the {@link io.vertikv.store.group.GroupRecord}s and travels with them in snapshots.
+ * the {@link io.vertikv.store.group.member.GroupRecord}s and travels with them in snapshots.
  *
  * <pre>
  * META g | region u64 | 03      version u8 = 1 | version u64 | conf version u64 | start sized | end sized

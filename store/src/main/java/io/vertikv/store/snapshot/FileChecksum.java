@@ -1,5 +1,6 @@
 package io.vertikv.store.snapshot;
 
+import io.vertikv.store.snapshot.device.SnapshotFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;

@@ -11,6 +11,8 @@ import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.snapshot.SnapshotManifest.DataFile;
 import io.vertikv.store.snapshot.SnapshotManifest.StateRecord;
+import io.vertikv.store.snapshot.device.SnapshotFile;
+import io.vertikv.store.snapshot.device.SnapshotFolder;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

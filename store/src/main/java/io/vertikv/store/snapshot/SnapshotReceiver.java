@@ -22,19 +22,19 @@ import java.util.function.Consumer;
  */
 public final class SnapshotReceiver {
   /** Where the receiver lives. */
-  public record Place(Loop loop, Executor workers, Engine engine, SnapshotStore store, SnapshotHost host) {}
+  public record Environment(Loop loop, Executor workers, Engine engine, SnapshotStore store, SnapshotHost host) {}
 
   private static final int FINISHED_MAX = 64;
 
-  final Place place;
+  final Environment place;
   final SnapshotConfig config;
   final OffLoop offLoop;
-  private final Map<Long, Receiving> byRegion = new LinkedHashMap<>();
+  private final Map<Long, IncomingSnapshot> byRegion = new LinkedHashMap<>();
   /** The last one that each region was restored from: its sender may not have heard of it. */
-  private final Map<Long, Transfer> finished = new LinkedHashMap<>();
+  private final Map<Long, TransferId> finished = new LinkedHashMap<>();
 
   /** After {@link SnapshotRecovery}: nothing of earlier transfers is left. */
-  public SnapshotReceiver(Place place, SnapshotConfig config) {
+  public SnapshotReceiver(Environment place, SnapshotConfig config) {
     this.place = place;
     this.config = config;
     offLoop = new OffLoop(place.loop(), place.workers());
@@ -50,7 +50,7 @@ public final class SnapshotReceiver {
       reply.accept(new SnapshotAnswer.Refused(e.getMessage()));
       return;
     }
-    Receiving known = byRegion.get(request.transfer().snapshot().region());
+    IncomingSnapshot known = byRegion.get(request.transfer().snapshot().region());
     if (known != null && known.transfer().equals(request.transfer())) {
       if (request instanceof Offer offer) {
         known.offeredBy(new SnapshotArrival(fromStore, offer.fromPeer(), offer.toPeer(), offer.raftTerm(),
@@ -73,14 +73,14 @@ public final class SnapshotReceiver {
    * @param done hears the outcome exactly once, never within this call
    */
   public void restore(SnapshotId snapshot, Consumer<RestoreOutcome> done) {
-    Receiving known = byRegion.get(snapshot.region());
+    IncomingSnapshot known = byRegion.get(snapshot.region());
     if (known != null && known.isReady(snapshot)) known.restore(done);
     else place.loop().execute(() -> done.accept(new RestoreOutcome.Unchanged("there is no " + snapshot)));
   }
 
   /** The replica does not want it. */
   public void discard(SnapshotId snapshot) {
-    Receiving known = byRegion.get(snapshot.region());
+    IncomingSnapshot known = byRegion.get(snapshot.region());
     if (known != null && known.transfer().snapshot().equals(snapshot)) known.drop();
   }
 
@@ -90,11 +90,11 @@ public final class SnapshotReceiver {
   /** What is known of each region's transfer, for operators. */
   public List<SnapshotId> snapshots() {
     List<SnapshotId> all = new ArrayList<>();
-    for (Receiving receiving : byRegion.values()) all.add(receiving.transfer().snapshot());
+    for (IncomingSnapshot receiving : byRegion.values()) all.add(receiving.transfer().snapshot());
     return all;
   }
 
-  private void offered(long fromStore, Offer offer, Receiving known, Consumer<SnapshotAnswer> reply) {
+  private void offered(long fromStore, Offer offer, IncomingSnapshot known, Consumer<SnapshotAnswer> reply) {
     SnapshotManifest manifest;
     try {
       manifest = manifest(offer);
@@ -113,7 +113,7 @@ public final class SnapshotReceiver {
       if (known != null) known.drop();
       reply.accept(new SnapshotAnswer.Busy());
     } else {
-      Receiving fresh = new Receiving(this, offer, arrival);
+      IncomingSnapshot fresh = new IncomingSnapshot(this, offer, arrival);
       byRegion.put(offer.transfer().snapshot().region(), fresh);
       fresh.open(reply);
     }
@@ -130,13 +130,13 @@ public final class SnapshotReceiver {
     return manifest;
   }
 
-  void finished(Transfer transfer) {
+  void finished(TransferId transfer) {
     finished.remove(transfer.snapshot().region());
     finished.put(transfer.snapshot().region(), transfer);
     if (finished.size() > FINISHED_MAX) finished.remove(finished.keySet().iterator().next());
   }
 
-  void gone(Receiving receiving) { byRegion.remove(receiving.transfer().snapshot().region(), receiving); }
+  void gone(IncomingSnapshot receiving) { byRegion.remove(receiving.transfer().snapshot().region(), receiving); }
 
   long nowNanos() { return place.loop().nanoTime(); }
 

@@ -17,17 +17,17 @@ import java.util.function.Consumer;
  */
 public final class SnapshotSender {
   /** Where the sender lives. Workers may block; jobs of one snapshot run one after the other. */
-  public record Place(Loop loop, Executor workers, Transport transport, Engine engine, SnapshotStore store) {}
+  public record Environment(Loop loop, Executor workers, Transport transport, Engine engine, SnapshotStore store) {}
 
-  final Place place;
+  final Environment place;
   final SnapshotConfig config;
   final OffLoop offLoop;
   final ByteRate exportRate;
   final ByteRate sendRate;
-  private final Set<Sending> running = new LinkedHashSet<>();
-  private final ArrayDeque<Sending> waiting = new ArrayDeque<>();
+  private final Set<OutgoingSnapshot> running = new LinkedHashSet<>();
+  private final ArrayDeque<OutgoingSnapshot> waiting = new ArrayDeque<>();
 
-  public SnapshotSender(Place place, SnapshotConfig config) {
+  public SnapshotSender(Environment place, SnapshotConfig config) {
     this.place = place;
     this.config = config;
     offLoop = new OffLoop(place.loop(), place.workers());
@@ -43,7 +43,7 @@ public final class SnapshotSender {
 
   /** @param done hears the outcome exactly once, never within this call */
   public Handle send(SnapshotTask task, Consumer<SendOutcome> done) {
-    Sending sending = new Sending(this, task, done);
+    OutgoingSnapshot sending = new OutgoingSnapshot(this, task, done);
     waiting.add(sending);
     place.loop().execute(this::startNext);
     return sending;
@@ -51,8 +51,8 @@ public final class SnapshotSender {
 
   /** Cancels whatever is being sent of the region: leadership was lost, or its data is about to be replaced. */
   public void cancelRegion(long region) {
-    for (Sending sending : new ArrayList<>(running)) if (sending.task().region() == region) sending.cancel();
-    for (Sending sending : new ArrayList<>(waiting)) if (sending.task().region() == region) sending.cancel();
+    for (OutgoingSnapshot sending : new ArrayList<>(running)) if (sending.task().region() == region) sending.cancel();
+    for (OutgoingSnapshot sending : new ArrayList<>(waiting)) if (sending.task().region() == region) sending.cancel();
   }
 
   /**
@@ -61,8 +61,10 @@ public final class SnapshotSender {
    */
   public OptionalLong pinnedIndex(long region) {
     long lowest = Long.MAX_VALUE;
-    for (Sending sending : running) if (sending.task().region() == region) lowest = Math.min(lowest, sending.index());
-    for (Sending sending : waiting) if (sending.task().region() == region) lowest = Math.min(lowest, sending.index());
+    for (OutgoingSnapshot sending : running)
+      if (sending.task().region() == region) lowest = Math.min(lowest, sending.index());
+    for (OutgoingSnapshot sending : waiting)
+      if (sending.task().region() == region) lowest = Math.min(lowest, sending.index());
     return lowest == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(lowest);
   }
 
@@ -73,21 +75,21 @@ public final class SnapshotSender {
 
   /** Before the store stops; outcomes follow. */
   public void cancelAll() {
-    for (Sending sending : new ArrayList<>(running)) sending.cancel();
-    for (Sending sending : new ArrayList<>(waiting)) sending.cancel();
+    for (OutgoingSnapshot sending : new ArrayList<>(running)) sending.cancel();
+    for (OutgoingSnapshot sending : new ArrayList<>(waiting)) sending.cancel();
   }
 
   /** It was cancelled before its turn. */
-  void leftWaiting(Sending sending) { waiting.remove(sending); }
+  void leftWaiting(OutgoingSnapshot sending) { waiting.remove(sending); }
 
-  void ended(Sending sending) {
+  void ended(OutgoingSnapshot sending) {
     running.remove(sending);
     startNext();
   }
 
   private void startNext() {
     while (running.size() < config.sendsMax() && !waiting.isEmpty()) {
-      Sending next = waiting.remove();
+      OutgoingSnapshot next = waiting.remove();
       running.add(next);
       next.start();
     }

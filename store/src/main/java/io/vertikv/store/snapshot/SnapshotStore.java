@@ -1,6 +1,9 @@
 package io.vertikv.store.snapshot;
 
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.snapshot.device.SnapshotDevice;
+import io.vertikv.store.snapshot.device.SnapshotFile;
+import io.vertikv.store.snapshot.device.SnapshotFolder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;

@@ -61,7 +61,7 @@ final class SnapshotWire {
     requireVersion(in);
     int kind = in.u8();
     SnapshotId snapshot = new SnapshotId(in.u64(), new LogMark(in.u64(), in.u64()));
-    Transfer transfer = new Transfer(snapshot, in.u32());
+    TransferId transfer = new TransferId(snapshot, in.u32());
     return switch (kind) {
       case OFFER -> new Offer(transfer, in.u64(), in.u64(), in.u64(), Bytes.of(in.sized()));
       case CHUNK -> new Chunk(transfer, in.u32(), in.u64(), in.u32(), Bytes.of(in.sized()));

@@ -6,8 +6,8 @@
  * <p>Reading order: {@link io.vertikv.store.snapshot.SnapshotManifest} (what a snapshot is),
  * {@link io.vertikv.store.snapshot.RegionRestore} (how it gets into an engine, and why a crash cannot hurt),
  * {@link io.vertikv.store.snapshot.SnapshotRecovery}; then {@link io.vertikv.store.snapshot.SnapshotSender} with
- * {@code Sending}, {@link io.vertikv.store.snapshot.SnapshotReceiver} with {@code Receiving}: state machines on a loop, whose
- * blocking halves {@code Outgoing} and {@code Incoming} run on workers. {@link io.vertikv.store.snapshot.SnapshotStore}
+ * {@code OutgoingSnapshot}, {@link io.vertikv.store.snapshot.SnapshotReceiver} with {@code IncomingSnapshot}: state machines on a loop, whose
+ * blocking halves {@code OutgoingFiles} and {@code IncomingFiles} run on workers. {@link io.vertikv.store.snapshot.SnapshotStore}
  * names the folders.
  *
  * <p>Nothing here knows Raft's rules, transactions or what keys mean: a {@link io.vertikv.store.snapshot.RegionSource} says

@@ -2,9 +2,9 @@ package io.vertikv.store.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.store.engine.memory.MemoryEngine;
 import io.vertikv.store.engine.rocks.RocksConfig;
 import io.vertikv.store.engine.rocks.RocksEngine;
 import java.nio.file.Path;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.doubles.engine.MemoryEngine;
+import io.vertikv.proof.doubles.log.SimLogDevice;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.Engine;
@@ -11,13 +13,12 @@ import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
-import io.vertikv.store.engine.memory.MemoryEngine;
-import io.vertikv.store.loop.LaneWork;
+import io.vertikv.store.group.member.LostPeers;
+import io.vertikv.store.loop.SerialWork;
 import io.vertikv.store.raftlog.LogOperation;
-import io.vertikv.store.raftlog.RaftLog;
 import io.vertikv.store.raftlog.RaftLogConfig;
+import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.StoredEntry;
-import io.vertikv.store.raftlog.sim.SimLogDevice;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -91,7 +92,7 @@ class ApplyWorkerTest {
   @Test
   void whatManyGroupsHaveToReplayIsOneWrite() throws IOException {
     worker.start();
-    RaftLog log = RaftLog.open(new SimLogDevice(new SplittableRandom(1)), RaftLogConfig.defaults());
+    SegmentedLog log = SegmentedLog.open(new SimLogDevice(new SplittableRandom(1)), RaftLogConfig.defaults());
     for (int group = 1; group <= 3; group++) {
       StoredEntry entry = new StoredEntry(1, 1, (byte) 1, Bytes.utf8("entry"));
       log.write(List.of(new LogOperation.Append(group, Optional.empty(), List.of(entry))));
@@ -110,7 +111,7 @@ class ApplyWorkerTest {
     submit(1);
     assertTrue(lanes.step("apply") > 0, "it comes back by itself");
     worker.close();
-    assertEquals(LaneWork.ENDED, lanes.step("apply"));
+    assertEquals(SerialWork.ENDED, lanes.step("apply"));
     loop.run();
     assertEquals(List.of(), applied);
   }

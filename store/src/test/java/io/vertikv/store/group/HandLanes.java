@@ -1,19 +1,19 @@
 package io.vertikv.store.group;
 
-import io.vertikv.store.loop.Lane;
-import io.vertikv.store.loop.LaneWork;
+import io.vertikv.store.loop.SerialWork;
+import io.vertikv.store.loop.SerialWorker;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Lanes whose steps run when the test says so. */
-final class HandLanes implements Lane.Factory {
-  private final Map<String, LaneWork> works = new TreeMap<>();
+final class HandLanes implements SerialWorker.Factory {
+  private final Map<String, SerialWork> works = new TreeMap<>();
 
   @Override
-  public Lane start(String name, LaneWork work, Consumer<Throwable> failed) {
+  public SerialWorker start(String name, SerialWork work, Consumer<Throwable> failed) {
     works.put(name, work);
-    return new Lane() {
+    return new SerialWorker() {
       @Override
       public void wake() {}
 

@@ -4,13 +4,13 @@ import io.vertikv.store.loop.Loop;
 import java.util.ArrayDeque;
 
 /** A loop that the test turns. */
-final class HandLoop implements Loop {
+public final class HandLoop implements Loop {
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
   private long nanos;
 
   void advance(long millis) { nanos += millis * 1_000_000; }
 
-  void run() {
+  public void run() {
     for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) task.run();
   }
 

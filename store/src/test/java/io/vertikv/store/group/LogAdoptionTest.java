@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.doubles.log.SimLogDevice;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.raftlog.LogOperation;
-import io.vertikv.store.raftlog.RaftLog;
 import io.vertikv.store.raftlog.RaftLogConfig;
+import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.StoredEntry;
 import io.vertikv.store.raftlog.StoredMark;
 import io.vertikv.store.raftlog.StoredState;
-import io.vertikv.store.raftlog.sim.SimLogDevice;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class LogAdoptionTest {
-  private final RaftLog log = RaftLog.open(new SimLogDevice(new SplittableRandom(1)),
+  private final SegmentedLog log = SegmentedLog.open(new SimLogDevice(new SplittableRandom(1)),
       new RaftLogConfig(4096, 4096, 1000, 2, 4096));
 
   LogAdoptionTest() throws IOException {

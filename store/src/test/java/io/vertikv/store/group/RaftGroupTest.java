@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.doubles.engine.MemoryEngine;
+import io.vertikv.proof.doubles.log.SimLogDevice;
 import io.vertikv.raft.RaftConfig;
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
@@ -26,15 +28,15 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
-import io.vertikv.store.engine.memory.MemoryEngine;
-import io.vertikv.store.raftlog.Admission;
-import io.vertikv.store.raftlog.LogSink;
-import io.vertikv.store.raftlog.LogWriter;
-import io.vertikv.store.raftlog.LogWriterConfig;
-import io.vertikv.store.raftlog.RaftLog;
+import io.vertikv.store.group.member.GroupRecord;
+import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.raftlog.RaftLogConfig;
-import io.vertikv.store.raftlog.SyncMode;
-import io.vertikv.store.raftlog.sim.SimLogDevice;
+import io.vertikv.store.raftlog.SegmentedLog;
+import io.vertikv.store.raftlog.writer.LogAdmission;
+import io.vertikv.store.raftlog.writer.LogSink;
+import io.vertikv.store.raftlog.writer.LogWriter;
+import io.vertikv.store.raftlog.writer.LogWriterConfig;
+import io.vertikv.store.raftlog.writer.SyncMode;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
 import java.io.IOException;
@@ -54,7 +56,8 @@ class RaftGroupTest {
   private final MemoryEngine engine = new MemoryEngine();
   private final List<Object> sent = new ArrayList<>();
   private final List<Long> applied = new ArrayList<>();
-  private final RaftLog log = RaftLog.open(new SimLogDevice(new SplittableRandom(1)), RaftLogConfig.defaults());
+  private final SegmentedLog log = SegmentedLog.open(new SimLogDevice(new SplittableRandom(1)),
+      RaftLogConfig.defaults());
   private GroupLimits limits = SMALL;
   private boolean diskFull;
   private RaftGroup group;
@@ -68,14 +71,14 @@ class RaftGroupTest {
     apply.start();
     Recorded machine = new Recorded(apply);
     LogSink sink = (operation, asker, target) -> diskFull && operation.payloadBytes() > 0
-        ? Admission.DISK_FULL
+        ? LogAdmission.DISK_FULL
         : writer.append(operation, asker, target);
     GroupHost host = new GroupHost(loop, sink, apply, engine, new GroupWire(loop, new Wire()), Runnable::run,
         RaftConfig.defaults(), limits);
     PeerAddresses homes = PeerAddresses.NONE;
     for (int i = 0; i < founders.voters().size(); i++)
       homes = homes.with(founders.voters().at(i), 10 + founders.voters().at(i));
-    group = new RaftGroup(host, new RaftGroup.Seat(GROUP, 1, founders, homes),
+    group = new RaftGroup(host, new RaftGroup.Identity(GROUP, 1, founders, homes),
         new RaftGroup.Machine(machine, machine, SnapshotPort.NONE, 0), log.group(GROUP), new SplittableRandom(2));
     group.start();
   }
@@ -132,11 +135,11 @@ class RaftGroupTest {
   @Test
   void whatWasAppliedIsFlushedInTimeThoughTheLogIsSmall() {
     open(Membership.of(PeerSet.of(1)));
-    LogKeeper keeper = new LogKeeper(engine, Runnable::run, () -> 1, () -> 10, () -> true);
-    keeper.add(new LogKeeper.Replica(group, loop, flushed -> 0, () -> 0));
+    LogCompactor keeper = new LogCompactor(engine, Runnable::run, () -> 1, () -> 10, () -> true);
+    keeper.add(new LogCompactor.Replica(group, loop, flushed -> 0, () -> 0));
     byte[] key = {7};
     engine.write(new EngineBatch().put(Family.META, key, key));
-    for (int i = 1; i < LogKeeper.CHECKS_PER_FLUSH; i++) keeper.check();
+    for (int i = 1; i < LogCompactor.CHECKS_PER_FLUSH; i++) keeper.check();
     assertEquals(null, engine.get(Family.META, key, ReadTier.FLUSHED));
     keeper.check();
     assertEquals(Bytes.of(key), Bytes.of(engine.get(Family.META, key, ReadTier.FLUSHED)));

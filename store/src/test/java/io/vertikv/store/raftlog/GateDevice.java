@@ -1,22 +1,24 @@
 package io.vertikv.store.raftlog;
 
+import io.vertikv.store.raftlog.device.LogDevice;
+import io.vertikv.store.raftlog.device.LogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 
 /** Lets each sync of a segment's records begin only when the test says so, and tells when one waits. */
-final class GateDevice implements LogDevice {
-  final Semaphore waiting = new Semaphore(0);
-  final Semaphore permits = new Semaphore(0);
+public final class GateDevice implements LogDevice {
+  public final Semaphore waiting = new Semaphore(0);
+  public final Semaphore permits = new Semaphore(0);
   private final LogDevice disk;
   private volatile boolean armed;
 
-  GateDevice(LogDevice disk) { this.disk = disk; }
+  public GateDevice(LogDevice disk) { this.disk = disk; }
 
-  void arm() { armed = true; }
+  public void arm() { armed = true; }
 
-  void disarm() {
+  public void disarm() {
     armed = false;
     permits.release(1_000_000);
   }

@@ -4,6 +4,7 @@ import static io.vertikv.store.raftlog.Logs.append;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.raftlog.device.FileLogDevice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +25,7 @@ class GroupLogReadersTest {
   @Test
   @Timeout(30)
   void readersSeeOnlyWhatWasWrittenWhileSegmentsComeAndGo() throws Exception {
-    RaftLog log = RaftLog.open(FileLogDevice.open(folder, 0), new RaftLogConfig(4096, 4096, 500, 2, 4096));
+    SegmentedLog log = SegmentedLog.open(FileLogDevice.open(folder, 0), new RaftLogConfig(4096, 4096, 500, 2, 4096));
     // The laggard keeps its entries for ever, so they move; the busy group's are compacted a little behind its end.
     log.write(List.of(append(1, 1, 1, text(1), text(2), text(3), text(4))));
     log.write(List.of(append(2, 1, 1, text(1))));

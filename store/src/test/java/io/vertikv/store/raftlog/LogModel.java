@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** What the log should hold, said as plainly as possible. */
-final class LogModel {
+public final class LogModel {
   final Map<Long, Group> groups = new TreeMap<>();
 
   static final class Group {
@@ -50,7 +50,7 @@ final class LogModel {
 
   Group group(long id) { return groups.computeIfAbsent(id, absent -> new Group()); }
 
-  void apply(LogOperation operation) {
+  public void apply(LogOperation operation) {
     switch (operation) {
       case LogOperation.Append append -> {
         Group group = group(append.group());
@@ -76,7 +76,7 @@ final class LogModel {
   }
 
   /** What the log holds, read entry by entry. */
-  static LogModel read(RaftLog log, long groupCount) {
+  public static LogModel read(SegmentedLog log, long groupCount) {
     LogModel model = new LogModel();
     for (long id = 1; id <= groupCount; id++) model.groups.put(id, read(log.group(id)));
     return model;
@@ -94,7 +94,7 @@ final class LogModel {
   }
 
   /** Null when both hold the same, else the first difference; a group that was never written is an empty one. */
-  String difference(LogModel seen, long groupCount) {
+  public String difference(LogModel seen, long groupCount) {
     for (long id = 1; id <= groupCount; id++) {
       Group mine = groups.getOrDefault(id, new Group());
       Group other = seen.groups.getOrDefault(id, new Group());

@@ -7,19 +7,19 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Draws operations that a group may ask for in the state in which the model has it. */
-final class RandomOperations {
+public final class RandomOperations {
   private final RandomGenerator random;
   private final int groups;
   private final int payloadBytesMax;
   private long term = 1;
 
-  RandomOperations(RandomGenerator random, int groups, int payloadBytesMax) {
+  public RandomOperations(RandomGenerator random, int groups, int payloadBytesMax) {
     this.random = random;
     this.groups = groups;
     this.payloadBytesMax = payloadBytesMax;
   }
 
-  LogOperation draw(LogModel model) {
+  public LogOperation draw(LogModel model) {
     // The last group seldom writes: it is the laggard that would pin old segments.
     long id = random.nextInt(40) == 0 ? groups : 1 + random.nextInt(Math.max(1, groups - 1));
     LogModel.Group group = model.groups.getOrDefault(id, new LogModel.Group());

@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.vertikv.store.raftlog.sim.SimLogDevice;
+import io.vertikv.proof.doubles.log.SimLogDevice;
+import io.vertikv.store.raftlog.device.LogFile;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
@@ -111,7 +112,7 @@ class RecordFormatTest {
   /** The bytes of one batch, the first in its segment, in hex. */
   private static String written(LogOperation... operations) throws IOException {
     SimLogDevice device = new SimLogDevice(new SplittableRandom(7));
-    RaftLog log = RaftLog.open(device, Logs.ROOMY);
+    SegmentedLog log = SegmentedLog.open(device, Logs.ROOMY);
     int end = 48 + MARK_BYTES;
     log.write(List.of(operations));
     log.sync();

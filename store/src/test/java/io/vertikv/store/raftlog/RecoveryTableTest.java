@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.store.raftlog.sim.SimLogDevice;
+import io.vertikv.proof.doubles.log.SimLogDevice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ class RecoveryTableTest {
 
   @Test
   void theLastWriteCutAtAnyByteIsATornTail() throws IOException {
-    RaftLog log = RaftLog.open(device, ROOMY);
+    SegmentedLog log = SegmentedLog.open(device, ROOMY);
     writeEach(log, append(1, 1, 1, "first"), append(1, 2, 1, "second", "third"));
     List<int[]> records = records(1);
     int lastBatch = records.get(2)[0];
@@ -34,7 +34,7 @@ class RecoveryTableTest {
     for (int cut = lastBatch; cut < end; cut++) {
       SimLogDevice torn = device.copy(new SplittableRandom(1));
       Arrays.fill(torn.bytes(1), cut, end, (byte) 0);
-      RaftLog reopened = RaftLog.open(reread(torn), ROOMY);
+      SegmentedLog reopened = SegmentedLog.open(reread(torn), ROOMY);
       // Only padding lies in the last bytes: without them the record is whole.
       boolean whole = Arrays.equals(torn.bytes(1), device.bytes(1));
       assertEquals(whole ? List.of("first", "second", "third") : List.of("first"), payloads(reopened.group(1)),
@@ -45,12 +45,12 @@ class RecoveryTableTest {
 
   @Test
   void unsyncedWritesThatReachedTheDiskInAnotherOrderAreATornTail() throws IOException {
-    RaftLog log = RaftLog.open(device, ROOMY);
+    SegmentedLog log = SegmentedLog.open(device, ROOMY);
     writeEach(log, append(1, 1, 1, "synced"));
     for (int i = 2; i <= 4; i++) log.write(List.of(append(1, i, 1, "unsynced")));
     log.sync();
     flipIn(1, 3);
-    RaftLog reopened = RaftLog.open(device, ROOMY);
+    SegmentedLog reopened = SegmentedLog.open(device, ROOMY);
     assertEquals(List.of("synced"), payloads(reopened.group(1)), "the hole ends the log, though valid records follow");
     assertEquals(List.of(), reopened.recovery().damage());
     assertTrue(reopened.recovery().tailBytesCut() > 0);
@@ -58,10 +58,10 @@ class RecoveryTableTest {
 
   @Test
   void aFlippedBitInASyncedEntryQuarantinesItsGroupOnly() throws IOException {
-    RaftLog log = RaftLog.open(device, ROOMY);
+    SegmentedLog log = SegmentedLog.open(device, ROOMY);
     writeEach(log, append(1, 1, 1, "a"), append(2, 1, 1, "b", "c"), append(3, 1, 1, "d"));
     flipPayloadOf(1, 3);
-    RaftLog reopened = RaftLog.open(device, ROOMY);
+    SegmentedLog reopened = SegmentedLog.open(device, ROOMY);
     assertEquals(new GroupHealth.Quarantined("entry 1 cannot be read"), reopened.group(2).health());
     assertEquals(List.of("a"), payloads(reopened.group(1)));
     assertEquals(List.of("d"), payloads(reopened.group(3)));
@@ -74,10 +74,10 @@ class RecoveryTableTest {
 
   @Test
   void aDamagedEntryThatWasCompactedSinceHarmsNobody() throws IOException {
-    RaftLog log = RaftLog.open(device, ROOMY);
+    SegmentedLog log = SegmentedLog.open(device, ROOMY);
     writeEach(log, append(1, 1, 1, "a"), append(1, 2, 1, "b"), new LogOperation.Compact(1, 1), state(1, 1, 1, 1));
     flipPayloadOf(1, 1);
-    RaftLog reopened = RaftLog.open(device, ROOMY);
+    SegmentedLog reopened = SegmentedLog.open(device, ROOMY);
     assertEquals(GroupHealth.HEALTHY, reopened.group(1).health());
     assertEquals(List.of("b"), payloads(reopened.group(1)));
     assertEquals(1, reopened.recovery().damage().size(), "it is reported all the same");
@@ -85,19 +85,19 @@ class RecoveryTableTest {
 
   @Test
   void aDamagedEntryThatWasOverwrittenSinceHarmsNobody() throws IOException {
-    RaftLog log = RaftLog.open(device, ROOMY);
+    SegmentedLog log = SegmentedLog.open(device, ROOMY);
     writeEach(log, append(1, 1, 1, "a"), append(1, 2, 1, "b"), append(1, 2, 2, "B"), state(1, 2, 1, 1));
     flipPayloadOf(1, 3);
-    assertEquals(List.of("a", "B"), payloads(RaftLog.open(device, ROOMY).group(1)));
+    assertEquals(List.of("a", "B"), payloads(SegmentedLog.open(device, ROOMY).group(1)));
   }
 
   @Test
   void anUnreadableFrameQuarantinesEveryGroupThatCannotProveItLostNothing() throws IOException {
-    RaftLog log = RaftLog.open(device, ROOMY);
+    SegmentedLog log = SegmentedLog.open(device, ROOMY);
     writeEach(log, append(1, 1, 1, "a"), append(2, 1, 1, "a"), append(3, 1, 1, "a"), append(2, 2, 1, "lost"),
         append(1, 2, 1, "b"), append(2, 3, 1, "c"), append(4, 1, 1, "new"));
     device.flip(1, 8L * records(1).get(7)[0] + 150);
-    RaftLog reopened = RaftLog.open(device, ROOMY);
+    SegmentedLog reopened = SegmentedLog.open(device, ROOMY);
     assertEquals(List.of("a", "b"), payloads(reopened.group(1)), "its records are numbered without a gap");
     assertEquals(new GroupHealth.Quarantined("records 1..1 of it are missing"), reopened.group(2).health());
     assertEquals(new GroupHealth.Quarantined("records that cannot be read may be its latest"),
@@ -108,7 +108,7 @@ class RecoveryTableTest {
 
   @Test
   void anyFlippedBitInAnyRecordIsNoticedOrHarmless() throws IOException {
-    RaftLog log = RaftLog.open(device, SMALL);
+    SegmentedLog log = SegmentedLog.open(device, SMALL);
     writeEach(log, append(1, 1, 1, "a", "b"), state(1, 2, 3, 1), append(2, 1, 1, "c"), new LogOperation.Compact(1, 1),
         append(2, 1, 2, "C", "D"), new LogOperation.Truncate(2, 2));
     log.close();
@@ -117,7 +117,7 @@ class RecoveryTableTest {
     for (long bit = 48 * 8; bit < end * 8L; bit++) {
       SimLogDevice flipped = device.copy(new SplittableRandom(1));
       flipped.flip(1, bit);
-      RaftLog reopened = RaftLog.open(flipped, SMALL);
+      SegmentedLog reopened = SegmentedLog.open(flipped, SMALL);
       for (long id = 1; id <= 2; id++) {
         if (reopened.group(id).health() instanceof GroupHealth.Quarantined) continue;
         assertTrue(whole.group(id).same(LogModel.read(reopened.group(id))), "group " + id + ", bit " + bit);
@@ -127,11 +127,11 @@ class RecoveryTableTest {
 
   @Test
   void aQuarantinedGroupIsRemovedAndBuiltAnew() throws IOException {
-    RaftLog log = RaftLog.open(device, SMALL);
+    SegmentedLog log = SegmentedLog.open(device, SMALL);
     writeEach(log, append(1, 1, 1, "a"), append(2, 1, 1, "b"));
     for (int i = 2; i < 60; i++) writeEach(log, append(2, i, 1, "x".repeat(200)));
     flipPayloadOf(1, 1);
-    RaftLog reopened = RaftLog.open(device, SMALL);
+    SegmentedLog reopened = SegmentedLog.open(device, SMALL);
     writeEach(reopened, new LogOperation.Compact(2, 59));
     assertThrows(IllegalStateException.class, reopened::settleDamage);
     assertTrue(!reopened.reclaimable(), "the damaged segment is evidence");
@@ -139,7 +139,7 @@ class RecoveryTableTest {
         new LogOperation.Reset(1, new StoredState(9, 0, 50), new StoredMark(50, 8)), append(1, 51, 9, "again"));
     reopened.settleDamage();
     assertTrue(reopened.reclaim());
-    RaftLog again = RaftLog.open(device, SMALL);
+    SegmentedLog again = SegmentedLog.open(device, SMALL);
     assertEquals(List.of("again"), payloads(again.group(1)));
     assertEquals(List.of(), again.recovery().damage());
   }
@@ -150,7 +150,7 @@ class RecoveryTableTest {
     for (long sequence : device.list().subList(0, 3)) {
       SimLogDevice holed = device.copy(new SplittableRandom(1));
       holed.lose(sequence);
-      CorruptLog refused = assertThrows(CorruptLog.class, () -> RaftLog.open(holed, SMALL));
+      CorruptLog refused = assertThrows(CorruptLog.class, () -> SegmentedLog.open(holed, SMALL));
       assertEquals("segment " + sequence + " is missing", refused.getMessage());
     }
   }
@@ -161,22 +161,22 @@ class RecoveryTableTest {
     for (long sequence : device.list()) {
       SimLogDevice damaged = device.copy(new SplittableRandom(1));
       damaged.flip(sequence, 8 * 20);
-      CorruptLog refused = assertThrows(CorruptLog.class, () -> RaftLog.open(damaged, SMALL));
+      CorruptLog refused = assertThrows(CorruptLog.class, () -> SegmentedLog.open(damaged, SMALL));
       assertEquals("the header of segment " + sequence + " is damaged", refused.getMessage());
     }
   }
 
   @Test
   void aCleanCloseProtectsEvenTheLastWrite() throws IOException {
-    RaftLog log = RaftLog.open(device, ROOMY);
+    SegmentedLog log = SegmentedLog.open(device, ROOMY);
     writeEach(log, append(1, 1, 1, "a"));
     log.close();
     flipPayloadOf(1, 1);
-    assertInstanceOf(GroupHealth.Quarantined.class, RaftLog.open(device, ROOMY).group(1).health());
+    assertInstanceOf(GroupHealth.Quarantined.class, SegmentedLog.open(device, ROOMY).group(1).health());
   }
 
   private void fill() throws IOException {
-    RaftLog log = RaftLog.open(device, SMALL);
+    SegmentedLog log = SegmentedLog.open(device, SMALL);
     for (int i = 1; i < 60; i++) writeEach(log, append(1, i, 1, "x".repeat(200)));
     log.close();
   }

@@ -3,11 +3,11 @@ package io.vertikv.store.region;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
-import io.vertikv.store.engine.memory.MemoryEngine;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;

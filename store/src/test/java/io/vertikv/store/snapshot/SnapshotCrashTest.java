@@ -3,11 +3,12 @@ package io.vertikv.store.snapshot;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.store.bytes.Bytes;
-import io.vertikv.store.engine.memory.MemoryEngine;
 import io.vertikv.store.engine.rocks.RocksConfig;
 import io.vertikv.store.engine.rocks.RocksEngine;
 import io.vertikv.store.snapshot.PowerSwitch.PowerCut;
+import io.vertikv.store.snapshot.device.DiskSnapshots;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +31,7 @@ class SnapshotCrashTest {
   Path folder;
 
   private MemoryEngine to;
-  private SimSnapshots toDisk;
+  private MemorySnapshots toDisk;
   private Map<String, Bytes> oldRegion;
   private Map<String, Bytes> newRegion;
   private Map<String, Bytes> neighbours;
@@ -39,14 +40,14 @@ class SnapshotCrashTest {
   private boolean diesAfter(int steps, Random random, PowerSwitch power) {
     MemoryEngine from = new MemoryEngine();
     to = new MemoryEngine();
-    toDisk = new SimSnapshots(power, random);
+    toDisk = new MemorySnapshots(power, random);
     Regions.write(from, random, NEW, 60);
     Regions.write(to, random, OLD, 30);
     to.flush();
     oldRegion = Regions.content(to, true);
     newRegion = Regions.content(from, true);
     neighbours = Regions.content(to, false);
-    SnapshotPair pair = new SnapshotPair(SnapshotPair.small(), from, new SimSnapshots(new PowerSwitch(), random),
+    SnapshotPair pair = new SnapshotPair(SnapshotPair.small(), from, new MemorySnapshots(new PowerSwitch(), random),
         new CutEngine(to, power), toDisk);
     power.cutAfter(steps);
     pair.send(1);
@@ -110,7 +111,7 @@ class SnapshotCrashTest {
       PowerSwitch power = new PowerSwitch();
       MemoryEngine engine = to.crash(new Random(steps));
       if (RestoreMarker.all(engine).isEmpty()) continue;
-      SimSnapshots damaged = new SimSnapshots(power, new Random(steps));
+      MemorySnapshots damaged = new MemorySnapshots(power, new Random(steps));
       SnapshotRecovery recovery = SnapshotRecovery.run(engine, new SnapshotStore(damaged));
       assertEquals(1, recovery.broken().size());
       assertTrue(Regions.content(engine, true).keySet().stream().noneMatch(key -> key.startsWith("META")),

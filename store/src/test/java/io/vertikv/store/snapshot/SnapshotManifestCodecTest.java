@@ -104,7 +104,7 @@ class SnapshotManifestCodecTest {
 
   @Test
   void theBytesOfMessagesArePinned() {
-    Transfer transfer = new Transfer(new SnapshotId(7, new LogMark(42, 3)), 0xcafe);
+    TransferId transfer = new TransferId(new SnapshotId(7, new LogMark(42, 3)), 0xcafe);
     String head = "0000000000000007 000000000000002a 0000000000000003 0000cafe";
     request("01 01 01" + head + "0000000000000009 000000000000000b 000000000000000c 02 4d4d",
         new SnapshotRequest.Offer(transfer, 9, 11, 12, Bytes.utf8("MM")));

@@ -3,6 +3,7 @@ package io.vertikv.store.snapshot;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.snapshot.device.SnapshotDevice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,9 +41,9 @@ final class SnapshotPair implements SnapshotHost, Transport {
     this.config = config;
     var workers = loop.workers(JOB_MILLIS);
     sender = new SnapshotSender(
-        new SnapshotSender.Place(loop, workers, this, from, new SnapshotStore(fromDisk)), config);
+        new SnapshotSender.Environment(loop, workers, this, from, new SnapshotStore(fromDisk)), config);
     receiver = new SnapshotReceiver(
-        new SnapshotReceiver.Place(loop, workers, to, new SnapshotStore(toDisk), this), config);
+        new SnapshotReceiver.Environment(loop, workers, to, new SnapshotStore(toDisk), this), config);
   }
 
   static SnapshotConfig small() {

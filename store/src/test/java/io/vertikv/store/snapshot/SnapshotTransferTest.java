@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.EngineBatch;
-import io.vertikv.store.engine.memory.MemoryEngine;
 import io.vertikv.store.snapshot.SnapshotPair.Fate;
 import io.vertikv.store.snapshot.SnapshotPair.Wire;
 import java.util.ArrayList;
@@ -26,8 +26,8 @@ class SnapshotTransferTest {
   private final PowerSwitch power = new PowerSwitch();
   private final MemoryEngine from = new MemoryEngine();
   private final MemoryEngine to = new MemoryEngine();
-  private final SimSnapshots fromDisk = new SimSnapshots(power, random);
-  private final SimSnapshots toDisk = new SimSnapshots(power, random);
+  private final MemorySnapshots fromDisk = new MemorySnapshots(power, random);
+  private final MemorySnapshots toDisk = new MemorySnapshots(power, random);
 
   private SnapshotPair pair() { return pair(SnapshotPair.small()); }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
@@ -11,9 +12,10 @@ import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineSnapshot;
 import io.vertikv.store.engine.Family;
-import io.vertikv.store.engine.memory.MemoryEngine;
 import io.vertikv.store.engine.rocks.RocksConfig;
 import io.vertikv.store.engine.rocks.RocksEngine;
+import io.vertikv.store.snapshot.device.DiskSnapshots;
+import io.vertikv.store.snapshot.device.SnapshotDevice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +51,7 @@ class SnapshotTwinsTest {
     try (RocksEngine rocksA = open("a"); RocksEngine rocksB = open("b")) {
       Random random = new Random(seed);
       Store[] rocks = {new Store(rocksA, disk("sa")), new Store(rocksB, disk("sb"))};
-      SimSnapshots sim = new SimSnapshots(new PowerSwitch(), random);
+      MemorySnapshots sim = new MemorySnapshots(new PowerSwitch(), random);
       Store[] memory = {new Store(new MemoryEngine(), sim), new Store(new MemoryEngine(), sim)};
       for (int round = 1; round <= ROUNDS; round++) {
         change(random, round, rocks, memory);

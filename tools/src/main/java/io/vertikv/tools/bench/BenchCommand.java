@@ -1,6 +1,8 @@
 package io.vertikv.tools.bench;
 
-import io.vertikv.tools.ExitCode;
+import io.vertikv.server.node.ExitCode;
+import io.vertikv.tools.bench.keys.BenchKeys;
+import io.vertikv.tools.bench.keys.KeyGenerator;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,8 +117,8 @@ public final class BenchCommand implements Callable<Integer> {
 
   private int run(PrintWriter out, ProgressLine progress) throws InterruptedException {
     Target target = target();
-    LoadPlan plan = plan();
-    List<Speech> speeches = speeches(plan.space());
+    BenchPlan plan = plan();
+    List<BenchProtocol> speeches = speeches(plan.space());
     if (idleConnections > 0) {
       RequestTemplate first = idleCommand == null ? null : RequestTemplate.parse(idleCommand, plan.space());
       out.println(IdleConnections.measure(target,
@@ -133,7 +135,7 @@ public final class BenchCommand implements Callable<Integer> {
     }
     if (!loadOnly) {
       try (Subscribers heard = Subscribers.open(listening(), subscribers)) {
-        for (Speech each : speeches)
+        for (BenchProtocol each : speeches)
           errors += report(out, report, LoadRun.run(target, plan, each, serverPids, progress));
         heard.requireAll();
       }
@@ -150,10 +152,10 @@ public final class BenchCommand implements Callable<Integer> {
   private Target target() {
     if (port < 1 || port > 65_535) throw new IllegalArgumentException("--port must be from 1 to 65535");
     if (resp != 2 && resp != 3) throw new IllegalArgumentException("--resp must be 2 or 3");
-    if (idleConnections < 0 || idleConnections > LoadPlan.CLIENTS_MAX)
-      throw new IllegalArgumentException("--idle-connections must be from 1 to " + LoadPlan.CLIENTS_MAX);
-    if (subscribers < 0 || subscribers > LoadPlan.CLIENTS_MAX)
-      throw new IllegalArgumentException("--subscribers must be from 0 to " + LoadPlan.CLIENTS_MAX);
+    if (idleConnections < 0 || idleConnections > BenchPlan.CLIENTS_MAX)
+      throw new IllegalArgumentException("--idle-connections must be from 1 to " + BenchPlan.CLIENTS_MAX);
+    if (subscribers < 0 || subscribers > BenchPlan.CLIENTS_MAX)
+      throw new IllegalArgumentException("--subscribers must be from 0 to " + BenchPlan.CLIENTS_MAX);
     if (idleCommand != null && idleConnections == 0)
       throw new IllegalArgumentException("--idle-command goes with --idle-connections");
     if (idleConnections > 0 && serverPids.size() != 1)
@@ -169,20 +171,20 @@ public final class BenchCommand implements Callable<Integer> {
     return at(subscriberPort == 0 ? port : subscriberPort);
   }
 
-  private LoadPlan plan() {
-    return new LoadPlan(clients, pipeline, rate, threads, distribution(),
-        new KeySpace(keys, keySize, valueSize, zipfExponent), seed, (long) (warmUp * NANOS), (long) (seconds * NANOS),
+  private BenchPlan plan() {
+    return new BenchPlan(clients, pipeline, rate, threads, distribution(),
+        new BenchKeys(keys, keySize, valueSize, zipfExponent), seed, (long) (warmUp * NANOS), (long) (seconds * NANOS),
         requests);
   }
 
-  private KeyDraw.Kind distribution() {
-    for (KeyDraw.Kind kind : KeyDraw.Kind.values())
+  private KeyGenerator.Kind distribution() {
+    for (KeyGenerator.Kind kind : KeyGenerator.Kind.values())
       if (kind.name().equalsIgnoreCase(distribution)) return kind;
     throw new IllegalArgumentException("--distribution must be one of uniform, zipf, hot, sequential");
   }
 
-  private List<Speech> speeches(KeySpace space) {
-    List<Speech> speeches = new ArrayList<>();
+  private List<BenchProtocol> speeches(BenchKeys space) {
+    List<BenchProtocol> speeches = new ArrayList<>();
     if (etcd) return List.of(new EtcdPuts(space));
     for (String test : tests) speeches.add(BenchTests.test(test, space));
     if (mix != null) speeches.add(BenchTests.mix(mix, space));

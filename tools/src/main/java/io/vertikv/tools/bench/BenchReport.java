@@ -64,7 +64,7 @@ enum BenchReport {
   abstract String line(BenchResult result);
 
   private static ObjectNode json(BenchResult r) {
-    LoadPlan plan = r.plan();
+    BenchPlan plan = r.plan();
     ObjectNode node = MAPPER.createObjectNode();
     node.put("test", r.test()).put("clients", plan.clients()).put("pipeline", plan.pipeline())
         .put("rate", plan.ratePerSecond()).put("distribution", plan.distribution().name().toLowerCase(Locale.ROOT))

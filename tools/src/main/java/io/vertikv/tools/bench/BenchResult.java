@@ -3,7 +3,7 @@ package io.vertikv.tools.bench;
 import org.HdrHistogram.Histogram;
 
 /** One test's figures. CPU and memory of the server are 0 where its process is not known. */
-record BenchResult(String test, LoadPlan plan, long replies, long errors, String firstError, double seconds,
+record BenchResult(String test, BenchPlan plan, long replies, long errors, String firstError, double seconds,
     Histogram latencies, long serverCpuNanos, long clientCpuNanos, long serverResidentBytes) {
 
   double perSecond() { return seconds == 0 ? 0 : replies / seconds; }

@@ -1,5 +1,6 @@
 package io.vertikv.tools.bench;
 
+import io.vertikv.tools.bench.keys.BenchKeys;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,12 +51,12 @@ final class BenchTests {
     return lines.toString();
   }
 
-  static RequestMix test(String name, KeySpace space) {
+  static RequestMix test(String name, BenchKeys space) {
     return RequestMix.only(name.toUpperCase(Locale.ROOT), RequestTemplate.parse(text(name), space));
   }
 
   /** {@code get:80,set:20}. */
-  static RequestMix mix(String text, KeySpace space) {
+  static RequestMix mix(String text, BenchKeys space) {
     List<RequestMix.Part> parts = new ArrayList<>();
     for (String part : text.split(",", -1)) {
       String[] nameAndWeight = part.strip().split(":", 2);

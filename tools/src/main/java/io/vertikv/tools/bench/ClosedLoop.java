@@ -1,14 +1,14 @@
 package io.vertikv.tools.bench;
 
 /** Sends a batch, waits for all its replies, sends the next: as fast as the server lets it. */
-final class ClosedLoop extends Connection {
+final class ClosedLoop extends BenchConnection {
   private final int pipeline;
   private RunWindow window;
   private long requestsLeft;
   private long sentAtNanos;
 
   /** The count of requests begins after the warm-up, which time alone ends. */
-  ClosedLoop(RunEvents events, Speech.Talk talk, int pipeline, long requests) {
+  ClosedLoop(RunEvents events, BenchProtocol.Dialogue talk, int pipeline, long requests) {
     super(events, talk);
     this.pipeline = pipeline;
     this.requestsLeft = requests;

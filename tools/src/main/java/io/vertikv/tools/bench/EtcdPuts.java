@@ -1,5 +1,7 @@
 package io.vertikv.tools.bench;
 
+import io.vertikv.tools.bench.keys.BenchKeys;
+import io.vertikv.tools.bench.keys.KeyGenerator;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +13,7 @@ import java.util.random.RandomGenerator;
  * a stream of it. Headers are written without compression (RFC 7541, 6.2.2), so that every request is the same bytes but
  * for stream, key and value; this costs a server no more than indexed ones would.
  */
-record EtcdPuts(KeySpace space) implements Speech {
+record EtcdPuts(BenchKeys space) implements BenchProtocol {
   private static final String KEY_PREFIX = "key:";
   private static final int KEY_DIGITS_MIN = 12;
 
@@ -19,8 +21,8 @@ record EtcdPuts(KeySpace space) implements Speech {
   public String name() { return "ETCD PUT"; }
 
   @Override
-  public Talk talk(Target target, KeyDraw keys, RandomGenerator random, int requestsUsual) {
-    return new Talk(Http2Frames.greeting(), 1, new Puts(target, space, keys, random), new Http2Replies());
+  public Dialogue talk(Target target, KeyGenerator keys, RandomGenerator random, int requestsUsual) {
+    return new Dialogue(Http2Frames.greeting(), 1, new Puts(target, space, keys, random), new Http2Replies());
   }
 
   /** The requests of one connection. Streams are odd numbers, from 1 on. */
@@ -32,14 +34,14 @@ record EtcdPuts(KeySpace space) implements Speech {
     private final int digitsAt;
     private final int digits;
     private final int valueBytes;
-    private final KeyDraw keys;
+    private final KeyGenerator keys;
     private final RandomGenerator random;
     private final byte[] letters;
     private byte[] bytes;
     private int length;
     private int stream = 1;
 
-    Puts(Target target, KeySpace space, KeyDraw keys, RandomGenerator random) {
+    Puts(Target target, BenchKeys space, KeyGenerator keys, RandomGenerator random) {
       this.keys = keys;
       this.random = random;
       digits = Math.max(KEY_DIGITS_MIN, space.keyBytes() - KEY_PREFIX.length());

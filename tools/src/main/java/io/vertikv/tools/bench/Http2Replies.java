@@ -6,7 +6,7 @@ import java.io.ByteArrayOutputStream;
  * Counts the ends of streams in what a gRPC server sends. A reply without a message is an error: its status is in
  * headers, which are not read. The server's first SETTINGS count as the reply to the greeting.
  */
-final class Http2Replies implements Speech.Replies {
+final class Http2Replies implements BenchProtocol.Replies {
   private static final String NO_MESSAGE = "a reply without a message";
   private static final int PING_BYTES = 8;
 

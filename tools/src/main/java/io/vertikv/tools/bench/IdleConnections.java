@@ -102,10 +102,10 @@ final class IdleConnections {
     connecting.clear();
   }
 
-  private final class Idle extends Connection {
+  private final class Idle extends BenchConnection {
     /** It never sends a request. */
     Idle(byte[] greeting) {
-      super(events, new Speech.Talk(greeting, target.greeting().size(), null, new ReplyReader(1)));
+      super(events, new BenchProtocol.Dialogue(greeting, target.greeting().size(), null, new ReplyReader(1)));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.vertikv.tools.bench;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
+import io.vertikv.tools.bench.keys.KeyGenerator;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -25,16 +26,16 @@ final class LoadRun {
   private static final long OWN_PROCESS = 0;
 
   private final Target target;
-  private final LoadPlan plan;
-  private final Speech speech;
+  private final BenchPlan plan;
+  private final BenchProtocol speech;
   private final Supplier<ProcessUsage> server;
   private final ProgressLine progress;
   private final RunEvents events;
-  private final List<Connection> connections = new ArrayList<>();
+  private final List<BenchConnection> connections = new ArrayList<>();
   private final List<Channel> channels = new ArrayList<>();
-  private final Map<EventLoop, Tally> tallies = new IdentityHashMap<>();
+  private final Map<EventLoop, LoopCounts> tallies = new IdentityHashMap<>();
 
-  private LoadRun(Target target, LoadPlan plan, Speech speech, Supplier<ProcessUsage> server,
+  private LoadRun(Target target, BenchPlan plan, BenchProtocol speech, Supplier<ProcessUsage> server,
       ProgressLine progress) {
     this.target = target;
     this.plan = plan;
@@ -45,7 +46,8 @@ final class LoadRun {
   }
 
   /** {@code serverPids} empty: not known. Throws {@link BenchFailed}. */
-  static BenchResult run(Target target, LoadPlan plan, Speech speech, List<Long> serverPids, ProgressLine progress)
+  static BenchResult run(Target target, BenchPlan plan, BenchProtocol speech, List<Long> serverPids,
+      ProgressLine progress)
       throws InterruptedException {
     Supplier<ProcessUsage> server = () -> ProcessUsage.of(serverPids);
     LoadRun run = new LoadRun(target, plan, speech, server, progress);
@@ -57,9 +59,9 @@ final class LoadRun {
 
   private void connect(Loops loops) throws InterruptedException {
     List<ChannelFuture> connecting = new ArrayList<>();
-    List<SplittableRandom> chances = KeyDraw.chances(plan.seed(), plan.clients());
+    List<SplittableRandom> chances = KeyGenerator.chances(plan.seed(), plan.clients());
     for (int lane = 0; lane < plan.clients(); lane++) {
-      Connection connection = connection(lane, chances.get(lane));
+      BenchConnection connection = connection(lane, chances.get(lane));
       connections.add(connection);
       connecting.add(loops.connect(target, connection));
     }
@@ -72,9 +74,9 @@ final class LoadRun {
     if (!events.awaitReady(READY_NANOS)) throw new BenchFailed("the server accepts connections but does not answer");
   }
 
-  private Connection connection(int lane, SplittableRandom random) {
-    KeyDraw keys = KeyDraw.of(plan.distribution(), plan.space(), random, lane, plan.clients());
-    Speech.Talk talk = speech.talk(target, keys, random, plan.open() ? 1 : plan.pipeline());
+  private BenchConnection connection(int lane, SplittableRandom random) {
+    KeyGenerator keys = KeyGenerator.of(plan.distribution(), plan.space(), random, lane, plan.clients());
+    BenchProtocol.Dialogue talk = speech.talk(target, keys, random, plan.open() ? 1 : plan.pipeline());
     if (plan.open()) return new OpenLoop(events, talk, plan.ratePerSecond(), lane, plan.clients());
     return new ClosedLoop(events, talk, plan.pipeline(), plan.requestsOf(lane));
   }
@@ -82,12 +84,12 @@ final class LoadRun {
   private BenchResult measure() throws InterruptedException {
     RunWindow window = RunWindow.of(plan, System.nanoTime());
     for (Channel channel : channels)
-      tallies.computeIfAbsent(channel.eventLoop(), loop -> new Tally(window.fromNanos(), window.toNanos()));
+      tallies.computeIfAbsent(channel.eventLoop(), loop -> new LoopCounts(window.fromNanos(), window.toNanos()));
     Sample atStart = plan.warmUpNanos() == 0 ? sample() : null;
     for (int i = 0; i < channels.size(); i++) {
-      Connection connection = connections.get(i);
+      BenchConnection connection = connections.get(i);
       EventLoop loop = channels.get(i).eventLoop();
-      Tally tally = tallies.get(loop);
+      LoopCounts tally = tallies.get(loop);
       loop.execute(() -> connection.start(tally, window));
     }
     if (plan.open()) pumpAll();
@@ -132,13 +134,13 @@ final class LoadRun {
   private record Sample(long nanos, long replies, long errors, ProcessUsage server, ProcessUsage client) {}
 
   private Sample sample() {
-    long replies = tallies.values().stream().mapToLong(Tally::replies).sum();
-    long errors = tallies.values().stream().mapToLong(Tally::errors).sum();
+    long replies = tallies.values().stream().mapToLong(LoopCounts::replies).sum();
+    long errors = tallies.values().stream().mapToLong(LoopCounts::errors).sum();
     return new Sample(System.nanoTime(), replies, errors, server.get(), ProcessUsage.of(OWN_PROCESS));
   }
 
   private BenchResult result(Sample from, Sample to) {
-    Histogram latencies = Tally.newHistogram();
+    Histogram latencies = LoopCounts.newHistogram();
     tallies.values().forEach(tally -> latencies.add(tally.latencies()));
     progress.clear();
     return new BenchResult(speech.name(), plan, to.replies() - from.replies(), to.errors() - from.errors(),

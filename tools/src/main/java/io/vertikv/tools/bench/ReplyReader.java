@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
  * first error. A reply is done when no value is missing any more: an aggregate of n adds n to the number of missing
  * values, an attribute stands before a value and replaces none. Pushes come between replies and do not count.
  */
-final class ReplyReader implements Speech.Replies {
+final class ReplyReader implements BenchProtocol.Replies {
   private static final int LINE_MAX = 64 << 10;
   private static final int ERROR_CHARS_MAX = 200;
   private static final long LENGTH_MAX = 1L << 40;

@@ -1,18 +1,19 @@
 package io.vertikv.tools.bench;
 
+import io.vertikv.tools.bench.keys.KeyGenerator;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /** The bytes of the next requests of one connection, in an array that is used again for every batch. */
-final class RequestBatch implements Speech.Requests {
+final class RequestBatch implements BenchProtocol.Requests {
   private final RequestMix mix;
-  private final KeyDraw keys;
+  private final KeyGenerator keys;
   private final RandomGenerator random;
   private byte[] bytes;
   private int length;
   private int prebuilt;
 
-  RequestBatch(RequestMix mix, KeyDraw keys, RandomGenerator random, int requestsUsual) {
+  RequestBatch(RequestMix mix, KeyGenerator keys, RandomGenerator random, int requestsUsual) {
     this.mix = mix;
     this.keys = keys;
     this.random = random;

@@ -1,10 +1,11 @@
 package io.vertikv.tools.bench;
 
+import io.vertikv.tools.bench.keys.KeyGenerator;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** Kinds of request, each with its share. */
-record RequestMix(String name, List<Part> parts, int weights) implements Speech {
+record RequestMix(String name, List<Part> parts, int weights) implements BenchProtocol {
   /** One kind; weights of all add up to the whole. */
   record Part(RequestTemplate request, int weight) {}
 
@@ -17,8 +18,8 @@ record RequestMix(String name, List<Part> parts, int weights) implements Speech 
   static RequestMix only(String name, RequestTemplate request) { return of(name, List.of(new Part(request, 1))); }
 
   @Override
-  public Talk talk(Target target, KeyDraw keys, RandomGenerator random, int requestsUsual) {
-    return new Talk(Target.encode(target.greeting()), target.greeting().size(),
+  public Dialogue talk(Target target, KeyGenerator keys, RandomGenerator random, int requestsUsual) {
+    return new Dialogue(Target.encode(target.greeting()), target.greeting().size(),
         new RequestBatch(this, keys, random, requestsUsual), new ReplyReader(commandsEach()));
   }
 

@@ -1,5 +1,6 @@
 package io.vertikv.tools.bench;
 
+import io.vertikv.tools.bench.keys.BenchKeys;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ record RequestTemplate(byte[] bytes, List<Place> places, byte[] letters, int com
   /** Where digits or a value go. */
   record Place(Filling filling, int offset, int length) {}
 
-  static RequestTemplate parse(String text, KeySpace space) {
+  static RequestTemplate parse(String text, BenchKeys space) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     List<Place> places = new ArrayList<>();
     String[] commands = text.strip().split("\\s+;\\s+");
@@ -38,7 +39,7 @@ record RequestTemplate(byte[] bytes, List<Place> places, byte[] letters, int com
     return new RequestTemplate(out.toByteArray(), List.copyOf(places), letters(places), commands.length);
   }
 
-  private static void command(String[] words, KeySpace space, ByteArrayOutputStream out, List<Place> places) {
+  private static void command(String[] words, BenchKeys space, ByteArrayOutputStream out, List<Place> places) {
     if (words[0].isEmpty()) throw new IllegalArgumentException("a request needs at least the name of a command");
     write(out, "*" + words.length + "\r\n");
     for (String word : words) {
@@ -53,7 +54,7 @@ record RequestTemplate(byte[] bytes, List<Place> places, byte[] letters, int com
     }
   }
 
-  private static void expand(String word, KeySpace space, ByteArrayOutputStream out, List<Place> places) {
+  private static void expand(String word, BenchKeys space, ByteArrayOutputStream out, List<Place> places) {
     Matcher slot = SLOT.matcher(word);
     int done = 0;
     while (slot.find()) {
@@ -65,7 +66,7 @@ record RequestTemplate(byte[] bytes, List<Place> places, byte[] letters, int com
           write(out, KEY_PREFIX.substring(0, space.keyBytes() - digits));
           digits(digits, out, places);
         }
-        case "n" -> digits(KeySpace.DIGITS, out, places);
+        case "n" -> digits(BenchKeys.DIGITS, out, places);
         case "value" -> {
           places.add(new Place(Filling.VALUE, out.size(), space.valueBytes()));
           out.writeBytes(new byte[space.valueBytes()]);
@@ -76,7 +77,7 @@ record RequestTemplate(byte[] bytes, List<Place> places, byte[] letters, int com
     write(out, word.substring(done));
   }
 
-  private static int digitsOf(KeySpace space) { return String.valueOf(space.keys() - 1).length(); }
+  private static int digitsOf(BenchKeys space) { return String.valueOf(space.keys() - 1).length(); }
 
   private static void digits(int count, ByteArrayOutputStream out, List<Place> places) {
     places.add(new Place(Filling.DIGITS, out.size(), count));

@@ -40,9 +40,10 @@ final class Subscribers implements AutoCloseable {
   @Override
   public void close() { loops.close(); }
 
-  private static final class Subscriber extends Connection {
+  private static final class Subscriber extends BenchConnection {
     Subscriber(Target target, RunEvents events) {
-      super(events, new Speech.Talk(greeting(target), target.greeting().size() + 1, null, new ReplyReader(1)));
+      super(events,
+          new BenchProtocol.Dialogue(greeting(target), target.greeting().size() + 1, null, new ReplyReader(1)));
     }
 
     private static byte[] greeting(Target target) {

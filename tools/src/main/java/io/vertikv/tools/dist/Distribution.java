@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 public final class Distribution {
   private static final String LIB = "lib";
   private static final String STAMP = ".built";
+  private static final String THIRD_PARTY = "THIRD-PARTY.txt";
   private static final List<String> TEXTS = List.of("LICENSE", "README.md", "CHANGELOG.md");
 
   private final Path project;
@@ -54,6 +55,7 @@ public final class Distribution {
     Folders.copy(project.resolve("deploy"), draft.resolve("conf"));
     Folders.copy(project.resolve("docs"), draft.resolve("docs"));
     for (String text : TEXTS) Folders.copy(project.resolve(text), draft.resolve(text));
+    Files.copy(target.resolve("licences").resolve(THIRD_PARTY), draft.resolve(THIRD_PARTY));
     Folders.delete(layout);
     Files.move(draft, layout);
     return layout;
@@ -71,7 +73,7 @@ public final class Distribution {
     StartupCache.make(packed, Map.of());
     Path archive = target.resolve(name + ".tar.gz");
     Files.deleteIfExists(archive);
-    int status = Commands
+    int status = BuildProcess
         .run(work, Map.of(), List.of("tar", "--owner=0", "--group=0", "-czf", archive.toString(), name)).status();
     if (status != 0) throw new IOException("tar ended with " + status);
     Folders.delete(work);

@@ -25,7 +25,7 @@ final class Runtimes {
       return false;
     }
     // Uncompressed: classes load faster, and the tarball is compressed as a whole.
-    Commands.Ended ended = Commands.run(runtime.getParent(), Map.of(),
+    BuildProcess.Ended ended = BuildProcess.run(runtime.getParent(), Map.of(),
         List.of(jlink.toString(), "--add-modules", MODULES,
             "--no-header-files", "--no-man-pages", "--compress", "zip-0", "--output", runtime.toString()));
     if (ended.status() == 0) return true;

@@ -25,7 +25,7 @@ final class StartupCache {
     all.put("VERTIKV_AOT", "off");
     all.put("VERTIKV_MEMORY", "1g"); // the cache does not depend on it, and a build machine may be busy
     all.put("VERTIKV_JAVA_OPTS", "-XX:AOTCacheOutput=" + DRAFT); // relative: the path may have spaces
-    Commands.Ended ended = Commands.run(lib, all, List.of(layout.resolve("bin/vertikv").toString(), "warm-up"));
+    BuildProcess.Ended ended = BuildProcess.run(lib, all, List.of(layout.resolve("bin/vertikv").toString(), "warm-up"));
     Path draft = lib.resolve(DRAFT);
     if (ended.status() == 0 && Files.isRegularFile(draft)) {
       Files.move(draft, lib.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);

@@ -1,6 +1,5 @@
 package io.vertikv.tools.playground;
 
-import io.vertikv.tools.crash.NodeProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -10,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -87,7 +87,11 @@ public final class Playground {
 
   private void launch(int node, Class<?> mainClass) throws IOException {
     Files.createDirectories(plan.data());
-    List<String> command = NodeProcess.command(mainClass, javaFlags(plan.nodes()), plan.arguments(node));
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(javaFlags(plan.nodes()));
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass.getName()));
+    command.addAll(plan.arguments(node));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     // Settings in the environment would be those of all nodes at once, their ports included.
     builder.environment().keySet().removeIf(name -> name.startsWith("VERTIKV_"));

@@ -1,6 +1,6 @@
 package io.vertikv.tools.playground;
 
-import io.vertikv.tools.config.DiscoveryConfig;
+import io.vertikv.server.config.DiscoveryConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.tools.bench.keys.BenchKeys;
+import io.vertikv.tools.bench.keys.KeyGenerator;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
@@ -12,7 +14,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class RequestBatchTest {
-  private static final KeySpace SPACE = new KeySpace(1_000_000, 16, 3, 0.99);
+  private static final BenchKeys SPACE = new BenchKeys(1_000_000, 16, 3, 0.99);
 
   @Test
   void aSetIsTheBytesThatRedisBenchmarkSends() {
@@ -22,7 +24,7 @@ class RequestBatchTest {
 
   @Test
   void everyValueIsAnother() {
-    RequestBatch batch = new RequestBatch(BenchTests.test("set", new KeySpace(1_000_000, 16, 128, 0.99)), () -> 0,
+    RequestBatch batch = new RequestBatch(BenchTests.test("set", new BenchKeys(1_000_000, 16, 128, 0.99)), () -> 0,
         random(), 16);
     Set<String> values = new HashSet<>();
     for (int i = 0; i < 10; i++) {
@@ -35,7 +37,7 @@ class RequestBatchTest {
   @Test
   void aValueMayBeEmpty() {
     assertEquals("*3\r\n$3\r\nSET\r\n$16\r\nkey:000000000042\r\n$0\r\n\r\n",
-        batch(BenchTests.test("set", new KeySpace(1_000_000, 16, 0, 0.99)), 1, 42));
+        batch(BenchTests.test("set", new BenchKeys(1_000_000, 16, 0, 0.99)), 1, 42));
   }
 
   @Test
@@ -62,9 +64,9 @@ class RequestBatchTest {
   @Test
   void shortKeysLosePrefixAndLongOnesGainDigits() {
     assertEquals("*2\r\n$3\r\nGET\r\n$6\r\n000042\r\n",
-        batch(BenchTests.test("get", new KeySpace(1_000_000, 6, 3, 0.99)), 1, 42));
+        batch(BenchTests.test("get", new BenchKeys(1_000_000, 6, 3, 0.99)), 1, 42));
     assertEquals("*2\r\n$3\r\nGET\r\n$20\r\nkey:0000000000000042\r\n",
-        batch(BenchTests.test("get", new KeySpace(1_000_000, 20, 3, 0.99)), 1, 42));
+        batch(BenchTests.test("get", new BenchKeys(1_000_000, 20, 3, 0.99)), 1, 42));
   }
 
   @Test
@@ -82,7 +84,7 @@ class RequestBatchTest {
     for (String mix : List.of("get", "get:0", "get:x", "nope:1", "", "get:1,"))
       assertThrows(IllegalArgumentException.class, () -> BenchTests.mix(mix, SPACE), mix);
     assertThrows(IllegalArgumentException.class, () -> RequestTemplate.parse("  ", SPACE));
-    assertThrows(IllegalArgumentException.class, () -> new KeySpace(1_000_000, 5, 3, 0.99));
+    assertThrows(IllegalArgumentException.class, () -> new BenchKeys(1_000_000, 5, 3, 0.99));
   }
 
   private static String batch(RequestMix mix, int requests, long... keys) {
@@ -91,7 +93,7 @@ class RequestBatchTest {
     return text(batch);
   }
 
-  private static KeyDraw draws(long... numbers) {
+  private static KeyGenerator draws(long... numbers) {
     int[] next = {0};
     return () -> numbers[next[0]++];
   }

@@ -14,14 +14,14 @@ import java.util.function.Consumer;
  * kind u8 | body
  * </pre>
  */
-public abstract sealed class Action permits ReadUnits, Survey, Lock, Heartbeat, Prewrite, Decision {
+public abstract sealed class Action permits ReadUnits, RegionScan, Lock, TransactionHeartbeat, Prewrite, Decision {
   static final int READ_UNITS = 1;
   static final int PREWRITE = 2;
   static final int DECISION = 3;
   static final int LOCK = 4;
   static final int HEARTBEAT = 5;
-  static final int SURVEY = 6;
-  /** A prewrite whose record has a {@link Clearance}. */
+  static final int REGION_SCAN = 6;
+  /** A prewrite whose record has a {@link RegionWideChange}. */
   static final int PREWRITE_CLEARING = 7;
 
   /** False: it only reads. */
@@ -58,8 +58,8 @@ public abstract sealed class Action permits ReadUnits, Survey, Lock, Heartbeat, 
       case PREWRITE -> Prewrite.readFrom(in, false);
       case DECISION -> Decision.readFrom(in);
       case LOCK -> Lock.readFrom(in);
-      case HEARTBEAT -> Heartbeat.readFrom(in);
-      case SURVEY -> Survey.readFrom(in, units);
+      case HEARTBEAT -> TransactionHeartbeat.readFrom(in);
+      case REGION_SCAN -> RegionScan.readFrom(in, units);
       case PREWRITE_CLEARING -> Prewrite.readFrom(in, true);
       default -> throw new MalformedBytes("a step of unknown kind " + kind);
     };

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  */
 public final class Decision extends Action {
   /** The order is on the wire. */
-  public enum Wish {
+  public enum Intent {
     COMMIT, ROLLBACK,
     /** What is the state? A transaction that is not known here never will be: it is rolled back. */
     CHECK,
@@ -39,7 +39,7 @@ public final class Decision extends Action {
   private static final byte[] NONE = new byte[0];
   private static final Version UNKNOWN = () -> 0;
 
-  private final Wish wish;
+  private final Intent wish;
   private final boolean forAnother;
   private final long commitTs;
   private final byte[] key;
@@ -49,13 +49,13 @@ public final class Decision extends Action {
   private List<byte[]> others = List.of();
 
   /** By the coordinator. */
-  public Decision(Wish wish, byte[] key) { this(wish, false, 0, key); }
+  public Decision(Intent wish, byte[] key) { this(wish, false, 0, key); }
 
   /**
    * @param forAnother somebody else than the coordinator wants it, who may still ask what has become of the primary
    * @param commitTs   of the transaction; 0: none was agreed on
    */
-  public Decision(Wish wish, boolean forAnother, long commitTs, byte[] key) {
+  public Decision(Intent wish, boolean forAnother, long commitTs, byte[] key) {
     this.wish = wish;
     this.forAnother = forAnother;
     this.commitTs = commitTs;
@@ -107,11 +107,11 @@ public final class Decision extends Action {
 
   /**
    * Of a transaction that is old enough to be forgotten nobody knows how it has ended. A rollback that is remembered may come from somebody who
-   * asked when a commit had been forgotten ({@link Wish#CHECK}).
+   * asked when a commit had been forgotten ({@link Intent#CHECK}).
    */
   private TransactionRecord rollBackEnded(Tx tx, Participant region, TransactionRecord known) {
     if (known != null && known.state() == State.COMMITTED) return known;
-    if (Leftovers.areForgotten(tx, key)) return null;
+    if (EndedRecords.areForgotten(tx, key)) return null;
     return known == null ? rollBack(tx, region, null) : known;
   }
 
@@ -160,16 +160,16 @@ public final class Decision extends Action {
     boolean forAnother = in.u8() != 0;
     long commitTs = in.u64();
     byte[] key = in.sized();
-    if (wish >= Wish.values().length || key.length < TransactionId.BYTES) {
+    if (wish >= Intent.values().length || key.length < TransactionId.BYTES) {
       throw new MalformedBytes("no decision about a transaction");
     }
-    return new Decision(Wish.values()[wish], forAnother, commitTs, key);
+    return new Decision(Intent.values()[wish], forAnother, commitTs, key);
   }
 
   @Override
   public void writeOutcome(ByteWriter out) {
     out.u8(state == null ? 0 : (int) state.dueMillis()).u64(ts()).sized(primary);
-    Codec.keys(others, out);
+    ActionCodec.keys(others, out);
   }
 
   @Override
@@ -179,6 +179,6 @@ public final class Decision extends Action {
     long known = in.u64();
     ts = () -> known;
     primary = in.sized();
-    others = Codec.keys(in);
+    others = ActionCodec.keys(in);
   }
 }

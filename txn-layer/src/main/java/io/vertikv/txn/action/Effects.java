@@ -19,7 +19,7 @@ import java.util.List;
  * @param clearance comes first; written by {@link TransactionRecord}, which says whether there is any
  */
 public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> counts, long uniqueId,
-    Clearance clearance) {
+    RegionWideChange clearance) {
   /** @param value null: deleted */
   public record Write(byte[] key, byte[] value) {}
 
@@ -29,10 +29,10 @@ public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> 
 
   /** Of a transaction that clears nothing. */
   public Effects(List<Write> writes, List<Reminder> reminders, List<Count> counts, long uniqueId) {
-    this(writes, reminders, counts, uniqueId, Clearance.NONE);
+    this(writes, reminders, counts, uniqueId, RegionWideChange.NONE);
   }
 
-  Effects after(Clearance first) {
+  Effects after(RegionWideChange first) {
     return new Effects(writes, reminders, counts, uniqueId, first);
   }
 
@@ -63,13 +63,13 @@ public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> 
 
   static Effects readFrom(ByteReader in) {
     long uniqueId = in.u64();
-    int count = Codec.count(in);
+    int count = ActionCodec.count(in);
     List<Write> writes = new ArrayList<>(count);
     for (int i = 0; i < count; i++) writes.add(new Write(in.sized(), in.u8() == 0 ? null : in.sized()));
-    count = Codec.count(in);
+    count = ActionCodec.count(in);
     List<Reminder> reminders = new ArrayList<>(count);
     for (int i = 0; i < count; i++) reminders.add(new Reminder(in.sized(), in.u64(), in.u64()));
-    count = Codec.count(in);
+    count = ActionCodec.count(in);
     List<Count> counts = new ArrayList<>(count);
     for (int i = 0; i < count; i++) counts.add(new Count((int) in.varint(), in.u64()));
     return new Effects(writes, reminders, counts, uniqueId);

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /**
  * Keeps others from changing units before a transaction reads them: it waits its turn, and adds them to what the transaction has locked in the
- * region. Only the leader's memory knows of it, and only as long as the transaction is heard of ({@link Heartbeat}): what was read is compared
+ * region. Only the leader's memory knows of it, and only as long as the transaction is heard of ({@link TransactionHeartbeat}): what was read is compared
  * all the same when it is prewritten.
  *
  * <pre>
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  */
 public final class Lock extends Action {
   /** The order is on the wire. */
-  public enum Wish {
+  public enum Intent {
     /** All of them, or none yet: it waits. */
     TAKE,
     /** Those that nobody else has taken: the region had forgotten them. */
@@ -30,12 +30,12 @@ public final class Lock extends Action {
     FREE
   }
 
-  private final Wish wish;
+  private final Intent wish;
   private final TransactionId transaction;
   private final List<byte[]> units;
 
   /** @param units in order, so that the transactions that lock in one region do not wait for each other there; at least one */
-  public Lock(Wish wish, TransactionId transaction, List<byte[]> units) {
+  public Lock(Intent wish, TransactionId transaction, List<byte[]> units) {
     this.wish = wish;
     this.transaction = transaction;
     this.units = units;
@@ -64,15 +64,15 @@ public final class Lock extends Action {
   @Override
   public void writeTo(ByteWriter out) {
     out.u8(LOCK).u8(wish.ordinal()).raw(transaction.toByteArray());
-    Codec.keys(units, out);
+    ActionCodec.keys(units, out);
   }
 
   static Lock readFrom(ByteReader in) {
     int wish = in.u8();
     TransactionId transaction = TransactionId.read(in);
-    List<byte[]> units = Codec.keys(in);
-    if (wish >= Wish.values().length || units.isEmpty()) throw new MalformedBytes("a lock of nothing");
-    return new Lock(Wish.values()[wish], transaction, units);
+    List<byte[]> units = ActionCodec.keys(in);
+    if (wish >= Intent.values().length || units.isEmpty()) throw new MalformedBytes("a lock of nothing");
+    return new Lock(Intent.values()[wish], transaction, units);
   }
 
   @Override

@@ -140,7 +140,7 @@ public final class ReadUnits extends Action {
   static ReadUnits readFrom(ByteReader in) {
     TransactionId reader = TransactionId.read(in);
     long asOf = in.u64();
-    int count = Codec.count(in);
+    int count = ActionCodec.count(in);
     List<Wanted> wanted = new ArrayList<>(count);
     for (int i = 0; i < count; i++) wanted.add(new Wanted(in.sized(), in.sized()));
     return new ReadUnits(reader, asOf, wanted);
@@ -176,7 +176,7 @@ public final class ReadUnits extends Action {
     byte[] value = (flags & PRESENT) == 0 ? null : in.sized();
     List<Row> rows = null;
     if ((flags & WHOLE) != 0) {
-      int count = Codec.count(in);
+      int count = ActionCodec.count(in);
       rows = new ArrayList<>(count);
       for (int i = 0; i < count; i++) rows.add(new Row(in.sized(), in.sized()));
     }

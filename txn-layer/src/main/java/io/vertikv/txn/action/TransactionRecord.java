@@ -31,7 +31,7 @@ import java.util.List;
  * version u8 = 3, or 4 when the transaction clears the region | state u8 | primary sized | others count varint, sized* | held count varint, (key sized | alone u8)* | all u8 | effects
  *     | clearance | commit_ts u64
  * primary: empty in the primary itself. held, all and effects: only while PREPARED; all not in versions 1 and 2.
- * clearance ({@link Clearance}): only in version 4.
+ * clearance ({@link RegionWideChange}): only in version 4.
  * commit_ts: only when COMMITTED, and not in version 1
  * </pre>
  *
@@ -152,7 +152,7 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
 
   void writeTo(ByteWriter out) {
     out.u8(state.code).sized(primary);
-    Codec.keys(others, out);
+    ActionCodec.keys(others, out);
     if (state == State.COMMITTED) out.u64(commitTs);
     if (state != State.PREPARED) return;
     out.varint(held.size());
@@ -170,18 +170,18 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
   private static TransactionRecord readFrom(ByteReader in, int version) {
     State state = State.of(in.u8());
     byte[] primary = in.sized();
-    List<byte[]> others = Codec.keys(in);
+    List<byte[]> others = ActionCodec.keys(in);
     if (state != State.PREPARED) {
       if (version == CLEARING) throw new MalformedBytes("a transaction that clears a region in state " + state);
       long commitTs = state == State.COMMITTED && version != WITHOUT_COMMIT_TS ? in.u64() : 0;
       return new TransactionRecord(state, primary, others, List.of(), false, null, commitTs);
     }
-    int count = Codec.count(in);
+    int count = ActionCodec.count(in);
     List<Held> held = new ArrayList<>(count);
     for (int i = 0; i < count; i++) held.add(new Held(in.sized(), in.u8() != 0));
     boolean all = version > WITHOUT_ALL && in.u8() != 0;
     Effects effects = Effects.readFrom(in);
-    if (version == CLEARING) effects = effects.after(Clearance.readFrom(in));
+    if (version == CLEARING) effects = effects.after(RegionWideChange.readFrom(in));
     return new TransactionRecord(state, primary, others, held, all, effects, 0);
   }
 }

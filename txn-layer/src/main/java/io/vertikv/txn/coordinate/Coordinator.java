@@ -4,14 +4,14 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
-import io.vertikv.txn.Settings;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
-import io.vertikv.txn.route.RouteCache;
-import io.vertikv.txn.route.WideOperations;
+import io.vertikv.txn.route.CrossRegionExecutor;
+import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * from the regions' leaders, and committed by two phases as in Percolator (Peng and Dabek, 2010) with TiKV's async commit. There is
  * nothing here that would be missed when the process dies: what regions remember is enough to end every transaction.
  */
-public final class Coordinator implements WideOperations {
+public final class Coordinator implements CrossRegionExecutor {
   static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
   /** Before a region that is not what was thought is asked again. */
   static final int MOVED_MILLIS = 5;
@@ -46,42 +46,43 @@ public final class Coordinator implements WideOperations {
    * @param reads   of the process
    * @param version of the cluster
    */
-  public record Ground(Loop loop, RegionGateway regions, RouteCache routes, KeyUnits units,
-      Consumer<LongConsumer> now, ReadMoments reads, ClusterVersion version) {}
+  public record Environment(Loop loop, RegionGateway regions, RouteCache routes, KeyUnits units,
+      Consumer<LongConsumer> now, ReadTimestamps reads, ClusterVersion version) {}
 
-  private final Ground ground;
+  private final Environment environment;
   private final Loop loop;
   private final RandomGenerator random;
   private final long patienceNanos;
-  private final Steps steps;
+  private final StepBatcher steps;
   private final Contention contention;
-  private final Settlement settlement;
-  private final Settlement settlementForOthers;
+  private final TransactionResolver settlement;
+  private final TransactionResolver settlementForOthers;
   private final TransactionCounters counters;
 
   /**
    * @param patienceNanos so long an operation is tried while others are in its way
    * @param counters      one for the process
    */
-  public Coordinator(Ground ground, RandomGenerator random, long patienceNanos, TransactionCounters counters) {
-    this.ground = ground;
-    this.loop = ground.loop;
+  public Coordinator(Environment environment, RandomGenerator random, long patienceNanos,
+      TransactionCounters counters) {
+    this.environment = environment;
+    this.loop = environment.loop;
     this.random = random;
     this.patienceNanos = patienceNanos;
     this.counters = counters;
-    this.steps = new Steps(loop, ground.regions, ground.routes);
+    this.steps = new StepBatcher(loop, environment.regions, environment.routes);
     this.contention = new Contention(loop);
-    this.settlement = new Settlement(steps, false);
-    this.settlementForOthers = new Settlement(steps, true);
+    this.settlement = new TransactionResolver(steps, false);
+    this.settlementForOthers = new TransactionResolver(steps, true);
   }
 
   @Override
   public void run(RegionOperation operation, Consumer<RegionFailure> end) {
-    loop.execute(() -> new Undertaking(this, operation, end).begin());
+    loop.execute(() -> new DistributedOperation(this, operation, end).begin());
   }
 
   @Override
-  public OpenTransaction begin() { return new Interactive(this); }
+  public OpenTransaction begin() { return new InteractiveTransaction(this); }
 
   /** Nothing was done, and with what is known now it may go elsewhere. */
   static boolean hasMoved(RegionFailure failure) {
@@ -91,29 +92,29 @@ public final class Coordinator implements WideOperations {
 
   Loop loop() { return loop; }
 
-  Steps steps() { return steps; }
+  StepBatcher steps() { return steps; }
 
   Contention contention() { return contention; }
 
   /** Of what this coordinator has begun. */
-  Settlement settlement() { return settlement; }
+  TransactionResolver settlement() { return settlement; }
 
-  Settlement settlementForOthers() { return settlementForOthers; }
+  TransactionResolver settlementForOthers() { return settlementForOthers; }
 
-  KeyUnits units() { return ground.units; }
+  KeyUnits units() { return environment.units; }
 
-  void now(LongConsumer told) { ground.now.accept(told); }
+  void now(LongConsumer told) { environment.now.accept(told); }
 
   /** The latest that were heard of. */
-  Settings settings() {
-    return ground.routes.settings();
+  SharedSettings settings() {
+    return environment.routes.settings();
   }
 
-  ReadMoments reads() { return ground.reads; }
+  ReadTimestamps reads() { return environment.reads; }
 
   /** Transactions may delete ranges in all regions that they have closed. */
   boolean clears() {
-    return ground.version.supports(Feature.CLEARING_TRANSACTIONS);
+    return environment.version.supports(Feature.CLEARING_TRANSACTIONS);
   }
 
   RandomGenerator random() { return random; }
@@ -124,20 +125,20 @@ public final class Coordinator implements WideOperations {
 
   /** @param leastMillis of a clock that was read before */
   GatheredTx gather(long leastMillis) {
-    return new GatheredTx(ground.units, ground.routes.settings(), Math.max(leastMillis, loop.wallMillis()),
+    return new GatheredTx(environment.units, environment.routes.settings(), Math.max(leastMillis, loop.wallMillis()),
         random.nextLong());
   }
 
   /** The first so many regions that have some of the range, as far as is known. */
   List<RegionRoute> within(KeyRange range, int max) {
-    return ground.routes.within(range, max);
+    return environment.routes.within(range, max);
   }
 
   /** Puts together what lies in one region, as far as is known; where a region is not known, its keys come alone. */
   <T> Collection<List<T>> byRegion(Collection<T> all, Function<T, byte[]> keyOf) {
     Map<Object, List<T>> parts = new LinkedHashMap<>();
     for (T each : all) {
-      RegionRoute route = ground.routes.find(keyOf.apply(each));
+      RegionRoute route = environment.routes.find(keyOf.apply(each));
       parts.computeIfAbsent(route == null ? each : route.region(), region -> new ArrayList<>()).add(each);
     }
     return parts.values();

@@ -7,12 +7,12 @@ import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
-import io.vertikv.txn.Overlay;
-import io.vertikv.txn.Settings;
+import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Version;
-import io.vertikv.txn.action.Clearance;
 import io.vertikv.txn.action.ReadUnits;
-import io.vertikv.txn.action.Survey;
+import io.vertikv.txn.action.RegionScan;
+import io.vertikv.txn.action.RegionWideChange;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -77,9 +77,9 @@ final class GatheredTx extends BufferedTx {
 
   private final KeyUnits units;
   /** By which its operations run: all regions that it asks must have them. */
-  private Settings settings;
+  private SharedSettings settings;
   /** Null: the operations must not go through regions. */
-  private Overview overview;
+  private ScannedKeyspace overview;
   private final Map<Bytes, Unit> known = new LinkedHashMap<>();
   private final Map<Bytes, Boolean> wanted = new LinkedHashMap<>();
   private final long seed;
@@ -95,7 +95,7 @@ final class GatheredTx extends BufferedTx {
   private final BitSet resetCounters = new BitSet();
 
   /** @param nowMillis by the clock here; those of the regions may be ahead */
-  GatheredTx(KeyUnits units, Settings settings, long nowMillis, long seed) {
+  GatheredTx(KeyUnits units, SharedSettings settings, long nowMillis, long seed) {
     this.units = units;
     this.settings = settings;
     this.nowMillis = nowMillis;
@@ -103,14 +103,14 @@ final class GatheredTx extends BufferedTx {
   }
 
   /** Takes up other settings. False: it has read something by those of before. */
-  boolean adopt(Settings current) {
+  boolean adopt(SharedSettings current) {
     if (!known.isEmpty()) return false;
     settings = current;
     return true;
   }
 
   @Override
-  protected Settings agreed() { return settings; }
+  protected SharedSettings agreed() { return settings; }
 
   @Override
   public boolean settingsAreHearsay() { return true; }
@@ -135,13 +135,13 @@ final class GatheredTx extends BufferedTx {
    */
   void overlook(boolean clearing) {
     mayClear = clearing;
-    overview = new Overview();
+    overview = new ScannedKeyspace();
   }
 
-  Overview overview() { return overview; }
+  ScannedKeyspace overview() { return overview; }
 
   /** What the last run has missed of the regions as a whole; null: nothing. */
-  Overview.Missing missing() {
+  ScannedKeyspace.Missing missing() {
     return overview == null ? null : overview.missing();
   }
 
@@ -192,9 +192,9 @@ final class GatheredTx extends BufferedTx {
     return same;
   }
 
-  void learn(Survey survey) {
-    overview.learn(survey);
-    nowMillis = Math.max(nowMillis, survey.clockMillis());
+  void learn(RegionScan regionScan) {
+    overview.learn(regionScan);
+    nowMillis = Math.max(nowMillis, regionScan.clockMillis());
   }
 
   private static long bytesOf(ReadUnits.Seen seen) {
@@ -206,7 +206,7 @@ final class GatheredTx extends BufferedTx {
   /** What was ever read and is written, roughly. */
   long bytes() {
     long written = 0;
-    for (Overlay.Entry entry : written()) {
+    for (OverlayCursor.Entry entry : written()) {
       written += entry.key().length + (entry.value() == null ? 0 : entry.value().length);
     }
     return readBytes + written;
@@ -237,12 +237,12 @@ final class GatheredTx extends BufferedTx {
   }
 
   /** Through which the last run has gone. */
-  List<Overview.Region> regions() {
+  List<ScannedKeyspace.Region> regions() {
     return overview == null ? List.of() : overview.touched();
   }
 
   /** The one of these that has the unit; null: none. */
-  Overview.Region regionOf(Unit unit) {
+  ScannedKeyspace.Region regionOf(Unit unit) {
     return overview == null ? null : overview.touchedWith(unit.start);
   }
 
@@ -274,9 +274,9 @@ final class GatheredTx extends BufferedTx {
     byte[] start = units.startOf(range.start());
     KeyRange unit = new KeyRange(start, units.endOf(start));
     if (!unit.contains(range)) return walk(range, direction);
-    List<Overlay.Entry> entries = new ArrayList<>();
-    part(touch(start, true).rows, range).forEach((key, value) -> entries.add(new Overlay.Entry(key, value)));
-    return new Overlay(direction == Direction.FORWARD ? entries : entries.reversed(), NOTHING, direction);
+    List<OverlayCursor.Entry> entries = new ArrayList<>();
+    part(touch(start, true).rows, range).forEach((key, value) -> entries.add(new OverlayCursor.Entry(key, value)));
+    return new OverlayCursor(direction == Direction.FORWARD ? entries : entries.reversed(), NOTHING, direction);
   }
 
   private Cursor walk(KeyRange range, Direction direction) {
@@ -329,10 +329,10 @@ final class GatheredTx extends BufferedTx {
   }
 
   /** What begins at 0 again in each region, and what is deleted there; before all that is written and counted. */
-  Clearance clearanceOf(KeyRange region) {
+  RegionWideChange clearanceOf(KeyRange region) {
     List<KeyRange> ranges = deletedRanges().stream().map(region::intersect).filter(part -> !part.isEmpty()).toList();
-    return new Clearance(ranges, resetCounters.stream().boxed().toList(),
-        settled() == null ? Settings.NONE : settled());
+    return new RegionWideChange(ranges, resetCounters.stream().boxed().toList(),
+        settled() == null ? SharedSettings.NONE : settled());
   }
 
   @Override
@@ -342,7 +342,7 @@ final class GatheredTx extends BufferedTx {
   }
 
   @Override
-  public void settle(Settings next) {
+  public void settle(SharedSettings next) {
     requireAllClosed();
     super.settle(next);
   }

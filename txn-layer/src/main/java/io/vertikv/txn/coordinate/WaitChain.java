@@ -3,7 +3,7 @@ package io.vertikv.txn.coordinate;
 import io.vertikv.txn.Participant.Obstacle;
 import io.vertikv.txn.Participant.Wait;
 import io.vertikv.txn.TransactionId;
-import io.vertikv.txn.action.Heartbeat;
+import io.vertikv.txn.action.TransactionHeartbeat;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,7 +56,7 @@ final class WaitChain {
     boolean closed = false;
     for (Wait other : obstacle.waits()) {
       closed = other.transaction().equals(owner) && other.number() == number;
-      if (other.transaction().equals(owner) || all.size() == Heartbeat.WAITS_MAX) break;
+      if (other.transaction().equals(owner) || all.size() == TransactionHeartbeat.WAITS_MAX) break;
       all.add(other);
     }
     waits = List.copyOf(all);

@@ -39,7 +39,7 @@ public final class CommittedChanges {
     return listener;
   }
 
-  void unsure() {
+  public void unsure() {
     Listener told = listener;
     if (told != null) told.unsure();
   }

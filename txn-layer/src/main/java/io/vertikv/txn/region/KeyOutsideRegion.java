@@ -6,7 +6,7 @@ package io.vertikv.txn.region;
  */
 public final class KeyOutsideRegion extends RuntimeException {
   private static final long serialVersionUID = 1L;
-  static final KeyOutsideRegion INSTANCE = new KeyOutsideRegion();
+  public static final KeyOutsideRegion INSTANCE = new KeyOutsideRegion();
 
   private KeyOutsideRegion() { super("the key is in another region", null, false, false); }
 }

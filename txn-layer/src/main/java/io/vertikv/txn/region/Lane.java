@@ -5,7 +5,7 @@ package io.vertikv.txn.region;
  * not those behind it in its own. Whoever sends operations to several regions says what holds there.
  */
 public final class Lane {
-  private final Written written = new Written();
+  private final WrittenRanges written = new WrittenRanges();
   /** For the loop of the connection. */
   private int underWay;
   private long settings;
@@ -27,5 +27,5 @@ public final class Lane {
   public int underWay() { return underWay; }
 
   /** Where its operations may have written. */
-  public Written written() { return written; }
+  public WrittenRanges written() { return written; }
 }

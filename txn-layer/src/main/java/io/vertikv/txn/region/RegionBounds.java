@@ -5,7 +5,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionRecord;
-import io.vertikv.txn.Settings;
+import io.vertikv.txn.SharedSettings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -15,48 +15,48 @@ import java.util.Set;
  * What a replica's region is, as far as its loop knows that it was applied, and where those are told to go whose keys are not
  * in it. Only its loop changes it; {@link #region} is for any thread.
  */
-final class RegionBounds {
+public final class RegionBounds {
   private volatile Region region;
   private RaftGroup group;
   /** By the last split. */
   private List<RegionRoute> parted = List.of();
 
-  RegionBounds(Region region) { this.region = region; }
+  public RegionBounds(Region region) { this.region = region; }
 
-  void bind(RaftGroup raft) { group = raft; }
+  public void bind(RaftGroup raft) { group = raft; }
 
-  Region region() { return region; }
+  public Region region() { return region; }
 
-  void become(RegionRecord now) {
+  public void become(RegionRecord now) {
     Membership members = group == null ? region.membership() : group.membership();
     region = new Region(region.id(), now.range(), now.epoch(), members);
   }
 
   /** These have split off this region, here and now: who comes too late is told of them as well. */
-  void parted(List<RegionRoute> children) {
+  public void parted(List<RegionRoute> children) {
     parted = List.copyOf(children);
   }
 
-  KeyRange range() { return region.range(); }
+  public KeyRange range() { return region.range(); }
 
-  boolean contains(byte[] key) { return region.range().contains(key); }
+  public boolean contains(byte[] key) { return region.range().contains(key); }
 
   /** As far as this replica knows: all that it has acknowledged, if it leads. */
-  long commitIndex() {
+  public long commitIndex() {
     return group.commitIndex();
   }
 
   /** See {@link RaftGroup#storesWith}. */
-  Set<Long> storesWith(long index) { return group.storesWith(index); }
+  public Set<Long> storesWith(long index) { return group.storesWith(index); }
 
   /** Of an operation that met a key outside. */
-  RegionFailure elsewhere(Settings settings) {
+  public RegionFailure elsewhere(SharedSettings settings) {
     List<RegionRoute> routes = new ArrayList<>(parted);
     routes.addFirst(route());
     return new RegionFailure.EpochNotMatch(routes, settings);
   }
 
-  RegionRoute route() {
+  public RegionRoute route() {
     Region now = region;
     Collection<Long> stores = new ArrayList<>();
     group.addresses().storeOfPeer().forEach((peer, store) -> {

@@ -1,9 +1,11 @@
 package io.vertikv.txn.region;
 
+import io.vertikv.txn.region.once.RequestLimits;
+
 /**
  * Limits of a region's executor (R10).
  *
- * @param versionCacheBytesMax memory of {@link KeyTable}, of all regions of a store together
+ * @param versionCacheBytesMax memory of {@code KeyTable}, of all regions of a store together
  * @param batchBytesMax a run's writes are cut into entries of about this size, and what an entry moves of reminders is
  * @param entryBytesMax the largest entry: what one operation may write
  * @param unappliedBytesMax writes proposed and not yet in the engine; above it the inbox waits

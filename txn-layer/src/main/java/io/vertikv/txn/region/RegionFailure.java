@@ -1,6 +1,6 @@
 package io.vertikv.txn.region;
 
-import io.vertikv.txn.Settings;
+import io.vertikv.txn.SharedSettings;
 import java.util.List;
 
 /** Why an operation has no outcome (architecture: failures as the client sees them). */
@@ -14,16 +14,16 @@ public sealed interface RegionFailure {
    *
    * @param settings of the region, by which it has looked for the keys
    */
-  record EpochNotMatch(List<RegionRoute> current, Settings settings) implements RegionFailure {
+  record EpochNotMatch(List<RegionRoute> current, SharedSettings settings) implements RegionFailure {
     public EpochNotMatch {
       current = List.copyOf(current);
     }
 
-    public EpochNotMatch(List<RegionRoute> current) { this(current, Settings.NONE); }
+    public EpochNotMatch(List<RegionRoute> current) { this(current, SharedSettings.NONE); }
   }
 
   /** Not executed: it was made for other settings than all regions have by now. */
-  record OtherSettings(Settings current) implements RegionFailure {}
+  record OtherSettings(SharedSettings current) implements RegionFailure {}
 
   /** Not executed: its keys lie in several regions, and it cannot be done over several. */
   record SeveralRegions() implements RegionFailure {}

@@ -1,5 +1,6 @@
 package io.vertikv.txn.region;
 
+import io.vertikv.txn.region.once.RequestId;
 import java.util.function.IntConsumer;
 
 /**
@@ -23,7 +24,7 @@ public interface RegionGateway {
    * <li>it fails with {@link RegionFailure.Unknown}: the work is submitted anew with {@link #submitAgain}.
    * </ul>
    */
-  default Waiting await(WaitingOperation operation) {
+  default WaitHandle await(WaitingOperation operation) {
     throw new IllegalStateException("nobody can wait here");
   }
 
@@ -32,12 +33,12 @@ public interface RegionGateway {
    *
    * @param told once: on how many it is at least; 0: that is not known
    */
-  default CopiesPending awaitCopies(Lane lane, int wanted, IntConsumer told) {
+  default ReplicationWaitHandle awaitCopies(Lane lane, int wanted, IntConsumer told) {
     throw new IllegalStateException("nobody knows here what other stores have");
   }
 
   /** The same for disks, where stores acknowledge before they sync. */
-  default CopiesPending awaitDisks(Lane lane, int wanted, IntConsumer told) {
+  default ReplicationWaitHandle awaitDisks(Lane lane, int wanted, IntConsumer told) {
     throw new IllegalStateException("nobody knows here what is on other disks");
   }
 

@@ -17,62 +17,62 @@ import java.util.Arrays;
  * TTL   esc(partition) | due ms u64 | key   reminder; empty value
  * </pre>
  *
- * A partition is called by the first key whose reminder may lie in it, see {@link DueIndex}.
+ * A partition is called by the first key whose reminder may lie in it, see {@code DueIndex}.
  */
-final class RegionKeys {
+public final class RegionKeys {
   private static final int DUE_BYTES = 8;
   private static final int REQUESTS_PREFIX = 10;
 
   private RegionKeys() {}
 
-  static byte[] appliedState(long region) { return new ByteWriter(16).u8('r').u64(region).u8(1).toByteArray(); }
+  public static byte[] appliedState(long region) { return new ByteWriter(16).u8('r').u64(region).u8(1).toByteArray(); }
 
-  static byte[] floors(long region) { return new ByteWriter(16).u8('r').u64(region).u8(2).toByteArray(); }
+  public static byte[] floors(long region) { return new ByteWriter(16).u8('r').u64(region).u8(2).toByteArray(); }
 
-  static byte[] requests(long region, long index) {
+  public static byte[] requests(long region, long index) {
     return new ByteWriter(REQUESTS_PREFIX + 8).u8('r').u64(region).u8(3).u64(index).toByteArray();
   }
 
   /** Remembered requests of all log entries, in their order. */
-  static KeyRange requests(long region) {
+  public static KeyRange requests(long region) {
     return KeyRange.prefix(new ByteWriter(REQUESTS_PREFIX).u8('r').u64(region).u8(3).toByteArray());
   }
 
-  static long requestsIndex(byte[] requests) { return new ByteReader(requests, REQUESTS_PREFIX, 8).u64(); }
+  public static long requestsIndex(byte[] requests) { return new ByteReader(requests, REQUESTS_PREFIX, 8).u64(); }
 
-  /** Everything in META that belongs to the region, {@link io.vertikv.store.group.GroupRecord} apart. */
-  static KeyRange records(long region) {
+  /** Everything in META that belongs to the region, {@link io.vertikv.store.group.member.GroupRecord} apart. */
+  public static KeyRange records(long region) {
     return KeyRange.prefix(new ByteWriter(16).u8('r').u64(region).toByteArray());
   }
 
-  static byte[] partitions(long region) { return new ByteWriter(16).u8('r').u64(region).u8(4).toByteArray(); }
+  public static byte[] partitions(long region) { return new ByteWriter(16).u8('r').u64(region).u8(4).toByteArray(); }
 
   /** All reminders of the keys of a region. */
-  static KeyRange reminders(KeyRange region) {
+  public static KeyRange reminders(KeyRange region) {
     return OrderedBytes.escape(region);
   }
 
   /** All reminders in a partition. */
-  static KeyRange partition(byte[] partition) {
+  public static KeyRange partition(byte[] partition) {
     return KeyRange.prefix(OrderedBytes.escape(partition));
   }
 
-  static byte[] reminder(byte[] partition, long dueMillis, byte[] key) {
+  public static byte[] reminder(byte[] partition, long dueMillis, byte[] key) {
     byte[] escaped = OrderedBytes.escape(partition);
     return new ByteWriter(escaped.length + DUE_BYTES + key.length).raw(escaped).u64(dueMillis).raw(key).toByteArray();
   }
 
   /** Reminders in a partition that are due between these times, both included; of the first time, from a key on. */
-  static KeyRange due(byte[] partition, long fromMillis, byte[] fromKey, long untilMillis) {
+  public static KeyRange due(byte[] partition, long fromMillis, byte[] fromKey, long untilMillis) {
     return new KeyRange(reminder(partition, fromMillis, fromKey),
         reminder(partition, untilMillis + 1, new byte[0]));
   }
 
-  static long dueMillis(byte[] reminder) {
+  public static long dueMillis(byte[] reminder) {
     return new ByteReader(reminder, OrderedBytes.endOf(reminder, 0), DUE_BYTES).u64();
   }
 
-  static byte[] reminded(byte[] reminder) {
+  public static byte[] reminded(byte[] reminder) {
     return Arrays.copyOfRange(reminder, OrderedBytes.endOf(reminder, 0) + DUE_BYTES, reminder.length);
   }
 }

@@ -25,7 +25,7 @@ public final class RegionTraffic {
   private boolean taken;
   private final Consumer<byte[]> first = this::takeFirst;
 
-  RegionTraffic(RandomGenerator random) { this.random = random; }
+  public RegionTraffic(RandomGenerator random) { this.random = random; }
 
   public long reads() { return reads; }
 
@@ -33,7 +33,7 @@ public final class RegionTraffic {
 
   public long writtenBytes() { return writtenBytes; }
 
-  void ran(RegionOperation operation, long written) {
+  public void ran(RegionOperation operation, long written) {
     if (operation.mode() == RegionOperation.Mode.READ) reads++;
     else writes++;
     writtenBytes += written;

@@ -3,21 +3,22 @@ package io.vertikv.txn.route;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
-import io.vertikv.txn.Settings;
 import io.vertikv.txn.action.Action;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.route.remote.PortableOperation;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.function.Consumer;
 
 /**
- * One step of a transaction over several regions as an operation: it goes where its keys are, by {@link StepRoad}, and stands in no lane: nothing else
+ * One step of a transaction over several regions as an operation: it goes where its keys are, by {@link StepSender}, and stands in no lane: nothing else
  * of its client's is under way.
  *
  * <pre>
  * mark u8 = 0xA7, which no other operation begins with | version u8 = 4 | action
- * version u8 = 5 | number of the {@link Settings} by which it was made varint | action; when that is not 0
+ * version u8 = 5 | number of the {@link SharedSettings} by which it was made varint | action; when that is not 0
  * </pre>
  */
 public final class ActionOperation implements PortableOperation {
@@ -41,10 +42,10 @@ public final class ActionOperation implements PortableOperation {
     this.end = end;
   }
 
-  static boolean isNext(ByteReader in) { return in.remaining() > 0 && in.peek() == MARK; }
+  public static boolean isNext(ByteReader in) { return in.remaining() > 0 && in.peek() == MARK; }
 
   /** One that came from another store and is completed there. */
-  static ActionOperation read(ByteReader in, KeyUnits units) {
+  public static ActionOperation read(ByteReader in, KeyUnits units) {
     in.u8();
     int version = in.u8();
     if (version != VERSION && version != SETTLED)

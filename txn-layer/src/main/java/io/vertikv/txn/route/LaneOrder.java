@@ -20,58 +20,59 @@ import java.util.PriorityQueue;
  */
 final class LaneOrder {
   /** Where those go whose turn has come. */
-  interface Door {
-    boolean standsAlone(Errand errand);
+  interface Sink {
+    boolean standsAlone(PendingOperation pending);
 
     /** Follows {@link #standsAlone} at once. Never tells an outcome within this call. */
-    void open(Errand errand);
+    void open(PendingOperation pending);
   }
 
   private static final class Queue {
     final Lane lane;
-    final PriorityQueue<Errand> waiting = new PriorityQueue<>(Comparator.comparingLong(errand -> errand.submission));
+    final PriorityQueue<PendingOperation> waiting = new PriorityQueue<>(
+        Comparator.comparingLong(pending -> pending.submission));
     /** Under way; null: none is that stands alone. */
-    Errand alone;
+    PendingOperation alone;
 
     Queue(Lane lane) { this.lane = lane; }
 
     boolean isEmpty() { return alone == null && waiting.isEmpty(); }
   }
 
-  private final Door door;
+  private final Sink door;
   private final Map<Lane, Queue> queues = new IdentityHashMap<>();
 
-  LaneOrder(Door door) { this.door = door; }
+  LaneOrder(Sink door) { this.door = door; }
 
   /** Nobody waits, and nobody stands alone. */
   boolean isEmpty() { return queues.isEmpty(); }
 
   /** For one that is new, or has come back. True: it is kept here until its turn comes, which may be within this call. */
-  boolean keeps(Errand errand, boolean alone) {
-    if (queues.isEmpty() && !alone || errand.lane() == null) return false;
-    Queue queue = queues.get(errand.lane());
-    if (queue == null && !alone || queue != null && passes(errand, alone, queue)) return false;
+  boolean keeps(PendingOperation pending, boolean alone) {
+    if (queues.isEmpty() && !alone || pending.lane() == null) return false;
+    Queue queue = queues.get(pending.lane());
+    if (queue == null && !alone || queue != null && passes(pending, alone, queue)) return false;
     if (queue == null) {
-      queue = new Queue(errand.lane());
+      queue = new Queue(pending.lane());
       queues.put(queue.lane, queue);
     }
-    queue.waiting.add(errand);
+    queue.waiting.add(pending);
     advance(queue);
     return true;
   }
 
   /** It has set out before, and those that wait here wait for it. */
-  private static boolean passes(Errand errand, boolean alone, Queue queue) {
-    if (queue.alone != null) return queue.alone == errand;
-    return !alone && errand.submission < queue.waiting.element().submission;
+  private static boolean passes(PendingOperation pending, boolean alone, Queue queue) {
+    if (queue.alone != null) return queue.alone == pending;
+    return !alone && pending.submission < queue.waiting.element().submission;
   }
 
   /** Whoever was told an outcome has taken it. True: {@link #advance} is to follow, in a task of its own. */
-  boolean ended(Errand errand) {
+  boolean ended(PendingOperation pending) {
     if (queues.isEmpty()) return false;
-    Queue queue = queues.get(errand.lane());
+    Queue queue = queues.get(pending.lane());
     if (queue == null) return false;
-    if (queue.alone == errand) queue.alone = null;
+    if (queue.alone == pending) queue.alone = null;
     if (queue.isEmpty()) queues.remove(queue.lane);
     return queue.alone == null && !queue.waiting.isEmpty() && queue.lane.underWay() == queue.waiting.size();
   }
@@ -83,7 +84,7 @@ final class LaneOrder {
 
   private void advance(Queue queue) {
     while (queue.alone == null && !queue.waiting.isEmpty()) {
-      Errand first = queue.waiting.element();
+      PendingOperation first = queue.waiting.element();
       boolean alone = door.standsAlone(first);
       if (alone && queue.lane.underWay() > queue.waiting.size()) return;
       queue.waiting.remove();

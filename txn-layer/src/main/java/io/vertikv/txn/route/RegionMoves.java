@@ -1,6 +1,6 @@
 package io.vertikv.txn.route;
 
-import io.vertikv.txn.Settings;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.RegionRoute;
 import java.util.List;
 
@@ -10,17 +10,17 @@ interface RegionMoves {
   void learned(List<RegionRoute> routes);
 
   /**
-   * The regions agree on something newer than what the gateway's errands were placed by: their keys may lie elsewhere. The gateway is told to leave before
+   * The regions agree on something newer than what the gateway's operations were placed by: their keys may lie elsewhere. The gateway is told to leave before
    * this returns.
    */
-  void settled(RoutedGateway gateway, Settings current);
+  void settled(RoutedGateway gateway, SharedSettings current);
 
   /** All stores that the route names were asked, and none knew better: perhaps the region has left them. */
   void doubted(RegionRoute route);
 
-  /** The region was asked, and the errand's keys lie in others besides. It has left the gateway's line. */
-  void spreads(Errand errand);
+  /** The region was asked, and the operation's keys lie in others besides. It has left the gateway's line. */
+  void spreads(PendingOperation pending);
 
   /** Nothing of the gateway is under way any more: these have no outcome, and have to be placed again in this order. */
-  void left(RoutedGateway gateway, List<Errand> errands);
+  void left(RoutedGateway gateway, List<PendingOperation> operations);
 }

@@ -3,18 +3,21 @@ package io.vertikv.txn.route;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.Transport;
-import io.vertikv.txn.Settings;
-import io.vertikv.txn.region.CopiesPending;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
-import io.vertikv.txn.region.RequestId;
-import io.vertikv.txn.region.Waiting;
+import io.vertikv.txn.region.ReplicationWaitHandle;
+import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
-import io.vertikv.txn.region.Written;
+import io.vertikv.txn.region.WrittenRanges;
+import io.vertikv.txn.region.once.RequestId;
+import io.vertikv.txn.route.cache.RouteCache;
+import io.vertikv.txn.route.cache.RouteMap;
+import io.vertikv.txn.route.cache.RouteSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -45,7 +48,7 @@ import java.util.random.RandomGenerator;
  * One that is refused was not done, and keeps nobody waiting.
  *
  * <p>Operations on keys of which nobody has told wait here while a {@link RouteSource} is asked, as long as they would for a
- * leader. Those with keys in several regions are run by {@link WideOperations}, or go through them by themselves
+ * leader. Those with keys in several regions are run by {@link CrossRegionExecutor}, or go through them by themselves
  * ({@link WalkingOperation}). Those that cannot be are refused with {@link RegionFailure.SeveralRegions}.
  *
  * <p>While one region is all there is, its gateway gets everything and no key is looked at.
@@ -55,7 +58,7 @@ public final class RegionRouter implements RegionGateway {
   private static final long LOAD_NANOS_MAX = 1_000_000_000;
 
   private final Loop loop;
-  private final RoutedGateway.Ground ground;
+  private final RoutedGateway.Environment environment;
   private final RouteCache cache;
   private final RouteSource source;
   private final Moves moves = new Moves();
@@ -67,12 +70,12 @@ public final class RegionRouter implements RegionGateway {
   /** Got something since the last flush. */
   private final List<RoutedGateway> touched = new ArrayList<>();
   /** Of keys that no known region has, in the order of submission. */
-  private ArrayDeque<Errand> homeless = new ArrayDeque<>();
-  private final LaneOrder order = new LaneOrder(new Door());
-  private final WaitRoad waits;
-  private final StepRoad steps;
+  private ArrayDeque<PendingOperation> homeless = new ArrayDeque<>();
+  private final LaneOrder order = new LaneOrder(new LaneSink());
+  private final WaitSender waits;
+  private final StepSender steps;
   /** Null: there is nobody who could. */
-  private WideOperations wide;
+  private CrossRegionExecutor wide;
   /** Null: no store is asked for its disk. */
   private StoreSyncs syncs;
   private RouteMap map = RouteMap.EMPTY;
@@ -93,14 +96,14 @@ public final class RegionRouter implements RegionGateway {
     this.loop = loop;
     this.cache = cache;
     this.source = source;
-    this.ground = new RoutedGateway.Ground(loop, transport, replicas, config, random,
-        new Intake(loop, config, this::ended));
-    this.waits = new WaitRoad(ground);
-    this.steps = new StepRoad(ground, cache, moves::learned, this::ask);
+    this.environment = new RoutedGateway.Environment(loop, transport, replicas, config, random,
+        new InFlightOperations(loop, config, this::ended));
+    this.waits = new WaitSender(environment);
+    this.steps = new StepSender(environment, cache, moves::learned, this::ask);
   }
 
   /** Before anything is submitted: who runs operations whose keys lie in several regions. */
-  public void runWide(WideOperations by) {
+  public void runWide(CrossRegionExecutor by) {
     wide = by;
   }
 
@@ -116,22 +119,22 @@ public final class RegionRouter implements RegionGateway {
       return;
     }
     adopt();
-    Errand errand = ground.intake().take(operation);
-    if (errand != null) place(errand);
+    PendingOperation pending = environment.intake().take(operation);
+    if (pending != null) place(pending);
   }
 
   @Override
   public void submitAgain(RegionOperation operation, RequestId name) {
     adopt();
-    Errand errand = ground.intake().take(operation);
-    if (errand == null) return;
-    errand.name(name.stream(), name.sequence());
-    errand.uncertain = true;
-    place(errand);
+    PendingOperation pending = environment.intake().take(operation);
+    if (pending == null) return;
+    pending.name(name.stream(), name.sequence());
+    pending.uncertain = true;
+    place(pending);
   }
 
   @Override
-  public Waiting await(WaitingOperation operation) {
+  public WaitHandle await(WaitingOperation operation) {
     adopt();
     RoutedGateway[] its = new RoutedGateway[1];
     boolean[] several = new boolean[1];
@@ -145,9 +148,9 @@ public final class RegionRouter implements RegionGateway {
   }
 
   @Override
-  public CopiesPending awaitCopies(Lane lane, int wanted, IntConsumer told) {
-    Written written = lane.written();
-    CopiesWait wait = new CopiesWait(loop, this, wanted, copies -> {
+  public ReplicationWaitHandle awaitCopies(Lane lane, int wanted, IntConsumer told) {
+    WrittenRanges written = lane.written();
+    ReplicationWait wait = new ReplicationWait(loop, this, wanted, copies -> {
       int ofAll = written.copies(copies);
       if (copies >= wanted) written.has(copies);
       told.accept(ofAll);
@@ -157,7 +160,7 @@ public final class RegionRouter implements RegionGateway {
   }
 
   @Override
-  public CopiesPending awaitDisks(Lane lane, int wanted, IntConsumer told) {
+  public ReplicationWaitHandle awaitDisks(Lane lane, int wanted, IntConsumer told) {
     SyncedWait wait = new SyncedWait(loop, this, syncs, wanted, told);
     wait.begin(lane.written().rangesWithForgotten(), cache);
     return wait;
@@ -176,7 +179,7 @@ public final class RegionRouter implements RegionGateway {
     flushTouched();
     if (sole != null) sole.flush();
     waits.flush();
-    ground.intake().turnEnds();
+    environment.intake().turnEnds();
   }
 
   private void flushTouched() {
@@ -184,7 +187,7 @@ public final class RegionRouter implements RegionGateway {
     // Whoever is answered at once may submit more.
     for (int i = 0; i < touched.size(); i++) touched.get(i).setOut();
     touched.clear();
-    ground.transport().flush();
+    environment.transport().flush();
   }
 
   /** For what is only done where this region is led: elsewhere it is refused with {@link RegionFailure.NotLeader}. */
@@ -206,72 +209,72 @@ public final class RegionRouter implements RegionGateway {
 
   // ---- one line for each key
 
-  private void place(Errand errand) {
-    placement.look(errand);
-    if (!order.keeps(errand, placement.alone)) open(errand);
+  private void place(PendingOperation pending) {
+    placement.look(pending);
+    if (!order.keeps(pending, placement.alone)) open(pending);
   }
 
   /** By what {@link Placement#look} has just found. */
-  private void open(Errand errand) {
-    if (errand.lane() != null) errand.lane().goesBy(errand.settings);
+  private void open(PendingOperation pending) {
+    if (pending.lane() != null) pending.lane().goesBy(pending.settings);
     if (placement.several) {
-      spread(errand);
+      spread(pending);
     } else if (placement.owner == null) {
-      homeless.add(errand);
+      homeless.add(pending);
       load();
     } else {
-      touch(placement.owner).take(errand);
+      touch(placement.owner).take(pending);
     }
   }
 
-  private final class Door implements LaneOrder.Door {
+  private final class LaneSink implements LaneOrder.Sink {
     @Override
-    public boolean standsAlone(Errand errand) {
-      placement.look(errand);
+    public boolean standsAlone(PendingOperation pending) {
+      placement.look(pending);
       return placement.alone;
     }
 
     @Override
-    public void open(Errand errand) {
-      ground.intake().beginsLate(errand);
-      RegionRouter.this.open(errand);
+    public void open(PendingOperation pending) {
+      environment.intake().beginsLate(pending);
+      RegionRouter.this.open(pending);
     }
   }
 
   /** It was told its outcome. */
-  private void ended(Errand errand) {
+  private void ended(PendingOperation pending) {
     if (order.isEmpty()) return;
-    if (order.ended(errand)) {
+    if (order.ended(pending)) {
       loop.execute(() -> {
-        order.advance(errand.lane());
+        order.advance(pending.lane());
         flush();
       });
     }
     if (order.isEmpty()) settle();
   }
 
-  private void spread(Errand errand) {
-    if (!errand.reads() && errand.lane() != null) errand.lane().written().anywhere();
+  private void spread(PendingOperation pending) {
+    if (!pending.reads() && pending.lane() != null) pending.lane().written().anywhere();
     // One that may have been done, when its keys lay in one region, cannot be done again without its name.
-    boolean once = errand.reads() || !errand.uncertain;
-    if (once && errand.operation() instanceof WalkingOperation walking && walking.walks()) {
-      walking.walk(errand::succeed);
-    } else if (once && wide != null && mayBeWide(errand.operation())) {
-      wide.run(errand.operation(), failure -> {
-        if (failure == null) errand.succeed();
-        else if (failure instanceof RegionFailure.OtherSettings) placeAnew(errand);
-        else errand.fail(failure);
+    boolean once = pending.reads() || !pending.uncertain;
+    if (once && pending.operation() instanceof WalkingOperation walking && walking.walks()) {
+      walking.walk(pending::succeed);
+    } else if (once && wide != null && mayBeWide(pending.operation())) {
+      wide.run(pending.operation(), failure -> {
+        if (failure == null) pending.succeed();
+        else if (failure instanceof RegionFailure.OtherSettings) placeAnew(pending);
+        else pending.fail(failure);
       });
     } else {
-      loop.execute(() -> errand.fail(new RegionFailure.SeveralRegions()));
+      loop.execute(() -> pending.fail(new RegionFailure.SeveralRegions()));
     }
   }
 
   /** By other settings its keys may lie elsewhere, and even in one region. */
-  private void placeAnew(Errand errand) {
-    errand.spreads = false;
-    ground.intake().beginsLate(errand);
-    place(errand);
+  private void placeAnew(PendingOperation pending) {
+    pending.spreads = false;
+    environment.intake().beginsLate(pending);
+    place(pending);
     flush();
   }
 
@@ -289,21 +292,21 @@ public final class RegionRouter implements RegionGateway {
     /** Null: nobody's. */
     RoutedGateway owner;
 
-    void look(Errand errand) {
+    void look(PendingOperation pending) {
       none = true;
       many = false;
-      several = errand.spreads;
+      several = pending.spreads;
       owner = null;
-      errand.settings = cache.settings().number();
-      errand.routingKeys(this);
+      pending.settings = cache.settings().number();
+      pending.routingKeys(this);
       if (none && map.only() == null) several = true;
       else if (none) owner = gatewayAt(0);
       // A key that lies elsewhere since has a line of its own there: what is before it in its lane may still be in the old one.
-      Lane lane = errand.lane();
-      boolean resettled = lane != null && lane.underWay() > 1 && lane.settings() != errand.settings;
+      Lane lane = pending.lane();
+      boolean resettled = lane != null && lane.underWay() > 1 && lane.settings() != pending.settings;
       // Who names the first and the last key means all between them, those that are known too.
       boolean lost = many && owner == null;
-      alone = several || lost || resettled || errand.mayNeedOtherKeys();
+      alone = several || lost || resettled || pending.mayNeedOtherKeys();
     }
 
     @Override
@@ -330,7 +333,7 @@ public final class RegionRouter implements RegionGateway {
   }
 
   private RoutedGateway gatewayOf(RegionRoute route) {
-    return gateways.computeIfAbsent(route.region(), region -> new RoutedGateway(ground, route, moves));
+    return gateways.computeIfAbsent(route.region(), region -> new RoutedGateway(environment, route, moves));
   }
 
   private RoutedGateway touch(RoutedGateway gateway) {
@@ -350,7 +353,7 @@ public final class RegionRouter implements RegionGateway {
       RoutedGateway gateway = all.next();
       if (!gateway.isLeaving() && !follows(gateway)) all.remove();
     }
-    ArrayDeque<Errand> waiting = homeless;
+    ArrayDeque<PendingOperation> waiting = homeless;
     homeless = new ArrayDeque<>();
     waiting.forEach(this::place);
     settle();
@@ -394,7 +397,7 @@ public final class RegionRouter implements RegionGateway {
     }
 
     @Override
-    public void settled(RoutedGateway gateway, Settings current) {
+    public void settled(RoutedGateway gateway, SharedSettings current) {
       cache.learn(current);
       leaving.add(gateway);
       gateway.leave();
@@ -404,13 +407,13 @@ public final class RegionRouter implements RegionGateway {
     public void doubted(RegionRoute route) { ask(route.range()); }
 
     @Override
-    public void spreads(Errand errand) {
-      errand.spreads = true;
-      place(errand);
+    public void spreads(PendingOperation pending) {
+      pending.spreads = true;
+      place(pending);
     }
 
     @Override
-    public void left(RoutedGateway gateway, List<Errand> errands) {
+    public void left(RoutedGateway gateway, List<PendingOperation> operations) {
       leaving.remove(gateway);
       RegionRoute now = routeOf(gateway);
       if (now == null) {
@@ -419,7 +422,7 @@ public final class RegionRouter implements RegionGateway {
       } else {
         gateway.arrive(now);
       }
-      errands.forEach(RegionRouter.this::place);
+      operations.forEach(RegionRouter.this::place);
       settle();
       flushTouched();
     }
@@ -428,7 +431,7 @@ public final class RegionRouter implements RegionGateway {
   // ---- what nobody has told of
 
   private void load() {
-    if (timer == null) timer = loop.schedule(ground.config().retryMillis(), this::tick);
+    if (timer == null) timer = loop.schedule(environment.config().retryMillis(), this::tick);
     if (asksStill()) return;
     homeless.getFirst().routingKeys(key -> {
       if (map.indexOf(key) < 0) source.load(map.gap(key), routes -> loop.execute(() -> loaded(routes)));

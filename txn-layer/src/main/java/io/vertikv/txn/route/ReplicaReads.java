@@ -14,9 +14,9 @@ import java.util.Map;
  * known that nothing of its lane is on its way to the leader waits for everything that was submitted before it.
  */
 final class ReplicaReads {
-  private record Waiting(Errand errand, long after) {}
+  private record Waiting(PendingOperation pending, long after) {}
 
-  private final Map<Lane, ArrayDeque<Errand>> behind = new IdentityHashMap<>();
+  private final Map<Lane, ArrayDeque<PendingOperation>> behind = new IdentityHashMap<>();
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
   private int underWay;
 
@@ -27,51 +27,51 @@ final class ReplicaReads {
 
   boolean isEmpty() { return underWay == 0 && waiting.isEmpty(); }
 
-  /** True when the errand has to wait for a read of its lane, and does. */
-  boolean holds(Errand errand) {
+  /** True when the operation has to wait for a read of its lane, and does. */
+  boolean holds(PendingOperation pending) {
     if (behind.isEmpty()) return false;
-    ArrayDeque<Errand> others = behind.get(errand.lane());
+    ArrayDeque<PendingOperation> others = behind.get(pending.lane());
     if (others == null) return false;
-    others.add(errand);
+    others.add(pending);
     return true;
   }
 
-  /** @param after the last errand that it has to wait for; 0: none */
-  void add(Errand errand, long after, Errand first, LocalRoad road) {
-    if (errand.lane() != null) behind.computeIfAbsent(errand.lane(), lane -> new ArrayDeque<>());
-    if (after == 0 || errand.lane() == null) setOut(errand, road);
-    else waiting.add(new Waiting(errand, after));
-    settled(first, road);
+  /** @param after the last operation that it has to wait for; 0: none */
+  void add(PendingOperation pending, long after, PendingOperation first, LocalSender sender) {
+    if (pending.lane() != null) behind.computeIfAbsent(pending.lane(), lane -> new ArrayDeque<>());
+    if (after == 0 || pending.lane() == null) setOut(pending, sender);
+    else waiting.add(new Waiting(pending, after));
+    settled(first, sender);
   }
 
   /** @param first in the gateway's line, or null */
-  void settled(Errand first, LocalRoad road) {
+  void settled(PendingOperation first, LocalSender sender) {
     while (!waiting.isEmpty() && (first == null || first.number > waiting.peek().after())) {
-      setOut(waiting.poll().errand(), road);
+      setOut(waiting.poll().pending(), sender);
     }
   }
 
-  private void setOut(Errand errand, LocalRoad road) {
+  private void setOut(PendingOperation pending, LocalSender sender) {
     underWay++;
-    errand.reads(road);
-    road.submit(errand);
+    pending.reads(sender);
+    sender.submit(pending);
   }
 
   /** One that set out is over, or goes elsewhere: what waited behind it comes back, to be taken up next. */
-  Collection<Errand> release(Errand errand) {
+  Collection<PendingOperation> release(PendingOperation pending) {
     underWay--;
-    return behindOf(errand);
+    return behindOf(pending);
   }
 
-  private Collection<Errand> behindOf(Errand errand) {
-    ArrayDeque<Errand> next = errand.lane() == null ? null : behind.remove(errand.lane());
+  private Collection<PendingOperation> behindOf(PendingOperation pending) {
+    ArrayDeque<PendingOperation> next = pending.lane() == null ? null : behind.remove(pending.lane());
     return next == null ? List.of() : next;
   }
 
   /** Those of the line, and between them those that wait here, in the order in which they are to be taken up elsewhere. */
-  List<Errand> leaveWith(Line line) {
-    List<Errand> all = new ArrayList<>(line.count() + waiting.size());
-    for (Errand each = line.first(); each != null; each = each.after) {
+  List<PendingOperation> leaveWith(PendingQueue line) {
+    List<PendingOperation> all = new ArrayList<>(line.count() + waiting.size());
+    for (PendingOperation each = line.first(); each != null; each = each.after) {
       while (!waiting.isEmpty() && waiting.peek().after() < each.number) leaveNext(all);
       all.add(each);
     }
@@ -80,15 +80,15 @@ final class ReplicaReads {
   }
 
   /** Those that wait here, in their order: there is no replica any more that they could be for. */
-  List<Errand> strand() {
-    List<Errand> all = new ArrayList<>();
+  List<PendingOperation> strand() {
+    List<PendingOperation> all = new ArrayList<>();
     while (!waiting.isEmpty()) leaveNext(all);
     return all;
   }
 
-  private void leaveNext(List<Errand> all) {
-    Errand errand = waiting.poll().errand();
-    all.add(errand);
-    all.addAll(behindOf(errand));
+  private void leaveNext(List<PendingOperation> all) {
+    PendingOperation pending = waiting.poll().pending();
+    all.add(pending);
+    all.addAll(behindOf(pending));
   }
 }

@@ -1,15 +1,15 @@
 package io.vertikv.txn.route;
 
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.rpc.Transport;
-import io.vertikv.txn.Settings;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
-import io.vertikv.txn.region.Waiting;
+import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
 import java.util.Collection;
 import java.util.List;
@@ -18,11 +18,11 @@ import java.util.random.RandomGenerator;
 /**
  * A front-end loop's door to a region whose leader is in this process or in another one, and may move at any time.
  *
- * <p>All operations stand in one {@link Line} until they have an outcome. While a leader is known they set out for it in
+ * <p>All operations stand in one {@link PendingQueue} until they have an outcome. While a leader is known they set out for it in
  * that order, all in one <em>attempt</em>. When one comes back because the leader is no longer one, or its connection broke, the
  * attempt is over: nothing more sets out until everything that could have been run has come back, and then all that has no
- * outcome sets out again in the same order, in the next attempt. Whoever has refused one errand of an attempt refuses the later
- * ones too (see {@link StreamOrder}, {@link LocalRoad}), so nobody is overtaken.
+ * outcome sets out again in the same order, in the next attempt. Whoever has refused one operation of an attempt refuses the later
+ * ones too (see {@code StreamOrder}, {@link LocalSender}), so nobody is overtaken.
  *
  * <pre>
  *   FLOWING ── one bounced, or another leader ──► DRAINING ── all are back ──► leader known? ── yes ──► FLOWING
@@ -30,7 +30,7 @@ import java.util.random.RandomGenerator;
  *      └───────────────────── a leader is known, or the time has come ◄────── RESTING ◄┘
  * </pre>
  *
- * <p><b>Once.</b> A write carries a {@link io.vertikv.txn.region.RequestId}, under which all replicas remember its outcome. So
+ * <p><b>Once.</b> A write carries a {@link io.vertikv.txn.region.once.RequestId}, under which all replicas remember its outcome. So
  * when it was lost on the way it may be sent again, marked as such, and the leader either runs it or recalls what it did.
  * Only when that fails for good, or there are no names, is the outcome {@link RegionFailure.Unknown}. Reads are sent again
  * without further ado.
@@ -59,30 +59,30 @@ public final class RoutedGateway implements RegionGateway {
   public record Replica(long region, long store, Loop loop, RegionGateway door, LocalReads reads, LeaderView leader) {}
 
   /** What all gateways of a front-end loop share. */
-  record Ground(Loop loop, Transport transport, Replicas replicas, RouteConfig config, RandomGenerator random,
-      Intake intake) {}
+  record Environment(Loop loop, Transport transport, Replicas replicas, RouteConfig config, RandomGenerator random,
+      InFlightOperations intake) {}
 
   private enum State {
     FLOWING, DRAINING, RESTING
   }
 
-  private final Ground ground;
+  private final Environment environment;
   private final Loop loop;
   private final RouteConfig config;
   /** Null: the region is all there is. */
   private final RegionMoves moves;
-  private final AwayRoad away;
+  private final RemoteSender away;
   private final ReplicaReads replicaReads = new ReplicaReads();
   private final long stream;
-  private final Line line = new Line();
-  private final Course course = new Course();
+  private final PendingQueue line = new PendingQueue();
+  private final LeaderTracker tracker = new LeaderTracker();
   private RegionRoute route;
   /** The replica here, and the way to it; null: there is none. */
   private Replica replica;
-  private LocalRoad road;
+  private LocalSender sender;
   private Runnable unlisten = () -> {};
   /** The first in the line that has not set out in this attempt; null: all have. */
-  private Errand next;
+  private PendingOperation next;
   private State state = State.RESTING;
   private boolean leaving;
   private long attempt = 1;
@@ -98,24 +98,26 @@ public final class RoutedGateway implements RegionGateway {
    * @param transport of the same loop
    */
   public RoutedGateway(Loop loop, Transport transport, Replica replica, RouteConfig config, RandomGenerator random) {
-    this(new Ground(loop, transport, region -> replica, config, random, new Intake(loop, config, told -> {})),
+    this(
+        new Environment(loop, transport, region -> replica, config, random,
+            new InFlightOperations(loop, config, told -> {})),
         new RegionRoute(replica.region(), KeyRange.ALL, RegionEpoch.FIRST, 0, List.of()), null);
   }
 
   /** For one of several regions. */
-  RoutedGateway(Ground ground, RegionRoute route, RegionMoves moves) {
-    this.ground = ground;
-    this.loop = ground.loop();
-    this.config = ground.config();
+  RoutedGateway(Environment environment, RegionRoute route, RegionMoves moves) {
+    this.environment = environment;
+    this.loop = environment.loop();
+    this.config = environment.config();
     this.route = route;
     this.moves = moves;
-    this.stream = ground.random().nextLong();
-    this.away = new AwayRoad(ground.transport(), config.limits().windowBytes(), stream, new Arrivals());
-    setCourse(true);
+    this.stream = environment.random().nextLong();
+    this.away = new RemoteSender(environment.transport(), config.limits().windowBytes(), stream, new Responses());
+    trackLeader(true);
   }
 
   /** True when it says nothing about the operation but that it was not run there, or that this is not known. */
-  static boolean bounces(RegionFailure failure) {
+  public static boolean bounces(RegionFailure failure) {
     return switch (failure) {
       case null -> false;
       case RegionFailure.NotLeader _,RegionFailure.Unavailable _,RegionFailure.Unknown _ -> true;
@@ -130,7 +132,7 @@ public final class RoutedGateway implements RegionGateway {
       @Override
       public void submit(RegionOperation operation) {
         if (leadsHere()) RoutedGateway.this.submit(operation);
-        else loop.execute(() -> operation.failed(new RegionFailure.NotLeader(course.target())));
+        else loop.execute(() -> operation.failed(new RegionFailure.NotLeader(tracker.target())));
       }
 
       @Override
@@ -138,77 +140,77 @@ public final class RoutedGateway implements RegionGateway {
     };
   }
 
-  private boolean leadsHere() { return replica != null && course.target() == replica.store(); }
+  private boolean leadsHere() { return replica != null && tracker.target() == replica.store(); }
 
   // ---- intake
 
   @Override
   public void submit(RegionOperation operation) {
-    Errand errand = ground.intake().take(operation);
-    if (errand != null) take(errand);
+    PendingOperation pending = environment.intake().take(operation);
+    if (pending != null) take(pending);
   }
 
   /** One that is new, or comes from another region's line. */
-  void take(Errand errand) {
-    if (replicaReads.holds(errand)) return;
-    boolean reads = errand.reads();
-    if (!reads && errand.lane() != null) errand.lane().written().in(route);
-    if (leaving) enter(errand);
-    else place(errand, reads);
+  void take(PendingOperation pending) {
+    if (replicaReads.holds(pending)) return;
+    boolean reads = pending.reads();
+    if (!reads && pending.lane() != null) pending.lane().written().in(route);
+    if (leaving) enter(pending);
+    else place(pending, reads);
   }
 
-  private void place(Errand errand, boolean reads) {
-    boolean readsHere = reads && replica != null && (!errand.travels() || errand.anyReplica());
-    if (!leadsHere() && !errand.travels() && !readsHere) {
-      refuse(errand, new RegionFailure.NotLeader(course.target()));
+  private void place(PendingOperation pending, boolean reads) {
+    boolean readsHere = reads && replica != null && (!pending.travels() || pending.anyReplica());
+    if (!leadsHere() && !pending.travels() && !readsHere) {
+      refuse(pending, new RegionFailure.NotLeader(tracker.target()));
       return;
     }
-    if (config.requestIds() && !reads && errand.travels() && !errand.isNamed()) errand.name(stream, ++sequence);
+    if (config.requestIds() && !reads && pending.travels() && !pending.isNamed()) pending.name(stream, ++sequence);
     if (leadsHere()) {
-      enter(errand);
+      enter(pending);
     } else if (readsHere) {
-      replicaReads.add(errand, errand.travels() ? 0 : number, line.first(), road);
+      replicaReads.add(pending, pending.travels() ? 0 : number, line.first(), sender);
     } else {
-      RegionFailure refused = ground.intake().form(errand);
-      if (refused == null) enter(errand);
-      else refuse(errand, refused);
+      RegionFailure refused = environment.intake().form(pending);
+      if (refused == null) enter(pending);
+      else refuse(pending, refused);
     }
   }
 
-  private void enter(Errand errand) {
-    errand.enters(road);
-    errand.number = ++number;
-    line.add(errand);
-    if (next == null) next = errand;
+  private void enter(PendingOperation pending) {
+    pending.enters(sender);
+    pending.number = ++number;
+    line.add(pending);
+    if (next == null) next = pending;
     if (state == State.RESTING && timer == null) arm();
   }
 
-  private void refuse(Errand errand, RegionFailure failure) {
-    loop.execute(() -> errand.fail(failure));
+  private void refuse(PendingOperation pending, RegionFailure failure) {
+    loop.execute(() -> pending.fail(failure));
   }
 
   @Override
   public void flush() {
     setOut();
     away.flush();
-    ground.intake().turnEnds();
+    environment.intake().turnEnds();
   }
 
   /** The same as {@link #flush} for one of several gateways, whose messages leave together. */
   void setOut() {
     pump();
-    flushRoad();
+    flushSender();
   }
 
-  private void flushRoad() {
-    if (road != null) road.flush();
+  private void flushSender() {
+    if (sender != null) sender.flush();
   }
 
   /** Where the region is led as far as is known now; one that knows better sends it back. */
-  Waiting await(WaitingOperation operation, WaitRoad waits) {
+  WaitHandle await(WaitingOperation operation, WaitSender waits) {
     if (leaving || state != State.FLOWING) return waits.refuse(operation, new RegionFailure.NotLeader(0));
     if (operation.written() != null) operation.written().in(route);
-    return leadsHere() ? waits.here(operation, replica) : waits.away(operation, route.region(), course.target());
+    return leadsHere() ? waits.here(operation, replica) : waits.away(operation, route.region(), tracker.target());
   }
 
   // ---- on the way
@@ -221,62 +223,62 @@ public final class RoutedGateway implements RegionGateway {
     }
     long answerBy = loop.nanoTime() + config.answerWaitNanos();
     while (next != null && away.hasRoom(next)) {
-      Errand errand = next;
-      next = errand.after;
-      if (errand.travels()) setOutAway(errand, answerBy);
-      else stayHere(errand);
+      PendingOperation pending = next;
+      next = pending.after;
+      if (pending.travels()) setOutAway(pending, answerBy);
+      else stayHere(pending);
     }
   }
 
-  private void setOutHere(Errand errand) {
-    errand.setsOut(attempt);
+  private void setOutHere(PendingOperation pending) {
+    pending.setsOut(attempt);
     flying++;
-    road.submit(errand);
+    sender.submit(pending);
   }
 
-  private void setOutAway(Errand errand, long answerBy) {
-    RegionFailure refused = ground.intake().formLate(errand);
+  private void setOutAway(PendingOperation pending, long answerBy) {
+    RegionFailure refused = environment.intake().formLate(pending);
     if (refused != null) {
-      finish(errand, refused);
+      finish(pending, refused);
       return;
     }
-    errand.setsOut(attempt);
+    pending.setsOut(attempt);
     flying++;
-    away.submit(errand, route.region(), course.target(), answerBy);
+    away.submit(pending, route.region(), tracker.target(), answerBy);
   }
 
   /** It had set out for the leader here, who is one no more, and cannot travel. */
-  private void stayHere(Errand errand) {
-    if (!errand.reads() || replica == null) {
-      finish(errand, new RegionFailure.NotLeader(course.target()));
+  private void stayHere(PendingOperation pending) {
+    if (!pending.reads() || replica == null) {
+      finish(pending, new RegionFailure.NotLeader(tracker.target()));
       return;
     }
-    long after = errand.before == null ? 0 : errand.before.number;
-    leaveLine(errand);
-    replicaReads.add(errand, after, line.first(), road);
+    long after = pending.before == null ? 0 : pending.before.number;
+    leaveLine(pending);
+    replicaReads.add(pending, after, line.first(), sender);
   }
 
   /** What comes from other stores. */
-  private final class Arrivals implements AwayRoad.Home {
+  private final class Responses implements RemoteSender.Listener {
     @Override
-    public void told(Errand errand, RegionFailure failure) {
-      landed(errand);
-      if (failure == null) complete(errand);
-      else failed(errand, failure);
+    public void told(PendingOperation pending, RegionFailure failure) {
+      landed(pending);
+      if (failure == null) complete(pending);
+      else failed(pending, failure);
       afterLanding();
     }
 
     @Override
-    public void lost(Errand errand) {
-      landed(errand);
-      RoutedGateway.this.lost(errand, "the connection to the leader was lost");
+    public void lost(PendingOperation pending) {
+      landed(pending);
+      RoutedGateway.this.lost(pending, "the connection to the leader was lost");
       afterLanding();
     }
 
     @Override
-    public void garbled(Errand errand) {
-      landed(errand);
-      finish(errand, new RegionFailure.Unknown("the leader's answer was not understood"));
+    public void garbled(PendingOperation pending) {
+      landed(pending);
+      finish(pending, new RegionFailure.Unknown("the leader's answer was not understood"));
       afterLanding();
     }
 
@@ -284,85 +286,85 @@ public final class RoutedGateway implements RegionGateway {
     public void madeRoom() { afterLanding(); }
   }
 
-  private void landed(Errand errand) {
-    errand.flying = false;
-    errand.flight = null;
+  private void landed(PendingOperation pending) {
+    pending.flying = false;
+    pending.flight = null;
     flying--;
   }
 
-  private void cameBack(Errand errand) {
-    if (errand.here) {
-      cameBackHere(errand, verdict(errand, errand.failure));
+  private void cameBack(PendingOperation pending) {
+    if (pending.here) {
+      cameBackHere(pending, verdict(pending, pending.failure));
       return;
     }
-    landed(errand);
-    if (errand.failure == null) complete(errand);
-    else failed(errand, errand.failure);
+    landed(pending);
+    if (pending.failure == null) complete(pending);
+    else failed(pending, pending.failure);
     afterLanding();
   }
 
   /** A read that any replica may answer is over, or tries again: here, or wherever everything goes. */
-  private void cameBackHere(Errand errand, RegionFailure failure) {
+  private void cameBackHere(PendingOperation pending, RegionFailure failure) {
     boolean again = bounces(failure);
     // A replica that waits for its snapshot may do so for long.
-    boolean holdsNothing = failure instanceof RegionFailure.Unavailable && errand.travels();
-    errand.leaderOnly |= holdsNothing;
-    boolean stays = !leaving && road != null && !holdsNothing;
-    if (again && stays && errand.deadlineNanos - loop.nanoTime() > 0) {
-      loop.schedule(config.retryMillis(), () -> readAgain(errand));
+    boolean holdsNothing = failure instanceof RegionFailure.Unavailable && pending.travels();
+    pending.leaderOnly |= holdsNothing;
+    boolean stays = !leaving && sender != null && !holdsNothing;
+    if (again && stays && pending.deadlineNanos - loop.nanoTime() > 0) {
+      loop.schedule(config.retryMillis(), () -> readAgain(pending));
       return;
     }
-    Collection<Errand> behind = replicaReads.release(errand);
-    if (failure == null) errand.succeed();
-    else if (again && !stays) take(errand);
-    else if (again) errand.fail(new RegionFailure.Unavailable("no leader vouched for what this replica has"));
-    else end(errand, failure);
+    Collection<PendingOperation> behind = replicaReads.release(pending);
+    if (failure == null) pending.succeed();
+    else if (again && !stays) take(pending);
+    else if (again) pending.fail(new RegionFailure.Unavailable("no leader vouched for what this replica has"));
+    else end(pending, failure);
     behind.forEach(this::take);
     afterLanding();
     flush();
   }
 
-  private void readAgain(Errand errand) {
-    if (leaving || road == null) {
-      cameBackHere(errand, new RegionFailure.NotLeader(0));
+  private void readAgain(PendingOperation pending) {
+    if (leaving || sender == null) {
+      cameBackHere(pending, new RegionFailure.NotLeader(0));
       return;
     }
-    road.submit(errand);
-    road.flush();
+    sender.submit(pending);
+    sender.flush();
   }
 
-  private void complete(Errand errand) {
-    course.succeeded();
+  private void complete(PendingOperation pending) {
+    tracker.succeeded();
     // The answer to a read ahead of it may be lost by now.
-    if (state == State.DRAINING) Overtaken.by(errand);
-    leaveLine(errand);
-    errand.succeed();
+    if (state == State.DRAINING) OvertakenReads.by(pending);
+    leaveLine(pending);
+    pending.succeed();
   }
 
-  private void failed(Errand errand, RegionFailure why) {
-    RegionFailure failure = verdict(errand, why);
+  private void failed(PendingOperation pending, RegionFailure why) {
+    RegionFailure failure = verdict(pending, why);
     switch (failure) {
       case RegionFailure.NotLeader(long store) -> {
-        if (state == State.FLOWING) course.hint(store);
-        bounce(errand);
+        if (state == State.FLOWING) tracker.hint(store);
+        bounce(pending);
       }
-      case RegionFailure.Unavailable _ -> bounce(errand);
+      case RegionFailure.Unavailable _ -> bounce(pending);
       case RegionFailure.Unknown(String reason) -> {
-        if (++errand.unknowns < UNKNOWNS_MAX) lost(errand, reason);
-        else finish(errand, failure);
+        if (++pending.unknowns < UNKNOWNS_MAX) lost(pending, reason);
+        else finish(pending, failure);
       }
       case RegionFailure.EpochNotMatch _,RegionFailure.SeveralRegions _,RegionFailure.OtherSettings _,RegionFailure.Conflict _,RegionFailure.TooOld _,RegionFailure.LockTimeout _,RegionFailure.Deadlock _,RegionFailure.IdleTimeout _,RegionFailure.Busy _,RegionFailure.DiskFull _,RegionFailure.Defect _,RegionFailure.TooLarge _ ->
-        finish(errand, failure);
+        finish(pending, failure);
     }
   }
 
-  /** What a refusal by the region means for an errand of this line. */
-  private RegionFailure verdict(Errand errand, RegionFailure failure) {
+  /** What a refusal by the region means for an operation of this line. */
+  private RegionFailure verdict(PendingOperation pending, RegionFailure failure) {
     if (moves == null
-        || !(failure instanceof RegionFailure.EpochNotMatch(List<RegionRoute> current, Settings settings)))
+        || !(failure instanceof RegionFailure.EpochNotMatch(List<RegionRoute> current, SharedSettings settings)))
       return failure;
     moves.learned(current);
-    if (!leaving && settings.number() > errand.settings) moves.settled(this, settings);
+    if (!leaving && settings.number() > pending.settings) moves.settled(this, settings);
     if (leaving) return new RegionFailure.NotLeader(0);
     for (RegionRoute told : current) {
       boolean asPlaced = told.region() == route.region() && told.epoch().version() == route.epoch().version();
@@ -374,39 +376,39 @@ public final class RoutedGateway implements RegionGateway {
   }
 
   /** It may have been done. */
-  private void lost(Errand errand, String how) {
-    if (!errand.reads()) {
-      errand.uncertain = true;
-      if (!errand.isNamed()) {
-        finish(errand, new RegionFailure.Unknown(how));
+  private void lost(PendingOperation pending, String how) {
+    if (!pending.reads()) {
+      pending.uncertain = true;
+      if (!pending.isNamed()) {
+        finish(pending, new RegionFailure.Unknown(how));
         turnAway();
         return;
       }
     }
-    bounce(errand);
+    bounce(pending);
   }
 
-  /** The errand has to set out again. */
-  private void bounce(Errand errand) {
-    if (errand.attempt == attempt) course.refused();
+  /** The operation has to set out again. */
+  private void bounce(PendingOperation pending) {
+    if (pending.attempt == attempt) tracker.refused();
     turnAway();
   }
 
-  private void finish(Errand errand, RegionFailure failure) {
-    if (failure instanceof RegionFailure.Unknown) Overtaken.by(errand);
-    leaveLine(errand);
-    end(errand, failure);
+  private void finish(PendingOperation pending, RegionFailure failure) {
+    if (failure instanceof RegionFailure.Unknown) OvertakenReads.by(pending);
+    leaveLine(pending);
+    end(pending, failure);
   }
 
-  private void end(Errand errand, RegionFailure failure) {
-    if (moves != null && failure instanceof RegionFailure.SeveralRegions) moves.spreads(errand);
-    else errand.fail(failure);
+  private void end(PendingOperation pending, RegionFailure failure) {
+    if (moves != null && failure instanceof RegionFailure.SeveralRegions) moves.spreads(pending);
+    else pending.fail(failure);
   }
 
-  private void leaveLine(Errand errand) {
-    if (next == errand) next = errand.after;
-    line.remove(errand);
-    if (!leaving) replicaReads.settled(line.first(), road);
+  private void leaveLine(PendingOperation pending) {
+    if (next == pending) next = pending.after;
+    line.remove(pending);
+    if (!leaving) replicaReads.settled(line.first(), sender);
   }
 
   // ---- from leader to leader
@@ -418,7 +420,7 @@ public final class RoutedGateway implements RegionGateway {
     if (state != State.FLOWING) return;
     state = State.DRAINING;
     if (!leadsHere()) {
-      for (Errand each = line.last(); each != null; each = each.before) {
+      for (PendingOperation each = line.last(); each != null; each = each.before) {
         if (each.flying && !each.reads()) break;
         if (each.flying) landed(each);
       }
@@ -436,28 +438,28 @@ public final class RoutedGateway implements RegionGateway {
       pump();
       away.flush();
     }
-    flushRoad();
+    flushSender();
   }
 
   private void turn() {
     turning = false;
     if (state != State.DRAINING || flying > 0 || leaving && replicaReads.underWay() > 0) return;
-    for (Errand each : Overtaken.in(line)) finish(each, OVERTAKEN);
+    for (PendingOperation each : OvertakenReads.in(line)) finish(each, OVERTAKEN);
     attempt++;
     away.begin();
     next = line.first();
-    course.attemptEnds();
+    tracker.attemptEnds();
     expire();
     if (leaving) left();
-    else setCourse(false);
-    flushRoad();
+    else trackLeader(false);
+    flushSender();
   }
 
   /** @param patient some time has passed since the last refusal, or there is news */
-  private void setCourse(boolean patient) {
+  private void trackLeader(boolean patient) {
     look();
-    if (moves != null && course.despairs(route)) moves.doubted(route);
-    if (!course.set(patient, replica == null ? null : replica.leader(), route)) {
+    if (moves != null && tracker.despairs(route)) moves.doubted(route);
+    if (!tracker.set(patient, replica == null ? null : replica.leader(), route)) {
       state = State.RESTING;
       if (line.count() > 0 && timer == null) arm();
       return;
@@ -469,45 +471,45 @@ public final class RoutedGateway implements RegionGateway {
 
   /** Replicas come and go. */
   private void look() {
-    Replica now = ground.replicas().find(route.region());
+    Replica now = environment.replicas().find(route.region());
     if (now == replica) return;
-    // What has just been given to the old road would stay there.
-    flushRoad();
+    // What has just been given to the old sender would stay there.
+    flushSender();
     unlisten.run();
     replica = now;
-    road = now == null ? null : new LocalRoad(loop, now, this::cameBack);
+    sender = now == null ? null : new LocalSender(loop, now, this::cameBack);
     unlisten = now == null ? () -> {} : now.leader().listen(loop, this::leaderChanged);
-    for (Errand each = line.first(); each != null; each = each.after) each.enters(road);
+    for (PendingOperation each = line.first(); each != null; each = each.after) each.enters(sender);
     if (now == null) replicaReads.strand().forEach(this::take);
   }
 
   private void leaderChanged() {
-    course.forget();
+    tracker.forget();
     long leader = replica == null ? 0 : replica.leader().leaderStore();
     if (state == State.RESTING) {
-      setCourse(true);
-    } else if (state == State.FLOWING && leader != 0 && leader != course.target()) {
+      trackLeader(true);
+    } else if (state == State.FLOWING && leader != 0 && leader != tracker.target()) {
       turnAway();
       afterLanding();
     }
-    flushRoad();
+    flushSender();
   }
 
-  private void arm() { timer = loop.schedule(course.restMillis(config.retryMillis()), this::tick); }
+  private void arm() { timer = loop.schedule(tracker.restMillis(config.retryMillis()), this::tick); }
 
   private void tick() {
     timer = null;
     expire();
-    if (state == State.RESTING) setCourse(true);
+    if (state == State.RESTING) trackLeader(true);
     if (state != State.FLOWING && line.count() > 0 && timer == null) arm();
-    flushRoad();
+    flushSender();
   }
 
   /** Deadlines rise along the line; one that came from elsewhere may wait a little longer than it must. */
   private void expire() {
     long now = loop.nanoTime();
-    for (Errand each = line.first(); each != null && each.deadlineNanos - now <= 0;) {
-      Errand after = each.after;
+    for (PendingOperation each = line.first(); each != null && each.deadlineNanos - now <= 0;) {
+      PendingOperation after = each.after;
       if (!each.flying) finish(each, new RegionFailure.Unavailable("no leader was reached in time"));
       each = after;
     }
@@ -536,18 +538,18 @@ public final class RoutedGateway implements RegionGateway {
 
   private void left() {
     leaving = false;
-    List<Errand> all = replicaReads.leaveWith(line);
+    List<PendingOperation> all = replicaReads.leaveWith(line);
     line.clear();
     next = null;
     state = State.RESTING;
-    course.rest();
+    tracker.rest();
     moves.left(this, all);
   }
 
   /** It has left, and goes on with what the region is now. */
   void arrive(RegionRoute now) {
     route = now;
-    setCourse(true);
+    trackLeader(true);
   }
 
   /** It is idle, and its region is no more. */

@@ -4,7 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.RequestDesk;
+import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +46,7 @@ public final class StoreSyncs {
   }
 
   /** Answers other stores; their requests come on this loop. */
-  public static RequestDesk.Clerk clerk(Loop loop, Transport transport, Disk disk) {
+  public static RequestDispatcher.RequestHandler handler(Loop loop, Transport transport, Disk disk) {
     return (fromStore, payload, answer) -> disk.whenSynced(loop, synced -> {
       answer.accept(new ByteWriter().u8(VERSION).u8(synced ? 1 : 0).toByteArray());
       transport.flush();

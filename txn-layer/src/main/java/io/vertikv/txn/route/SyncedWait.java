@@ -2,8 +2,9 @@ package io.vertikv.txn.route;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.txn.region.CopiesPending;
 import io.vertikv.txn.region.RegionGateway;
+import io.vertikv.txn.region.ReplicationWaitHandle;
+import io.vertikv.txn.route.cache.RouteCache;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -11,10 +12,10 @@ import java.util.function.IntConsumer;
 
 /**
  * Waits until all that is in some ranges of keys is on so many disks, where stores acknowledge before they sync. First enough of them must have it
- * ({@link CopiesWait}), and then each of these is asked to sync its log. One that cannot be asked may be replaced by another, so it begins anew. For the
+ * ({@link ReplicationWait}), and then each of these is asked to sync its log. One that cannot be asked may be replaced by another, so it begins anew. For the
  * loop of the gateway.
  */
-final class SyncedWait implements CopiesPending {
+final class SyncedWait implements ReplicationWaitHandle {
   private static final long AGAIN_MILLIS = 200;
 
   private final Loop loop;
@@ -25,7 +26,7 @@ final class SyncedWait implements CopiesPending {
   private List<KeyRange> ranges = List.of();
   private RouteCache known;
   /** Null: all is on enough stores. */
-  private CopiesWait copies;
+  private ReplicationWait copies;
   /** Changes with each beginning. */
   private Set<Long> synced = new HashSet<>();
   /** The most disks that were found at any time. */
@@ -51,7 +52,7 @@ final class SyncedWait implements CopiesPending {
 
   private void again() {
     if (over) return;
-    CopiesWait asked = new CopiesWait(loop, regions, askedFirst ? wanted : 1, count -> written());
+    ReplicationWait asked = new ReplicationWait(loop, regions, askedFirst ? wanted : 1, count -> written());
     copies = asked;
     asked.begin(ranges, known);
   }

@@ -12,7 +12,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.Participant.Held;
-import io.vertikv.txn.Settings;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.region.SingleKeys;
 import java.util.HexFormat;
@@ -42,9 +42,11 @@ class ActionCodecTest {
     KeyRange range = new KeyRange(new byte[]{'a'}, new byte[]{'z'});
     byte[] first = hex("06" + ID_HEX + "01 61 01 7a 0000000000000000 03 00");
     assertArrayEquals(first,
-        written(new Survey(new SingleKeys(), ID, new Survey.Wish(range, true, 0, true, Survey.NO_COUNTER))));
+        written(
+            new RegionScan(new SingleKeys(), ID, new RegionScan.Query(range, true, 0, true, RegionScan.NO_COUNTER))));
     byte[] later = hex("06" + ID_HEX + "01 61 01 7a 0000000000000007 00 04");
-    assertArrayEquals(later, written(new Survey(new SingleKeys(), ID, new Survey.Wish(range, false, 7, false, 3))));
+    assertArrayEquals(later,
+        written(new RegionScan(new SingleKeys(), ID, new RegionScan.Query(range, false, 7, false, 3))));
     for (byte[] each : List.of(first, later)) assertArrayEquals(each, written(read(each)));
     assertThrows(MalformedBytes.class, () -> read(hex("06" + ID_HEX + "01 61 01 7a 0000000000000000 04 00")));
   }
@@ -52,13 +54,13 @@ class ActionCodecTest {
   @Test
   void whatASurveyHasFoundComesBack() {
     byte[] outcome = hex("0000000000000007 0000000000000009 00 01 6d 0000000000000003 01 63 01 01 61 01 31");
-    Survey survey = (Survey) read(hex("06" + ID_HEX + "01 61 01 7a 0000000000000000 01 01"));
-    survey.readOutcome(new ByteReader(outcome));
-    assertEquals(List.of(7L, 9L, 3L), List.of(survey.closedSince(), survey.clockMillis(), survey.count()));
-    assertEquals(new KeyRange(new byte[0], new byte[]{'m'}), survey.region());
-    assertEquals(new KeyRange(new byte[]{'a'}, new byte[]{'c'}), survey.page());
+    RegionScan regionScan = (RegionScan) read(hex("06" + ID_HEX + "01 61 01 7a 0000000000000000 01 01"));
+    regionScan.readOutcome(new ByteReader(outcome));
+    assertEquals(List.of(7L, 9L, 3L), List.of(regionScan.closedSince(), regionScan.clockMillis(), regionScan.count()));
+    assertEquals(new KeyRange(new byte[0], new byte[]{'m'}), regionScan.region());
+    assertEquals(new KeyRange(new byte[]{'a'}, new byte[]{'c'}), regionScan.page());
     ByteWriter out = new ByteWriter();
-    survey.writeOutcome(out);
+    regionScan.writeOutcome(out);
     assertArrayEquals(outcome, out.toByteArray());
   }
 
@@ -90,8 +92,8 @@ class ActionCodecTest {
   /** Only these two are of a new kind: what clears nothing is written as ever. */
   @Test
   void whatClearsARegionIsWrittenLikeThis() {
-    Clearance clearance = new Clearance(List.of(new KeyRange(new byte[]{'a'}, new byte[0])), List.of(3),
-        new Settings(2, Bytes.of(new byte[]{5, 6})));
+    RegionWideChange clearance = new RegionWideChange(List.of(new KeyRange(new byte[]{'a'}, new byte[0])), List.of(3),
+        new SharedSettings(2, Bytes.of(new byte[]{5, 6})));
     TransactionRecord clearing = TransactionRecord.prepared(new byte[]{'p'}, List.of(), List.of(),
         new Effects(List.of(), List.of(), List.of(), 0, clearance)).restingOnAll();
     byte[] stored = hex("04 02 01 70 00 00 01 0000000000000000 00 00 00 01 01 61 00 01 03 02 02 05 06");

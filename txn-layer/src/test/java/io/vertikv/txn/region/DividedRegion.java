@@ -1,14 +1,17 @@
 package io.vertikv.txn.region;
 
-import io.vertikv.store.version.ClusterVersion;
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.vertikv.placement.tso.OneTimestamp;
+import io.vertikv.placement.tso.TimestampRequest;
+import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.coordinate.Coordinator;
-import io.vertikv.txn.coordinate.ReadMoments;
+import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.coordinate.TransactionCounters;
-import io.vertikv.txn.route.RouteCache;
+import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.split.SplitChild;
+import io.vertikv.txn.region.split.SplitListener;
+import io.vertikv.txn.route.cache.RouteCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,24 +19,25 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /** A region with three replicas that can be split in two, and a coordinator whose operations find both. A unit is a single key here. */
-final class DividedRegion {
+public final class DividedRegion {
   private static final long PATIENCE_NANOS = 5_000_000_000L;
   /** What splits off. */
-  static final long CHILD = 10;
+  public static final long CHILD = 10;
 
-  final Replicas replicas;
-  final TransactionCounters counters = new TransactionCounters();
-  final Coordinator coordinator;
+  public final TestReplicas replicas;
+  public final TransactionCounters counters = new TransactionCounters();
+  public final Coordinator coordinator;
   private final RouteCache routes = new RouteCache();
   /** Of the first region. */
-  Replica leader;
+  public TestReplica leader;
 
-  DividedRegion(Path folder) throws IOException {
-    replicas = new Replicas(folder);
+  public DividedRegion(Path folder) throws IOException {
+    replicas = new TestReplicas(folder);
     leader = replicas.leader();
     routes.put(List.of(leader.region.route()));
-    coordinator = new Coordinator(new Coordinator.Ground(replicas.loop, new ToTheLeader(), routes, new SingleKeys(),
-        told -> OneTimestamp.of(replicas.clock, told), new ReadMoments(), ClusterVersion.newest()),
+    coordinator = new Coordinator(
+        new Coordinator.Environment(replicas.loop, new ToTheLeader(), routes, new SingleKeys(),
+            told -> TimestampRequest.of(replicas.clock, told), new ReadTimestamps(), ClusterVersion.newest()),
         new SplittableRandom(1), PATIENCE_NANOS,
         counters);
   }
@@ -52,7 +56,7 @@ final class DividedRegion {
   }
 
   /** To the region that has the key. */
-  void submitTo(byte[] key, RegionOperation operation) {
+  public void submitTo(byte[] key, RegionOperation operation) {
     RegionExecutor split = replicas.serving(CHILD);
     RegionExecutor region = split != null && split.region().range().contains(key) ? split : leader.region;
     region.submit(operation);
@@ -60,7 +64,7 @@ final class DividedRegion {
   }
 
   /** The coordinator is not told. */
-  void split(String key) {
+  public void split(String key) {
     SplitOutcome outcome = new SplitOutcome();
     split(leader, key, outcome);
     replicas.loop.until(() -> outcome.told != null);
@@ -68,12 +72,12 @@ final class DividedRegion {
     replicas.loop.until(() -> replicas.serving(CHILD) != null);
   }
 
-  static void split(Replica leader, String key, SplitListener told) {
+  public static void split(TestReplica leader, String key, SplitListener told) {
     leader.region.split(leader.region.region().epoch(),
         List.of(new SplitChild(CHILD, bytes(key), Map.of(1L, 11L, 2L, 12L, 3L, 13L))), told);
   }
 
-  void splitKnown(String key) {
+  public void splitKnown(String key) {
     split(key);
     routes.put(List.of(leader.region.route(), replicas.serving(CHILD).route()));
   }

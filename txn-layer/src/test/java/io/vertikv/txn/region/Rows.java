@@ -7,10 +7,10 @@ import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 
 /** What an engine holds, counted. */
-final class Rows {
+public final class Rows {
   private Rows() {}
 
-  static int count(EngineReader engine, Family family, KeyRange range) {
+  public static int count(EngineReader engine, Family family, KeyRange range) {
     int rows = 0;
     try (EngineCursor cursor = engine.cursor(family, range, ReadTier.DISK)) {
       while (cursor.next()) rows++;

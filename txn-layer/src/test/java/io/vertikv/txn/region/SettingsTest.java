@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.Bytes;
-import io.vertikv.txn.Settings;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.io.IOException;
@@ -29,7 +29,7 @@ class SettingsTest {
   @TempDir
   Path folder;
   private DividedRegion regions;
-  private Replicas replicas;
+  private TestReplicas replicas;
 
   @BeforeEach
   void elect() throws IOException {
@@ -143,7 +143,7 @@ class SettingsTest {
     assertEquals(List.of("1", "1"), at("c"));
     run(settle("2"));
     replicas.loop.elapse(100);
-    Replica old = regions.leader;
+    TestReplica old = regions.leader;
     assertTrue(old.region.transferLeader(replicas.others(old).getFirst().store));
     replicas.loop.until(() -> !old.serves());
     regions.leader = replicas.leader();
@@ -195,6 +195,6 @@ class SettingsTest {
     run(settle("x"));
     Step look = new Step(Mode.READ, Tx::settings, "a");
     regions.submitTo(bytes("a"), look);
-    assertEquals(new Settings(2, Bytes.utf8("x")), await(look));
+    assertEquals(new SharedSettings(2, Bytes.utf8("x")), await(look));
   }
 }

@@ -1,9 +1,11 @@
 package io.vertikv.txn.region;
 
+import io.vertikv.txn.region.split.SplitListener;
+
 /** What became of a split that a test has asked for. */
-final class SplitOutcome implements SplitListener {
+public final class SplitOutcome implements SplitListener {
   /** "split", why it was not, or "unknown"; null: nothing yet. */
-  String told;
+  public String told;
 
   @Override
   public void split() { told = "split"; }

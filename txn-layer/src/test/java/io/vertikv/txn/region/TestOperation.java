@@ -1,39 +1,42 @@
 package io.vertikv.txn.region;
 
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.once.RequestId;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** An operation made of a function. */
-class TestOperation implements RegionOperation {
+public class TestOperation implements RegionOperation {
   private final Mode mode;
   private final Function<Tx, Object> body;
   private final Lane lane;
   private RequestId refused;
-  Object result;
-  RegionFailure failure;
-  int runs;
-  boolean recalled;
+  public Object result;
+  public RegionFailure failure;
+  public int runs;
+  public boolean recalled;
   private RequestId request;
   private boolean done;
 
-  TestOperation(Mode mode, Lane lane, Function<Tx, Object> body) {
+  public TestOperation(Mode mode, Lane lane, Function<Tx, Object> body) {
     this.mode = mode;
     this.lane = lane;
     this.body = body;
   }
 
-  static TestOperation get(String key) { return new TestOperation(Mode.READ, null, tx -> text(tx.get(bytes(key)))); }
+  public static TestOperation get(String key) {
+    return new TestOperation(Mode.READ, null, tx -> text(tx.get(bytes(key))));
+  }
 
-  static TestOperation put(String key, String value) {
+  public static TestOperation put(String key, String value) {
     return new TestOperation(Mode.WRITE, null, tx -> {
       tx.put(bytes(key), bytes(value));
       return "OK";
     });
   }
 
-  static TestOperation append(String key, String more) {
+  public static TestOperation append(String key, String more) {
     return new TestOperation(Mode.WRITE, null, tx -> {
       byte[] before = tx.get(bytes(key));
       String after = (before == null ? "" : text(before)) + more;
@@ -43,7 +46,7 @@ class TestOperation implements RegionOperation {
   }
 
   /** Moves the key's reminder; a time of 0 is none. */
-  static TestOperation remind(String key, long from, long to) {
+  public static TestOperation remind(String key, long from, long to) {
     return new TestOperation(Mode.WRITE, null, tx -> {
       tx.remind(bytes(key), from, to);
       return "OK";
@@ -51,7 +54,7 @@ class TestOperation implements RegionOperation {
   }
 
   /** Adds one, under the name of a request when there is one. */
-  static TestOperation increment(String key, RequestId request) {
+  public static TestOperation increment(String key, RequestId request) {
     TestOperation increment = new TestOperation(Mode.WRITE, null, tx -> {
       byte[] before = tx.get(bytes(key));
       String after = String.valueOf(before == null ? 1 : Integer.parseInt(text(before)) + 1);
@@ -63,13 +66,13 @@ class TestOperation implements RegionOperation {
     return increment;
   }
 
-  TestOperation named(RequestId id) {
+  public TestOperation named(RequestId id) {
     request = id;
     return this;
   }
 
   /** It has been refused, in the same lane. */
-  TestOperation behind(RequestId id) {
+  public TestOperation behind(RequestId id) {
     refused = id;
     return this;
   }
@@ -79,11 +82,11 @@ class TestOperation implements RegionOperation {
     if (refused != null) each.accept(refused);
   }
 
-  static byte[] bytes(String text) { return text.getBytes(StandardCharsets.UTF_8); }
+  public static byte[] bytes(String text) { return text.getBytes(StandardCharsets.UTF_8); }
 
-  static String text(byte[] bytes) { return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8); }
+  public static String text(byte[] bytes) { return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8); }
 
-  boolean isDone() { return done; }
+  public boolean isDone() { return done; }
 
   @Override
   public Mode mode() { return mode; }

@@ -19,20 +19,20 @@ class CopiesWireTest {
 
   private static byte[] hex(String text) { return HexFormat.of().parseHex(text.replace(" ", "")); }
 
-  private static CopiesOperation read(String text) { return CopiesOperation.read(new ByteReader(hex(text))); }
+  private static ReplicationOperation read(String text) { return ReplicationOperation.read(new ByteReader(hex(text))); }
 
   @Test
   void itIsWrittenLikeThis() {
     ByteWriter out = new ByteWriter();
-    new CopiesOperation(new byte[]{'a'}, 3, failure -> {}).writeTo(out);
+    new ReplicationOperation(new byte[]{'a'}, 3, failure -> {}).writeTo(out);
     assertArrayEquals(hex(QUESTION), out.toByteArray());
-    assertTrue(CopiesOperation.isNext(new ByteReader(hex(QUESTION))));
+    assertTrue(ReplicationOperation.isNext(new ByteReader(hex(QUESTION))));
     read(QUESTION).keys(key -> assertArrayEquals(new byte[]{'a'}, key));
   }
 
   @Test
   void theAnswerNamesTheEndOfTheRegionAndTheStores() {
-    CopiesOperation asked = read(QUESTION);
+    ReplicationOperation asked = read(QUESTION);
     asked.recall(hex(ANSWER));
     assertEquals(Set.of(7L), asked.stores());
     assertArrayEquals(new byte[]{'b'}, asked.rangeEnd());

@@ -7,21 +7,22 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.route.remote.PortableOperation;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** An operation that is only a text: whoever runs it writes it down. */
-class Note implements RegionOperation {
+public class Note implements RegionOperation {
   final String text;
   private final Mode mode;
   private final Lane lane;
-  RegionFailure failure;
+  public RegionFailure failure;
   String result;
   private String ran;
   /** Where it is sent from: that the key s lies under s, and no more under a. */
   private BooleanSupplier knows = () -> true;
-  boolean over;
+  public boolean over;
 
   private Note(Mode mode, String text, Lane lane) {
     this.mode = mode;
@@ -30,7 +31,7 @@ class Note implements RegionOperation {
   }
 
   /** One that can travel. */
-  static final class Portable extends Note implements PortableOperation {
+  public static final class Portable extends Note implements PortableOperation {
     private final long laneNumber;
     private final boolean anyReplica;
     private Portable(Mode mode, String text, Lane lane, long laneNumber, boolean anyReplica) {
@@ -49,11 +50,11 @@ class Note implements RegionOperation {
     public boolean anyReplica() { return anyReplica; }
   }
 
-  static Portable write(String text) { return new Portable(Mode.WRITE, text, null, 0, false); }
+  public static Portable write(String text) { return new Portable(Mode.WRITE, text, null, 0, false); }
 
-  static Portable read(String text) { return new Portable(Mode.READ, text, null, 0, false); }
+  public static Portable read(String text) { return new Portable(Mode.READ, text, null, 0, false); }
 
-  static Portable inLane(Mode mode, String text, Lane lane, long number) {
+  public static Portable inLane(Mode mode, String text, Lane lane, long number) {
     return new Portable(mode, text, lane, number, false);
   }
 

@@ -4,7 +4,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
-import io.vertikv.txn.Settings;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.region.RegionFailure;
@@ -12,7 +12,7 @@ import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.RegionRoute;
-import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.once.RequestId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,7 +39,7 @@ final class Notebook {
   final List<RequestId> seen = new ArrayList<>();
   long leader;
   boolean tellsOfChildren = true;
-  Settings settings = Settings.NONE;
+  SharedSettings settings = SharedSettings.NONE;
 
   Notebook() { this(RouteCluster.REGION, KeyRange.ALL, 1, new ArrayList<>()); }
 

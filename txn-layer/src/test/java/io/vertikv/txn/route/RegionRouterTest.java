@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.Bytes;
-import io.vertikv.txn.Settings;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
@@ -74,12 +74,12 @@ class RegionRouterTest {
   void aStoreForgetsWhoAskedForAReplicaThatHasLeft() {
     cluster.run(write("a.1"));
     cluster.time.pass(10);
-    assertEquals(1, cluster.desks.get(2L).serves());
+    assertEquals(1, cluster.dispatchers.get(2L).serves());
     cluster.destroy(FIRST, 2);
-    assertEquals(0, cluster.desks.get(2L).serves());
+    assertEquals(0, cluster.dispatchers.get(2L).serves());
     cluster.run(write("a.2"));
     cluster.time.pass(10);
-    assertEquals(0, cluster.desks.get(2L).serves(), "whoever has not heard of it and asks");
+    assertEquals(0, cluster.dispatchers.get(2L).serves(), "whoever has not heard of it and asks");
   }
 
   @Test
@@ -330,7 +330,7 @@ class RegionRouterTest {
   void whatWasPlacedByOldSettingsKeepsItsOrderWhenItIsPlacedAnew() {
     cluster.runWide();
     splitKnown("m");
-    cluster.regionOf("a").settings = new Settings(1, Bytes.EMPTY);
+    cluster.regionOf("a").settings = new SharedSettings(1, Bytes.EMPTY);
     Note[] notes = Stream.of("s.1", "as.2", "a.3", "s.4", "x.5", "sx.6", "a.7")
         .map(text -> Note.settled(Mode.WRITE, text, lane, () -> cluster.cache.settings().number() == 1))
         .toArray(Note[]::new);
@@ -346,7 +346,7 @@ class RegionRouterTest {
   @Test
   void theFirstOfAConnectionKeepsNobodyWaitingWhateverWasSettledBefore() {
     splitKnown("m");
-    cluster.cache.learn(new Settings(1, Bytes.EMPTY));
+    cluster.cache.learn(new SharedSettings(1, Bytes.EMPTY));
     cluster.book(FIRST, 2).held = true;
     Note first = writeInLane("a.1");
     Note second = writeInLane("x.2");

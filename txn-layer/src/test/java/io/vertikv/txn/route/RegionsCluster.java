@@ -1,13 +1,16 @@
 package io.vertikv.txn.route;
 
-import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.RequestDesk;
+import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.SingleKeys;
+import io.vertikv.txn.route.cache.RouteCache;
+import io.vertikv.txn.route.cache.RouteSource;
+import io.vertikv.txn.route.remote.OperationDispatcher;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,10 +24,10 @@ import java.util.function.Consumer;
 final class RegionsCluster implements Replicas, RouteSource {
   private record Place(long region, long store) {}
 
-  final VirtualTime time = new VirtualTime();
+  final RouteTime time = new RouteTime();
   final Map<Long, Notebook> regions = new HashMap<>();
   final RouteCache cache = new RouteCache();
-  final Wire wire;
+  final RouteNetwork wire;
   final RegionRouter router;
   /** Regions without a replica on store 1, as far as its router can see. */
   final Set<Long> away = new HashSet<>();
@@ -35,21 +38,21 @@ final class RegionsCluster implements Replicas, RouteSource {
   int loads;
   private final Map<Place, RoutedGateway.Replica> replicas = new HashMap<>();
   private final Map<Place, Notebook.Replica> books = new HashMap<>();
-  private final Map<Long, RequestDesk.Clerk> clerks = new HashMap<>();
-  final Map<Long, OperationDesk> desks = new HashMap<>();
+  private final Map<Long, RequestDispatcher.RequestHandler> handlers = new HashMap<>();
+  final Map<Long, OperationDispatcher> dispatchers = new HashMap<>();
   private final Loop home = time.loop();
   private long lastRegion = RouteCluster.REGION;
 
   RegionsCluster() { this(RouteConfig.defaults()); }
 
   RegionsCluster(RouteConfig config) {
-    wire = new Wire(time, clerks::get);
+    wire = new RouteNetwork(time, handlers::get);
     for (long store = 1; store <= 3; store++) {
       long here = store;
-      OperationDesk desk = new OperationDesk(region -> replicas.get(new Place(region, here)),
+      OperationDispatcher dispatcher = new OperationDispatcher(region -> replicas.get(new Place(region, here)),
           loop -> Note::decode, new SingleKeys(), config.limits());
-      desks.put(store, desk);
-      clerks.put(store, desk.clerk(time.loop(), wire));
+      dispatchers.put(store, dispatcher);
+      handlers.put(store, dispatcher.handler(time.loop(), wire));
     }
     router = new RegionRouter(home, wire, this, cache, this, config, new Random(7));
     Notebook first = new Notebook();
@@ -72,7 +75,7 @@ final class RegionsCluster implements Replicas, RouteSource {
 
   /** What lies in several regions is run from now on, in one go and a moment later. */
   void runWide() {
-    router.runWide(new WideOperations() {
+    router.runWide(new CrossRegionExecutor() {
       @Override
       public void run(RegionOperation operation, Consumer<RegionFailure> end) {
         time.after(1, () -> {
@@ -107,7 +110,7 @@ final class RegionsCluster implements Replicas, RouteSource {
   /** The replica is destroyed. */
   void destroy(long region, long store) {
     replicas.remove(new Place(region, store));
-    desks.get(store).forget(region);
+    dispatchers.get(store).forget(region);
   }
 
   void lead(long region, long store) {

@@ -1,22 +1,23 @@
 package io.vertikv.txn.route;
 
-import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.SingleKeys;
+import io.vertikv.txn.route.remote.OperationServer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 
 /** Three stores with a replica of one region each, and a gateway on store 1. */
-final class RouteCluster {
+public final class RouteCluster {
   static final long REGION = 2;
 
-  final VirtualTime time = new VirtualTime();
+  public final RouteTime time = new RouteTime();
   final Notebook notebook = new Notebook();
   final Map<Long, Notebook.Replica> replicas = new HashMap<>();
   final Map<Long, RegionLeader> views = new HashMap<>();
-  final Map<Long, OperationServer> servers = new HashMap<>();
-  final Wire wire = new Wire(time, store -> servers.get(store));
+  public final Map<Long, OperationServer> servers = new HashMap<>();
+  public final RouteNetwork wire = new RouteNetwork(time, store -> servers.get(store));
   final RoutedGateway gateway;
 
   RouteCluster(boolean sameLoop, RouteConfig config) {
@@ -35,7 +36,7 @@ final class RouteCluster {
         new Random(7));
   }
 
-  static RouteCluster ledBy(long store) { return ledBy(store, RouteConfig.defaults()); }
+  public static RouteCluster ledBy(long store) { return ledBy(store, RouteConfig.defaults()); }
 
   static RouteCluster ledBy(long store, RouteConfig config) {
     RouteCluster cluster = new RouteCluster(false, config);
@@ -60,7 +61,7 @@ final class RouteCluster {
     gateway.flush();
   }
 
-  void run(RegionOperation... operations) {
+  public void run(RegionOperation... operations) {
     send(operations);
     time.settle();
   }

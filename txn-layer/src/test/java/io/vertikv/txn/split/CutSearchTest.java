@@ -3,10 +3,10 @@ package io.vertikv.txn.split;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
-import io.vertikv.store.engine.memory.MemoryEngine;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

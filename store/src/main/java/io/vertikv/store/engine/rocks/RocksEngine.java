@@ -9,9 +9,9 @@ import io.vertikv.store.engine.EngineSnapshot;
 import io.vertikv.store.engine.EngineStats;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
-import io.vertikv.store.engine.GivenBack;
 import io.vertikv.store.engine.HealthListener;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.engine.ReclaimOutcome;
 import io.vertikv.store.engine.TableFolder;
 import io.vertikv.store.engine.TableFormat;
 import java.io.IOException;
@@ -44,7 +44,7 @@ import org.rocksdb.WriteBatch;
 public final class RocksEngine implements Engine {
   private static final long CLOSE_WAIT_MILLIS = 10_000;
   private final RocksHealth health;
-  private final RocksThrift thrift;
+  private final RocksReclaimer reclaimer;
   private final RocksOptions options;
   private final RocksFamilies database;
   private final RocksDB db;
@@ -97,8 +97,8 @@ public final class RocksEngine implements Engine {
   private RocksEngine(LongSupplier freeBytes, HealthListener listener, RocksOptions options, RocksFamilies database,
       boolean room) throws RocksDBException {
     health = new RocksHealth(listener, () -> database.db().write(options.probe(), options.nothing()));
-    thrift = new RocksThrift(database.db(), database.handles(), freeBytes);
-    if (!room) thrift.pick(true);
+    reclaimer = new RocksReclaimer(database.db(), database.handles(), freeBytes);
+    if (!room) reclaimer.pick(true);
     this.options = options;
     this.database = database;
     this.db = database.db();
@@ -173,7 +173,7 @@ public final class RocksEngine implements Engine {
     insideOrStop("ingest", () -> {
       pool.dropIdle();
       ColumnFamilyHandle handle = families.get(place.family().ordinal());
-      synchronized (thrift) {
+      synchronized (reclaimer) {
         new RocksIngest(db, handle, place(place.family(), place.range())).run(from, tables);
       }
     });
@@ -202,15 +202,15 @@ public final class RocksEngine implements Engine {
    * On a disk that is nearly full: takes one step towards giving back the space of what was deleted, one that needs little room
    * itself. Blocks: workers only. From the first step on there are no other compactions, until {@link #hasRoom}.
    */
-  public GivenBack giveBack() {
+  public ReclaimOutcome giveBack() {
     pool.dropIdle();
-    return insideThrift(() -> {
-      thrift.pick(true);
-      if (!thrift.isAlone()) return GivenBack.NOTHING;
-      if (thrift.isDropDue() && properties.unflushed()) thrift.dropDead(this::flushNow);
-      GivenBack given = thrift.step();
-      return given != GivenBack.SOME && thrift.isLastLookDue() && thrift.dropDead(this::flushDeletions)
-          ? GivenBack.SOME
+    return insideReclaimer(() -> {
+      reclaimer.pick(true);
+      if (!reclaimer.isAlone()) return ReclaimOutcome.NOTHING;
+      if (reclaimer.isDropDue() && properties.unflushed()) reclaimer.dropDead(this::flushNow);
+      ReclaimOutcome given = reclaimer.step();
+      return given != ReclaimOutcome.SOME && reclaimer.isLastLookDue() && reclaimer.dropDead(this::flushDeletions)
+          ? ReclaimOutcome.SOME
           : given;
     });
   }
@@ -221,9 +221,9 @@ public final class RocksEngine implements Engine {
 
   /** The disk has room: RocksDB compacts as it sees fit. */
   public void hasRoom() {
-    insideThrift(() -> {
-      thrift.pick(false);
-      return GivenBack.NOTHING;
+    insideReclaimer(() -> {
+      reclaimer.pick(false);
+      return ReclaimOutcome.NOTHING;
     });
   }
 
@@ -259,22 +259,22 @@ public final class RocksEngine implements Engine {
     inside("end compactions", () -> options.compaction().setCanceled(true));
   }
 
-  private GivenBack insideThrift(ThriftCall call) {
+  private ReclaimOutcome insideReclaimer(ReclaimerCall call) {
     gate.enter();
     try {
-      synchronized (thrift) {
+      synchronized (reclaimer) {
         return call.run();
       }
     } catch (RocksDBException e) {
-      if (RocksFailures.passes(e)) return GivenBack.NO_ROOM;
+      if (RocksFailures.passes(e)) return ReclaimOutcome.NO_ROOM;
       throw health.failed(RocksFailures.of("giving back space", e));
     } finally {
       gate.leave();
     }
   }
 
-  private interface ThriftCall {
-    GivenBack run() throws RocksDBException;
+  private interface ReclaimerCall {
+    ReclaimOutcome run() throws RocksDBException;
   }
 
   /** Rewrites the range's files so that nothing deleted is left in them. Blocks, for long: workers only. */

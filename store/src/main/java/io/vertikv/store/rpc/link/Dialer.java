@@ -9,7 +9,7 @@ public interface Dialer {
 
   interface Attempt {
     /** From now on the connection reports to the events that are returned. */
-    Connection.Events opened(Connection connection);
+    LinkConnection.Events opened(LinkConnection connection);
 
     void failed(String reason);
   }

@@ -18,7 +18,7 @@ public final class Exchange {
   private final RpcConfig config;
   private final LoopPlacement placement;
   private final RpcCounters counters = new RpcCounters();
-  private final Lives lives = new Lives();
+  private final Incarnations lives = new Incarnations();
   private final ClusterVersion version;
   private final LoopTransport[] loops;
 
@@ -44,7 +44,7 @@ public final class Exchange {
 
   LoopPlacement placement() { return placement; }
 
-  Lives lives() { return lives; }
+  Incarnations lives() { return lives; }
 
   ClusterVersion version() { return version; }
 

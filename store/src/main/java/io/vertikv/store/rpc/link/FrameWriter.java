@@ -21,7 +21,7 @@ final class FrameWriter {
   /** What a request's or response's frame is longer than its payload. */
   static final int NUMBERED_FRAME_BYTES = FrameReader.HEADER_BYTES + NUMBERED_BYTES;
 
-  private final Connection connection;
+  private final LinkConnection connection;
   private final int frameBytesTarget;
   private final List<ByteBuf> full = new ArrayList<>();
   private ByteBuf chunk;
@@ -31,7 +31,7 @@ final class FrameWriter {
   private int openAt;
   private int openBytes;
 
-  FrameWriter(Connection connection, int frameBytesTarget) {
+  FrameWriter(LinkConnection connection, int frameBytesTarget) {
     this.connection = connection;
     this.frameBytesTarget = frameBytesTarget;
   }

@@ -26,43 +26,43 @@ import org.slf4j.LoggerFactory;
  * order. What other loops have been handed and not taken is bounded: above the limit nothing more is read, while heartbeats
  * still go out, so that a busy store is not taken for a dead one.
  */
-final class IncomingLink implements Connection.Events, FrameReader.Sink {
+final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
   private static final Logger LOG = LoggerFactory.getLogger(IncomingLink.class);
   private static final int HELD_MILLIS = 5;
 
   private final LoopTransport transport;
-  private final Connection connection;
+  private final LinkConnection connection;
   private final RpcConfig config;
   private final RpcCounters counters;
   private final FrameReader reader = new FrameReader(ByteBufAllocator.DEFAULT, FrameReader.HANDSHAKE_BYTES_MAX);
   private final FrameWriter writer;
-  private final Delivery[] deliveries;
+  private final ReceivedBatch[] deliveries;
   private final AtomicLong handedBytes = new AtomicLong();
   private volatile boolean paused;
-  private Silence silence;
+  private SilenceTimer silence;
   private StoreIdentity from;
   private NodeVersion version;
   private boolean wroteSinceBeat;
   /** Answers that have no room in the queue yet, in order. */
-  private final ArrayDeque<Delivery.Question> held = new ArrayDeque<>();
+  private final ArrayDeque<ReceivedBatch.Question> held = new ArrayDeque<>();
   private long heldBytes;
   private boolean sendsHeldLater;
   /** What was answered still leaves, and nothing else. */
   private boolean ending;
   private boolean over;
 
-  IncomingLink(LoopTransport transport, Connection connection) {
+  IncomingLink(LoopTransport transport, LinkConnection connection) {
     this.transport = transport;
     this.connection = connection;
     this.config = transport.exchange().config();
     this.counters = transport.exchange().counters();
     this.writer = new FrameWriter(connection, config.limits().frameBytesTarget());
     this.silence = silenceOf(config.intervals().handshakeMillis());
-    this.deliveries = new Delivery[transport.exchange().loops()];
+    this.deliveries = new ReceivedBatch[transport.exchange().loops()];
   }
 
-  private Silence silenceOf(int millis) {
-    return new Silence(config.intervals().beats(millis));
+  private SilenceTimer silenceOf(int millis) {
+    return new SilenceTimer(config.intervals().beats(millis));
   }
 
   LoopTransport transport() { return transport; }
@@ -143,7 +143,7 @@ final class IncomingLink implements Connection.Events, FrameReader.Sink {
     while (body.remaining() > 0) {
       int before = body.remaining();
       GroupMessage message = MessageCodec.read(body);
-      Delivery delivery = delivery(transport.exchange().placement().loopOfGroup(message.group()));
+      ReceivedBatch delivery = delivery(transport.exchange().placement().loopOfGroup(message.group()));
       delivery.messages.add(message);
       delivery.bytes += before - body.remaining();
     }
@@ -153,20 +153,20 @@ final class IncomingLink implements Connection.Events, FrameReader.Sink {
     if (ending) return;
     long number = body.u64();
     byte[] payload = body.sized();
-    Delivery delivery = delivery(transport.exchange().placement().loopOfRequest(payload));
-    delivery.questions.add(new Delivery.Question(number, payload));
+    ReceivedBatch delivery = delivery(transport.exchange().placement().loopOfRequest(payload));
+    delivery.questions.add(new ReceivedBatch.Question(number, payload));
     delivery.bytes += FrameWriter.numberedBytes(payload);
   }
 
-  private Delivery delivery(int loop) {
-    if (deliveries[loop] == null) deliveries[loop] = new Delivery(this);
+  private ReceivedBatch delivery(int loop) {
+    if (deliveries[loop] == null) deliveries[loop] = new ReceivedBatch(this);
     return deliveries[loop];
   }
 
   @Override
   public void receivedAll() {
     for (int i = 0; i < deliveries.length; i++) {
-      Delivery delivery = deliveries[i];
+      ReceivedBatch delivery = deliveries[i];
       if (delivery == null) continue;
       deliveries[i] = null;
       if (i == transport.index()) transport.deliver(from.store(), delivery);
@@ -174,7 +174,7 @@ final class IncomingLink implements Connection.Events, FrameReader.Sink {
     }
   }
 
-  private void hand(LoopTransport owner, Delivery delivery) {
+  private void hand(LoopTransport owner, ReceivedBatch delivery) {
     long store = from.store();
     long handed = handedBytes.addAndGet(delivery.bytes);
     owner.loop().execute(() -> {
@@ -210,7 +210,7 @@ final class IncomingLink implements Connection.Events, FrameReader.Sink {
     } else if (held.isEmpty() && hasRoomFor(payload)) {
       writer.response(number, payload);
     } else if (heldBytes + payload.length <= config.limits().heldAnswersBytesMax()) {
-      held.add(new Delivery.Question(number, payload));
+      held.add(new ReceivedBatch.Question(number, payload));
       heldBytes += payload.length;
       sendHeldLater();
     } else {
@@ -234,7 +234,7 @@ final class IncomingLink implements Connection.Events, FrameReader.Sink {
     sendsHeldLater = false;
     if (over) return;
     while (!held.isEmpty() && hasRoomFor(held.peek().payload())) {
-      Delivery.Question next = held.poll();
+      ReceivedBatch.Question next = held.poll();
       heldBytes -= next.payload().length;
       writer.response(next.number(), next.payload());
     }

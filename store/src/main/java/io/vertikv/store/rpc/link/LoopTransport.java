@@ -28,14 +28,14 @@ public final class LoopTransport implements Transport {
   private final Dialer dialer;
   private final RandomGenerator random;
   private final DeadlineWheel deadlines;
-  private final OwnAffairs affairs;
+  private final GuardedCalls affairs;
   private final LongObjectHashMap<OutgoingLink> outgoing = new LongObjectHashMap<>();
   private final List<IncomingLink> incoming = new ArrayList<>();
   /** Answers that this loop has given and that leave on another loop's links. */
   private final List<List<CrossAnswer>> crossAnswers = new ArrayList<>();
   private Mailbox mailbox;
   private Loop.Cancellable beat;
-  private final Refusals refusals = new Refusals(LOG::warn);
+  private final RefusalLog refusals = new RefusalLog(LOG::warn);
   private boolean stopped;
 
   /**
@@ -50,7 +50,7 @@ public final class LoopTransport implements Transport {
     this.dialer = dialer;
     this.random = random;
     this.deadlines = new DeadlineWheel(loop);
-    this.affairs = new OwnAffairs(loop);
+    this.affairs = new GuardedCalls(loop);
     for (int i = 0; i < exchange.loops(); i++) crossAnswers.add(new ArrayList<>());
     exchange.attach(this);
   }
@@ -63,7 +63,7 @@ public final class LoopTransport implements Transport {
 
   DeadlineWheel deadlines() { return deadlines; }
 
-  OwnAffairs affairs() { return affairs; }
+  GuardedCalls affairs() { return affairs; }
 
   /** Call it on every loop before any connection is accepted or made. */
   public void start(Mailbox receiver) {
@@ -108,7 +108,7 @@ public final class LoopTransport implements Transport {
   }
 
   /** Another store's loop has connected; the connection reports to what is returned. */
-  public Connection.Events accept(Connection connection) {
+  public LinkConnection.Events accept(LinkConnection connection) {
     IncomingLink link = new IncomingLink(this, connection);
     incoming.add(link);
     if (stopped) {
@@ -173,15 +173,15 @@ public final class LoopTransport implements Transport {
   }
 
   /** What a link of any loop has received for this one. */
-  void deliver(long store, Delivery delivery) {
+  void deliver(long store, ReceivedBatch delivery) {
     if (stopped) return;
     if (!delivery.messages.isEmpty()) {
       exchange.counters().messagesReceived.add(delivery.messages.size());
       mailbox.received(store, delivery.messages);
     }
     exchange.counters().requestsReceived.add(delivery.questions.size());
-    for (Delivery.Question each : delivery.questions) {
-      affairs.asked(mailbox, store, each.payload(), new Answer(this, delivery.link, each.number()));
+    for (ReceivedBatch.Question each : delivery.questions) {
+      affairs.asked(mailbox, store, each.payload(), new Responder(this, delivery.link, each.number()));
     }
     flush();
   }

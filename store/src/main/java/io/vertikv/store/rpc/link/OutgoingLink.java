@@ -57,8 +57,8 @@ final class OutgoingLink {
   private final Backoff backoff;
   private final RequestTable requests;
   private final List<Answered> answered = new ArrayList<>();
-  private final Silence silence;
-  private final Silence handshake;
+  private final SilenceTimer silence;
+  private final SilenceTimer handshake;
   private StoreAddress address;
   private State state = State.WAITING;
   private Attempt attempt;
@@ -75,8 +75,8 @@ final class OutgoingLink {
     this.counters = transport.exchange().counters();
     RpcConfig.Intervals intervals = config.intervals();
     this.backoff = new Backoff(intervals.backoffMinMillis(), intervals.backoffMaxMillis(), random);
-    this.silence = new Silence(intervals.beats(intervals.silenceMillis()));
-    this.handshake = new Silence(intervals.beats(intervals.handshakeMillis()));
+    this.silence = new SilenceTimer(intervals.beats(intervals.silenceMillis()));
+    this.handshake = new SilenceTimer(intervals.beats(intervals.handshakeMillis()));
     this.requests = new RequestTable(transport.deadlines(), config.limits().requestsMax(), counters);
   }
 
@@ -207,9 +207,9 @@ final class OutgoingLink {
   }
 
   /** One connection, from dialing to its end. What an attempt reports after it was given up is not heard. */
-  private final class Attempt implements Dialer.Attempt, Connection.Events, FrameReader.Sink {
+  private final class Attempt implements Dialer.Attempt, LinkConnection.Events, FrameReader.Sink {
     private final FrameReader reader = new FrameReader(ByteBufAllocator.DEFAULT, FrameReader.HANDSHAKE_BYTES_MAX);
-    private Connection connection;
+    private LinkConnection connection;
     private FrameWriter writer;
     private NodeVersion version;
     private boolean wroteSinceBeat;
@@ -219,7 +219,7 @@ final class OutgoingLink {
     boolean isCurrent() { return attempt == this; }
 
     @Override
-    public Connection.Events opened(Connection opened) {
+    public LinkConnection.Events opened(LinkConnection opened) {
       connection = opened;
       if (!isCurrent()) {
         opened.close();

@@ -6,7 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.DuplexChannel;
-import io.vertikv.store.rpc.link.Connection;
+import io.vertikv.store.rpc.link.LinkConnection;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -14,14 +14,14 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One socket with another store, as a {@link Connection}. Sits before Vert.x's handler, which learns only of the end. */
-final class SocketChannel extends ChannelInboundHandlerAdapter implements Connection {
+/** One socket with another store, as a {@link LinkConnection}. Sits before Vert.x's handler, which learns only of the end. */
+final class SocketChannel extends ChannelInboundHandlerAdapter implements LinkConnection {
   private static final Logger LOG = LoggerFactory.getLogger(SocketChannel.class);
   /** Closing a socket with input unread would reset it, and the other side might never see why. */
   private static final int LINGER_MILLIS = 1000;
 
   private final String remote;
-  private final Function<Connection, Events> owner;
+  private final Function<LinkConnection, Events> owner;
   private final Consumer<Boolean> ended;
   /** The other side has said something, or this one has ended it. */
   private boolean heard;
@@ -30,12 +30,12 @@ final class SocketChannel extends ChannelInboundHandlerAdapter implements Connec
   private String end = "closed by the other side";
 
   /** @param owner is told when the socket can be used, and hears from then on what happens to it */
-  SocketChannel(String remote, Function<Connection, Events> owner) {
+  SocketChannel(String remote, Function<LinkConnection, Events> owner) {
     this(remote, owner, hungUp -> {});
   }
 
   /** @param ended is told of the end, true: by the other side, without a word */
-  SocketChannel(String remote, Function<Connection, Events> owner, Consumer<Boolean> ended) {
+  SocketChannel(String remote, Function<LinkConnection, Events> owner, Consumer<Boolean> ended) {
     this.remote = remote;
     this.owner = owner;
     this.ended = ended;

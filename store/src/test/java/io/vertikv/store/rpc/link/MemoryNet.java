@@ -66,14 +66,14 @@ final class MemoryNet {
   long unreleasedBuffers() { return buffers.stream().filter(buffer -> buffer.refCnt() > 0).count(); }
 
   /** One end of a connection. */
-  final class End implements Connection, Connection.Events {
+  final class End implements LinkConnection, LinkConnection.Events {
     private final Loop loop;
     private final String remote;
     private final List<ByteBuf> written = new ArrayList<>();
     private final List<byte[]> unread = new ArrayList<>();
     final List<byte[]> heard = new ArrayList<>();
     private End other;
-    private Connection.Events events;
+    private LinkConnection.Events events;
     private boolean reading = true;
     private boolean closed;
     private boolean closedByOther;

@@ -1,0 +1,31 @@
+package io.vertikv.proof.chaos;
+
+import io.vertikv.proof.chaos.load.LoadPlan;
+import io.vertikv.proof.chaos.load.LoadSession;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What all trials have in common.
+ *
+ * @param mainClass the one that understands {@code start}
+ * @param settings further settings of every node
+ * @param folder for data, output and histories; the load keeps its histories there, too
+ * @param again the command line that does the same again
+ */
+public record TrialPlan(int nodes, Class<?> mainClass, List<String> settings, LoadPlan load, LoadSession.Opener opener,
+    Path folder, String again) {
+  public TrialPlan { settings = List.copyOf(settings); }
+
+  /** Transactions that only read find their state, whoever writes meanwhile. */
+  TrialPlan withHistory() {
+    return with(List.of("--gc-retention", "30s"));
+  }
+
+  TrialPlan with(List<String> further) {
+    List<String> all = new ArrayList<>(settings);
+    all.addAll(further);
+    return new TrialPlan(nodes, mainClass, all, load, opener, folder, again);
+  }
+}

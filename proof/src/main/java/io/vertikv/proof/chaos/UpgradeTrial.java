@@ -1,0 +1,224 @@
+package io.vertikv.proof.chaos;
+
+import io.vertikv.placement.cluster.SchedulerName;
+import io.vertikv.proof.chaos.cluster.AdminPort;
+import io.vertikv.proof.chaos.cluster.ChaosFailed;
+import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.chaos.cluster.NodeState;
+import io.vertikv.proof.run.Program;
+import io.vertikv.server.node.ExitCode;
+import io.vertikv.store.version.Feature;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+
+/**
+ * A cluster is upgraded as operators do it: drain a node, stop it, start it with the new program, go on with the next. Meanwhile
+ * regions split, a further node joins and is given its share, and nodes of both programs lead everything in turn. Then the cluster's
+ * version must rise by itself, and the earlier program is refused.
+ */
+final class UpgradeTrial {
+  private static final int REPLICAS = 3;
+  private static final int REGIONS = 4;
+  private static final int LOOK_MILLIS = 200;
+  /** They would take leaders away from a node that is to have all of them. */
+  private static final List<SchedulerName> BALANCING = List.of(SchedulerName.BALANCE_LEADERS,
+      SchedulerName.HOT_REGIONS);
+  private static final long GOAL_MINUTES = 5;
+  private static final String VERSION = "vertikv_cluster_version";
+  private static final String REFUSAL = "use the version that wrote it";
+
+  private final TrialRun stage;
+  private final Program older;
+  private final Program newer;
+  private int regions = REGIONS;
+
+  private UpgradeTrial(TrialRun stage, Program older, Program newer) {
+    this.stage = stage;
+    this.older = older;
+    this.newer = newer;
+  }
+
+  /** True when all held and nothing failed. */
+  static boolean run(TrialPlan plan, Program older, boolean downgrade, PrintWriter out)
+      throws IOException, InterruptedException {
+    try (TrialRun stage = new TrialRun(plan, 1, out)) {
+      try {
+        stage.say("upgrade of %d nodes, %d clients, in %s", plan.nodes(), plan.load().clients(), plan.folder());
+        UpgradeTrial trial = new UpgradeTrial(stage, older, Program.own(plan.mainClass()));
+        trial.run(downgrade);
+        return stage.finish(RollingTrial.failures(stage.meter()));
+      } catch (ChaosFailed failed) {
+        return stage.giveUp(failed);
+      }
+    }
+  }
+
+  private void run(boolean downgrade) throws IOException, InterruptedException {
+    List<ChaosNode> all = stage.cluster().nodes();
+    List<ChaosNode> founders = all.subList(0, all.size() - 1);
+    founders.forEach(node -> node.run(older));
+    stage.open();
+    split();
+    int before = version(founders.getFirst());
+    ChaosNode last = founders.getLast();
+    for (ChaosNode node : founders.subList(0, founders.size() - 1)) {
+      restart(node, newer, "upgraded");
+      if (node == founders.getFirst()) join(all.getLast());
+      split();
+      leadEverything(node);
+      leadEverything(last);
+      expectVersion(node, before);
+    }
+    if (downgrade) {
+      for (ChaosNode node : founders.subList(0, founders.size() - 1)) restart(node, older, "downgraded");
+      for (ChaosNode node : founders.subList(0, founders.size() - 1)) restart(node, newer, "upgraded again");
+    }
+    restart(last, newer, "upgraded, the last one");
+    for (ChaosNode node : all)
+      await(node.name() + " knows of cluster version " + Feature.NEWEST,
+          () -> version(node) == Feature.NEWEST);
+    stage.say("the cluster's version has risen from %d to %d", before, Feature.NEWEST);
+    if (before < Feature.NEWEST) refuse(founders.getFirst());
+    else restart(founders.getFirst(), older, "downgraded: no format is new");
+  }
+
+  /** One that is not told by older programs. */
+  private static int version(ChaosNode node) throws InterruptedException {
+    try (AdminPort admin = node.admin()) {
+      return Math.max(Feature.OLDEST, (int) admin.figure(VERSION));
+    } catch (IOException unanswered) {
+      return 0;
+    }
+  }
+
+  private static void expectVersion(ChaosNode node, int version) throws InterruptedException {
+    int now = version(node);
+    if (now != version)
+      throw new ChaosFailed(
+          node.name() + " takes the cluster for one of version " + now + ", and not all are upgraded");
+  }
+
+  private void restart(ChaosNode node, Program program, String how) throws IOException, InterruptedException {
+    long store = store(node);
+    change("stores/drain?store=" + store);
+    awaitView(node.name() + " leads nothing", view -> view.shares().containsKey(store)
+        && view.shares().get(store).leaders() == 0);
+    long beganNanos = System.nanoTime();
+    stage.cluster().endpoints().shut(node.index());
+    while (stage.cluster().endpoints().visitors(node.index()) > 0) Thread.sleep(LOOK_MILLIS);
+    node.stop();
+    node.run(program);
+    node.start();
+    node.awaitReady();
+    change("stores/undrain?store=" + store);
+    stage.cluster().endpoints().open(node.index(), node.redisPort());
+    awaitView("every region is whole", view -> view.known() && view.whole());
+    stage.say("%s is %s, and was away for %.1f s; %s", node.name(), how,
+        TrialRun.seconds(System.nanoTime() - beganNanos),
+        failures());
+  }
+
+  private static long store(ChaosNode node) throws InterruptedException {
+    AtomicLong store = new AtomicLong();
+    await(node.name() + " answers", () -> {
+      node.state().map(NodeState::store).ifPresent(store::set);
+      return store.get() != 0;
+    });
+    return store.get();
+  }
+
+  private String failures() {
+    List<String> failures = RollingTrial.failures(stage.meter());
+    return failures.isEmpty() ? "nothing failed" : String.join(", ", failures);
+  }
+
+  /** With the new program, into a cluster of both. */
+  private void join(ChaosNode spare) throws IOException, InterruptedException {
+    stage.cluster().startSpares();
+    int stores = stage.cluster().nodes().size();
+    awaitView(spare.name() + " has replicas", view -> view.known() && view.whole() && view.shares().size() == stores
+        && view.shares().values().stream().allMatch(share -> share.replicas() > 0));
+    stage.say("%s has joined and has replicas; %s", spare.name(), failures());
+  }
+
+  private void split() throws InterruptedException {
+    EvenSplit.into(regions, stage.cluster(), REPLICAS);
+    stage.say("there are %d regions; %s", regions, failures());
+    regions += 2;
+  }
+
+  private void leadEverything(ChaosNode node) throws InterruptedException {
+    long store = store(node);
+    for (SchedulerName each : BALANCING) change("schedulers/pause?name=" + each.label());
+    await(node.name() + " leads all that it has", () -> {
+      try (AdminPort admin = node.admin()) {
+        admin.reach("transfer-leader", store);
+        return true;
+      } catch (IOException unanswered) {
+        return false;
+      }
+    });
+    for (SchedulerName each : BALANCING) change("schedulers/resume?name=" + each.label());
+    stage.awaitWrite(System.nanoTime());
+    stage.say("%s has led all that it has; %s", node.name(), failures());
+  }
+
+  /** Its data folder says that the program is too old for it; then it goes on with the new one. */
+  private void refuse(ChaosNode node) throws IOException, InterruptedException {
+    stage.cluster().endpoints().shut(node.index());
+    while (stage.cluster().endpoints().visitors(node.index()) > 0) Thread.sleep(LOOK_MILLIS);
+    node.stop();
+    node.run(older);
+    node.start();
+    int code = node.awaitEnd();
+    String said = Files.readAllLines(node.output()).stream().filter(line -> line.contains(REFUSAL)).findFirst()
+        .orElseThrow(() -> new ChaosFailed("the earlier program did not say why it ended with code " + code));
+    if (code != ExitCode.NOT_STARTED) throw new ChaosFailed("the earlier program ended with code " + code);
+    stage.say("%s with the earlier program again: %s", node.name(), said);
+    node.run(newer);
+    node.start();
+    node.awaitReady();
+    stage.cluster().endpoints().open(node.index(), node.redisPort());
+  }
+
+  /** At whichever node answers. */
+  private void change(String page) throws InterruptedException {
+    await(page, () -> {
+      for (ChaosNode node : stage.cluster().nodes()) {
+        if (node.isUp() && changed(node, page)) return true;
+      }
+      return false;
+    });
+  }
+
+  private static boolean changed(ChaosNode node, String page) throws InterruptedException {
+    try (AdminPort admin = node.admin()) {
+      admin.change(page);
+      return true;
+    } catch (IOException unanswered) {
+      return false;
+    }
+  }
+
+  private void awaitView(String goal, Predicate<PlacementView> reached) throws InterruptedException {
+    await(goal, () -> PlacementView.of(stage.cluster().nodes(), REPLICAS).map(reached::test).orElse(false));
+  }
+
+  private interface Goal {
+    boolean reached() throws InterruptedException;
+  }
+
+  private static void await(String what, Goal goal) throws InterruptedException {
+    long untilNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(GOAL_MINUTES);
+    while (!goal.reached()) {
+      if (System.nanoTime() - untilNanos > 0)
+        throw new ChaosFailed("not reached in " + GOAL_MINUTES + " minutes: " + what);
+      Thread.sleep(LOOK_MILLIS);
+    }
+  }
+}

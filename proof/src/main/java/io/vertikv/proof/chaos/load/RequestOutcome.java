@@ -1,0 +1,69 @@
+package io.vertikv.proof.chaos.load;
+
+import io.vertikv.proof.run.WireReply.Failure;
+import io.vertikv.proof.run.WireReply.Items;
+import java.util.List;
+import java.util.Set;
+
+/** What has become of a request, as far as its replies tell. */
+public sealed interface RequestOutcome {
+  /** It has happened, and this was answered. */
+  record Done(io.vertikv.proof.check.ClientAnswer answer) implements RequestOutcome {}
+
+  /** It has not happened and never will. */
+  record Refused(String why) implements RequestOutcome {
+    /** A cluster in the best of health may say so. */
+    boolean isOrdinary() { return ORDINARY.contains(code(why)); }
+
+    /** The same for all that were refused for the same reason. */
+    String reason() {
+      return isOrdinary() ? code(why) : why;
+    }
+  }
+
+  /** It may happen at any time, or never. */
+  record Unknown(String why) implements RequestOutcome {}
+
+  /** Something that no fault excuses; whether it has happened is not known. */
+  record Strange(String what) implements RequestOutcome {}
+
+  /** Errors that promise that nothing was done. */
+  Set<String> REFUSALS = Set.of("TRYAGAIN", "BUSY", "MISCONF", "LOADING", "EXECABORT", "CONFLICT", "LOCKTIMEOUT",
+      "DEADLOCK", "IDLETIMEOUT", "TOOOLD", "NOSCRIPT");
+  /**
+   * Of these, what has nothing to do with any trouble: somebody else was faster; without history readers are too old then; or the node has not heard of a
+   * script and wants its text.
+   */
+  Set<String> ORDINARY = Set.of("CONFLICT", "DEADLOCK", "TOOOLD", "NOSCRIPT");
+  /** What promises the same without a code of its own: nodes that do not know each other yet, and a process that stood still within a script. */
+  List<String> REFUSING_TEXTS = List.of("ERR some nodes of the cluster run an older program",
+      "ERR Scripts can be used when all nodes of the cluster", "ERR The script was ended because it took too long");
+  String UNKNOWN = "UNKNOWN";
+
+  static RequestOutcome of(LoadRequest request, List<io.vertikv.proof.run.WireReply> replies) {
+    io.vertikv.proof.run.WireReply last = replies.getLast();
+    if (last instanceof Failure(String message)) return ofError(message);
+    for (io.vertikv.proof.run.WireReply reply : replies)
+      if (reply instanceof Failure(String message)) return new Strange("done, though a part was refused: " + message);
+    if (last instanceof Items(List<io.vertikv.proof.run.WireReply> items)) {
+      for (io.vertikv.proof.run.WireReply item : items)
+        if (item instanceof Failure(String message)) return new Strange(message);
+    }
+    io.vertikv.proof.run.WireReply told = request.isOpenTransaction()
+        ? new Items(List.copyOf(replies.subList(1, replies.size() - 1)))
+        : last;
+    try {
+      return new Done(request.reading().apply(told));
+    } catch (ReplyConversion.ReplyStrange strange) {
+      return new Strange(strange.getMessage());
+    }
+  }
+
+  static RequestOutcome ofError(String message) {
+    String code = code(message);
+    if (REFUSALS.contains(code) || REFUSING_TEXTS.stream().anyMatch(message::startsWith)) return new Refused(message);
+    return code.equals(UNKNOWN) ? new Unknown(message) : new Strange(message);
+  }
+
+  private static String code(String message) { return message.split(" ", 2)[0]; }
+}

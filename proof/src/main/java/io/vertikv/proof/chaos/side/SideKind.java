@@ -1,0 +1,28 @@
+package io.vertikv.proof.chaos.side;
+
+import io.vertikv.proof.chaos.load.Endpoints;
+import io.vertikv.proof.chaos.load.LoadPlan;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BiFunction;
+
+/** What is done beside the {@linkplain WorkloadKind workloads}, by name. */
+public enum SideKind {
+  QUEUES(QueueLoad::start), CACHES(CacheLoad::start);
+
+  public static final List<SideKind> ALL = List.of(values());
+
+  private final BiFunction<Endpoints, LoadPlan, SideLoad> starter;
+
+  SideKind(BiFunction<Endpoints, LoadPlan, SideLoad> starter) { this.starter = starter; }
+
+  /** With the seed and the folder of that load. */
+  public SideLoad start(Endpoints endpoints, LoadPlan plan) {
+    return starter.apply(endpoints, plan);
+  }
+
+  /** As on the command line. */
+  public String option() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,75 @@
+package io.vertikv.proof.differential;
+
+import java.util.List;
+import java.util.Set;
+
+/** Differences from Redis that the pages explain. What follows one in its round says nothing: the data may differ from there on. */
+enum KnownDifferences {
+  /** After a number out of range Redis refuses valid ones, until it reads another number with success. */
+  STALE_ERRNO {
+    @Override
+    boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
+      boolean sorts = command.equals("SORT") || command.equals("SORT_RO");
+      return sorts && redis.refuses("ERR One or more scores can't be converted") && !other.isError()
+          && earlier.stream().flatMap(each -> each.words().stream()).anyMatch(KnownDifferences::isOutOfRange);
+    }
+  },
+  /** Redis takes a time to live that no clock reaches for one that is over. */
+  ENDLESS_TTL {
+    @Override
+    boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
+      return command.equals("RESTORE") && !redis.isError() && other.refuses("ERR Invalid TTL value");
+    }
+  },
+  /** FUNCTION STATS is answered by the node of the client, and so behind what its block does to functions. */
+  STATS_IN_BLOCK {
+    @Override
+    boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
+      return command.equals("FUNCTION") && isStatistics(redis) && isStatistics(other)
+          && earlier.stream().anyMatch(each -> each.word(0).equals("MULTI"));
+    }
+
+    private static boolean isStatistics(Value value) { return value.toString().contains("running_script"); }
+  },
+  /** SWAPDB and changes of libraries concern all regions: an open transaction that asks one of them again has to begin anew. */
+  OPEN_MEANWHILE {
+    @Override
+    boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
+      boolean one = redis.refuses("CONFLICT") != other.refuses("CONFLICT");
+      return one && earlier.stream().anyMatch(each -> each.word(0).equals("BEGIN"))
+          && earlier.stream().anyMatch(each -> each.word(0).equals("SWAPDB") || each.word(0).equals("FUNCTION"));
+    }
+  },
+  /** A key that was watched before it was made, and is gone with all others, has left no trace. */
+  WATCHED_AND_FLUSHED {
+    @Override
+    boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
+      if (!command.equals("EXEC") || redis.type() != Value.NULL || other.isError()) return false;
+      List<String> names = earlier.stream().map(each -> each.word(0)).toList();
+      int watched = names.indexOf("WATCH");
+      return watched >= 0 && names.subList(watched, names.size()).stream().anyMatch(FLUSHES::contains);
+    }
+  };
+
+  private static final Set<String> FLUSHES = Set.of("FLUSHALL", "FLUSHDB");
+
+  /** @param earlier whatever was sent before it in the round, by whomever */
+  abstract boolean explains(List<TestCommand> earlier, String command, Value redis, Value other);
+
+  /** @param verdict with what Redis has answered first */
+  static boolean any(List<TestCommand> earlier, Comparison.Different verdict) {
+    for (KnownDifferences each : values())
+      if (each.explains(earlier, verdict.request().word(0), verdict.one(), verdict.other())) return true;
+    return false;
+  }
+
+  private static boolean isOutOfRange(String word) {
+    if (!word.matches("[-+]?[0-9.]+([eE][-+]?[0-9]+)?")) return false;
+    try {
+      double number = Double.parseDouble(word);
+      return Double.isInfinite(number) || Math.abs(number) < Double.MIN_NORMAL && word.matches(".*[1-9].*[eE].*");
+    } catch (NumberFormatException noNumber) {
+      return false;
+    }
+  }
+}

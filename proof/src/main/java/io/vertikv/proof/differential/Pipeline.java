@@ -1,0 +1,37 @@
+package io.vertikv.proof.differential;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * What a client sends at once, and then waits for all replies.
+ *
+ * @param client its number; a client whose connection has ended comes back with a new one
+ * @param pieces into how many it is cut on its way
+ * @param ends the client then sends no more, and reads on until the server closes, too
+ * @param unfinished the beginning of a command that never becomes whole; empty unless the client ends
+ */
+public record Pipeline(int client, List<TestCommand> requests, int pieces, boolean ends, String unfinished) {
+  public Pipeline {
+    requests = List.copyOf(requests);
+  }
+
+  Pipeline with(List<TestCommand> others) { return new Pipeline(client, others, pieces, ends, unfinished); }
+
+  boolean isEmpty() { return requests.isEmpty() && !ends; }
+
+  String encoded() {
+    return requests.stream().map(TestCommand::encoded).collect(Collectors.joining()) + unfinished;
+  }
+
+  /** A line for each command. */
+  @Override
+  public String toString() {
+    String prefix = client + "> ";
+    String all = requests.stream().map(each -> prefix + each + "\n").collect(Collectors.joining());
+    String end = !ends
+        ? ""
+        : prefix + "(ends" + (unfinished.isEmpty() ? "" : " after " + CommandWords.quoted(unfinished)) + ")\n";
+    return all + end;
+  }
+}

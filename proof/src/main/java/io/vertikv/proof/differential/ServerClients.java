@@ -1,0 +1,108 @@
+package io.vertikv.proof.differential;
+
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** The clients of one server, as far as they are connected. One thread. */
+final class ServerClients implements AutoCloseable {
+  private static final long PIECE_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
+  private static final int CALLS_MAX = 100_000;
+
+  private record Connection(Socket socket, Replies replies) {}
+
+  private final List<InetSocketAddress> doors;
+  private final int patienceMillis;
+  private final Map<Integer, Connection> connections = new HashMap<>();
+
+  /** @param doors clients are spread over them */
+  ServerClients(List<InetSocketAddress> doors, int patienceMillis) {
+    this.doors = doors;
+    this.patienceMillis = patienceMillis;
+  }
+
+  /** As many replies as commands, or those that came and then what ended them. */
+  List<Value> send(Pipeline pipeline) throws IOException {
+    Connection connection = connections.get(pipeline.client());
+    if (connection == null) connections.put(pipeline.client(), connection = connect(pipeline.client()));
+    List<Value> replies = new ArrayList<>();
+    try {
+      if (pipeline.requests().size() == 1 && pipeline.requests().getFirst().form() == TestCommand.Form.WALK) {
+        replies.add(walk(pipeline.requests().getFirst(), connection));
+        return replies;
+      }
+      write(pipeline, connection.socket);
+      if (pipeline.ends()) connection.socket.shutdownOutput();
+      boolean closes = pipeline.ends() || !pipeline.requests().isEmpty() && pipeline.requests().getLast().closes();
+      while (closes || replies.size() < pipeline.requests().size()) replies.add(connection.replies.next());
+    } catch (EOFException closed) {
+      replies.add(Value.nothing(closed.getMessage()));
+      end(pipeline.client());
+    } catch (SocketTimeoutException silent) {
+      replies.add(Value.nothing("no reply"));
+      end(pipeline.client());
+    } catch (IOException broken) {
+      replies.add(Value.nothing("broken: " + broken.getMessage()));
+      end(pipeline.client());
+    }
+    return replies;
+  }
+
+  private Connection connect(int client) throws IOException {
+    Socket socket = new Socket();
+    socket.setTcpNoDelay(true);
+    socket.setSoTimeout(patienceMillis);
+    socket.connect(doors.get(client % doors.size()), patienceMillis);
+    return new Connection(socket, new Replies(new BufferedInputStream(socket.getInputStream(), 64 << 10)));
+  }
+
+  private static void write(Pipeline pipeline, Socket socket) throws IOException {
+    byte[] bytes = pipeline.encoded().getBytes(StandardCharsets.ISO_8859_1);
+    int at = 0;
+    for (int piece = 1; piece <= pipeline.pieces(); piece++) {
+      int end = (int) ((long) bytes.length * piece / pipeline.pieces());
+      if (piece > 1) LockSupport.parkNanos(PIECE_NANOS); // so that most of them travel alone
+      socket.getOutputStream().write(bytes, at, end - at);
+      at = end;
+    }
+  }
+
+  private static Value walk(TestCommand request, Connection connection) throws IOException {
+    int cursorAt = request.word(0).equals("SCAN") ? 1 : 2;
+    boolean pairs = request.word(0).equals("HSCAN") || request.word(0).equals("ZSCAN");
+    List<String> words = new ArrayList<>(request.words());
+    Map<String, List<Value>> shown = new TreeMap<>();
+    for (int call = 0; call < CALLS_MAX; call++) {
+      connection.socket.getOutputStream()
+          .write(TestCommand.of(words).encoded().getBytes(StandardCharsets.ISO_8859_1));
+      Value reply = connection.replies.next();
+      if (reply.items().size() != 2) return reply;
+      List<Value> items = reply.items().get(1).items();
+      for (int i = 0; i < items.size(); i += pairs ? 2 : 1)
+        shown.put(items.get(i).text(), items.subList(i, Math.min(items.size(), i + (pairs ? 2 : 1))));
+      words.set(cursorAt, reply.items().getFirst().text());
+      if (words.get(cursorAt).equals("0"))
+        return Value.of('*', shown.values().stream().flatMap(List::stream).toList());
+    }
+    return Value.nothing("no end after " + CALLS_MAX + " calls");
+  }
+
+  private void end(int client) throws IOException { connections.remove(client).socket.close(); }
+
+  @Override
+  public void close() throws IOException {
+    for (Connection each : connections.values()) each.socket.close();
+    connections.clear();
+  }
+}

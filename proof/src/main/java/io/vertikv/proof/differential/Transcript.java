@@ -1,0 +1,64 @@
+package io.vertikv.proof.differential;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** What one server was asked, and what it answered. */
+record Transcript(List<Pipeline> pipelines, List<List<Value>> replies) {
+  private static final int DATABASES = 3;
+  /** Nobody else's number. */
+  private static final int INSPECTOR = 99;
+
+  Transcript() { this(new ArrayList<>(), new ArrayList<>()); }
+
+  List<Value> add(Pipeline pipeline, List<Value> answers) {
+    pipelines.add(pipeline);
+    replies.add(answers);
+    return answers;
+  }
+
+  /** Plays a round on a server that is empty, and then reads everything in it. */
+  static Transcript of(Round round, ServerClients contender) throws java.io.IOException {
+    Transcript transcript = new Transcript();
+    // Redis has not forgotten whether the last number that it read was out of range: see Explained.
+    transcript.ask(contender, List.of(TestCommand.of("FLUSHALL"), TestCommand.of("FUNCTION", "FLUSH"),
+        TestCommand.of("ZUNION", "1", "none", "WEIGHTS", "1")));
+    if (round.ours()) transcript.ask(contender, List.of(TestCommand.of("RAW.DELRANGE", "", "")));
+    for (Pipeline each : round.pipelines())
+      if (!each.isEmpty()) transcript.add(each, contender.send(each));
+    for (int database = 0; database < DATABASES; database++) transcript.inspect(contender, database);
+    return transcript;
+  }
+
+  /** What the clients of the round have sent. */
+  List<Pipeline> ofClients() {
+    return pipelines.stream().filter(each -> each.client() != INSPECTOR).toList();
+  }
+
+  private List<Value> ask(ServerClients contender, List<TestCommand> requests) throws java.io.IOException {
+    Pipeline pipeline = new Pipeline(INSPECTOR, requests, 1, false, "");
+    return add(pipeline, contender.send(pipeline));
+  }
+
+  private void inspect(ServerClients contender, int database) throws java.io.IOException {
+    List<Value> all = ask(contender,
+        List.of(TestCommand.of("SELECT", "" + database), TestCommand.of("DBSIZE"), TestCommand.of("KEYS", "*")));
+    List<String> keys = all.getLast().items().stream().map(Value::text).sorted().toList();
+    if (keys.isEmpty()) return;
+    List<Value> types = ask(contender, keys.stream().map(key -> TestCommand.of("TYPE", key)).toList());
+    List<TestCommand> requests = new ArrayList<>();
+    for (int i = 0; i < Math.min(keys.size(), types.size()); i++) {
+      String key = keys.get(i);
+      requests.add(switch (types.get(i).text()) {
+        case "hash" -> TestCommand.of("HGETALL", key);
+        case "list" -> TestCommand.of("LRANGE", key, "0", "-1");
+        case "set" -> TestCommand.of("SMEMBERS", key);
+        case "zset" -> TestCommand.of("ZRANGE", key, "0", "-1", "WITHSCORES");
+        default -> TestCommand.of("GET", key);
+      });
+      requests.add(TestCommand.of("PTTL", key));
+      requests.add(TestCommand.of("OBJECT", "ENCODING", key));
+    }
+    ask(contender, requests);
+  }
+}

@@ -1,0 +1,133 @@
+package io.vertikv.proof.run;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A node in a JVM of its own, started as this JVM was: same Java, flags and class path, so that neither a packaged
+ * distribution nor a shell stands in between and a kill hits the node itself. What it prints goes to a file.
+ */
+public final class NodeProcess implements AutoCloseable {
+  private static final Pattern REDIS_PORT = Pattern.compile("\\s+Redis protocol\\s+\\S+:(\\d+)\\s.*");
+  private static final Pattern ADMIN_PORT = Pattern.compile("\\s+admin HTTP\\s+\\S+:(\\d+)\\s.*");
+  private static final Pattern READY = Pattern.compile("Ready after .*");
+  private static final int START_SECONDS = 240;
+  private static final int STOP_SECONDS = 60;
+
+  private final Process process;
+  private final CompletableFuture<Integer> port = new CompletableFuture<>();
+
+  private volatile int adminPort;
+
+  private NodeProcess(Process process) { this.process = process; }
+
+  /** Launches {@code mainClass start} with free ports; the settings are further flags. */
+  public static NodeProcess launch(Class<?> mainClass, Path data, Path output, List<String> settings)
+      throws IOException {
+    return launch(mainClass, List.of(), data, output, settings);
+  }
+
+  /** The same with flags for Java, after those that this process has. */
+  public static NodeProcess launch(Class<?> mainClass, List<String> javaFlags, Path data, Path output,
+      List<String> settings) throws IOException {
+    List<String> all = new ArrayList<>(List.of("--port", "0", "--admin-port", "0", "--node-port", "0"));
+    all.addAll(List.of("--data", data.toString()));
+    all.addAll(settings);
+    return launch(Program.own(mainClass), javaFlags, all, output);
+  }
+
+  /** Launches {@code program start} with these settings alone; the flags are for Java, after those of the program. */
+  public static NodeProcess launch(Program program, List<String> javaFlags, List<String> settings, Path output)
+      throws IOException {
+    List<String> arguments = new ArrayList<>(List.of("start"));
+    arguments.addAll(settings);
+    List<String> command = program.command(javaFlags, arguments);
+    NodeProcess node = new NodeProcess(new ProcessBuilder(command).redirectErrorStream(true).start());
+    Thread.ofPlatform().daemon().name("output of " + node.process.pid()).start(() -> node.follow(output));
+    return node;
+  }
+
+  /** Flags for Java, as the launcher chooses them on a machine with four times as much memory as this heap. */
+  public static List<String> memoryFlags(int heapMegabytes, Path dumps) {
+    return List.of("-Xmx" + heapMegabytes + "m", "-XX:MaxDirectMemorySize=" + heapMegabytes / 2 + "m",
+        "-Dvertikv.memory.bytes=" + (4L * heapMegabytes << 20), "-XX:+ExitOnOutOfMemoryError",
+        "-XX:+HeapDumpOnOutOfMemoryError", "-XX:HeapDumpPath=" + dumps);
+  }
+
+  /** Blocks until the node serves; returns the Redis port. */
+  public int awaitPort() throws InterruptedException {
+    try {
+      return port.get(START_SECONDS, TimeUnit.SECONDS);
+    } catch (ExecutionException failed) {
+      throw new TrialFailed("the node did not start", failed.getCause());
+    } catch (TimeoutException late) {
+      throw new TrialFailed("the node did not start in " + START_SECONDS + " s", late);
+    }
+  }
+
+  /** Once it serves; 0: it has none. */
+  public int adminPort() { return adminPort; }
+
+  public long pid() { return process.pid(); }
+
+  public boolean isAlive() { return process.isAlive(); }
+
+  /** True when the process ended by itself within this time. */
+  public boolean endsWithin(long micros) throws InterruptedException {
+    return process.waitFor(micros, TimeUnit.MICROSECONDS);
+  }
+
+  /** Waits until it has ended by itself; returns the exit code. */
+  public int awaitEnd() throws InterruptedException {
+    if (!process.waitFor(START_SECONDS, TimeUnit.SECONDS))
+      throw new TrialFailed("the node has not ended in " + START_SECONDS + " s");
+    return process.exitValue();
+  }
+
+  /** SIGKILL; returns when the process is gone. */
+  public void kill() throws InterruptedException {
+    process.destroyForcibly().waitFor();
+  }
+
+  /** SIGTERM; returns the exit code. */
+  public int terminate() throws InterruptedException {
+    process.destroy();
+    if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS))
+      throw new TrialFailed("SIGTERM did not end the node in " + STOP_SECONDS + " s");
+    return process.exitValue();
+  }
+
+  @Override
+  public void close() { process.destroyForcibly(); }
+
+  private void follow(Path output) {
+    try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
+      int announced = 0;
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        Files.writeString(output, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        Matcher redis = REDIS_PORT.matcher(line);
+        if (redis.matches()) announced = Integer.parseInt(redis.group(1));
+        Matcher admin = ADMIN_PORT.matcher(line);
+        if (admin.matches()) adminPort = Integer.parseInt(admin.group(1));
+        if (READY.matcher(line).matches()) port.complete(announced);
+      }
+      port.completeExceptionally(new IOException("it ended before it was ready, see " + output));
+    } catch (IOException failed) {
+      // The pipe of a killed process may end in an error; nobody waits for its port then.
+      port.completeExceptionally(new UncheckedIOException(failed));
+    }
+  }
+}

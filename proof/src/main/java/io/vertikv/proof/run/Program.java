@@ -1,0 +1,54 @@
+package io.vertikv.proof.run;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What runs in a process of its own, with the Java of this one.
+ *
+ * @param flags for Java
+ */
+public record Program(String classPath, String mainClass, List<String> flags) {
+  private static final String START_UP_CACHE = "-XX:AOTCache";
+
+  public Program { flags = List.copyOf(flags); }
+
+  /** This program, with the flags that this process has. */
+  public static Program own(Class<?> mainClass) {
+    return new Program(System.getProperty("java.class.path"), mainClass.getName(), ownFlags());
+  }
+
+  /** Another build, as it lies in an unpacked distribution; with the same flags, but for what is valid for one build only. */
+  public static Program of(Path distribution) {
+    Path lib = distribution.resolve("lib");
+    try (Stream<Path> files = Files.list(lib)) {
+      List<String> jars = files.map(Path::toString).filter(name -> name.endsWith(".jar")).sorted().toList();
+      List<String> flags = new ArrayList<>(ownFlags());
+      flags.removeIf(flag -> flag.startsWith(START_UP_CACHE));
+      for (String path : List.of("vertikv.native.dir", "java.library.path"))
+        flags.add("-D" + path + "=" + lib.resolve("native"));
+      return new Program(String.join(":", jars), "io.vertikv.tools.Main", flags);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(distribution + " is no distribution of VertiKV", failed);
+    }
+  }
+
+  private static List<String> ownFlags() { return ManagementFactory.getRuntimeMXBean().getInputArguments(); }
+
+  /** @param javaFlags after its own */
+  List<String> command(List<String> javaFlags, List<String> arguments) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(flags);
+    command.addAll(javaFlags);
+    command.addAll(List.of("-cp", classPath, mainClass));
+    command.addAll(arguments);
+    return command;
+  }
+}

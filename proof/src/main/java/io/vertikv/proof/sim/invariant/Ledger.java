@@ -1,0 +1,44 @@
+package io.vertikv.proof.sim.invariant;
+
+import io.vertikv.proof.sim.SimCluster;
+import io.vertikv.proof.sim.node.SimReplica;
+import io.vertikv.proof.sim.node.SimReplicas;
+import io.vertikv.raft.log.LogEntry;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What the cluster has agreed on so far, region by region. */
+public final class Ledger implements Check {
+  private final ReferenceStore reference;
+  private final Map<Long, RegionLedger> regions = new TreeMap<>();
+
+  public Ledger(ReferenceStore reference) {
+    this.reference = reference;
+    long first = SimReplicas.FIRST_REGION;
+    regions.put(first, new RegionLedger(first, reference.base(first)));
+  }
+
+  public ReferenceStore reference() { return reference; }
+
+  public RegionLedger of(long region) { return regions.get(region); }
+
+  public Collection<RegionLedger> all() { return regions.values(); }
+
+  /** How many entries all regions have agreed on. */
+  public long committed() {
+    return regions.values().stream().mapToLong(each -> each.highest() - reference.base(each.region())).sum();
+  }
+
+  @Override
+  public void look(SimCluster cluster) {
+    for (SimReplica replica : cluster.replicas()) of(replica.region()).look(replica);
+  }
+
+  /** A replica applies an entry. */
+  public void applied(long region, long store, LogEntry entry) {
+    RegionLedger ledger = of(region);
+    if (!ledger.applied(store, entry)) return;
+    for (long born : reference.apply(region, entry)) regions.put(born, ledger.child(born, reference.base(born)));
+  }
+}

@@ -1,0 +1,77 @@
+package io.vertikv.proof.sim.invariant;
+
+import static io.vertikv.proof.sim.SimViolation.check;
+
+import io.vertikv.placement.driver.PlacementQueries;
+import io.vertikv.placement.operator.Operator;
+import io.vertikv.proof.sim.SimCluster;
+import io.vertikv.proof.sim.fault.PlacementProfile;
+import io.vertikv.proof.sim.node.SimNode;
+import io.vertikv.raft.membership.Membership;
+import io.vertikv.raft.quorum.PeerSet;
+import io.vertikv.store.group.member.GroupRecord;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** What placement promises while it works; see also {@link TimestampLedger} and {@link ReplicaCount}. */
+public final class PlacementChecks {
+  private PlacementChecks() {}
+
+  public static List<Check> all(PlacementProfile profile) {
+    if (!profile.present()) return List.of();
+    return profile.alone()
+        ? List.of(new OneOperatorPerRegion(), new VotersAreReplacedByTheirLike())
+        : List.of(new OneOperatorPerRegion());
+  }
+
+  /** Of one driver. Two that both believe to lead are told apart by the epochs that their orders carry. */
+  static final class OneOperatorPerRegion implements Check {
+    private static final int EVERY = 64;
+    private int looks;
+
+    @Override
+    public void look(SimCluster cluster) {
+      if (++looks % EVERY != 0) return;
+      for (SimNode node : cluster.nodes()) {
+        if (node.up()) node.store().replicas().placement().overview().ifPresent(OneOperatorPerRegion::look);
+      }
+    }
+
+    private static void look(PlacementQueries overview) {
+      Set<Long> busy = new HashSet<>();
+      for (Operator each : overview.operators())
+        check(each.done() < each.steps().size() && busy.add(each.region()), "%s is not the only one of its region",
+            each);
+    }
+  }
+
+  /**
+   * Where nobody else changes who takes part, whoever becomes a voter holds the region's data: otherwise the next store that dies could
+   * take a majority with it. For the same reason there are never fewer voters than there shall be.
+   */
+  static final class VotersAreReplacedByTheirLike implements Check {
+    private final Map<Long, Membership> seen = new HashMap<>();
+
+    @Override
+    public void look(SimCluster cluster) {
+      for (RegionLedger each : cluster.ledger().all()) {
+        Membership now = cluster.ledger().reference().membership(each.region());
+        Membership before = seen.put(each.region(), now);
+        if (before == null || before.equals(now)) continue;
+        check(now.voters().size() >= ReplicaCount.REPLICAS, "region %s has only the voters %s", each.region(), now);
+        PeerSet voters = now.voters();
+        for (int i = 0; i < voters.size(); i++)
+          if (!before.voters().contains(voters.at(i))) mustHoldData(cluster, each.region(), voters.at(i));
+      }
+    }
+
+    private static void mustHoldData(SimCluster cluster, long region, long peer) {
+      long store = cluster.ledger().reference().addresses(region).storeOf(peer);
+      check(GroupRecord.membership(cluster.node(store).engine(), region).isPresent(),
+          "peer %s votes in region %s, and store %s holds nothing of it", peer, region, store);
+    }
+  }
+}

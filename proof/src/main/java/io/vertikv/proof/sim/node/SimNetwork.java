@@ -1,0 +1,113 @@
+package io.vertikv.proof.sim.node;
+
+import io.vertikv.proof.sim.SimScheduler;
+import io.vertikv.proof.sim.fault.FaultProfile;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+
+/**
+ * All links between stores, each direction for itself: late, lossy, doubled, out of order, cut. Orderly fault profile keeps the
+ * order that a connection keeps.
+ */
+public final class SimNetwork {
+  private static final long DOUBLE_MILLIS_MAX = 300;
+  private static final int STORES_MAX = 64;
+  /** One message of so many takes much longer, up to so many times as long as usual. */
+  private static final int TAIL_ONE_OF = 50;
+  private static final int TAIL_MAX = 31;
+  private static final long DELAY_NANOS_MIN = 50 * SimScheduler.MICRO;
+
+  private final SimScheduler time;
+  private final RandomGenerator random;
+  private final FaultProfile profile;
+  private final Set<Long> cuts = new TreeSet<>();
+  private Greeting greeting = (one, other) -> true;
+  private final long[] lastArrival = new long[STORES_MAX * STORES_MAX];
+  private boolean calm;
+
+  /** Stores tell each other what they run, and may want no connection then. */
+  public interface Greeting {
+    boolean accepts(long one, long other);
+  }
+
+  public SimNetwork(SimScheduler time, RandomGenerator random, FaultProfile profile) {
+    this.time = time;
+    this.random = random;
+    this.profile = profile;
+  }
+
+  public void greetWith(Greeting rule) { greeting = rule; }
+
+  /** From here on it only takes time. */
+  public void calm() {
+    calm = true;
+    cuts.clear();
+  }
+
+  boolean isCalm() { return calm; }
+
+  public void cut(long from, long to) { cuts.add(link(from, to)); }
+
+  public void heal() { cuts.clear(); }
+
+  public boolean connected(long from, long to) {
+    return !cuts.contains(link(from, to)) && greeting.accepts(from, to);
+  }
+
+  /** What it carries may come twice, unless connections are orderly in this fault profile. */
+  void send(long from, long to, Runnable arrive) {
+    send(from, to, true, arrive, () -> {});
+  }
+
+  /**
+   * On a connection, whose other end refuses what came twice.
+   *
+   * @param lost called at most once, instead of {@code arrive}
+   */
+  void sendOnce(long from, long to, Runnable arrive, Runnable lost) {
+    send(from, to, false, arrive, lost);
+  }
+
+  private void send(long from, long to, boolean doubles, Runnable arrive, Runnable lost) {
+    if (!connected(from, to) || !calm && random.nextDouble() < profile.loss()) {
+      lost.run();
+      return;
+    }
+    long delay = delayNanos();
+    if (profile.orderly() || !doubles && losesConnections()) {
+      int link = (int) link(from, to);
+      lastArrival[link] = Math.max(lastArrival[link] + 1, time.nowNanos() + delay);
+      delay = lastArrival[link] - time.nowNanos();
+    }
+    arriveLater(from, to, delay, arrive, lost);
+    boolean twice = doubles && !calm && !profile.orderly() && random.nextDouble() < profile.doubled();
+    if (twice) arriveLater(from, to, delay + random.nextLong(DOUBLE_MILLIS_MAX * SimScheduler.MILLI), arrive, lost);
+  }
+
+  /** A link that is cut while a frame is under way loses it. */
+  private void arriveLater(long from, long to, long delay, Runnable arrive, Runnable lost) {
+    time.after(delay, () -> {
+      if (connected(from, to)) arrive.run();
+      else lost.run();
+    });
+  }
+
+  private long delayNanos() {
+    long usual = DELAY_NANOS_MIN + random.nextLong(profile.delayMicros() * SimScheduler.MICRO);
+    boolean tail = !calm && random.nextInt(TAIL_ONE_OF) == 0;
+    return tail ? usual * (2 + random.nextInt(TAIL_MAX - 1)) : usual;
+  }
+
+  /** What is lost of requests and answers was the last of its connection. */
+  boolean losesConnections() {
+    return profile.pipelines();
+  }
+
+  /** What is not lost arrives within this time. */
+  public long delayNanosMax() {
+    return TAIL_MAX * (DELAY_NANOS_MIN + profile.delayMicros() * SimScheduler.MICRO);
+  }
+
+  private static long link(long from, long to) { return from * STORES_MAX + to; }
+}

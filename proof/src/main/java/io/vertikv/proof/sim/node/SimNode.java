@@ -1,0 +1,131 @@
+package io.vertikv.proof.sim.node;
+
+import io.vertikv.proof.doubles.engine.MemoryEngine;
+import io.vertikv.proof.doubles.log.SimLogDevice;
+import io.vertikv.proof.sim.SimCluster;
+import io.vertikv.proof.sim.SimScheduler;
+import io.vertikv.proof.sim.SimViolation;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** A machine: what outlives a crash (log device, engine files, clocks), and the store that runs on it, if one does. */
+public final class SimNode {
+  private final long id;
+  private final SimClock clock;
+  private final RandomGenerator random;
+  private final RandomGenerator frontRandom;
+  private final SimLogDevice device;
+  private MemoryEngine engine = new MemoryEngine();
+  private SimStore store;
+  private int incarnation;
+  private long diskMicros = 300;
+  private boolean diskFull;
+  /** A bit on the log's disk that is not what was written; null: none. */
+  private DamagedBit damaged;
+  private boolean refuses;
+  private boolean lost;
+
+  private record DamagedBit(long segment, long bit) {}
+
+  /** @param frontRandom apart from the rest, which so stays as it is */
+  public SimNode(long id, SimClock clock, RandomGenerator random, RandomGenerator frontRandom) {
+    this.id = id;
+    this.clock = clock;
+    this.random = random;
+    this.frontRandom = frontRandom;
+    device = new SimLogDevice(random);
+  }
+
+  public long id() { return id; }
+
+  public SimClock clock() { return clock; }
+
+  public SimLogDevice device() { return device; }
+
+  public MemoryEngine engine() { return engine; }
+
+  /** Null: it is down. */
+  public SimStore store() {
+    return store;
+  }
+
+  RandomGenerator frontRandom() { return frontRandom; }
+
+  public boolean diskFull() { return diskFull; }
+
+  /** Whether the machine lacks room for more data, as its front end is told. */
+  public void diskFull(boolean full) {
+    diskFull = full;
+  }
+
+  public boolean up() { return store != null; }
+
+  public int incarnation() { return incarnation; }
+
+  /** It may find that it cannot. A log that nobody has damaged must let it. */
+  public void start(SimCluster cluster) {
+    incarnation++;
+    cluster.programs().start(id);
+    try {
+      store = new SimStore(this, cluster, random);
+      damaged = null; // where nothing is written
+    } catch (SimRefusal refusal) {
+      SimViolation.check(!refusal.damage() || damaged != null, "store %s takes its log for damaged", id);
+      cluster.trace().note(id, refusal.getMessage(), 0, 0);
+      refuses = refusal.damage();
+    }
+  }
+
+  public boolean damaged() { return damaged != null; }
+
+  /** It would not start again, and nobody tries. */
+  public boolean refuses() {
+    return refuses;
+  }
+
+  /** Nobody starts it again. */
+  public boolean lost() {
+    return lost;
+  }
+
+  public void lost(boolean gone) { lost = gone; }
+
+  /**
+   * While it is down. In a segment that others follow: the end of the last one may look like a write that was torn, and the
+   * very last file may be none yet.
+   */
+  public void damage(RandomGenerator by) {
+    List<Long> segments = device.sequences();
+    int sealed = segments.size() - 2;
+    if (sealed < 1) return;
+    long segment = segments.get(by.nextInt(sealed));
+    damaged = new DamagedBit(segment, by.nextLong(8L * device.bytes(segment).length));
+    device.flip(damaged.segment, damaged.bit);
+  }
+
+  /** Stands for a new store in place of the damaged one, with what that one had promised. */
+  public void repair() {
+    if (damaged != null && device.sequences().contains(damaged.segment)) device.flip(damaged.segment, damaged.bit);
+    damaged = null;
+    refuses = false;
+  }
+
+  /** How long one access to the disk takes. */
+  long diskNanos() {
+    return (20 + random.nextLong(diskMicros)) * SimScheduler.MICRO;
+  }
+
+  public void diskSpeed(long micros) { diskMicros = micros; }
+
+  /**
+   * The process is gone, and with it what the engine had not flushed; with the power also what the log's disk had not
+   * synced.
+   */
+  public void crash(boolean power) {
+    store.die();
+    store = null;
+    if (power) device.restart();
+    else device.restartProcess();
+    engine = engine.crash(random);
+  }
+}

@@ -1,0 +1,199 @@
+package io.vertikv.proof.sim.node;
+
+import io.vertikv.placement.cluster.StoreLife;
+import io.vertikv.placement.version.StoreVersion;
+import io.vertikv.proof.sim.SimCluster;
+import io.vertikv.proof.sim.SimTrace;
+import io.vertikv.proof.sim.SimViolation;
+import io.vertikv.proof.sim.fault.FaultProfile;
+import io.vertikv.proof.sim.invariant.Check;
+import io.vertikv.raft.log.LogEntry;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.group.EntryBytes;
+import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
+import io.vertikv.store.version.NodeVersion;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.route.ActionOperation;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/**
+ * Which program each store runs, in runs in which the cluster is being upgraded: every start draws an earlier one or this one, as long as
+ * the data folder lets it. Earlier ones stand for those that know nothing of cluster versions; what they do not know must never reach them.
+ */
+public final class SimPrograms {
+  private static final NodeVersion NEWER = new NodeVersion("newer", Feature.NEWEST);
+  /** One start of so many goes back to the earlier program. */
+  private static final int STEPS_BACK = 6;
+  /** Of earlier programs; behind the mark and the version. */
+  private static final int STEP_KIND_MAX = 6;
+  private static final int STEP_KIND_AT = 2;
+  /** The first byte of the entries by which a region changes itself: {@code RegionSplit}, {@code DueDivision}. */
+  private static final int ENTRY_KIND_MAX = 0x41;
+
+  /** A store's data folder and what runs on it. */
+  private static final class Installed implements StoreVersion.Disk {
+    private final SimTrace trace;
+    private final long store;
+    private NodeVersion program = NodeVersion.UNTOLD;
+    private int format = Feature.OLDEST;
+    private int remembered = Feature.OLDEST;
+    /** Of the running program; null: nobody has asked yet. */
+    private ClusterVersion running;
+
+    Installed(SimTrace trace, long store) {
+      this.trace = trace;
+      this.store = store;
+    }
+
+    @Override
+    public void refuseOlder(int version) {
+      trace.note(store, "refuses earlier programs", version, 0);
+      format = version;
+    }
+
+    @Override
+    public void remember(int version) {
+      trace.note(store, "knows of a newer cluster version", version, 0);
+      remembered = version;
+    }
+  }
+
+  private final SimCluster cluster;
+  private final RandomGenerator random;
+  private final boolean present;
+  private final Map<Long, Installed> stores = new HashMap<>();
+  private boolean finishing;
+
+  public SimPrograms(SimCluster cluster, RandomGenerator random) {
+    this.cluster = cluster;
+    this.random = random;
+    FaultProfile.Need need = cluster.mutation().needs();
+    boolean open = need == FaultProfile.Need.NOTHING && cluster.mutation().entrance() == FaultProfile.Entrance.ANY;
+    present = need == FaultProfile.Need.UPGRADES
+        || cluster.profile().placement().present() && open && random.nextBoolean();
+  }
+
+  /** The cluster is being upgraded in this run. */
+  public boolean present() { return present; }
+
+  /** No store of a risen cluster has to do with one that runs an earlier program. */
+  public boolean greet(long one, long other) {
+    return !present || accepts(one, other) && accepts(other, one);
+  }
+
+  private boolean accepts(long store, long other) {
+    return told(other).map(program -> program.newest() >= stores.get(store).remembered).orElse(true);
+  }
+
+  /** A store starts: the first time with the earlier program. */
+  void start(long store) {
+    if (!present) return;
+    Installed installed = stores.get(store);
+    if (installed == null) {
+      stores.put(store, new Installed(cluster.trace(), store));
+      return;
+    }
+    installed.running = null;
+    boolean back = !finishing && random.nextInt(STEPS_BACK) == 0 && installed.format == Feature.OLDEST;
+    installed.program = back ? NodeVersion.UNTOLD : NEWER;
+    cluster.trace().note(store, back ? "runs the earlier program" : "runs the newer program", 0, 0);
+  }
+
+  /** Somebody upgrades what is not upgraded yet, and nobody goes back any more. */
+  public void finish() {
+    finishing = true;
+    for (SimNode node : cluster.nodes()) if (node.up() && earlier(node.id())) cluster.crash(node, false);
+  }
+
+  /**
+   * Nothing holds the cluster's version back, so it must have risen, and every store must know: but one that is removed for good, which nobody
+   * tells anything any more. A store that was lost may have run anything.
+   */
+  public boolean risen() {
+    if (!present || cluster.living().size() < cluster.nodes().size()) return true;
+    return cluster.nodes().stream()
+        .allMatch(node -> stores.get(node.id()).remembered == Feature.NEWEST || isRemoved(node.id()));
+  }
+
+  /** By any record of the cluster: nobody comes back from that. */
+  private boolean isRemoved(long store) {
+    return cluster.living().stream().filter(SimNode::up)
+        .map(node -> node.store().replicas().oracle().oracle().cluster().stores().get(store))
+        .anyMatch(record -> record != null && record.life() == StoreLife.REMOVED);
+  }
+
+  /** All stores that run may send and get it, as far as they know. */
+  public boolean supported(Feature feature) {
+    return cluster.nodes().stream().filter(SimNode::up).allMatch(node -> version(node.id()).supports(feature));
+  }
+
+  boolean earlier(long store) { return present && stores.get(store).program.newest() == Feature.OLDEST; }
+
+  /** What others have heard of it when they connected. */
+  Optional<NodeVersion> told(long store) {
+    if (cluster.store(store) == null) return Optional.empty();
+    return Optional.of(cluster.mutation().overlooksEarlierPrograms() ? NEWER : stores.get(store).program);
+  }
+
+  /** As the running program knows it; the same one until the store starts again. */
+  ClusterVersion version(long store) {
+    if (!present) return new ClusterVersion(NEWER, Feature.NEWEST);
+    Installed installed = stores.get(store);
+    boolean asked = !cluster.mutation().asksNoVersion();
+    if (installed.running == null) {
+      installed.running = new ClusterVersion(NEWER, asked ? installed.remembered : Feature.NEWEST);
+    }
+    return installed.running;
+  }
+
+  int format(long store) { return stores.get(store).format; }
+
+  StoreVersion.Disk disk(long store) { return stores.get(store); }
+
+  /** An earlier program's: it knows no such request. */
+  static RequestDispatcher.RequestHandler strange(long store) {
+    return (from, payload, answer) -> {
+      throw new SimViolation("store " + store + " runs an earlier program, and is asked by " + from
+          + " what it does not know");
+    };
+  }
+
+  /** Steps of transactions are of kinds that the store's program knows. */
+  void expectKnown(long store, RegionOperation operation) {
+    if (!earlier(store) || !(operation instanceof ActionOperation step)) return;
+    ByteWriter out = new ByteWriter();
+    step.writeTo(out);
+    int kind = out.toByteArray()[STEP_KIND_AT];
+    SimViolation.check(kind <= STEP_KIND_MAX, "store %s runs an earlier program, and is asked for a step of kind %s",
+        store,
+        kind);
+  }
+
+  /** A region's log has entries of kinds that the store's program knows. */
+  void expectKnown(long store, LogEntry entry) {
+    if (!earlier(store) || !(entry.payload() instanceof EntryBytes command)) return;
+    int kind = command.bytes().array()[0];
+    SimViolation.check(kind <= ENTRY_KIND_MAX, "store %s runs an earlier program, and is to apply an entry of kind %s",
+        store, kind);
+  }
+
+  /** Whatever an earlier program has applied, or got as a snapshot, it knows. */
+  public static final class KnownToAll implements Check {
+    @Override
+    public void look(SimCluster cluster) {
+      if (!cluster.programs().present()) return;
+      for (SimNode node : cluster.nodes()) {
+        if (!node.up() || !cluster.programs().earlier(node.id())) continue;
+        int version = node.store().replicas().oracle().oracle().cluster().versions().cluster();
+        boolean stores = node.store().replicas().oracle().oracle().cluster().versions().stores().isEmpty();
+        SimViolation.check(version == Feature.OLDEST && stores,
+            "store %s runs an earlier program, and has records of cluster version %s", node.id(), version);
+      }
+    }
+  }
+}

@@ -1,0 +1,169 @@
+package io.vertikv.proof.sim.node;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.vertikv.proof.sim.SimScheduler;
+import io.vertikv.proof.sim.invariant.Votes;
+import io.vertikv.store.rpc.GroupMessage;
+import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.rpc.codec.MessageCodec;
+import io.vertikv.store.rpc.codec.WireReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+
+/** One incarnation's way to other stores, over the simulated network: a frame a turn and store. */
+final class SimTransport implements Transport {
+  private static final int FRAME_MESSAGES_MAX = 1024;
+  private static final int BREAK_MILLIS = 3;
+  /** So long a connection lasts for those who rely on it alone: single messages are lost here without its end. */
+  private static final int CONNECTION_MILLIS = 2_000;
+
+  private final long self;
+  private final SimLoop loop;
+  private final SimNetwork network;
+  private final LongFunction<SimStore> stores;
+  private final Votes votes;
+  private final Map<Long, List<GroupMessage>> queued = new TreeMap<>();
+  private final Map<Long, List<Pending>> asked = new TreeMap<>();
+  private final Map<Long, Connection> connections = new TreeMap<>();
+
+  /** @param stores the store that runs under an id right now; null when none does */
+  SimTransport(long self, SimLoop loop, SimNetwork network, LongFunction<SimStore> stores, Votes votes) {
+    this.self = self;
+    this.loop = loop;
+    this.network = network;
+    this.stores = stores;
+    this.votes = votes;
+  }
+
+  @Override
+  public void send(long store, GroupMessage message) {
+    votes.sent(message);
+    List<GroupMessage> frame = queued.computeIfAbsent(store, absent -> new ArrayList<>());
+    if (frame.size() < FRAME_MESSAGES_MAX) frame.add(message);
+  }
+
+  @Override
+  public void flush() {
+    queued.forEach((store, messages) -> {
+      ByteBuf frame = encode(messages);
+      network.send(self, store, () -> {
+        SimStore there = stores.apply(store);
+        if (there != null) there.received(self, decode(frame));
+      });
+    });
+    queued.clear();
+  }
+
+  @Override
+  public void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply) {
+    // Who is still down will stay so, and every link has noticed: it takes nothing.
+    if (network.isCalm() && stores.apply(store) == null) {
+      loop.execute(() -> reply.failed(RequestFailure.NOT_SENT));
+      return;
+    }
+    Pending pending = new Pending(reply);
+    List<Pending> waiting = asked.computeIfAbsent(store, absent -> new ArrayList<>());
+    waiting.removeIf(Pending::over);
+    waiting.add(pending);
+    if (deadlineNanos == NO_DEADLINE) {
+      loop.schedule(CONNECTION_MILLIS, () -> pending.fail(RequestFailure.LOST));
+    } else {
+      long millis = Math.max(1, (deadlineNanos - loop.nanoTime()) / SimScheduler.MILLI);
+      loop.schedule(millis, () -> pending.fail(RequestFailure.DEADLINE));
+    }
+    Connection connection = connections.computeIfAbsent(store, absent -> new Connection(store));
+    connection.carry(pending);
+    SimStore life = stores.apply(store);
+    connection.send(self, store, () -> {
+      SimStore there = stores.apply(store);
+      // A connection ends with the life of the store, which may run an earlier program in its next one.
+      if (there == null || there != life) return;
+      there.asked(self, payload,
+          answer -> connection.send(store, self, () -> loop.execute(() -> pending.answer(answer))));
+    });
+  }
+
+  /**
+   * To one store. Where clients send pipelines it is one as TCP makes them: what is lost takes all with it that would come behind it, and a new
+   * connection begins only when this end has noticed and given up all that was asked. Elsewhere single messages are lost, which is more than anybody has to bear.
+   */
+  private final class Connection {
+    private final long other;
+    private final List<Pending> carried = new ArrayList<>();
+    private boolean broken;
+
+    Connection(long other) { this.other = other; }
+
+    void carry(Pending request) {
+      carried.removeIf(Pending::over);
+      carried.add(request);
+    }
+
+    void send(long from, long to, Runnable arrive) {
+      if (broken) return;
+      network.sendOnce(from, to, () -> {
+        if (!broken) arrive.run();
+      }, this::lost);
+    }
+
+    private void lost() {
+      if (broken || !network.losesConnections()) return;
+      broken = true;
+      loop.schedule(BREAK_MILLIS, () -> {
+        connections.remove(other, this);
+        for (Pending each : List.copyOf(carried)) each.fail(RequestFailure.LOST);
+      });
+    }
+  }
+
+  /** The connection to the store broke: what was asked on it has no answer. */
+  void disconnected(long store) {
+    List<Pending> lost = asked.remove(store);
+    if (lost != null) for (Pending each : lost) each.fail(RequestFailure.LOST);
+  }
+
+  /** As on the wire, so that nobody shares an object, and the codec is under test. */
+  private static ByteBuf encode(List<GroupMessage> messages) {
+    ByteBuf frame = Unpooled.buffer();
+    for (GroupMessage message : messages) {
+      MessageCodec.write(frame, message, MessageCodec.sizeBytes(message.message()));
+    }
+    return frame;
+  }
+
+  private static List<GroupMessage> decode(ByteBuf frame) {
+    WireReader in = new WireReader().over(frame, 0, frame.writerIndex());
+    List<GroupMessage> messages = new ArrayList<>();
+    while (in.remaining() > 0) messages.add(MessageCodec.read(in));
+    return messages;
+  }
+
+  /** An answer or a failure, whichever comes first. */
+  private static final class Pending {
+    private ReplyTarget target;
+
+    Pending(ReplyTarget target) { this.target = target; }
+
+    boolean over() { return target == null; }
+
+    void answer(byte[] payload) {
+      ReplyTarget waiting = take();
+      if (waiting != null) waiting.answered(payload);
+    }
+
+    void fail(RequestFailure failure) {
+      ReplyTarget waiting = take();
+      if (waiting != null) waiting.failed(failure);
+    }
+
+    private ReplyTarget take() {
+      ReplyTarget waiting = target;
+      target = null;
+      return waiting;
+    }
+  }
+}

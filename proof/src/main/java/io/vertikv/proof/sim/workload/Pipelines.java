@@ -1,0 +1,172 @@
+package io.vertikv.proof.sim.workload;
+
+import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.sim.SimCluster;
+import io.vertikv.proof.sim.SimScheduler;
+import io.vertikv.proof.sim.SimViolation;
+import io.vertikv.proof.sim.node.SimConnection;
+import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.resp.session.RespConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * Clients that send many commands at once, on keys of one region, of several and on all: each in databases of its own, so that a
+ * {@link PipelineModel} knows what the replies must be. They have all the patience in the world: every reply has to come, unless the
+ * connection breaks.
+ */
+public final class Pipelines {
+  public static final int CLIENTS = 2;
+  /** For the servers: {@link PipelineModel} knows by these which replies are too long. */
+  public static final RespConfig SHORT_REPLIES = shortReplies();
+  /** Each has so many databases, behind that of all others; only the first where {@link FlushedDatabases} needs the rest. */
+  private static final int DATABASES = 7;
+  private static final int PIPELINES_PER_END = 8;
+  /** One of so many clients sends and asks for much at once. */
+  private static final int LENGTHY = 8;
+
+  private final SimCluster cluster;
+  private final RandomGenerator random;
+  private final List<Client> clients = new ArrayList<>();
+  private boolean stopped;
+
+  Pipelines(SimCluster cluster, RandomGenerator random) {
+    this.cluster = cluster;
+    this.random = random;
+    int sending = cluster.profile().pipelines() ? CLIENTS : 0;
+    for (int i = 1; i <= sending; i++) clients.add(new Client(i));
+    clients.forEach(Client::later);
+  }
+
+  private static RespConfig shortReplies() {
+    RespConfig usual = RespConfig.defaults();
+    RespConfig.Limits l = usual.limits();
+    return usual.withLimits(new RespConfig.Limits(l.connectionsMax(), l.bulkBytesMax(), l.argumentsMax(),
+        l.inlineBytesMax(), l.requestBytesMax(), l.blockBytesMax(), l.outstandingMax(), l.inputBytesMax(),
+        PipelineModel.REPLY_BYTES_MAX, PipelineModel.REPLY_BYTES_MAX));
+  }
+
+  void stop() { stopped = true; }
+
+  /** Nobody waits for a reply. */
+  boolean idle() {
+    return clients.stream().allMatch(client -> client.open.isEmpty());
+  }
+
+  private final class Client implements ClientConnection.Client {
+    private final int number;
+    private final PipelineModel model = new PipelineModel(random.nextInt(LENGTHY) == 0);
+    private int db;
+    /** Commands without a reply. */
+    private List<List<String>> open = List.of();
+    private final List<List<String>> unknown = new ArrayList<>();
+    private int greetings;
+    private boolean greeted;
+    private SimConnection connection;
+    private long home;
+    private int era;
+    /** It has sent its last command, and is to be answered all the same. */
+    private boolean endsInput;
+
+    Client(int number) {
+      this.number = number;
+      this.db = number;
+      cluster.writesIn(number, db);
+    }
+
+    void later() {
+      cluster.time().after(random.nextLong(cluster.profile().restMillis * SimScheduler.MILLI), this::begin);
+    }
+
+    private void begin() {
+      if (stopped) return;
+      if (connection == null && !connect()) {
+        later();
+        return;
+      }
+      if (!greeted) greet();
+      open = new ArrayList<>(model.draw(random));
+      connection.ask(RespClients.encode(open));
+      endsInput = random.nextInt(PIPELINES_PER_END) == 0;
+      if (endsInput) connection.endInput();
+      boolean leaves = random.nextDouble() < cluster.profile().reset();
+      int mine = era;
+      if (leaves) cluster.time().after(random.nextLong(5 * SimScheduler.MILLI), () -> {
+        if (mine == era && connection != null) leave();
+      });
+    }
+
+    private boolean connect() {
+      home = 1 + random.nextInt(cluster.nodes().size());
+      SimStore store = cluster.store(home);
+      if (store == null) return false;
+      connection = store.front().connect(new ClientConnection(this, ++era));
+      greetings = 0;
+      greeted = false;
+      return true;
+    }
+
+    private void greet() {
+      List<List<String>> greeting = new ArrayList<>(List.of(List.of("SELECT", String.valueOf(db))));
+      if (random.nextDouble() < cluster.profile().readsHere) greeting.add(List.of("READONLY"));
+      greetings = greeting.size();
+      greeted = true;
+      connection.ask(RespClients.encode(greeting));
+    }
+
+    /** What may yet be done there cannot be told from what is counted wrongly: as long as there is one, the next database is better. */
+    private void doubts() {
+      if (unknown.isEmpty()) return;
+      model.doubts(unknown);
+      unknown.clear();
+      if (cluster.profile().flushes() || db + CLIENTS > CLIENTS * DATABASES) return;
+      db += CLIENTS;
+      greeted = false;
+      model.leaves();
+      cluster.writesIn(number, db);
+    }
+
+    @Override
+    public boolean uses(int era) { return era == this.era && connection != null; }
+
+    @Override
+    public void ended() {
+      SimViolation.check(open.isEmpty(), "the server has closed a connection that waits for %s", open);
+      lost();
+    }
+
+    @Override
+    public void heard(WireReply reply) {
+      if (greetings > 0) {
+        greetings--;
+        return;
+      }
+      SimViolation.check(!open.isEmpty(), "a pipeline was answered more than it had asked: %s", reply);
+      List<String> command = open.removeFirst();
+      // What is done behind one of unknown fate cannot be told either.
+      if (!unknown.isEmpty() || !model.hears(command, reply, open)) unknown.add(command);
+      if (!open.isEmpty()) return;
+      cluster.trace().note(home, "answers a pipeline", db, era);
+      doubts();
+      if (endsInput) leave();
+      later();
+    }
+
+    private void leave() {
+      connection.hangUp();
+      lost();
+    }
+
+    @Override
+    public void lost() {
+      connection = null;
+      era++;
+      unknown.addAll(open);
+      doubts();
+      boolean waited = !open.isEmpty();
+      open = List.of();
+      if (waited) later();
+    }
+  }
+}

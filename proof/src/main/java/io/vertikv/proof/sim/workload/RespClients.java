@@ -1,0 +1,283 @@
+package io.vertikv.proof.sim.workload;
+
+import io.vertikv.proof.chaos.load.LoadRequest;
+import io.vertikv.proof.chaos.load.RequestOutcome;
+import io.vertikv.proof.chaos.load.Workload;
+import io.vertikv.proof.chaos.load.WorkloadKind;
+import io.vertikv.proof.check.HistoryRecorder;
+import io.vertikv.proof.check.Verdict;
+import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.sim.SimCluster;
+import io.vertikv.proof.sim.SimScheduler;
+import io.vertikv.proof.sim.SimViolation;
+import io.vertikv.proof.sim.fault.FaultProfile;
+import io.vertikv.proof.sim.node.SimConnection;
+import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.resp.eval.Scripts;
+import io.vertikv.store.engine.EngineReader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.random.RandomGenerator;
+
+/**
+ * Clients that speak RESP to any node's front end, as a client library does: they never ask the same thing twice, and take a
+ * connection that broke, or an answer that took too long, for an open fate. When all have ended, an auditor reads everything
+ * once more.
+ */
+public final class RespClients implements SimTraffic {
+  private static final int CLIENTS = 6;
+  private static final int AUDITOR = 1_000;
+  /** Times that of a client: to go through many regions takes a slow network longer than clients wait, and the auditor has to know. */
+  private static final int AUDITOR_PATIENCE = 10;
+  private static final int LOOK_MILLIS = 5;
+  private static final int RESET_MILLIS_MAX = 20;
+  /** Of so many requests one is the last of its connection, and says so at once. */
+  private static final int REQUESTS_PER_END = 8;
+
+  private record Task(Workload workload, HistoryRecorder recorder, LoadRequest request) {}
+
+  private record Course(Workload workload, HistoryRecorder recorder) {
+    Task task(LoadRequest request) { return new Task(workload, recorder, request); }
+  }
+
+  private final SimCluster cluster;
+  private final RandomGenerator random;
+  private final FaultProfile profile;
+  private final List<Course> courses = new ArrayList<>();
+  private final List<Client> clients = new ArrayList<>();
+  private final Queue<Task> audit = new ArrayDeque<>();
+  private final Pipelines pipelines;
+  private final Queues queues;
+  private final KeySetters setters;
+  private boolean stopped;
+  private boolean audited;
+  private long acknowledged;
+  private long reads;
+  private long unknown;
+
+  public RespClients(SimCluster cluster, RandomGenerator random) {
+    this.cluster = cluster;
+    this.random = random;
+    profile = cluster.profile();
+    for (WorkloadKind kind : profile.kinds()) courses.add(course(kind.on("x")));
+    if (profile.watches() || courses.isEmpty()) courses.add(course(new WatchedCounters()));
+    if (profile.flushes()) courses.add(course(new FlushedDatabases(!cluster.programs().present())));
+    if (profile.loads() && !cluster.programs().present() && Scripts.missing().isEmpty())
+      courses.add(course(new LoadedLibraries()));
+    for (int i = 0; i < CLIENTS; i++) clients.add(new Client(i));
+    clients.forEach(Client::later);
+    pipelines = new Pipelines(cluster, random);
+    queues = new Queues(cluster, random);
+    setters = new KeySetters(cluster, random);
+  }
+
+  private static Course course(Workload workload) { return new Course(workload, HistoryRecorder.ofOneThread()); }
+
+  @Override
+  public long acknowledged() { return acknowledged; }
+
+  @Override
+  public long reads() { return reads; }
+
+  @Override
+  public long unknown() { return unknown; }
+
+  @Override
+  public void stop() {
+    stopped = true;
+    pipelines.stop();
+    queues.stop();
+    setters.stop();
+    auditWhenIdle();
+  }
+
+  private void auditWhenIdle() {
+    if (clients.stream().anyMatch(client -> client.task != null)) {
+      cluster.time().after(LOOK_MILLIS * SimScheduler.MILLI, this::auditWhenIdle);
+      return;
+    }
+    for (Course course : courses) {
+      for (LoadRequest reading : course.workload().closing()) audit.add(course.task(reading));
+    }
+    new Client(AUDITOR).later();
+  }
+
+  @Override
+  public boolean idle() { return audited && pipelines.idle() && queues.idle(); }
+
+  @Override
+  public Verdict judge(EngineReader replica) {
+    cluster.toldKeys().judge();
+    for (Course course : courses) {
+      Verdict verdict = course.workload().judge(course.recorder().history());
+      if (!verdict.holds()) return verdict;
+    }
+    return new Verdict.Holds();
+  }
+
+  static byte[] encode(List<List<String>> commands) {
+    StringBuilder out = new StringBuilder();
+    for (List<String> command : commands) {
+      out.append('*').append(command.size()).append("\r\n");
+      for (String argument : command) {
+        out.append('$').append(argument.length()).append("\r\n").append(argument).append("\r\n");
+      }
+    }
+    return out.toString().getBytes(StandardCharsets.ISO_8859_1);
+  }
+
+  private final class Client implements ClientConnection.Client {
+    private final int number;
+    private Task task;
+    private HistoryRecorder.Invocation invocation;
+    /** What is being asked for the task: all of it, or a half. */
+    private LoadRequest asked;
+    private int questions;
+    private long home;
+    private SimConnection connection;
+    /** How often it has connected. */
+    private int era;
+    private boolean greeted;
+    /** It has said that it sends no more, and is owed what it has asked for. */
+    private boolean lastAsked;
+    private final List<WireReply> replies = new ArrayList<>();
+
+    Client(int number) { this.number = number; }
+
+    void later() { cluster.time().after(random.nextLong(profile.restMillis * SimScheduler.MILLI), this::begin); }
+
+    private void begin() {
+      if (stopped && !audits()) return;
+      if (audits() && audit.isEmpty()) {
+        audited = true;
+      } else if (connection == null && !connect()) {
+        later();
+      } else {
+        task = audits() ? audit.remove() : draw();
+        invocation = task.recorder().invoke(number, task.request().action());
+        ask(task.request());
+      }
+    }
+
+    private boolean audits() { return number == AUDITOR; }
+
+    private Task draw() {
+      Course course = courses.get(random.nextInt(courses.size()));
+      return course.task(course.workload().next(random));
+    }
+
+    private boolean connect() {
+      home = 1 + random.nextInt(cluster.nodes().size());
+      SimStore store = cluster.store(home);
+      if (store == null) return false;
+      greeted = random.nextDouble() >= profile.readsHere;
+      lastAsked = false;
+      connection = store.front().connect(new ClientConnection(this, ++era));
+      if (!greeted) connection.ask(encode(List.of(List.of("READONLY"))));
+      return true;
+    }
+
+    private void ask(LoadRequest request) {
+      asked = request;
+      replies.clear();
+      connection.ask(encode(request.commands()));
+      lastAsked = !audits() && !WatchedCounters.isFirstHalf(request) && random.nextInt(REQUESTS_PER_END) == 0;
+      if (lastAsked) connection.endInput();
+      int mine = ++questions;
+      boolean impatient = !audits() && random.nextDouble() < profile.reset();
+      long patience = audits() ? AUDITOR_PATIENCE * profile.clientPatienceMillis() : profile.clientPatienceMillis();
+      long millis = impatient ? random.nextLong(RESET_MILLIS_MAX) : patience;
+      cluster.time().after(millis * SimScheduler.MILLI, () -> {
+        if (mine == questions && task != null) lost();
+      });
+    }
+
+    @Override
+    public boolean uses(int era) { return era == this.era && connection != null; }
+
+    @Override
+    public void ended() {
+      SimViolation.check(task == null, "client %s has ended its side, and was not answered", number);
+    }
+
+    @Override
+    public void heard(WireReply reply) {
+      if (!greeted) {
+        greeted = true;
+        return;
+      }
+      SimViolation.check(task != null, "client %s was answered what it had not asked: %s", number, reply);
+      replies.add(reply);
+      if (replies.size() == asked.commands().size()) answered();
+    }
+
+    /** The connection is of no use any more. */
+    @Override
+    public void lost() {
+      leave();
+      if (task != null) end(new RequestOutcome.Unknown("the connection was lost"));
+    }
+
+    private void leave() {
+      connection.hangUp();
+      connection = null;
+    }
+
+    private void answered() {
+      boolean refused = replies.stream().anyMatch(reply -> reply instanceof WireReply.Failure);
+      boolean first = WatchedCounters.isFirstHalf(asked);
+      if (first && !refused) ask(WatchedCounters.secondHalf(asked, replies.getLast()));
+      else if (first) giveUpWatching();
+      else
+        if (asked != task.request() && replies.getLast() instanceof WireReply.Nil)
+          end(new RequestOutcome.Refused("overtaken"));
+        else
+          if (isTooEarly(replies.getLast())) end(new RequestOutcome.Refused("the cluster is being upgraded"));
+          else end(RequestOutcome.of(asked, replies));
+    }
+
+    /** Blocks flush several regions only once every program understands it. */
+    private boolean isTooEarly(io.vertikv.proof.run.WireReply reply) {
+      return cluster.programs().present()
+          && reply instanceof io.vertikv.proof.run.WireReply.Failure(String message)
+          && message.startsWith("CROSSREGION");
+    }
+
+    /** What is still watched would make a later block of the connection fail. */
+    private void giveUpWatching() {
+      leave();
+      end(new RequestOutcome.Refused("could not be read"));
+    }
+
+    private void end(RequestOutcome fate) {
+      Task ended = task;
+      task = null;
+      boolean writes = !ended.request().action().onlyReads();
+      switch (fate) {
+        case RequestOutcome.Done(io.vertikv.proof.check.ClientAnswer answer) -> {
+          if (writes) acknowledged++;
+          else reads++;
+          cluster.trace().note(home, writes ? "acknowledges" : "answers a read", number, era);
+          invocation.ok(answer);
+        }
+        case RequestOutcome.Refused no -> {
+          cluster.trace().note(home, "refuses, " + no.why().split(" ", 2)[0], number, era);
+          invocation.failed();
+        }
+        case RequestOutcome.Unknown maybe -> {
+          if (writes) unknown++;
+          cluster.trace().note(home, "does not know", number, era);
+          invocation.unknown();
+        }
+        case RequestOutcome.Strange odd -> throw new SimViolation(asked.commands() + " was answered: " + odd.what());
+      }
+      boolean done = fate instanceof RequestOutcome.Done;
+      if (!done && audits()) audit.add(ended);
+      if (connection != null && (lastAsked || !done && random.nextBoolean())) leave();
+      later();
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package io.vertikv.proof.chaos.load;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.vertikv.proof.check.ClientAction;
+import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.run.WireReply.Failure;
+import io.vertikv.proof.run.WireReply.Items;
+import io.vertikv.proof.run.WireReply.Number;
+import io.vertikv.proof.run.WireReply.Text;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RequestOutcomeTest {
+  private static final LoadRequest INCREMENT = LoadRequest.of(new ClientAction.Increment("c", 1),
+      ReplyConversion::number, "INCR", "c");
+  private static final LoadRequest TRANSACTION = LoadRequest.transaction(new ClientAction.Transfer("a", "b", 1),
+      reply -> io.vertikv.proof.check.ClientAnswer.DONE, List.of(List.of("INCR", "a")));
+  private static final Text OK = new Text("OK");
+  private static final Text QUEUED = new Text("QUEUED");
+
+  @Test
+  void anAnswerMeansThatItHasHappened() {
+    assertEquals(new RequestOutcome.Done(new io.vertikv.proof.check.ClientAnswer.Number(3)),
+        fate(INCREMENT, new Number(3)));
+    assertEquals(new RequestOutcome.Done(io.vertikv.proof.check.ClientAnswer.DONE),
+        fate(TRANSACTION, OK, QUEUED, new Items(List.of(new Number(1)))));
+  }
+
+  @Test
+  void refusalsPromiseThatNothingWasDone() {
+    for (String text : List.of("TRYAGAIN no leader", "BUSY overloaded", "MISCONF disk full", "LOADING", "EXECABORT x",
+        "NOSCRIPT No matching script.", "ERR some nodes of the cluster run an older program, which does not know this"))
+      assertInstanceOf(RequestOutcome.Refused.class, fate(INCREMENT, new Failure(text)), text);
+    assertInstanceOf(RequestOutcome.Refused.class,
+        fate(TRANSACTION, OK, new Failure("TRYAGAIN x"), new Failure("EXECABORT x")));
+  }
+
+  @Test
+  void unknownIsUnknown() {
+    assertInstanceOf(RequestOutcome.Unknown.class, fate(INCREMENT, new Failure("UNKNOWN may have happened")));
+    assertInstanceOf(RequestOutcome.Unknown.class,
+        fate(TRANSACTION, OK, QUEUED, new Failure("UNKNOWN may have happened")));
+  }
+
+  @Test
+  void everythingElseIsStrange() {
+    assertInstanceOf(RequestOutcome.Strange.class, fate(INCREMENT, new Failure("ERR internal error")));
+    assertInstanceOf(RequestOutcome.Strange.class, fate(INCREMENT, new Failure("UNKNOWNISH")));
+    assertInstanceOf(RequestOutcome.Strange.class, fate(INCREMENT, new Text("3")));
+    assertInstanceOf(RequestOutcome.Strange.class,
+        fate(TRANSACTION, OK, QUEUED, new Items(List.of(new Failure("WRONGTYPE x")))));
+    assertInstanceOf(RequestOutcome.Strange.class,
+        fate(TRANSACTION, new Failure("TRYAGAIN x"), new Number(1), new Items(List.of(new Number(1)))));
+  }
+
+  private static RequestOutcome fate(LoadRequest request, WireReply... replies) {
+    return RequestOutcome.of(request, List.of(replies));
+  }
+}

@@ -1,0 +1,149 @@
+package io.vertikv.proof.clients;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.proof.chaos.cluster.AdminPort;
+import io.vertikv.proof.chaos.cluster.ChaosCluster;
+import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.resp.script.EventScript;
+import io.vertikv.resp.script.TcpTarget;
+import io.vertikv.tools.Main;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Keyspace notifications of a cluster: asked for at one node, heard at any, whichever node leads a key. */
+class NotifyingClusterTest {
+  private static final Path EVENTS = Path.of("../resp-frontend/src/test/resources/events.txt");
+  private static final int REGIONS = 8;
+  private static final int KEYS = 200;
+  /** Keys that lie in all regions. */
+  private static final int PROBES = 64;
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+  @TempDir
+  private Path folder;
+
+  private static List<byte[]> words(String line) {
+    return List.of(line.split(" ")).stream().map(String::getBytes).toList();
+  }
+
+  private static TcpTarget to(ChaosNode node) throws IOException {
+    return new TcpTarget("127.0.0.1", node.redisPort());
+  }
+
+  @Test
+  @Timeout(240)
+  void whatAnyNodeDoesIsHeardAtAnyOther() throws Exception {
+    try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder, List.of("--sync", "never"))) {
+      cluster.start();
+      cluster.awaitLeader();
+      YoungCluster.awaitVersion(cluster);
+      // One region, led by one of them: events of all commands, in order, at each.
+      for (ChaosNode node : cluster.nodes()) {
+        awaitEvents(cluster.node(0), node);
+        try (TcpTarget server = to(node)) {
+          assertEquals(List.of(), new EventScript(EVENTS).run(server), node.name());
+        }
+      }
+      split(cluster.node(0));
+      hear(cluster.node(0), cluster.node(1));
+      ChaosNode anew = cluster.node(2);
+      anew.kill();
+      anew.start();
+      anew.awaitReady();
+      await("the node learns what is set", () -> ask(anew, "CONFIG GET notify-keyspace-events").contains("2) \"$E\""));
+      hear(cluster.node(1), anew);
+    }
+  }
+
+  /** A young cluster, and a busy one, may not know yet who has subscribed when that is answered. */
+  private static void awaitEvents(ChaosNode writes, ChaosNode hears) throws Exception {
+    try (TcpTarget listener = to(hears)) {
+      subscribe(writes, listener);
+    }
+  }
+
+  private static void subscribe(ChaosNode writes, TcpTarget listener) throws Exception {
+    listener.send(1, words("CONFIG SET notify-keyspace-events E$"));
+    listener.send(1, words("SUBSCRIBE __keyevent@0__:set"));
+    awaitAllLeaders(writes, listener);
+  }
+
+  /** Keys of all regions are written at one node, by themselves and together. */
+  private static void hear(ChaosNode writes, ChaosNode hears) throws Exception {
+    try (TcpTarget writer = to(writes); TcpTarget listener = to(hears)) {
+      subscribe(writes, listener);
+      StringBuilder together = new StringBuilder("MSET");
+      Set<String> expected = new HashSet<>();
+      for (int i = 0; i < KEYS; i++) {
+        writer.send(1, words("SET one" + i + " 1"));
+        together.append(" all").append(i).append(" 1");
+        expected.add("3) \"one" + i + "\"");
+        expected.add("3) \"all" + i + "\"");
+      }
+      assertEquals(List.of("OK"), writer.send(1, words(together.toString())));
+      while (!expected.isEmpty()) {
+        String key = listener.receive(1).getLast();
+        assertTrue(key.contains("probe") || expected.remove(key), key + " is told twice");
+      }
+    }
+  }
+
+  private static void awaitAllLeaders(ChaosNode writes, TcpTarget listener) throws Exception {
+    Set<String> silent = new HashSet<>();
+    for (int i = 0; i < PROBES; i++) silent.add("3) \"probe" + i + "\"");
+    AtomicBoolean over = new AtomicBoolean();
+    Thread writer = Thread.ofVirtual().start(() -> {
+      try (TcpTarget server = to(writes)) {
+        for (int i = 0; !over.get(); i++) server.send(1, words("SET probe" + i % PROBES + " 1"));
+      } catch (IOException failure) {
+        throw new UncheckedIOException(failure);
+      }
+    });
+    while (!silent.isEmpty()) silent.remove(listener.receive(1).getLast());
+    over.set(true);
+    writer.join();
+  }
+
+  private static void split(ChaosNode node) throws Exception {
+    await("so many regions", () -> {
+      try (AdminPort admin = node.admin()) {
+        admin.change("regions/split?even=" + REGIONS);
+        return true;
+      }
+    });
+  }
+
+  private static List<String> ask(ChaosNode node, String command) throws IOException {
+    try (TcpTarget server = to(node)) {
+      return server.send(1, words(command));
+    }
+  }
+
+  private interface Condition {
+    boolean holds() throws Exception;
+  }
+
+  private static void await(String what, Condition condition) throws Exception {
+    long deadline = System.nanoTime() + PATIENCE_NANOS;
+    while (true) {
+      try {
+        if (condition.holds()) return;
+      } catch (IOException notYet) {
+        // It is tried again.
+      }
+      assertTrue(System.nanoTime() < deadline, what);
+      Thread.onSpinWait();
+    }
+  }
+}

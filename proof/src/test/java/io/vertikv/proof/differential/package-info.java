@@ -1,0 +1,2 @@
+/** See the package of the same name in the main sources. */
+package io.vertikv.proof.differential;

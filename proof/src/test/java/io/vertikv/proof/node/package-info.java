@@ -1,0 +1,2 @@
+/** Whole nodes, started, stopped, filled and broken. */
+package io.vertikv.proof.node;

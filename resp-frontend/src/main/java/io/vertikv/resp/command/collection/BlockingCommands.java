@@ -1,0 +1,114 @@
+package io.vertikv.resp.command.collection;
+
+import static io.vertikv.resp.command.CommandSpec.Group.LIST;
+import static io.vertikv.resp.command.CommandSpec.Group.SORTED_SET;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Wait;
+import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.command.Timeout;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.type.ValueType;
+import io.vertikv.resp.type.list.ListEnd;
+import io.vertikv.resp.type.list.RedisList;
+import io.vertikv.resp.type.zset.RedisZset;
+import io.vertikv.resp.type.zset.ScoredMember;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.Tx;
+import java.util.List;
+
+/**
+ * Commands that wait when they find nothing. Their handlers never do: they answer with a null then, which is what a block answers; the session lets
+ * them wait, by what {@link Wait} says.
+ */
+public final class BlockingCommands {
+  private static final Keys ALL = Keys.range(1, -2, 1);
+  private static final Wait FOR_LISTS = new Wait(ValueType.LIST, ALL, -1);
+  private static final Wait FOR_SOURCE = new Wait(ValueType.LIST, Keys.at(1), -1);
+  private static final Wait FOR_SORTED_SETS = new Wait(ValueType.ZSET, ALL, -1);
+  private static final Keys COUNTED = Keys.counted(2, 0);
+
+  public static final List<CommandSpec> TABLE = List.of(
+      CommandSpec.write("BLPOP", -3, ALL, (tx, args) -> popList(tx, args, ListEnd.HEAD)).waiting(FOR_LISTS)
+          .syntax("key... timeout:double")
+          .doc(LIST, "2.0.0", "O(N) with N keys",
+              "Takes the first element of the first list that is not empty; waits for one."),
+      CommandSpec.write("BRPOP", -3, ALL, (tx, args) -> popList(tx, args, ListEnd.TAIL)).waiting(FOR_LISTS)
+          .syntax("key... timeout:double")
+          .doc(LIST, "2.0.0", "O(N) with N keys",
+              "Takes the last element of the first list that is not empty; waits for one."),
+      CommandSpec.write("BLMOVE", 6, Keys.range(1, 2, 1), BlockingCommands::move).waiting(FOR_SOURCE)
+          .syntax("source destination <LEFT | RIGHT> <LEFT | RIGHT> timeout:double").denyOom()
+          .doc(LIST, "6.2.0", "O(1)",
+              "Takes an element from an end of one list and puts it at an end of another; waits for one."),
+      CommandSpec.write("BRPOPLPUSH", 4, Keys.range(1, 2, 1), BlockingCommands::rotate).waiting(FOR_SOURCE)
+          .syntax("source destination timeout:double").denyOom()
+          .doc(LIST, "2.2.0", "O(1)",
+              "Takes the last element of one list and puts it before the first of another; waits for one."),
+      CommandSpec.write("BLMPOP", -5, COUNTED, BlockingCommands::popLists)
+          .waiting(new Wait(ValueType.LIST, COUNTED, 1))
+          .syntax("timeout:double numkeys key... <LEFT | RIGHT> [COUNT count]")
+          .doc(LIST, "7.0.0", "O(N+M) with N keys and M elements taken",
+              "Takes elements from the first list that is not empty; waits for one."),
+      CommandSpec.write("BZPOPMIN", -3, ALL, (tx, args) -> popZset(tx, args, Direction.FORWARD))
+          .waiting(FOR_SORTED_SETS).fast().syntax("key... timeout:double")
+          .doc(SORTED_SET, "5.0.0", "O(K+log N) with K keys and N members.",
+              "Takes the member with the lowest score of the first sorted set that is not empty; waits for one."),
+      CommandSpec.write("BZPOPMAX", -3, ALL, (tx, args) -> popZset(tx, args, Direction.BACKWARD))
+          .waiting(FOR_SORTED_SETS).fast().syntax("key... timeout:double")
+          .doc(SORTED_SET, "5.0.0", "O(K+log N) with K keys and N members.",
+              "Takes the member with the highest score of the first sorted set that is not empty; waits for one."),
+      CommandSpec.write("BZMPOP", -5, COUNTED, BlockingCommands::popZsets).waiting(new Wait(ValueType.ZSET, COUNTED, 1))
+          .syntax("timeout:double numkeys key... <MIN | MAX> [COUNT count]")
+          .doc(SORTED_SET, "7.0.0", "O(K+M*log N) with K keys, N members and M of them taken.",
+              "Takes the lowest or highest members of the first sorted set that is not empty; waits for one."));
+
+  private BlockingCommands() {}
+
+  private static RespReply popList(Tx tx, Args args, ListEnd end) {
+    FOR_LISTS.timeoutMillis(args);
+    for (int i = 1; i < args.count() - 1; i++) {
+      RedisList list = RedisList.of(tx, args.key(i));
+      if (list.exists())
+        return RespReply.array(RespReply.bulk(args.bytes(i)), ListCommands.pop(list, end, 1, args).getFirst());
+    }
+    return RespReply.NIL_ARRAY;
+  }
+
+  private static RespReply move(Tx tx, Args args) {
+    ListEnd from = ListCommands.end(args, 3);
+    ListEnd to = ListCommands.end(args, 4);
+    FOR_SOURCE.timeoutMillis(args);
+    return ListCommands.move(tx, args, from, to);
+  }
+
+  private static RespReply rotate(Tx tx, Args args) {
+    FOR_SOURCE.timeoutMillis(args);
+    return ListCommands.move(tx, args, ListEnd.TAIL, ListEnd.HEAD);
+  }
+
+  private static RespReply popLists(Tx tx, Args args) {
+    MultiPopArgs.of(args, 2, "LEFT", "RIGHT");
+    Timeout.millis(args, 1);
+    return ListCommands.popFirst(tx, args, 2);
+  }
+
+  private static RespReply popZset(Tx tx, Args args, Direction direction) {
+    FOR_SORTED_SETS.timeoutMillis(args);
+    for (int i = 1; i < args.count() - 1; i++) {
+      RedisZset zset = RedisZset.of(tx, args.key(i));
+      if (zset.size() == 0) continue;
+      ScoredMember taken = SortedSetCommands.take(zset, direction, 1).getFirst();
+      return RespReply.array(RespReply.bulk(args.bytes(i)), SortedSetCommands.bulk(taken.member()),
+          RespReply.decimal(taken.score()));
+    }
+    return RespReply.NIL_ARRAY;
+  }
+
+  private static RespReply popZsets(Tx tx, Args args) {
+    MultiPopArgs.of(args, 2, "MIN", "MAX");
+    Timeout.millis(args, 1);
+    return SortedSetCommands.zmpop(tx, args, 2);
+  }
+}

@@ -1,0 +1,114 @@
+package io.vertikv.resp.command.collection;
+
+import static io.vertikv.resp.command.CommandSpec.Group.SET;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.type.EventKind;
+import io.vertikv.resp.type.Key;
+import io.vertikv.resp.type.KeyEntry;
+import io.vertikv.resp.type.Slice;
+import io.vertikv.resp.type.set.RedisSet;
+import io.vertikv.resp.type.set.SetAlgebra;
+import io.vertikv.txn.Tx;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** Union, intersection and difference of sets, answered, counted or stored. */
+public final class SetAlgebraCommands {
+  private static final CommandError NO_KEYS = new CommandError("ERR numkeys should be greater than 0");
+  private static final CommandError TOO_FEW_KEYS = new CommandError(
+      "ERR Number of keys can't be greater than number of args");
+  private static final CommandError NEGATIVE_LIMIT = new CommandError("ERR LIMIT can't be negative");
+  private static final String OF_ALL = "O(N) with N members in all of the sets.";
+  private static final String OF_SMALLEST = "O(N*M) at worst, with N members in the smallest of M sets.";
+
+  public static final List<CommandSpec> TABLE = List.of(
+      CommandSpec.read("SDIFF", -2, Keys.range(1, -1, 1), SetAlgebraCommands::sdiff).syntax("key...")
+          .doc(SET, "1.0.0", OF_ALL, "Returns what the first of several sets has and the others have not."),
+      CommandSpec.write("SDIFFSTORE", -3, Keys.range(1, -1, 1), SetAlgebraCommands::sdiffstore)
+          .syntax("destination key...")
+          .denyOom()
+          .doc(SET, "1.0.0", OF_ALL, "Stores what the first of several sets has and the others have not."),
+      CommandSpec.read("SINTER", -2, Keys.range(1, -1, 1), SetAlgebraCommands::sinter).syntax("key...")
+          .doc(SET, "1.0.0", OF_SMALLEST, "Returns what several sets have in common."),
+      CommandSpec.write("SINTERSTORE", -3, Keys.range(1, -1, 1), SetAlgebraCommands::sinterstore)
+          .syntax("destination key...").denyOom()
+          .doc(SET, "1.0.0", OF_SMALLEST, "Stores what several sets have in common."),
+      CommandSpec.read("SINTERCARD", -3, Keys.counted(1, 0), SetAlgebraCommands::sintercard)
+          .syntax("numkeys key... [LIMIT limit]")
+          .doc(SET, "7.0.0", OF_SMALLEST, "Counts what several sets have in common, up to a limit if one is given."),
+      CommandSpec.read("SUNION", -2, Keys.range(1, -1, 1), SetAlgebraCommands::sunion).syntax("key...")
+          .doc(SET, "1.0.0", OF_ALL, "Returns what any of several sets has."),
+      CommandSpec.write("SUNIONSTORE", -3, Keys.range(1, -1, 1), SetAlgebraCommands::sunionstore)
+          .syntax("destination key...").denyOom()
+          .doc(SET, "1.0.0", OF_ALL, "Stores what any of several sets has."));
+
+  private SetAlgebraCommands() {}
+
+  private static RespReply sdiff(Tx tx, Args args) { return reply(args, SetAlgebra.difference(from(tx, args, 1))); }
+
+  private static RespReply sinter(Tx tx, Args args) {
+    return reply(args, SetAlgebra.intersection(from(tx, args, 1), Long.MAX_VALUE));
+  }
+
+  private static RespReply sunion(Tx tx, Args args) { return reply(args, SetAlgebra.union(from(tx, args, 1))); }
+
+  private static RespReply sdiffstore(Tx tx, Args args) {
+    return store(tx, args, SetAlgebra.difference(from(tx, args, 2)), "sdiffstore");
+  }
+
+  private static RespReply sinterstore(Tx tx, Args args) {
+    return store(tx, args, SetAlgebra.intersection(from(tx, args, 2), Long.MAX_VALUE), "sinterstore");
+  }
+
+  private static RespReply sunionstore(Tx tx, Args args) {
+    return store(tx, args, SetAlgebra.union(from(tx, args, 2)), "sunionstore");
+  }
+
+  private static RespReply sintercard(Tx tx, Args args) {
+    long keys = args.integer(1, NO_KEYS);
+    if (keys < 1) throw NO_KEYS;
+    if (keys > args.count() - 2) throw TOO_FEW_KEYS;
+    int end = 2 + (int) keys;
+    long limit = 0;
+    for (int i = end; i < args.count(); i += 2) {
+      if (!args.is(i, "LIMIT") || i + 1 == args.count()) throw CommandError.SYNTAX;
+      limit = args.integer(i + 1, NEGATIVE_LIMIT);
+      if (limit < 0) throw NEGATIVE_LIMIT;
+    }
+    List<RedisSet> sets = sets(tx, args, 2, end);
+    return RespReply.integer(SetAlgebra.intersection(sets, limit == 0 ? Long.MAX_VALUE : limit).size());
+  }
+
+  private static List<RedisSet> from(Tx tx, Args args, int first) {
+    return sets(tx, args, first, args.count());
+  }
+
+  private static List<RedisSet> sets(Tx tx, Args args, int first, int end) {
+    List<RedisSet> sets = new ArrayList<>(end - first);
+    EventKind.tellMisses(tx, true);
+    for (int i = first; i < end; i++) sets.add(RedisSet.of(tx, args.key(i)));
+    EventKind.tellMisses(tx, false);
+    return sets;
+  }
+
+  private static RespReply reply(Args args, Collection<Slice> members) {
+    return RespReply.set(SetCommands.bulks(args, members));
+  }
+
+  private static RespReply store(Tx tx, Args args, Collection<Slice> members, String event) {
+    Key destination = args.key(1);
+    if (members.isEmpty()) {
+      KeyEntry.of(tx, destination).delete();
+    } else {
+      RedisSet.replace(tx, destination, members);
+      EventKind.SET.tell(tx, event, destination);
+    }
+    return RespReply.integer(members.size());
+  }
+}

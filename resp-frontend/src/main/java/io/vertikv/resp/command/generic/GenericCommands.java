@@ -1,0 +1,47 @@
+package io.vertikv.resp.command.generic;
+
+import static io.vertikv.resp.command.CommandSpec.Group.GENERIC;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.type.KeyEntry;
+import io.vertikv.txn.Tx;
+import java.util.List;
+
+/** Commands on keys of any type: whether they are there, what they hold, and away with them. */
+public final class GenericCommands {
+  private static final RespReply NONE = RespReply.simple("none");
+
+  public static final List<CommandSpec> TABLE = List.of(
+      CommandSpec.write("DEL", -2, Keys.range(1, -1, 1), GenericCommands::delete).syntax("key...")
+          .doc(GENERIC, "1.0.0", "O(N) with N keys, whatever they hold", "Removes keys."),
+      CommandSpec.write("UNLINK", -2, Keys.range(1, -1, 1), GenericCommands::delete).syntax("key...").fast()
+          .doc(GENERIC, "4.0.0", "O(N) with N keys, whatever they hold", "Removes keys, as DEL does."),
+      CommandSpec.read("EXISTS", -2, Keys.range(1, -1, 1), GenericCommands::exists).syntax("key...").fast()
+          .doc(GENERIC, "1.0.0", "O(N) with N keys", "Counts which of the named keys exist."),
+      CommandSpec.read("TOUCH", -2, Keys.range(1, -1, 1), GenericCommands::exists).syntax("key...").fast()
+          .doc(GENERIC, "3.2.1", "O(N) with N keys", "Counts which of the named keys exist; nothing is recorded."),
+      CommandSpec.read("TYPE", 2, Keys.at(1), GenericCommands::type).syntax("key").fast()
+          .doc(GENERIC, "1.0.0", "O(1)", "Names the data type of a key's value."));
+
+  private GenericCommands() {}
+
+  private static RespReply delete(Tx tx, Args args) {
+    int removed = 0;
+    for (int i = 1; i < args.count(); i++) if (KeyEntry.of(tx, args.key(i)).delete()) removed++;
+    return RespReply.integer(removed);
+  }
+
+  private static RespReply exists(Tx tx, Args args) {
+    int found = 0;
+    for (int i = 1; i < args.count(); i++) if (KeyEntry.of(tx, args.key(i)).exists()) found++;
+    return RespReply.integer(found);
+  }
+
+  private static RespReply type(Tx tx, Args args) {
+    KeyEntry entry = KeyEntry.of(tx, args.key(1));
+    return entry.exists() ? RespReply.simple(entry.header().type().label()) : NONE;
+  }
+}

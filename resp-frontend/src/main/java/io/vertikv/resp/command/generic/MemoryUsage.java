@@ -1,0 +1,37 @@
+package io.vertikv.resp.command.generic;
+
+import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.type.EventKind;
+import io.vertikv.resp.type.KeyEntry;
+import io.vertikv.resp.type.ValueSize;
+import io.vertikv.txn.Tx;
+
+/** MEMORY USAGE: the bytes of the records that a key has, not of what happens to be cached of them. */
+public final class MemoryUsage {
+  private static final long SAMPLES = 5;
+
+  public static final CommandSpec COMMAND = CommandSpec.read("USAGE", -3, Keys.at(2), MemoryUsage::usage)
+      .syntax("key [SAMPLES count]")
+      .doc(SERVER, "4.0.0", "O(N) with N samples", "Estimates the bytes of a key and its value.");
+
+  private MemoryUsage() {}
+
+  private static RespReply usage(Tx tx, Args args) {
+    long samples = SAMPLES;
+    for (int i = 3; i < args.count(); i++) {
+      if (!args.is(i, "SAMPLES") || i + 1 == args.count()) throw CommandError.SYNTAX;
+      samples = args.integer(++i);
+      if (samples < 0) throw CommandError.SYNTAX;
+    }
+    EventKind.tellMisses(tx, false);
+    KeyEntry entry = KeyEntry.of(tx, args.key(2));
+    if (!entry.exists()) return RespReply.NIL;
+    return RespReply.integer(ValueSize.bytes(tx, entry, samples == 0 ? Long.MAX_VALUE : samples));
+  }
+}

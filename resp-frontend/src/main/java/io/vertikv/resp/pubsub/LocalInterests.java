@@ -1,0 +1,197 @@
+package io.vertikv.resp.pubsub;
+
+import io.vertikv.store.loop.Latch;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.rpc.Transport.ReplyTarget;
+import io.vertikv.store.rpc.Transport.RequestFailure;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * What this store wants to hear of, and how far the others know it. Each is told one thing after the other: all there is when a
+ * connection is new or something got lost, then changes. When it has become too much to keep for the others, they are told to send
+ * everything.
+ *
+ * <p>Wishes change on any thread; all else happens on the home loop.
+ */
+final class LocalInterests {
+  /** Of memory that our interests take at another store. */
+  static final long WEIGHT_MAX = 16 << 20;
+  /** More changes at once are not worth telling one by one. */
+  private static final int CHANGES_MAX = 10_000;
+  private static final long ANSWER_NANOS = 1_000_000_000L;
+
+  private final Loop home;
+  private final Transport transport;
+  private final long life;
+  /** For how many reasons: a name has subscribers, or somebody waits to become the first. */
+  private final Map<ChannelInterest, Integer> reasons = new ConcurrentHashMap<>();
+  private final AtomicLong weight = new AtomicLong();
+  private final Set<ChannelInterest> changed = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean tells = new AtomicBoolean();
+
+  private final Map<Long, Listener> listeners = new HashMap<>();
+  private boolean everything;
+
+  LocalInterests(Loop home, Transport transport, long life) {
+    this.home = home;
+    this.transport = transport;
+    this.life = life;
+  }
+
+  void add(ChannelInterest interest) {
+    if (reasons.merge(interest, 1, Integer::sum) > 1) return;
+    weight.addAndGet(interest.weight());
+    change(interest);
+  }
+
+  void remove(ChannelInterest interest) {
+    if (reasons.computeIfPresent(interest, (key, count) -> count == 1 ? null : count - 1) != null) return;
+    weight.addAndGet(-interest.weight());
+    change(interest);
+  }
+
+  private void change(ChannelInterest interest) {
+    changed.add(interest);
+    if (tells.compareAndSet(false, true)) home.execute(this::tell);
+  }
+
+  /** Adds them, and runs the task on the loop once everybody knows who can be reached; the task removes them when they have other reasons. */
+  void announce(Collection<ChannelInterest> interests, Loop loop, Runnable then) {
+    interests.forEach(this::add);
+    home.execute(() -> {
+      collect();
+      Latch latch = new Latch(loop, then);
+      for (Listener each : listeners.values()) each.holdUp(latch);
+      tellNews();
+      latch.heard();
+    });
+  }
+
+  /**
+   * From now on these are the others. Who did not answer is tried again, and who knows all is asked whether it still does: it may have
+   * begun anew.
+   */
+  void tellAll(Collection<Long> stores) {
+    listeners.keySet().retainAll(stores);
+    for (long store : stores) listeners.computeIfAbsent(store, Listener::new);
+    collect();
+    listeners.values().forEach(Listener::tellAnyway);
+    transport.flush();
+  }
+
+  /** There is a new connection with the store, which may have begun anew. */
+  void connected(long store) {
+    Listener listener = listeners.get(store);
+    if (listener == null) return;
+    listener.knows = false;
+    listener.tell();
+    transport.flush();
+  }
+
+  private void tell() {
+    collect();
+    tellNews();
+  }
+
+  private void tellNews() {
+    for (Listener each : listeners.values()) if (!each.lost) each.tell();
+    transport.flush();
+  }
+
+  private void collect() {
+    tells.set(false);
+    boolean tooMuch = weight.get() > (everything ? WEIGHT_MAX / 2 : WEIGHT_MAX);
+    if (tooMuch != everything) listeners.values().forEach(each -> each.knows = false);
+    everything = tooMuch;
+    List<ChannelInterest> news = new ArrayList<>();
+    for (ChannelInterest each : changed) if (changed.remove(each)) news.add(each);
+    for (Listener each : listeners.values()) if (each.knows && !everything) each.news.addAll(news);
+  }
+
+  /** Another store. */
+  private final class Listener implements ReplyTarget {
+    private final long store;
+    private final Set<ChannelInterest> news = new LinkedHashSet<>();
+    private List<Latch> waiting = new ArrayList<>();
+    private List<Latch> asked = new ArrayList<>();
+    private long number;
+    private boolean underWay;
+    /** It was told all, and nothing got lost since. */
+    private boolean knows;
+    /** It did not answer: nobody waits for it. */
+    private boolean lost;
+
+    Listener(long store) { this.store = store; }
+
+    /** Until this one knows all, unless it does already, or does not answer anyway. */
+    void holdUp(Latch latch) {
+      boolean toTell = !knows || !news.isEmpty();
+      if (lost || !toTell && !underWay) return;
+      latch.expect();
+      (toTell ? waiting : asked).add(latch);
+    }
+
+    void tell() {
+      if (!knows || !news.isEmpty()) tellAnyway();
+    }
+
+    void tellAnyway() {
+      if (underWay) return;
+      if (news.size() > CHANGES_MAX) knows = false;
+      int form = everything ? PubSubWire.EVERYTHING : knows ? PubSubWire.CHANGES : PubSubWire.ALL;
+      Collection<ChannelInterest> names = switch (form) {
+        case PubSubWire.EVERYTHING -> List.of();
+        case PubSubWire.ALL -> List.copyOf(reasons.keySet());
+        default -> news;
+      };
+      byte[] payload = PubSubWire.interests(life, ++number, form, names, reasons::containsKey);
+      news.clear();
+      underWay = true;
+      knows = true;
+      asked = waiting;
+      waiting = new ArrayList<>();
+      transport.request(store, payload, home.nanoTime() + ANSWER_NANOS, this);
+    }
+
+    @Override
+    public void answered(byte[] payload) {
+      underWay = false;
+      lost = false;
+      if (PubSubWire.taken(payload)) {
+        heard();
+      } else {
+        knows = false;
+        waiting.addAll(asked);
+        asked = new ArrayList<>();
+      }
+      tell();
+      transport.flush();
+    }
+
+    @Override
+    public void failed(RequestFailure failure) {
+      underWay = false;
+      knows = false;
+      lost = true;
+      asked.addAll(waiting);
+      waiting = new ArrayList<>();
+      heard();
+    }
+
+    private void heard() {
+      List<Latch> all = asked;
+      asked = new ArrayList<>();
+      all.forEach(Latch::heard);
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package io.vertikv.resp.session;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Flag;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** A command or subcommand with everything that dispatching asks of it, worked out once. */
+public final class BoundCommand {
+  /** Run at once even when MULTI queues commands. */
+  private static final Set<String> NEVER_QUEUED = Set.of("MULTI", "EXEC", "DISCARD", "WATCH", "QUIT", "RESET");
+
+  /** What a client of RESP2 may say who has subscribed to something. */
+  private static final Set<String> WHILE_LISTENING = Set.of("SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "UNSUBSCRIBE",
+      "PUNSUBSCRIBE", "SUNSUBSCRIBE", "PING", "QUIT", "RESET");
+
+  /** Commands without keys that concern all of them. */
+  private static final Set<String> WHOLE_KEYSPACE = Set.of("SCAN", "KEYS", "RANDOMKEY", "DBSIZE", "FLUSHDB", "FLUSHALL",
+      "SWAPDB");
+
+  private static final Set<String> FLUSHES = Set.of("FLUSHDB", "FLUSHALL");
+
+  /** They change what all regions agree on: which libraries there are. */
+  private static final Set<String> ON_LIBRARIES = Set.of("FUNCTION|DELETE", "FUNCTION|FLUSH", "FUNCTION|LOAD",
+      "FUNCTION|RESTORE");
+
+  /** Commands without keys that concern one slot, their second argument. */
+  private static final Set<String> ON_SLOT = Set.of("CLUSTER|COUNTKEYSINSLOT", "CLUSTER|GETKEYSINSLOT");
+
+  /** Commands on all keys of a range. */
+  private static final Set<String> ON_RANGE = Set.of("RAW.SCAN", "RAW.CHECKSUM", "RAW.DELRANGE");
+
+  public final CommandSpec command;
+  /** As Redis names it in errors and statistics: {@code client|kill}. */
+  public final String name;
+  /** Its place in statistics; subcommands have their own. */
+  final int index;
+  /** Null for a data command. */
+  final SessionCommand session;
+  /** Null for a session command. */
+  public final CommandSpec.Handler handler;
+  public final Mode mode;
+  public final List<BoundCommand> subcommands;
+  /** May add data: refused while there is no room for it. */
+  public final boolean grows;
+  final boolean openToStrangers;
+  final boolean refusedInBlock;
+  final boolean neverQueued;
+  final boolean whileListening;
+  final boolean isExec;
+  /** Its reply may be as long as data are. */
+  public final boolean repliesWithData;
+  public final boolean wholeKeyspace;
+  /** Commands behind it in a block find other databases. */
+  public final boolean swaps;
+  /** Changes what all regions agree on. */
+  public final boolean settles;
+  public final boolean onSlot;
+  final boolean onRange;
+  final boolean skipsSlowLog;
+  /** Waits when it finds nothing. */
+  public final boolean blocks;
+  /** Nobody who watches is shown it. */
+  public final boolean isAdministrative;
+  /** Null for nearly all: they go as they are. */
+  public final CommandSpec.BeforeSend departure;
+
+  BoundCommand(CommandSpec command, String name, int index, SessionCommand session, CommandSpec.Handler handler,
+      List<BoundCommand> subcommands) {
+    this.command = command;
+    this.name = name.toLowerCase(Locale.ROOT);
+    this.index = index;
+    this.session = session;
+    this.handler = handler;
+    this.subcommands = subcommands;
+    mode = command.exclusive() ? Mode.EXCLUSIVE : command.mayWrite() ? Mode.WRITE : Mode.READ;
+    grows = command.is(Flag.DENYOOM);
+    openToStrangers = command.is(Flag.NO_AUTH);
+    refusedInBlock = command.is(Flag.NO_MULTI);
+    neverQueued = NEVER_QUEUED.contains(name);
+    whileListening = WHILE_LISTENING.contains(name);
+    isExec = name.equals("EXEC");
+    repliesWithData = isExec || handler != null && (mode == Mode.READ || command.runsScript());
+    boolean onLibraries = ON_LIBRARIES.contains(name);
+    wholeKeyspace = WHOLE_KEYSPACE.contains(name) || onLibraries;
+    swaps = name.equals("SWAPDB");
+    settles = swaps || onLibraries;
+    onSlot = ON_SLOT.contains(name.toUpperCase(Locale.ROOT));
+    onRange = ON_RANGE.contains(name);
+    blocks = command.waits() != null;
+    departure = command.departure();
+    skipsSlowLog = command.is(Flag.SKIP_SLOWLOG);
+    isAdministrative = command.is(Flag.ADMIN);
+  }
+
+  /** False: it runs alone, and is not known over several regions. */
+  public boolean mayCloseRegions(FrontEnd frontEnd) {
+    return mode != Mode.EXCLUSIVE || FLUSHES.contains(command.name()) || settles && frontEnd.settles();
+  }
+
+  /** May change data: what CLIENT PAUSE WRITE holds back. */
+  public boolean mayWrite() {
+    return mode != Mode.READ || command.is(Flag.MAY_REPLICATE);
+  }
+
+  /** The same of one command. */
+  boolean mayWrite(Args args) {
+    return mayWrite() && (departure == null || departure.mayWrite(args));
+  }
+
+  /** The subcommand that argument 1 names, or null. */
+  public BoundCommand subcommand(Args args) {
+    for (int i = 0, n = subcommands.size(); i < n; i++) {
+      if (args.is(1, subcommands.get(i).command.name())) return subcommands.get(i);
+    }
+    return null;
+  }
+}

@@ -1,0 +1,64 @@
+package io.vertikv.resp.session;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandTable;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The command table joined with the code of the session commands. Immutable. */
+public final class BoundCommands {
+  private final CommandTable table;
+  /** In the table's order. */
+  private final BoundCommand[] routes;
+  /** Subcommands included, by their index. */
+  private final List<BoundCommand> all = new ArrayList<>();
+
+  BoundCommands(CommandTable table, Map<String, SessionCommand> sessionCommands) {
+    this.table = table;
+    Map<String, SessionCommand> unused = new HashMap<>(sessionCommands);
+    routes = table.all().stream().map(command -> container(command, sessionCommands, unused))
+        .toArray(BoundCommand[]::new);
+    if (!unused.isEmpty()) {
+      throw new IllegalArgumentException("session commands without a line in the table: " + unused.keySet());
+    }
+  }
+
+  private BoundCommand container(CommandSpec command, Map<String, SessionCommand> code,
+      Map<String, SessionCommand> unused) {
+    SessionCommand own = code.get(command.name());
+    unused.remove(command.name());
+    List<BoundCommand> subcommands = new ArrayList<>();
+    for (CommandSpec sub : command.subcommands()) {
+      String name = command.name() + "|" + sub.name();
+      SessionCommand session = sub.handler() != null ? null : code.getOrDefault(name, own);
+      unused.remove(name);
+      CommandSpec.Handler handler = sub.handler() != null ? sub.handler() : session == null ? command.handler() : null;
+      subcommands.add(route(sub, name, session, handler, List.of()));
+    }
+    if (own == null && command.handler() == null && !subcommands.isEmpty()) {
+      own = (session, args) -> { throw Errors.arity(command.name()); };
+    }
+    return route(command, command.name(), own, command.handler(), subcommands);
+  }
+
+  private BoundCommand route(CommandSpec command, String name, SessionCommand session, CommandSpec.Handler handler,
+      List<BoundCommand> subcommands) {
+    if (session == null && handler == null) throw new IllegalArgumentException("nothing runs the command " + name);
+    BoundCommand route = new BoundCommand(command, name, all.size(), session, handler, List.copyOf(subcommands));
+    all.add(route);
+    return route;
+  }
+
+  /** Null when there is no such command; for a container, itself. */
+  public BoundCommand find(Args args) {
+    int index = table.indexOf(args);
+    return index < 0 ? null : routes[index];
+  }
+
+  public int count() { return all.size(); }
+
+  public BoundCommand at(int index) { return all.get(index); }
+}

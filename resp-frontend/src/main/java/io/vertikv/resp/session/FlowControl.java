@@ -1,0 +1,174 @@
+package io.vertikv.resp.session;
+
+import io.netty.buffer.ByteBuf;
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.protocol.ProtocolError;
+import io.vertikv.resp.protocol.RespDecoder;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.operation.PostponedReads;
+import io.vertikv.resp.session.output.ReplyForecast;
+import io.vertikv.resp.session.output.ReplyWriter;
+
+/**
+ * A session's flow control: when commands are taken from the input, and when the socket is read.
+ *
+ * <p>Commands are taken only while there is room for what they cause. Three things stop it: too many outstanding commands, too
+ * many unsent bytes of replies, and a command that holds the connection (WATCH, a paused write, an answer that comes later).
+ * While it is stopped and enough input waits, the socket is not read, so that the client is stopped by TCP; {@link #proceed} is
+ * called by whatever may have ended it. Half of each bound must be free again, so that the socket is not switched at every reply;
+ * but for unsent bytes: the socket says that it has taken half of them only if they were too many.
+ */
+public final class FlowControl {
+  private final Session session;
+  private final FrontLoop frontLoop;
+  private final Connection connection;
+  private final ReplyWriter delivery;
+  private final RespConfig.Limits limits;
+  private final RespDecoder decoder;
+  private final PostponedReads postponed;
+  private final ReplyForecast forecast = new ReplyForecast();
+
+  /** Commands that are not answered. */
+  private long outstandingBytes;
+  /** Long replies that the client has not taken. */
+  private long replyBytes;
+  /** As counted in the loop's load. */
+  private long inputBytes;
+  private int holds;
+  private boolean full;
+  private boolean reading = true;
+  private boolean proceeding;
+  private boolean draining;
+
+  FlowControl(Session session, Connection connection, ReplyWriter delivery, RespConfig.Limits limits) {
+    this.session = session;
+    this.connection = connection;
+    this.delivery = delivery;
+    this.limits = limits;
+    frontLoop = session.frontLoop();
+    postponed = new PostponedReads(session, limits.outputBytesHigh());
+    decoder = new RespDecoder(new RespDecoder.Bounds(limits.bulkBytesMax(), limits.argumentsMax(),
+        limits.inlineBytesMax(), limits.requestBytesMax(), limits.stranger()));
+  }
+
+  public RespDecoder decoder() { return decoder; }
+
+  public ReplyForecast forecast() { return forecast; }
+
+  public PostponedReads postponed() { return postponed; }
+
+  /** Of long replies. */
+  public long untakenBytes() { return replyBytes; }
+
+  /** False: there is more than may be kept, and nothing was taken. */
+  boolean append(ByteBuf bytes, long nowNanos) {
+    if (decoder.pendingBytes() > limits.inputBytesMax() && frontLoop.load().inputExhausted(inputBytes)) return false;
+    delivery.pace().received(nowNanos);
+    frontLoop.statistics().read(bytes.readableBytes());
+    decoder.append(bytes);
+    return true;
+  }
+
+  /** Takes commands from the input as long as nothing stops it. */
+  void proceed() {
+    if (proceeding) return;
+    proceeding = true;
+    try {
+      while (holds == 0 && !session.isClosing() && !session.isClosed() && hasRoom()) {
+        Args args = decoder.next(session.db());
+        if (args != null) session.accept(args);
+        else if (draining) session.closeAfterReplies();
+        else break;
+      }
+    } catch (ProtocolError error) {
+      frontLoop.statistics().protocolErrors++;
+      frontLoop.statistics().error(error.text());
+      delivery.reply(RespReply.error(error.text()));
+      session.closeAfterReplies();
+    } finally {
+      proceeding = false;
+      if (delivery.pace().hasUnparsed()) delivery.pace().parsed(frontLoop.loop().nanoTime());
+    }
+    adjustReading();
+    count();
+  }
+
+  private boolean hasRoom() {
+    full |= delivery.outstanding() >= limits.outstandingMax() || outstandingBytes > limits.load().pipelineBytesMax()
+        || delivery.unsentBytes() > limits.outputBytesHigh() || replyBytes > limits.outputBytesHigh()
+        || forecast.isFull() || !isModest() && !frontLoop.load().admits(session);
+    return !full;
+  }
+
+  /** Even under overload everybody is served, one small command at a time: an operator must be able to look. */
+  private boolean isModest() {
+    return outstandingBytes == 0 && decoder.pendingBytes() <= limits.inputBytesMax();
+  }
+
+  /** Something was answered or sent: perhaps there is room again. */
+  void madeRoom() {
+    postponed.proceed();
+    if (full && !session.isClosed() && delivery.outstanding() <= limits.outstandingMax() / 2
+        && outstandingBytes <= limits.load().pipelineBytesMax() / 2 && !forecast.isFull()
+        && delivery.unsentBytes() <= limits.outputBytesHigh() && replyBytes <= limits.outputBytesHigh() / 2) {
+      full = false;
+      if (!session.isClosing()) proceed();
+    }
+  }
+
+  private void adjustReading() {
+    boolean wanted = session.isClosing()
+        || !draining && !full && (holds == 0 || decoder.pendingBytes() < limits.inputBytesMax());
+    if (wanted == reading || session.isClosed() || session.isGone()) return;
+    reading = wanted;
+    connection.reading(wanted);
+  }
+
+  public boolean isReading() { return reading; }
+
+  /** No further command is taken until {@link #release}; calls nest. */
+  public void hold() { holds++; }
+
+  public void release() {
+    holds--;
+    if (holds == 0 && !session.isClosed()) proceed();
+  }
+
+  boolean isHeld() { return holds > 0; }
+
+  /** There was no room when it was last looked for. */
+  boolean isFull() { return full; }
+
+  /** Takes the whole commands that were read, and nothing after them. */
+  void drain() {
+    draining = true;
+    adjustReading();
+    proceed();
+  }
+
+  /** A command came that keeps so much in memory until it is answered. */
+  void outstanding(long bytes) {
+    outstandingBytes += bytes;
+    frontLoop.load().outstanding(bytes);
+  }
+
+  /** Long replies were made, or taken by the client. */
+  public void made(long bytes) { replyBytes += bytes; }
+
+  /** Also when the connection is gone. */
+  public void settled(long bytes) {
+    if (bytes != 0) outstanding(-bytes);
+  }
+
+  /** Tells the loop's load what this client has begun and not ended. */
+  public void count() {
+    long bytes = session.isClosed()
+        ? 0
+        : Math.max(0, decoder.heldBytes() - limits.inputBytesMax()) + session.state().bytes() + postponed.bytes();
+    if (bytes == inputBytes) return;
+    frontLoop.load().input(bytes - inputBytes);
+    inputBytes = bytes;
+  }
+
+  long inputBytes() { return inputBytes; }
+}

@@ -1,0 +1,69 @@
+package io.vertikv.resp.session.client;
+
+/** What is known of a session's client for CLIENT LIST: its names, its switches, its traffic. */
+public final class Client {
+  private final long connectedNanos;
+  private long activeNanos;
+  private long commands;
+  private long inputBytes;
+  private long outputBytes;
+  private String name = "";
+  private String libraryName = "";
+  private String libraryVersion = "";
+  private String lastCommand = "NULL";
+  private boolean noEvict;
+  private boolean noTouch;
+
+  public Client(long nowNanos) { connectedNanos = activeNanos = nowNanos; }
+
+  public void active(long nowNanos, int bytes) {
+    activeNanos = nowNanos;
+    inputBytes += bytes;
+  }
+
+  public void command() { commands++; }
+
+  public void sent(int bytes) { outputBytes += bytes; }
+
+  long connectedNanos() { return connectedNanos; }
+
+  public long activeNanos() { return activeNanos; }
+
+  long commands() { return commands; }
+
+  long inputBytes() { return inputBytes; }
+
+  long outputBytes() { return outputBytes; }
+
+  public String name() { return name; }
+
+  public void name(String name) { this.name = name; }
+
+  public String libraryName() { return libraryName; }
+
+  public void libraryName(String libraryName) { this.libraryName = libraryName; }
+
+  String libraryVersion() { return libraryVersion; }
+
+  public void libraryVersion(String libraryVersion) { this.libraryVersion = libraryVersion; }
+
+  /** As {@code client|list}; "NULL" before the first. */
+  String lastCommand() { return lastCommand; }
+
+  public void lastCommand(String lastCommand) { this.lastCommand = lastCommand; }
+
+  boolean noEvict() { return noEvict; }
+
+  public void noEvict(boolean noEvict) { this.noEvict = noEvict; }
+
+  boolean noTouch() { return noTouch; }
+
+  public void noTouch(boolean noTouch) { this.noTouch = noTouch; }
+
+  /** RESET: what the client said of itself is forgotten; which library it is stays true. */
+  public void reset() {
+    name = "";
+    noEvict = false;
+    noTouch = false;
+  }
+}

@@ -1,0 +1,68 @@
+package io.vertikv.resp.session.client;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.session.Errors;
+import io.vertikv.resp.session.Session;
+
+/**
+ * Which clients CLIENT KILL means.
+ *
+ * @param address of the client, or null for any
+ * @param localAddress that it is connected to, or null for any
+ * @param id 0 for any
+ * @param selfToo the caller as well
+ */
+public record ClientFilter(String address, String localAddress, ClientType type, long id, boolean selfToo) {
+  private static final String USER = "default";
+
+  /** {@code CLIENT KILL addr:port}: may be oneself. */
+  public static ClientFilter ofAddress(String address) {
+    return new ClientFilter(address, null, ClientType.ANY, 0, true);
+  }
+
+  /** {@code CLIENT KILL option value …} from argument 2 on. */
+  public static ClientFilter parse(Args args) {
+    String address = null;
+    String localAddress = null;
+    ClientType type = ClientType.ANY;
+    long id = 0;
+    boolean selfToo = false;
+    for (int i = 2; i < args.count(); i += 2) {
+      if (i + 1 == args.count()) throw CommandError.SYNTAX;
+      if (args.is(i, "ID")) id = id(args, i + 1);
+      else if (args.is(i, "TYPE")) type = ClientType.parse(args, i + 1);
+      else if (args.is(i, "ADDR")) address = args.text(i + 1);
+      else if (args.is(i, "LADDR")) localAddress = args.text(i + 1);
+      else if (args.is(i, "USER")) checkUser(args, i + 1);
+      else if (args.is(i, "SKIPME")) selfToo = !yes(args, i + 1);
+      else throw CommandError.SYNTAX;
+    }
+    return new ClientFilter(address, localAddress, type, id, selfToo);
+  }
+
+  private static long id(Args args, int i) {
+    CommandError notAnId = new CommandError("ERR client-id should be greater than 0");
+    long id = args.integer(i, notAnId);
+    if (id < 1) throw notAnId;
+    return id;
+  }
+
+  private static void checkUser(Args args, int i) {
+    if (!args.text(i).equals(USER)) {
+      throw new CommandError("ERR No such user '" + Errors.shown(args, i, Integer.MAX_VALUE) + "'");
+    }
+  }
+
+  private static boolean yes(Args args, int i) {
+    if (args.is(i, "YES")) return true;
+    if (args.is(i, "NO")) return false;
+    throw CommandError.SYNTAX;
+  }
+
+  public boolean matches(Session session, long caller) {
+    return type.has(session) && (id == 0 || id == session.id()) && (selfToo || session.id() != caller)
+        && (address == null || address.equals(session.peerAddress()))
+        && (localAddress == null || localAddress.equals(session.localAddress()));
+  }
+}

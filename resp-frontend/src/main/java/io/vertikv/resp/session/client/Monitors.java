@@ -1,0 +1,124 @@
+package io.vertikv.resp.session.client;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.pubsub.Message;
+import io.vertikv.resp.session.BoundCommand;
+import io.vertikv.resp.session.FrontLoop;
+import io.vertikv.resp.session.Session;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * MONITOR: clients that see each command that this node has run. What the clients of a loop have done in one turn goes together to
+ * all loops where somebody watches. Should those not keep up, commands are left out, and the next line says how many. Only for its loop.
+ */
+public final class Monitors {
+  private static final int UNDER_WAY_BYTES_MAX = 8 << 20;
+  private static final byte[] EXEC = "EXEC".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
+
+  private final FrontLoop home;
+  private final Set<Session> here = new LinkedHashSet<>();
+  /** What was done in this turn; null: nothing yet. */
+  private ByteBuf lines;
+  private int underWayBytes;
+  private long leftOut;
+
+  public Monitors(FrontLoop home) { this.home = home; }
+
+  public void add(Session session) {
+    if (!here.add(session)) return;
+    session.state().monitors(true);
+    home.frontEnd().clients().monitors(1);
+  }
+
+  /** RESET, or the end. */
+  public void remove(Session session) {
+    if (!here.remove(session)) return;
+    session.state().monitors(false);
+    home.frontEnd().clients().monitors(-1);
+  }
+
+  /** A block has run, and its commands were shown. */
+  public void ranBlock(Session session, BoundCommand exec) {
+    ran(session, exec, Args.of(session.db(), EXEC));
+  }
+
+  /** A command has run, and somebody watches. */
+  public void ran(Session session, BoundCommand route, Args args) {
+    if (route.isAdministrative) return;
+    if (underWayBytes > UNDER_WAY_BYTES_MAX) {
+      leftOut++;
+      return;
+    }
+    if (lines == null) {
+      lines = Unpooled.buffer();
+      home.loop().execute(this::leave);
+    }
+    if (leftOut > 0) text(time() + " " + leftOut + " commands are not shown: there were too many\r\n");
+    leftOut = 0;
+    text(time() + " [" + args.db() + " " + session.peerAddress() + "]");
+    int secretFrom = secretFrom(args);
+    for (int i = 0; i < args.count(); i++) {
+      lines.writeByte(' ');
+      if (i >= secretFrom) text("\"(redacted)\"");
+      else quote(args, i);
+    }
+    text("\r\n");
+  }
+
+  private String time() {
+    long millis = home.loop().wallMillis();
+    return "+%d.%03d000".formatted(millis / 1000, millis % 1000);
+  }
+
+  private void text(String text) { lines.writeCharSequence(text, StandardCharsets.UTF_8); }
+
+  /** From this argument on they are names of users and passwords. */
+  private static int secretFrom(Args args) {
+    if (args.is(0, "AUTH")) return 1;
+    if (!args.is(0, "HELLO")) return args.count();
+    for (int i = 2; i < args.count(); i++) if (args.is(i, "AUTH")) return i + 1;
+    return args.count();
+  }
+
+  /** As C writes texts, whatever the bytes are. */
+  private void quote(Args args, int argument) {
+    lines.writeByte('"');
+    for (int i = args.offset(argument), end = i + args.length(argument); i < end; i++) {
+      byte each = args.buffer()[i];
+      int letter = "\\\"\n\r\t\u0007\b".indexOf((char) (each & 0xff));
+      if (letter >= 0) lines.writeByte('\\').writeByte("\\\"nrtab".charAt(letter));
+      else if (each >= ' ' && each < 127) lines.writeByte(each);
+      else lines.writeByte('\\').writeByte('x').writeByte(HEX[each >> 4 & 15]).writeByte(HEX[each & 15]);
+    }
+    lines.writeByte('"');
+  }
+
+  private void leave() {
+    byte[] all = new byte[lines.readableBytes()];
+    lines.readBytes(all);
+    lines = null;
+    for (FrontLoop loop : List.copyOf(home.frontEnd().clients().loops())) {
+      if (loop == home) {
+        hear(all);
+        continue;
+      }
+      underWayBytes += all.length;
+      loop.loop().execute(() -> {
+        loop.monitors().hear(all);
+        home.loop().execute(() -> underWayBytes -= all.length);
+      });
+    }
+  }
+
+  private void hear(byte[] all) {
+    if (here.isEmpty()) return;
+    Message message = Message.plain(Unpooled.wrappedBuffer(all));
+    for (Session each : List.copyOf(here)) each.delivery().hear(message);
+  }
+}

@@ -1,0 +1,169 @@
+package io.vertikv.resp.session.handler;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.Errors;
+import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.SessionCommand;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Map;
+
+/** PING, ECHO, HELLO, AUTH, SELECT, READONLY, READWRITE, MONITOR, QUIT, RESET. */
+public final class ConnectionHandlers {
+  /** What libraries switch their features by; see also INFO. */
+  private static final String REDIS_VERSION = "7.2.4";
+  private static final String USER = "default";
+
+  private static final RespReply PONG = RespReply.simple("PONG");
+  private static final RespReply WAS_RESET = RespReply.simple("RESET");
+  private static final CommandError NO_PASSWORD_SET = new CommandError(
+      "ERR AUTH <password> called without any password configured for the default user. "
+          + "Are you sure your configuration is correct?");
+  private static final CommandError WRONG_PASSWORD = new CommandError(
+      "WRONGPASS invalid username-password pair or user is disabled.");
+  private static final CommandError BAD_VERSION = new CommandError(
+      "ERR Protocol version is not an integer or out of range");
+  private static final CommandError NO_PROTOCOL = new CommandError("NOPROTO unsupported protocol version");
+  private static final CommandError HELLO_NEEDS_AUTH = new CommandError(
+      "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO <proto> AUTH <user> <pass> "
+          + "option can be used to authenticate the client and select the RESP protocol version at the same time");
+  private static final CommandError NOT_AN_INT = new CommandError(
+      "ERR value is out of range, value must between -2147483648 and 2147483647");
+  private static final CommandError NO_MONITOR = new CommandError(
+      "ERR MONITOR isn't allowed for DENY BLOCKING client");
+  private static final CommandError NO_SUCH_DATABASE = new CommandError("ERR DB index is out of range");
+
+  private ConnectionHandlers() {}
+
+  public static Map<String, SessionCommand> all() {
+    return Map.of(
+        "READONLY", (session, args) -> readReplicas(session, true),
+        "READWRITE", (session, args) -> readReplicas(session, false),
+        "PING", ConnectionHandlers::ping,
+        "ECHO", (session, args) -> RespReply.bulk(args.bytes(1)),
+        "HELLO", ConnectionHandlers::hello,
+        "AUTH", ConnectionHandlers::auth,
+        "SELECT", ConnectionHandlers::select,
+        "QUIT", ConnectionHandlers::quit,
+        "MONITOR", ConnectionHandlers::monitor,
+        "RESET", ConnectionHandlers::reset);
+  }
+
+  private static RespReply monitor(Session session, Args args) {
+    if (!session.hearsMessages()) throw Errors.noMessages(args);
+    if (session.isInExec()) throw NO_MONITOR;
+    // Who watches already is not answered: the next line could not be told from that.
+    if (session.state().monitors()) return new RespReply.Several(List.of());
+    session.frontLoop().monitors().add(session);
+    return RespReply.OK;
+  }
+
+  private static RespReply ping(Session session, Args args) {
+    if (args.count() > 2) throw Errors.arity("ping");
+    if (session.state().onlyListens())
+      return RespReply.array(RespReply.bulk("pong"),
+          args.count() == 1 ? RespReply.bulk("") : RespReply.bulk(args.bytes(1)));
+    return args.count() == 1 ? PONG : RespReply.bulk(args.bytes(1));
+  }
+
+  private static RespReply select(Session session, Args args) {
+    long number = args.integer(1);
+    if (number != (int) number) throw NOT_AN_INT;
+    if (number < 0 || number >= session.frontEnd().config().databases()) throw NO_SUCH_DATABASE;
+    session.state().select((int) number);
+    return RespReply.OK;
+  }
+
+  /** The number that this SELECT will choose, or the one before when it will fail. */
+  public static int selected(Session session, Args args, int before) {
+    int databases = session.frontEnd().config().databases();
+    for (int number = 0; number < databases; number++) if (args.is(1, Integer.toString(number))) return number;
+    return before;
+  }
+
+  private static RespReply readReplicas(Session session, boolean wanted) {
+    session.state().readsReplicas(wanted);
+    return RespReply.OK;
+  }
+
+  private static RespReply quit(Session session, Args args) {
+    session.closeAfterReplies();
+    return RespReply.OK;
+  }
+
+  private static RespReply reset(Session session, Args args) {
+    session.state().endBlock();
+    session.stopListening();
+    session.state().select(0);
+    session.state().readsReplicas(false);
+    session.state().readsStale(0);
+    session.speak(2);
+    session.delivery().wish().turnOn();
+    session.client().reset();
+    session.authenticated(session.frontEnd().config().password().isEmpty());
+    return session.dropTransaction(WAS_RESET);
+  }
+
+  private static RespReply auth(Session session, Args args) {
+    if (args.count() > 3) throw CommandError.SYNTAX;
+    if (args.count() == 2 && session.frontEnd().config().password().isEmpty()) throw NO_PASSWORD_SET;
+    authenticate(session, args.count() == 2 ? USER : args.text(1), args.bytes(args.count() - 1));
+    return RespReply.OK;
+  }
+
+  /** There is one user, and without a password configured any password will do. */
+  private static void authenticate(Session session, String user, byte[] password) {
+    String wanted = session.frontEnd().config().password();
+    boolean right = wanted.isEmpty() || MessageDigest.isEqual(digest(wanted.getBytes(StandardCharsets.UTF_8)),
+        digest(password));
+    if (!user.equals(USER) || !right) throw WRONG_PASSWORD;
+    session.authenticated(true);
+  }
+
+  /** Digests are of one length, so that comparing them does not tell the password's. */
+  private static byte[] digest(byte[] password) {
+    try {
+      return MessageDigest.getInstance("SHA-256").digest(password);
+    } catch (java.security.NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException("every Java platform has SHA-256", impossible);
+    }
+  }
+
+  private static RespReply hello(Session session, Args args) {
+    long version = args.count() < 2 ? session.protocol() : args.integer(1, BAD_VERSION);
+    if (version < 2 || version > 3) throw NO_PROTOCOL;
+    int credentialsAt = 0;
+    int nameAt = 0;
+    for (int i = 2; i < args.count(); i++) {
+      int more = args.count() - 1 - i;
+      if (args.is(i, "AUTH") && more >= 2) {
+        credentialsAt = i + 1;
+        i += 2;
+      } else if (args.is(i, "SETNAME") && more >= 1) {
+        nameAt = ++i;
+        ClientHandlers.validName(args, nameAt);
+      } else {
+        throw new CommandError("ERR Syntax error in HELLO option '" + Errors.shown(args, i, 128) + "'");
+      }
+    }
+    if (credentialsAt > 0) authenticate(session, args.text(credentialsAt), args.bytes(credentialsAt + 1));
+    if (!session.state().authenticated()) throw HELLO_NEEDS_AUTH;
+    if (nameAt > 0) session.client().name(args.text(nameAt));
+    session.speak((int) version);
+    return greeting(session);
+  }
+
+  private static RespReply greeting(Session session) {
+    return RespReply.map(List.of(
+        RespReply.bulk("server"), RespReply.bulk("redis"),
+        RespReply.bulk("version"), RespReply.bulk(REDIS_VERSION),
+        RespReply.bulk("proto"), RespReply.integer(session.protocol()),
+        RespReply.bulk("id"), RespReply.integer(session.id()),
+        RespReply.bulk("mode"), RespReply.bulk(session.frontEnd().config().mode()),
+        RespReply.bulk("role"), RespReply.bulk("master"),
+        RespReply.bulk("modules"), RespReply.EMPTY_ARRAY));
+  }
+}

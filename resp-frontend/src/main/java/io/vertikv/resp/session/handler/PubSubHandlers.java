@@ -1,0 +1,106 @@
+package io.vertikv.resp.session.handler;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.pubsub.ChannelKind;
+import io.vertikv.resp.pubsub.LoopChannels;
+import io.vertikv.resp.pubsub.Publication;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.Errors;
+import io.vertikv.resp.session.ReplyPromise;
+import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.client.Subscriptions;
+import io.vertikv.store.bytes.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** SUBSCRIBE, UNSUBSCRIBE, PUBLISH, and the same for patterns and shard channels. */
+public final class PubSubHandlers {
+  /** What the client is told of one subscription, beside its name. */
+  private static final int NOTICE_BYTES = 160;
+
+  private PubSubHandlers() {}
+
+  public static Map<String, SessionCommand> all() {
+    return Map.of(
+        "SUBSCRIBE", (session, args) -> subscribe(session, args, ChannelKind.CHANNEL),
+        "PSUBSCRIBE", (session, args) -> subscribe(session, args, ChannelKind.PATTERN),
+        "SSUBSCRIBE", (session, args) -> subscribe(session, args, ChannelKind.SHARD),
+        "UNSUBSCRIBE", (session, args) -> unsubscribe(session, args, ChannelKind.CHANNEL),
+        "PUNSUBSCRIBE", (session, args) -> unsubscribe(session, args, ChannelKind.PATTERN),
+        "SUNSUBSCRIBE", (session, args) -> unsubscribe(session, args, ChannelKind.SHARD),
+        "PUBLISH", (session, args) -> publish(session, args, ChannelKind.CHANNEL),
+        "SPUBLISH", (session, args) -> publish(session, args, ChannelKind.SHARD));
+  }
+
+  private static RespReply subscribe(Session session, Args args, ChannelKind kind) {
+    if (!session.hearsMessages()) throw Errors.noMessages(args);
+    long names = args.totalBytes();
+    requireShort(session, names + (long) args.count() * NOTICE_BYTES);
+    long more = names + Subscriptions.bytesOf(0) * (args.count() - 1);
+    Subscriptions present = session.state().subscriptions();
+    if ((present == null ? 0 : present.bytes()) + more > session.frontEnd().config().limits().blockBytesMax())
+      throw Errors.TOO_MUCH_SUBSCRIBED;
+    if (session.frontEnd().channels().bytes() + more > session.frontEnd().config().limits().subscribers().totalBytes())
+      throw Errors.SUBSCRIBERS_OVERLOAD;
+    LoopChannels channels = session.frontLoop().channels();
+    List<Bytes> all = names(args);
+    if (channels.isAnnounced(kind, all)) return subscribed(session, kind, all);
+    ReplyPromise answer = session.later();
+    channels.announce(kind, all,
+        () -> answer.reply(session.isClosed() ? RespReply.NIL : subscribed(session, kind, all)));
+    return SessionCommand.LATER;
+  }
+
+  private static List<Bytes> names(Args args) {
+    List<Bytes> names = new ArrayList<>(args.count() - 1);
+    for (int i = 1; i < args.count(); i++) names.add(Bytes.of(args.bytes(i)));
+    return names;
+  }
+
+  private static RespReply subscribed(Session session, ChannelKind kind, List<Bytes> names) {
+    Subscriptions subscriptions = session.subscriptions();
+    List<RespReply> notices = new ArrayList<>(names.size());
+    for (Bytes name : names) {
+      subscriptions.add(kind, name);
+      notices.add(notice(kind.subscribed(), RespReply.bulk(name.array()), subscriptions.told(kind)));
+    }
+    return new RespReply.Several(notices);
+  }
+
+  private static RespReply unsubscribe(Session session, Args args, ChannelKind kind) {
+    Subscriptions subscriptions = session.subscriptions();
+    requireShort(session, args.totalBytes() + (long) args.count() * NOTICE_BYTES + subscriptions.bytes());
+    List<Bytes> names = names(args);
+    if (names.isEmpty()) names = subscriptions.all(kind);
+    List<RespReply> notices = new ArrayList<>(Math.max(1, names.size()));
+    for (Bytes name : names) {
+      subscriptions.remove(kind, name);
+      notices.add(notice(kind.unsubscribed(), RespReply.bulk(name.array()), subscriptions.told(kind)));
+    }
+    if (names.isEmpty()) notices.add(notice(kind.unsubscribed(), RespReply.NIL, subscriptions.told(kind)));
+    session.forgetEmptySubscriptions();
+    return new RespReply.Several(notices);
+  }
+
+  private static RespReply notice(byte[] what, RespReply name, int count) {
+    return new RespReply.Push(List.of(RespReply.bulk(what), name, RespReply.integer(count)));
+  }
+
+  /** Before anything is done: a reply that is too long would be refused afterwards. */
+  private static void requireShort(Session session, long replyBytes) {
+    if (replyBytes > session.frontEnd().config().limits().outputBytesMax()) throw Errors.REPLY_TOO_LARGE;
+  }
+
+  /** Answers, as Redis Cluster does, how many subscriptions of this node it goes to. */
+  private static RespReply publish(Session session, Args args, ChannelKind kind) {
+    LoopChannels channels = session.frontLoop().channels();
+    RespReply receivers = RespReply.integer(channels.publish(new Publication(kind, Bytes.of(args.bytes(1)),
+        new RespReply.Bulk(args.buffer(), args.offset(2), args.length(2))), session.delivery()));
+    if (!channels.isCrowded()) return receivers;
+    ReplyPromise answer = session.later();
+    channels.whenRoom(() -> answer.reply(receivers));
+    return SessionCommand.LATER;
+  }
+}

@@ -1,0 +1,232 @@
+package io.vertikv.resp.session.operation;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.events.KeyspaceEvents;
+import io.vertikv.resp.protocol.RespEncoder;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.reply.ReplyCodec;
+import io.vertikv.resp.reply.ReplyMeter;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.BoundCommand;
+import io.vertikv.resp.session.Errors;
+import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.output.ReplyMemory;
+import io.vertikv.resp.type.KeyHash;
+import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.AccessCounts;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.function.Consumer;
+
+/**
+ * A data command where it runs, and its outcome; for a session of this front end or of one on another node.
+ *
+ * <pre>
+ * outcome: nanos varint | hits varint | misses varint | expired keys varint | reply
+ * </pre>
+ */
+final class CommandRun implements ReplyMeter {
+  private final BoundCommand route;
+  private final Args args;
+  private final ReplyMemory memory;
+  /** Of {@link #memory}, for the reply that is being made. */
+  private long madeBytes;
+  /** Written on the region's loop, read on the session's after the outcome has come. */
+  private RespReply reply;
+  private long replyBytes;
+  private int hits;
+  private int misses;
+  private int expiredKeys;
+  private boolean changed;
+  private long nanos;
+
+  /** @param memory where replies are counted while they are made */
+  CommandRun(BoundCommand route, Args args, ReplyMemory memory) {
+    this.memory = memory;
+    this.route = route;
+    this.args = args;
+  }
+
+  BoundCommand route() { return route; }
+
+  Args args() { return args; }
+
+  void keys(Databases databases, Consumer<byte[]> each) {
+    Args bound = args.boundTo(databases);
+    Keys keys = route.command.keys();
+    keys.each(bound, i -> each.accept(keys.place(bound, i)));
+  }
+
+  /** What says where it runs; false: any region will do. */
+  boolean routingKeys(Databases databases, Consumer<byte[]> each) {
+    if (route.wholeKeyspace) {
+      each.accept(RedisKeys.first());
+      each.accept(RedisKeys.last());
+      return true;
+    }
+    if (route.onSlot) {
+      Args bound = args.boundTo(databases);
+      KeyRange slot = slot(bound.db(), bound);
+      each.accept(slot.start());
+      if (!slot.unbounded()) each.accept(RedisKeys.lastOf(slot));
+      return true;
+    }
+    boolean[] any = new boolean[1];
+    keys(databases, key -> {
+      any[0] = true;
+      each.accept(key);
+    });
+    return any[0];
+  }
+
+  boolean mayNeedOtherKeys() { return !route.command.keys().areAll(args); }
+
+  /**
+   * The keys of the slot that the command is about. Where there is no such slot, anybody says so.
+   *
+   * @param db the stored one
+   */
+  static KeyRange slot(int db, Args args) {
+    String slot = args.text(2);
+    boolean exists = slot.matches("\\d{1,5}") && Integer.parseInt(slot) < KeyHash.SLOTS;
+    return exists ? RedisKeys.slot(db, Integer.parseInt(slot)) : new KeyRange(RedisKeys.first(), new byte[0]);
+  }
+
+  /** It was run by several regions. */
+  void walked(RespReply together, long bytes, long nanos) {
+    reply = together;
+    replyBytes = failed() ? 0 : bytes;
+    changed = route.mode != Mode.READ && !failed();
+    took(nanos);
+  }
+
+  /** @param replyBytesMax what the reply may take; a command whose reply would take more is refused, and leaves nothing */
+  void run(Tx tx, Databases databases, KeyspaceEvents events, long replyBytesMax) {
+    if (route.wholeKeyspace) requireWholeKeyspace(tx);
+    if (route.onSlot) requireSlot(tx, args.boundTo(databases));
+    runShare(tx, databases, events, replyBytesMax);
+  }
+
+  /** For a command on the whole key space: on that part of it which this region has. A command that fails leaves nothing. */
+  void runShare(Tx tx, Databases databases, KeyspaceEvents events, long replyBytesMax) {
+    AccessCounts tally = tx.tally();
+    tally.clear();
+    events.listen(tally, route.mode == Mode.READ);
+    int savepoint = tx.savepoint();
+    try {
+      reply = route.handler.run(tx, args.boundTo(databases).measuredBy(this));
+      replyBytes = RespEncoder.lengthUpTo(reply, replyBytesMax);
+      if (replyBytes > replyBytesMax) throw Errors.tooLong(replyBytesMax);
+    } catch (CommandError error) {
+      tx.rollbackTo(savepoint);
+      reply = RespReply.error(error.text());
+      replyBytes = RespEncoder.lengthUpTo(reply, replyBytesMax);
+    } finally {
+      memory.use(-madeBytes);
+      madeBytes = 0;
+    }
+    // What a script has done before it failed stays.
+    if (failed() && !(route.command.runsScript() && tx.savepoint() != savepoint)) {
+      tx.rollbackTo(savepoint);
+      events.leaveMisses(tx, databases);
+    } else {
+      events.leave(tx, databases);
+    }
+    changed = tx.savepoint() != savepoint;
+    take(tally);
+  }
+
+  @Override
+  public void grows(long bytes) {
+    madeBytes += bytes;
+    memory.use(bytes);
+    if (!memory.hasRoom()) throw memory.refusalOf(madeBytes);
+  }
+
+  /** A key outside of the region sends the operation back. */
+  private static void requireWholeKeyspace(Tx tx) {
+    if (!tx.range().contains(RedisKeys.first())) tx.get(RedisKeys.first());
+    if (!tx.range().contains(RedisKeys.last())) tx.get(RedisKeys.last());
+  }
+
+  private static void requireSlot(Tx tx, Args bound) {
+    KeyRange slot = slot(bound.db(), bound);
+    if (!tx.range().contains(slot.start())) tx.get(slot.start());
+    if (!slot.unbounded() && !tx.range().contains(RedisKeys.lastOf(slot))) tx.get(RedisKeys.lastOf(slot));
+  }
+
+  /** As in Redis, only reading is hit or miss. */
+  private void take(AccessCounts tally) {
+    boolean reads = route.mode == Mode.READ;
+    hits = reads ? tally.hits() : 0;
+    misses = reads ? tally.misses() : 0;
+    expiredKeys = failed() ? 0 : tally.expiredKeys();
+  }
+
+  /** It was not run, and this is what it says. */
+  void says(RespReply told) {
+    reply = told;
+    changed = false;
+  }
+
+  /** What a blocking command answers that has to wait. */
+  boolean foundNothing() {
+    return reply instanceof RespReply.Nil;
+  }
+
+  /** It was refused since other replies fill the memory, here or where it ran. */
+  boolean foundNoRoom() {
+    return reply instanceof RespReply.Failure(String text) && text.equals(Errors.REPLIES_OVERLOAD.text());
+  }
+
+  long nanos() { return nanos; }
+
+  void took(long nanos) { this.nanos = Math.max(0, nanos); }
+
+  RespReply reply() { return reply; }
+
+  /** About as many as it will take; 0: it was not run. */
+  long replyBytes() {
+    return replyBytes;
+  }
+
+  private boolean failed() { return reply instanceof RespReply.Failure; }
+
+  /** The loop of the session learns what has run. */
+  void count(Session session) {
+    session.frontLoop().statistics().looked(hits, misses, expiredKeys);
+    if (changed) session.frontLoop().statistics().changes++;
+    session.frontLoop().executed(session, route, args, nanos, failed() ? reply : null);
+  }
+
+  /** It was not run. */
+  void countFailure(Session session, RespReply failure) {
+    session.frontLoop().executed(session, route, args, 0, failure);
+  }
+
+  void writeTo(ByteWriter out) {
+    OperationCodec.write(route.departure == null ? args : route.departure.forAnotherNode(args), out);
+  }
+
+  void writeOutcome(ByteWriter out) {
+    out.varint(nanos).varint(hits).varint(misses).varint(expiredKeys);
+    ReplyCodec.write(reply, out);
+  }
+
+  void readOutcome(ByteReader in) {
+    nanos = in.varint();
+    hits = (int) in.varint();
+    misses = (int) in.varint();
+    expiredKeys = (int) in.varint();
+    replyBytes = in.remaining();
+    reply = ReplyCodec.read(in);
+    replyBytes -= in.remaining();
+    // The outcome does not say it.
+    changed = route.mode != Mode.READ && !failed();
+  }
+}

@@ -1,0 +1,143 @@
+package io.vertikv.resp.session.operation;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.BoundCommand;
+import io.vertikv.resp.session.Errors;
+import io.vertikv.resp.session.MultiBlock.Queued;
+import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.client.CachedReads;
+import io.vertikv.resp.session.client.SessionTracking;
+import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.route.WalkingOperation;
+import java.util.function.Consumer;
+
+/** One data command on its way to the region and back; at the same time its place in the line of replies. */
+public final class DataOperation extends DataReply implements WalkingOperation {
+  /** What a command under way takes beside its arguments. */
+  public static final int COMMAND_BYTES = 256;
+
+  private final CommandRun run;
+  private final boolean inTransaction;
+  /** Nobody wants what comes of this submission; see {@link PostponedReads}. Read where it runs. */
+  private volatile boolean postponed;
+  private boolean back;
+
+  public DataOperation(Session session, BoundCommand route, Args args) {
+    super(session, route, route.mode == Mode.READ && session.state().mayReadAnyReplica());
+    run = new CommandRun(route, args, session.frontEnd().replyMemory());
+    inTransaction = session.state().transaction() != null;
+  }
+
+  long commandBytes() { return run.args().totalBytes() + COMMAND_BYTES; }
+
+  /** Nobody can tell whether it was run once or twice. */
+  boolean isRepeatable() {
+    return route.mode == Mode.READ && !answered() && !inTransaction && tracked == null && !walks()
+        && !route.command.runsScript() && !session.frontEnd().events().tellsOfMisses();
+  }
+
+  void postpone() {
+    postponed = true;
+    lightens();
+  }
+
+  /** It is postponed, and no region has it any more. */
+  boolean isBack() { return back; }
+
+  void repeat() {
+    postponed = false;
+    back = false;
+    session.frontLoop().submit(this);
+  }
+
+  private void comeBack() {
+    run.says(RespReply.NIL);
+    replies(0);
+    back = true;
+    session.intake().postponed().proceed();
+  }
+
+  @Override
+  public Mode mode() { return route.mode; }
+
+  @Override
+  CachedReads reads(SessionTracking tracking) {
+    return CachedReads.of(new Queued(route, run.args()), tracking);
+  }
+
+  @Override
+  public void keys(Consumer<byte[]> each) { run.keys(session.frontEnd().databases(), each); }
+
+  @Override
+  public void routingKeys(Consumer<byte[]> each) {
+    if (!run.routingKeys(session.frontEnd().databases(), each)) each.accept(RedisKeys.first());
+  }
+
+  @Override
+  public boolean mayNeedOtherKeys() { return run.mayNeedOtherKeys(); }
+
+  @Override
+  public boolean mayCloseRegions() {
+    return (route.settles || route.command.runsScript()) && route.mayCloseRegions(session.frontEnd());
+  }
+
+  @Override
+  public boolean walks() { return KeyspaceWalk.serves(route); }
+
+  @Override
+  public void walk(Runnable over) { KeyspaceWalk.start(session, run, over); }
+
+  @Override
+  public void run(Tx tx) {
+    if (postponed) {
+      run.says(RespReply.NIL);
+      return;
+    }
+    began();
+    run.run(tx, session.frontEnd().databasesFor(tx), session.frontEnd().events(), replyBytesMax());
+    replies(run.replyBytes());
+    ended();
+    run.took(ranNanos());
+  }
+
+  @Override
+  public void writeTo(ByteWriter out) { run.writeTo(OperationCodec.begin(OperationCodec.COMMAND, out)); }
+
+  @Override
+  public byte[] outcome() { return OperationCodec.outcome(run::writeOutcome); }
+
+  @Override
+  void recalled(ByteReader outcome) {
+    run.readOutcome(outcome);
+    replies(run.replyBytes());
+  }
+
+  @Override
+  public void completed() {
+    if (postponed || run.foundNoRoom() && session.intake().postponed().retries(this)) {
+      comeBack();
+      return;
+    }
+    // What has walked over regions was neither run nor recalled.
+    replies(run.replyBytes());
+    run.count(session);
+    answer(run.reply());
+  }
+
+  @Override
+  public void failed(RegionFailure failure) {
+    if (postponed) {
+      comeBack();
+      return;
+    }
+    RespReply reply = RespReply.error(Errors.text(failure));
+    if (mode() == Mode.EXCLUSIVE) session.frontEnd().reloadDatabases(session.frontLoop(), lane());
+    run.countFailure(session, reply);
+    answer(reply);
+  }
+}

@@ -1,0 +1,147 @@
+package io.vertikv.resp.session.operation;
+
+import io.vertikv.resp.session.BoundCommand;
+import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.SessionClock;
+import io.vertikv.resp.session.client.CachedReads;
+import io.vertikv.resp.session.client.SessionTracking;
+import io.vertikv.resp.session.output.PendingReply;
+import io.vertikv.resp.session.output.ReplyMemory;
+import io.vertikv.resp.session.stats.Stage;
+import io.vertikv.resp.session.stats.StageTimes;
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.txn.region.CommitTimes;
+import io.vertikv.txn.region.Origin;
+import io.vertikv.txn.route.remote.PortableOperation;
+
+/**
+ * A reply that waits for an operation on the data, and the times at which that came from {@link Stage} to stage. Only its run
+ * has clock readings of its own; the others are those of the socket read, the batch and the turn. What has run on another node
+ * has no stages here.
+ */
+public abstract class DataReply extends PendingReply implements PortableOperation {
+  private final long receivedNanos;
+  private long parsedNanos;
+  /** Of the last run; written on the region's loop, read on the session's after the outcome has come. */
+  private long beganNanos;
+  private long ranNanos;
+  private CommitTimes gate;
+  private boolean ran;
+  /** Written where it runs, read on the session's loop after the outcome has come. */
+  private long replyBytes;
+  private final boolean anyReplica;
+  private final long staleNanosMax;
+
+  /** @param anyReplica it is a read that the replica of this node may answer */
+  DataReply(Session session, BoundCommand route, boolean anyReplica) {
+    super(session, route);
+    this.anyReplica = anyReplica;
+    this.staleNanosMax = anyReplica ? session.state().staleNanosMax() : 0;
+    receivedNanos = session.delivery().pace().receivedNanos();
+    if (!anyReplica) session.state().leaderAsked();
+  }
+
+  /** Its client caches what he reads. */
+  public final void follow(SessionTracking tracking) {
+    tracked = tracking.follows(reads(tracking), mode() != Mode.READ);
+  }
+
+  /** What he may cache of it. */
+  CachedReads reads(SessionTracking tracking) {
+    return CachedReads.NONE;
+  }
+
+  @Override
+  public final Origin origin() { return new Origin(0, session.id(), this); }
+
+  @Override
+  public boolean isOfClient() { return true; }
+
+  @Override
+  public final void over() {
+    if (!anyReplica) session.state().leaderAnswered();
+    if (route.repliesWithData) session.intake().forecast().was(replyBytes);
+  }
+
+  @Override
+  public final boolean anyReplica() { return anyReplica; }
+
+  @Override
+  public final long staleNanosMax() { return staleNanosMax; }
+
+  @Override
+  public final long laneNumber() { return session.id(); }
+
+  /** It has a reply of that length, until it is run again. */
+  final void replies(long length) {
+    long before = longReplyBytes();
+    replyBytes = length;
+    session.frontEnd().replyMemory().use(longReplyBytes() - before);
+  }
+
+  @Override
+  public final long longReplyBytes() {
+    return replyBytes > ReplyMemory.SHORT_BYTES ? replyBytes : 0;
+  }
+
+  /** How long its reply may be. */
+  final long replyBytesMax() {
+    return session.frontEnd().replyMemory().room(session.frontEnd().config().limits().outputBytesMax());
+  }
+
+  /** Takes over what came of it where it ran. */
+  abstract void recalled(ByteReader outcome);
+
+  @Override
+  public final void recall(byte[] outcome) {
+    ByteReader in = OperationCodec.outcome(outcome);
+    recalled(in);
+    in.expectEnd();
+    ran = false;
+  }
+
+  @Override
+  public final void parsed(long nowNanos) { parsedNanos = nowNanos; }
+
+  /** On the region's loop. */
+  final void began() { beganNanos = session.loop().nanoTime(); }
+
+  /** On the region's loop. */
+  final void ended() {
+    ranNanos = session.loop().nanoTime() - beganNanos;
+    ran = true;
+  }
+
+  /** For others: its times say nothing of this node. */
+  final void waited() {
+    ran = false;
+  }
+
+  /** How long the last run took; 0: never ran. */
+  final long ranNanos() {
+    return ranNanos;
+  }
+
+  @Override
+  public final void released(CommitTimes times) { gate = times; }
+
+  @Override
+  public final void leaves(SessionClock pace, StageTimes times) {
+    if (!ran) return;
+    times.of(Stage.PARSE).record(parsedNanos - receivedNanos);
+    times.of(Stage.QUEUE).record(beganNanos - parsedNanos);
+    times.of(Stage.EXECUTE).record(ranNanos);
+    long endedNanos = beganNanos + ranNanos;
+    pace.replied(receivedNanos, gate == null ? endedNanos : committed(endedNanos, times));
+  }
+
+  private long committed(long endedNanos, StageTimes times) {
+    long proposedNanos = Math.max(endedNanos, gate.proposedNanos());
+    long committedNanos = Math.max(proposedNanos, gate.committedNanos());
+    long loggedNanos = Math.clamp(gate.loggedNanos(), proposedNanos, committedNanos);
+    times.of(Stage.PROPOSE).record(proposedNanos - endedNanos);
+    times.of(Stage.LOG_WRITE).record(loggedNanos - proposedNanos);
+    times.of(Stage.COMMIT_WAIT).record(committedNanos - loggedNanos);
+    return committedNanos;
+  }
+}

@@ -1,0 +1,186 @@
+package io.vertikv.resp.session.operation;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.protocol.RespEncoder;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.BoundCommand;
+import io.vertikv.resp.session.Errors;
+import io.vertikv.resp.session.FrontLoop;
+import io.vertikv.resp.session.MultiBlock;
+import io.vertikv.resp.session.MultiBlock.Queued;
+import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.client.CachedReads;
+import io.vertikv.resp.session.client.SessionTracking;
+import io.vertikv.resp.session.client.WatchedKey;
+import io.vertikv.resp.session.handler.ConnectionHandlers;
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.RegionFailure;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * EXEC: the whole block as one operation. Its data commands run together ({@link BlockRun}). Session commands of the block run
+ * when the operation has completed, in their order, on the session's loop; none of them depends on data, and of all of them
+ * only SELECT matters to the data commands, so it is looked up beforehand which database each command will find selected.
+ */
+public final class ExecOperation extends DataReply {
+  /** Not a reply: EXEC has taken its place in the line of replies. Compared by identity, never sent. */
+  public static final RespReply IN_LINE = new RespReply.Simple("EXEC is under way");
+
+  private final List<Queued> commands;
+  /** Of the commands, those on data. */
+  private final List<Queued> onData;
+  private final List<WatchedKey> watched;
+  private final BlockRun run;
+  private final long bytes;
+  private final RespReply[] outcomes;
+  /** Of session commands: what the replies on data have left. */
+  private long replyBytesLeft;
+  private long sessionReplyBytes;
+
+  public ExecOperation(Session session, BoundCommand route, MultiBlock block, List<WatchedKey> watched) {
+    super(session, route, false);
+    this.watched = watched;
+    bytes = block.bytes();
+    commands = inTheirDatabases(block.commands(), session);
+    onData = commands.stream().filter(queued -> queued.route().handler != null).toList();
+    run = new BlockRun(session.frontEnd(), session.loop(), watched, onData);
+    outcomes = new RespReply[commands.size()];
+    replyBytesLeft = session.frontEnd().config().limits().outputBytesMax();
+  }
+
+  private static List<Queued> inTheirDatabases(List<Queued> commands, Session session) {
+    List<Queued> placed = new ArrayList<>(commands.size());
+    int db = session.db();
+    for (Queued queued : commands) {
+      Args args = queued.args();
+      placed.add(new Queued(queued.route(), args.in(db)));
+      if (queued.route().name.equals("select")) db = ConnectionHandlers.selected(session, args, db);
+    }
+    return placed;
+  }
+
+  private boolean hasSession() { return onData.size() < commands.size(); }
+
+  /** Takes its place in the line and sets out. */
+  public void start() {
+    session.enqueue(this, bytes);
+    if (hasSession()) {
+      session.intake().hold();
+      session.delivery().keepMessagesBehind(this);
+    }
+    if (run.isEmpty()) finish(0);
+    else session.frontLoop().submit(this);
+  }
+
+  @Override
+  public Mode mode() { return run.mode(); }
+
+  @Override
+  CachedReads reads(SessionTracking tracking) { return CachedReads.of(commands, tracking); }
+
+  @Override
+  public boolean mayCloseRegions() {
+    return onData.stream().allMatch(queued -> queued.route().mayCloseRegions(session.frontEnd()));
+  }
+
+  @Override
+  public void keys(Consumer<byte[]> each) { run.keys(each); }
+
+  @Override
+  public void routingKeys(Consumer<byte[]> each) { run.routingKeys(each); }
+
+  @Override
+  public boolean mayNeedOtherKeys() { return run.mayNeedOtherKeys(); }
+
+  @Override
+  public void run(Tx tx) {
+    began();
+    run.run(tx, replyBytesMax());
+    replies(run.replyBytes());
+    ended();
+  }
+
+  @Override
+  public void writeTo(ByteWriter out) {
+    OperationCodec.begin(OperationCodec.BLOCK, out).varint(watched.size());
+    for (WatchedKey key : watched) OperationCodec.write(key, out);
+    out.varint(onData.size());
+    for (CommandRun command : run.commands()) command.writeTo(out);
+  }
+
+  @Override
+  public byte[] outcome() { return OperationCodec.outcome(run::writeOutcome); }
+
+  @Override
+  void recalled(ByteReader outcome) {
+    run.readOutcome(outcome);
+    replies(run.replyBytes());
+  }
+
+  @Override
+  public void completed() {
+    if (run.touched()) {
+      end(RespReply.NIL_ARRAY);
+      return;
+    }
+    int at = 0;
+    for (CommandRun command : run.commands()) {
+      command.count(session);
+      while (commands.get(at).route().handler == null) at++;
+      outcomes[at++] = command.reply();
+      if (hasSession()) replyBytesLeft = BlockRun.left(replyBytesLeft, lengthOf(command.reply()));
+    }
+    finish(0);
+  }
+
+  /** Runs the session commands from here on, waiting for those that answer later. */
+  private void finish(int from) {
+    for (int i = from; i < outcomes.length; i++) {
+      if (outcomes[i] != null) continue;
+      Queued queued = commands.get(i);
+      outcomes[i] = fitting(session.runInExec(queued.route(), queued.args()));
+      if (outcomes[i] == SessionCommand.LATER) {
+        int at = i;
+        session.takeAnswer().then(reply -> {
+          outcomes[at] = fitting(reply);
+          finish(at + 1);
+        });
+        return;
+      }
+    }
+    replies(run.replyBytes() + sessionReplyBytes);
+    end(RespReply.array(Arrays.asList(outcomes)));
+  }
+
+  /** Session commands with long replies have done nothing else. */
+  private RespReply fitting(RespReply reply) {
+    long length = lengthOf(reply);
+    if (length > replyBytesLeft) return RespReply.error(Errors.REPLY_TOO_LARGE.text());
+    replyBytesLeft = BlockRun.left(replyBytesLeft, length);
+    sessionReplyBytes += length;
+    return reply;
+  }
+
+  private long lengthOf(RespReply reply) { return RespEncoder.lengthUpTo(reply, replyBytesLeft); }
+
+  @Override
+  public void failed(RegionFailure failure) {
+    RespReply reply = RespReply.error(Errors.text(failure));
+    if (mode() == Mode.EXCLUSIVE) session.frontEnd().reloadDatabases(session.frontLoop(), lane());
+    session.frontLoop().statistics().error(((RespReply.Failure) reply).text());
+    end(reply);
+  }
+
+  private void end(RespReply reply) {
+    FrontLoop frontLoop = session.frontLoop();
+    if (frontLoop.frontEnd().clients().isMonitored()) frontLoop.monitors().ranBlock(session, route);
+    answer(reply);
+    if (hasSession()) session.intake().release();
+  }
+}

@@ -1,0 +1,126 @@
+package io.vertikv.resp.session.operation;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.BoundCommand;
+import io.vertikv.resp.session.Errors;
+import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.output.ReplyMemory;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.region.RegionFailure;
+import java.util.Arrays;
+
+/**
+ * A command on the whole key space when that is several regions: each runs the command on what it has, one after the other
+ * in the order of their keys, and a {@link Shares} makes one reply of theirs. Where a region ends is what it says itself when it
+ * runs, so that splits meanwhile neither hide keys nor show them twice. It is no snapshot of all regions. But it stays with the stored database that
+ * it has found in the first one: databases that are swapped meanwhile are not mixed.
+ */
+final class KeyspaceWalk {
+  private final Session session;
+  private final CommandRun command;
+  private final Args args;
+  /** The database of {@link #args} is stored under that name by these settings; null: it is the number that the client said. */
+  private final SharedSettings settings;
+  private final Shares shares;
+  private final Runnable over;
+  private long nanos;
+  /** Of the names that were gathered so far; counted among the node's replies. */
+  private long bytes;
+  private boolean someDone;
+
+  private KeyspaceWalk(Session session, CommandRun command, Args args, SharedSettings settings, Shares shares,
+      Runnable over) {
+    this.session = session;
+    this.command = command;
+    this.args = args;
+    this.settings = settings;
+    this.shares = shares;
+    this.over = over;
+  }
+
+  /** True when the command can be done by regions on their own. */
+  static boolean serves(BoundCommand route) {
+    return Shares.serves(route);
+  }
+
+  /** @param over told once, never within this call: the command has its reply */
+  static void start(Session session, CommandRun command, Runnable over) {
+    SharedSettings settings = session.frontEnd().settings();
+    int db = session.frontEnd().databasesOf(settings).stored(command.args().db());
+    // An older program would not understand it.
+    boolean asStored = session.frontEnd().settles();
+    Args args = asStored ? command.args().in(db) : command.args();
+    Shares shares;
+    try {
+      shares = Shares.of(command.route(), args, db, session.frontLoop().regions());
+    } catch (CommandError error) {
+      command.walked(RespReply.error(error.text()), 0, 0);
+      session.loop().execute(over);
+      return;
+    }
+    new KeyspaceWalk(session, command, args, asStored ? settings : null, shares, over).ask(shares.first(), args);
+  }
+
+  private void ask(byte[] from, Args asked) {
+    ShareRun run = new ShareRun(from, database(),
+        new CommandRun(command.route(), asked, session.frontEnd().replyMemory()));
+    session.frontLoop().submit(new ShareOperation(session, run, () -> done(run), this::failed));
+  }
+
+  private long database() {
+    if (settings == null) return ShareRun.AS_SAID;
+    return someDone ? ShareRun.AS_STORED : settings.number() + 1;
+  }
+
+  private void done(ShareRun run) {
+    someDone = true;
+    nanos += run.command().nanos();
+    RespReply reply = run.command().reply();
+    if (reply instanceof RespReply.Failure) {
+      // Where only its own names are in the way, it is of no use to ask again.
+      boolean alone = bytes > 0 && session.frontEnd().replyMemory().bytes() == bytes;
+      end(alone && run.command().foundNoRoom() ? RespReply.error(Errors.REPLY_EXCEEDS_MEMORY.text()) : reply);
+      return;
+    }
+    if (reply instanceof RespReply.Array && !hasRoomFor(run.command().replyBytes())) return;
+    Shares.Next next = shares.take(reply, run.end());
+    if (next.reply() != null) end(next.reply());
+    else ask(next.from(), next.args() == null ? args : next.args());
+  }
+
+  /** False: the walk has ended with a refusal. */
+  private boolean hasRoomFor(long share) {
+    ReplyMemory memory = session.frontEnd().replyMemory();
+    bytes += share;
+    memory.use(share);
+    if (bytes <= ReplyMemory.SHORT_BYTES || memory.hasRoom()) return true;
+    end(RespReply.error(memory.refusalOf(bytes).text()));
+    return false;
+  }
+
+  private void failed(RegionFailure failure) {
+    if (failure instanceof RegionFailure.OtherSettings(SharedSettings current)) {
+      session.frontEnd().learn(current);
+      session.frontEnd().replyMemory().use(-bytes);
+      start(session, command, over);
+      return;
+    }
+    boolean half = someDone && command.route().mayWrite();
+    end(RespReply.error(Errors.text(half
+        ? new RegionFailure.Unknown("It was done in some regions before it failed: " + failure)
+        : failure)));
+  }
+
+  private void end(RespReply reply) {
+    session.frontEnd().replyMemory().use(-bytes);
+    command.walked(reply, bytes, nanos);
+    over.run();
+  }
+
+  /** True when the key is not before the end; an empty end is behind all keys. */
+  static boolean reaches(byte[] key, byte[] end) {
+    return key.length == 0 || end.length > 0 && Arrays.compareUnsigned(key, end) >= 0;
+  }
+}

@@ -1,0 +1,87 @@
+package io.vertikv.resp.session.operation;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.generic.KeyspaceCommands.Scan;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.type.KeyScan;
+import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.store.bytes.KeyRange;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A page of SCAN: goes on from region to region until COUNT keys are on it, so that few keys in many regions, or many regions
+ * without any, are walked with few questions.
+ *
+ * <p>The cursor for the next page is the place of the last region's end. Where a region ends within a place, that cursor would
+ * lead back to the beginning of it and show keys twice, so the next region finishes the place first, whatever COUNT says.
+ */
+final class ScanPage extends Shares {
+  /** One after the other; the connection waits for them. */
+  static final int REGIONS_MAX = 256;
+  private static final int REPLY_BYTES_ENOUGH = 1 << 20;
+
+  private final Args args;
+  private final Scan scan;
+  private final KeyRange database;
+  private final byte[] first;
+  private final boolean beyond;
+  private final List<RespReply> shown = new ArrayList<>();
+  private int regions;
+  private long bytes;
+
+  /** @param db the stored one */
+  ScanPage(Args args, int db) {
+    this.args = args;
+    this.scan = Scan.of(args);
+    this.database = RedisKeys.database(db);
+    this.beyond = !KeyScan.isPlace(scan.cursor());
+    this.first = beyond || scan.cursor() == 0 ? database.start() : KeyScan.startOf(db, scan.cursor());
+  }
+
+  @Override
+  byte[] first() { return first; }
+
+  @Override
+  Next take(RespReply share, byte[] end) {
+    regions++;
+    List<RespReply> page = ((RespReply.Array) share).items();
+    for (RespReply name : ((RespReply.Array) page.getLast()).items()) {
+      shown.add(name);
+      bytes += ((RespReply.Bulk) name).length();
+    }
+    RespReply.Bulk cursor = (RespReply.Bulk) page.getFirst();
+    boolean regionEnded = cursor.length() == 1 && cursor.array()[cursor.offset()] == '0';
+    if (!regionEnded || beyond || KeyspaceWalk.reaches(end, database.end())) return page(cursor);
+    long place = KeyScan.placeOf(end);
+    long more = more();
+    // Cursor 0 would say that this was all.
+    if (more == 0 && KeyScan.beginsPlace(end) && place > 0) return page(RespReply.bulk(Long.toString(place)));
+    return new Next(null, end, from(place, Math.max(1, more)));
+  }
+
+  /**
+   * How many keys the next region may look at. Of those that a filter keeps off the page nobody knows how many they were. So each
+   * region may look at less than the one before: 2/2, 2/3, 2/4 of COUNT and so on, which is some eleven times COUNT for all.
+   */
+  private long more() {
+    if (regions >= REGIONS_MAX || bytes > REPLY_BYTES_ENOUGH) return 0;
+    long left = Math.max(0, scan.count() - shown.size());
+    return scan.filtered() ? Math.min(left, Math.ceilDiv(2 * scan.count(), regions + 1)) : left;
+  }
+
+  private Next page(RespReply cursor) { return Next.end(RespReply.array(cursor, RespReply.array(shown))); }
+
+  /** The same command from there on; the last COUNT is the one that holds. */
+  private Args from(long place, long count) {
+    byte[][] all = new byte[args.count() + 2][];
+    for (int i = 0; i < args.count(); i++) all[i] = args.bytes(i);
+    all[1] = ascii(Long.toString(place));
+    all[args.count()] = ascii("COUNT");
+    all[args.count() + 1] = ascii(Long.toString(count));
+    return Args.of(args.db(), all);
+  }
+
+  private static byte[] ascii(String text) { return text.getBytes(StandardCharsets.US_ASCII); }
+}

@@ -1,0 +1,141 @@
+package io.vertikv.resp.session.operation;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.reply.JoinedItems;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.BoundCommand;
+import io.vertikv.resp.session.RegionFacts;
+import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.store.bytes.KeyRange;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+
+/** What becomes of the regions' shares of one command on the whole key space, or on a slot that is cut. */
+abstract class Shares {
+  private static final Set<String> SERVED = Set.of("cluster|countkeysinslot", "cluster|getkeysinslot", "dbsize",
+      "flushall", "flushdb", "keys", "randomkey", "scan");
+  /** Before all keys that anybody stores. */
+  private static final byte[] LEAST = {0};
+
+  /** The reply, or where to go on; with which arguments, null: those of the command. */
+  record Next(RespReply reply, byte[] from, Args args) {
+    static Next end(RespReply reply) { return new Next(reply, null, null); }
+
+    static Next from(byte[] key) { return new Next(null, key, null); }
+  }
+
+  static boolean serves(BoundCommand route) { return SERVED.contains(route.name); }
+
+  /** @param db the stored one */
+  static Shares of(BoundCommand route, Args args, int db, RegionFacts regions) {
+    return switch (route.name) {
+      case "cluster|countkeysinslot" -> new Sum(CommandRun.slot(db, args));
+      case "cluster|getkeysinslot" -> new Some(CommandRun.slot(db, args), args);
+      case "dbsize" -> new Sum(new KeyRange(LEAST, new byte[0]));
+      case "flushall", "flushdb" -> new All();
+      case "keys" -> new Names(RedisKeys.database(db));
+      case "randomkey" -> new Any(RedisKeys.database(db), regions);
+      case "scan" -> new ScanPage(args, db);
+      default -> throw new IllegalArgumentException(route.name + " is not done by regions on their own");
+    };
+  }
+
+  /** A key of the first region to ask. */
+  abstract byte[] first();
+
+  /** @param end of the region that it comes from; empty: nothing is behind it */
+  abstract Next take(RespReply share, byte[] end);
+
+  /** Regions count what they have written, and a part that splits off begins at zero: only the sum means something. */
+  private static final class Sum extends Shares {
+    private final KeyRange range;
+    private long sum;
+
+    Sum(KeyRange range) { this.range = range; }
+
+    @Override
+    byte[] first() { return range.start(); }
+
+    @Override
+    Next take(RespReply share, byte[] end) {
+      sum += ((RespReply.Int) share).value();
+      return KeyspaceWalk.reaches(end, range.end()) ? Next.end(RespReply.integer(Math.max(0, sum))) : Next.from(end);
+    }
+  }
+
+  /** Each region is asked for as many names as are still missing. */
+  private static final class Some extends Shares {
+    private final KeyRange slot;
+    private final Args args;
+    private final List<RespReply> names = new ArrayList<>();
+
+    Some(KeyRange slot, Args args) {
+      this.slot = slot;
+      this.args = args;
+    }
+
+    @Override
+    byte[] first() { return slot.start(); }
+
+    @Override
+    Next take(RespReply share, byte[] end) {
+      names.addAll(((RespReply.Array) share).items());
+      long missing = args.integer(3) - names.size();
+      if (missing <= 0 || KeyspaceWalk.reaches(end, slot.end())) return Next.end(RespReply.array(names));
+      byte[] most = Long.toString(missing).getBytes(StandardCharsets.US_ASCII);
+      return new Next(null, end, Args.of(args.db(), args.bytes(0), args.bytes(1), args.bytes(2), most));
+    }
+  }
+
+  private static final class All extends Shares {
+    @Override
+    byte[] first() { return LEAST; }
+
+    @Override
+    Next take(RespReply share, byte[] end) { return end.length == 0 ? Next.end(share) : Next.from(end); }
+  }
+
+  private static final class Names extends Shares {
+    private final KeyRange database;
+    private final JoinedItems names = new JoinedItems();
+
+    Names(KeyRange database) { this.database = database; }
+
+    @Override
+    byte[] first() { return database.start(); }
+
+    @Override
+    Next take(RespReply share, byte[] end) {
+      names.join(((RespReply.Array) share).items());
+      return KeyspaceWalk.reaches(end, database.end()) ? Next.end(RespReply.array(names)) : Next.from(end);
+    }
+  }
+
+  /** The first region that has a living key names one; which region is asked first is drawn. */
+  private static final class Any extends Shares {
+    private final KeyRange database;
+    private final byte[] first;
+    private boolean wrapped;
+
+    Any(KeyRange database, RegionFacts regions) {
+      this.database = database;
+      this.first = regions.startOfAny(database);
+    }
+
+    @Override
+    byte[] first() { return first; }
+
+    @Override
+    Next take(RespReply share, byte[] end) {
+      if (!(share instanceof RespReply.Nil)) return Next.end(share);
+      if (wrapped && KeyspaceWalk.reaches(end, first)) return Next.end(share);
+      if (!KeyspaceWalk.reaches(end, database.end())) return Next.from(end);
+      if (wrapped || Arrays.equals(first, database.start())) return Next.end(share);
+      wrapped = true;
+      return Next.from(database.start());
+    }
+  }
+}

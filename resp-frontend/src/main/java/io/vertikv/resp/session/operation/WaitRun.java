@@ -1,0 +1,79 @@
+package io.vertikv.resp.session.operation;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.events.KeyspaceEvents;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.type.KeyEntry;
+import io.vertikv.resp.type.ValueType;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.wait.Waiter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A blocking command at the leader where it waits. It is run when one of the keys that it wants has a value of the right type, and else waits on: a key
+ * that has become something else is as good as none (blocked.c, handleClientsBlockedOnKey).
+ *
+ * <p>Where its keys lie in several regions, it only says that one key has a value, and the command is run from the front end.
+ */
+final class WaitRun {
+  static final int WHOLE = 0;
+
+  private final CommandRun run;
+  /** {@link #WHOLE}: the command; else the position of the key that it tells of. */
+  private final int only;
+  private final long waitedNanos;
+  private final Waiter place;
+  /** It was never run: then a key of another type is an error. */
+  private boolean fresh;
+
+  /** @param waitedNanos 0: it comes straight from the client */
+  WaitRun(CommandRun run, int only, long waitedNanos) {
+    this.run = run;
+    this.only = only;
+    this.waitedNanos = waitedNanos;
+    this.fresh = waitedNanos == 0;
+    this.place = new Waiter(run.route().command.waits().type().code(), waitedNanos);
+  }
+
+  CommandRun command() { return run; }
+
+  Waiter place() { return place; }
+
+  /** Those that say where it waits. */
+  void keys(Databases databases, Consumer<byte[]> each) {
+    if (only == WHOLE) run.keys(databases, each);
+    else each.accept(run.args().boundTo(databases).key(only).header());
+  }
+
+  void run(Tx tx, Databases databases, KeyspaceEvents events, long replyBytesMax) {
+    Args bound = run.args().boundTo(databases);
+    Keys wanted = only == WHOLE ? run.route().command.waits().keys() : Keys.at(only);
+    if (fresh || only == WHOLE && isThere(tx, bound, wanted)) run.run(tx, databases, events, replyBytesMax);
+    else run.says(only != WHOLE && isThere(tx, bound, wanted) ? RespReply.OK : RespReply.NIL_ARRAY);
+    if (!run.foundNothing()) return;
+    fresh = false;
+    List<byte[]> keys = new ArrayList<>();
+    wanted.each(bound, i -> keys.add(bound.key(i).header()));
+    tx.await(place, keys);
+  }
+
+  private boolean isThere(Tx tx, Args bound, Keys wanted) {
+    ValueType type = run.route().command.waits().type();
+    boolean[] any = new boolean[1];
+    wanted.each(bound, i -> {
+      KeyEntry entry = KeyEntry.of(tx, bound.key(i));
+      any[0] |= entry.exists() && entry.header().type() == type;
+    });
+    return any[0];
+  }
+
+  void writeTo(ByteWriter out) {
+    OperationCodec.begin(OperationCodec.WAIT, out).varint(waitedNanos).varint(only);
+    run.writeTo(out);
+  }
+}

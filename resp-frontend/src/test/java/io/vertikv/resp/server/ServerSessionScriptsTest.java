@@ -1,0 +1,47 @@
+package io.vertikv.resp.server;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.vertikv.resp.eval.Scripts;
+import io.vertikv.resp.script.ScriptTest;
+import io.vertikv.resp.script.TcpTarget;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** All session scripts over a socket: with an eager region, with moody ones, and on a real Redis. */
+class ServerSessionScriptsTest {
+  private static final long EAGER = 0;
+
+  static Stream<Path> scripts() throws IOException { return ScriptTest.scripts(); }
+
+  @ParameterizedTest
+  @MethodSource("scripts")
+  void aSessionGoesAsWritten(Path script) throws IOException { run(script, EAGER); }
+
+  @ParameterizedTest
+  @MethodSource("scripts")
+  void outcomesThatComeLateAndRunsThatAreRepeatedChangeNoSession(Path script) throws IOException {
+    for (long seed = 1; seed <= 2; seed++) run(script, seed);
+  }
+
+  private static void run(Path script, long seed) throws IOException {
+    if (script.getFileName().toString().matches("(eval|script).*"))
+      assumeTrue(Scripts.missing().isEmpty(), Scripts.missing());
+    try (TestServer server = TestServer.start(seed); TcpTarget target = new TcpTarget("127.0.0.1", server.port())) {
+      ScriptTest.check(script, target, "our server with seed " + seed);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("scripts")
+  @EnabledIfSystemProperty(named = "redis", matches = ".+:\\d+")
+  void aSessionGoesTheSameWayOnRedis(Path script) throws IOException {
+    try (TcpTarget real = ScriptTest.realRedis()) {
+      ScriptTest.check(script, real, "the server at " + System.getProperty("redis"));
+    }
+  }
+}

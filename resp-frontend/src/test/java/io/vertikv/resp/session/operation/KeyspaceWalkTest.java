@@ -1,0 +1,596 @@
+package io.vertikv.resp.session.operation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.vertikv.resp.admin.AdminCommands;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandTable;
+import io.vertikv.resp.command.ConnectionCommands;
+import io.vertikv.resp.command.DataCommands;
+import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.command.ServerCommands;
+import io.vertikv.resp.command.TransactionCommands;
+import io.vertikv.resp.server.TestFacts;
+import io.vertikv.resp.server.Wire;
+import io.vertikv.resp.session.Connection;
+import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.session.FrontLoop;
+import io.vertikv.resp.session.RegionFacts;
+import io.vertikv.resp.session.RespConfig;
+import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.SplitKeyspace;
+import io.vertikv.resp.session.SwapMigration;
+import io.vertikv.resp.session.TickingLoop;
+import io.vertikv.resp.type.KeyHash;
+import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.RedisUnits;
+import io.vertikv.resp.type.raw.RawKeys;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
+import io.vertikv.store.version.NodeVersion;
+import io.vertikv.txn.coordinate.Coordinator;
+import io.vertikv.txn.coordinate.ReadTimestamps;
+import io.vertikv.txn.coordinate.TransactionCounters;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.route.cache.RouteCache;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Commands on the whole key space while that is several regions, and becomes more. */
+class KeyspaceWalkTest {
+  private final TickingLoop loop = new TickingLoop();
+  private boolean settles;
+  private final FrontEnd frontEnd = frontEnd();
+  private final SplitKeyspace regions = new SplitKeyspace(new SessionOperationReader(frontEnd, loop));
+  private final FrontLoop frontLoop = new FrontLoop(frontEnd, loop, regions,
+      new RegionFacts(regions.routes(), new Random(5)));
+  private final StringBuilder replies = new StringBuilder();
+  private final Session session;
+
+  KeyspaceWalkTest() {
+    frontEnd.lookAt(regions.routes());
+    frontLoop.start();
+    session = frontLoop.open(new Sink());
+  }
+
+  private FrontEnd frontEnd() {
+    Databases databases = new Databases(16, () -> settles);
+    List<CommandSpec> commands = new ArrayList<>(ConnectionCommands.TABLE);
+    commands.addAll(TransactionCommands.TABLE);
+    commands.addAll(DataCommands.TABLE);
+    commands.addAll(ServerCommands.table(databases));
+    return new FrontEnd(RespConfig.defaults(), new CommandTable(commands),
+        Map.copyOf(AdminCommands.all(new TestFacts(new CompletableFuture<>()))), databases);
+  }
+
+  private final class Sink implements Connection {
+    @Override
+    public ByteBuf buffer() { return Unpooled.buffer(); }
+
+    @Override
+    public void send(ByteBuf bytes) { replies.append(bytes.toString(StandardCharsets.UTF_8)); }
+
+    @Override
+    public void flush() {}
+
+    @Override
+    public void reading(boolean wanted) {}
+
+    @Override
+    public long unsentBytes() { return 0; }
+
+    @Override
+    public void closeAfterSending() {}
+
+    @Override
+    public void close() {}
+
+    @Override
+    public String peerAddress() { return "peer"; }
+
+    @Override
+    public String localAddress() { return "local"; }
+  }
+
+  private String ask(String... commands) {
+    replies.setLength(0);
+    for (String command : commands) {
+      session.received(Unpooled.wrappedBuffer(Wire.encoded(command.split(" "))));
+    }
+    loop.runAll();
+    return replies.toString();
+  }
+
+  private void set(String... names) {
+    for (String name : names) assertEquals("+OK\r\n", ask("SET " + name + " v"));
+  }
+
+  private static byte[] header(String name) { return RedisKeys.header(0, name.getBytes(StandardCharsets.UTF_8)); }
+
+  /** The lines of a reply that are no lengths. */
+  private static List<String> bulks(String reply) {
+    return Arrays.stream(reply.split("\r\n")).filter(line -> !line.startsWith("$") && !line.startsWith("*")).toList();
+  }
+
+  @Test
+  void everyRegionCountsWhatItHas() {
+    set("a", "b", "c", "d", "e");
+    regions.split(header("c"));
+    regions.split(header("e"));
+    assertEquals(":5\r\n", ask("DBSIZE"));
+    assertEquals(":1\r\n:1\r\n", ask("DEL a", "DEL e"));
+    set("f");
+    assertEquals(":4\r\n", ask("DBSIZE"));
+    assertEquals(":0\r\n", ask("SELECT 1", "DBSIZE").substring(5));
+  }
+
+  @Test
+  void infoAddsUpWhatTheRegionsHave() {
+    set("a", "b", "c", "d", "e");
+    regions.split(header("c"));
+    regions.split(header("e"));
+    ask("DEL a", "EXPIRE b 100");
+    assertTrue(ask("INFO keyspace").contains("db0:keys=4,expires=1,avg_ttl=100000\r\n"));
+  }
+
+  @Test
+  void keysOfAllRegionsAreNamed() {
+    set("a1", "b1", "c2", "d1");
+    regions.split(header("b1"));
+    regions.split(header("d1"));
+    assertEquals(Set.of("a1", "b1", "d1"), new HashSet<>(bulks(ask("KEYS *1"))));
+    assertTrue(List.of("a1", "b1", "c2", "d1").containsAll(bulks(ask("RANDOMKEY"))));
+    ask("DEL a1", "DEL b1", "DEL c2");
+    for (int i = 0; i < 20; i++) assertEquals("$2\r\nd1\r\n", ask("RANDOMKEY"));
+    ask("DEL d1");
+    assertEquals("$-1\r\n", ask("RANDOMKEY"));
+  }
+
+  @Test
+  void aSlotThatIsCutIsCountedAndNamedWhole() {
+    set("{t}1", "{t}2", "{t}3", "{t}4", "other");
+    String slot = Integer.toString(KeyHash.slot("{t}1".getBytes(StandardCharsets.UTF_8)));
+    regions.split(header("{t}2"));
+    regions.split(header("{t}4"));
+    assertEquals(":4\r\n", ask("CLUSTER COUNTKEYSINSLOT " + slot));
+    assertEquals(Set.of("{t}1", "{t}2", "{t}3", "{t}4"),
+        new HashSet<>(bulks(ask("CLUSTER GETKEYSINSLOT " + slot + " 9"))));
+    assertEquals(3, bulks(ask("CLUSTER GETKEYSINSLOT " + slot + " 3")).size());
+    assertEquals("*0\r\n", ask("CLUSTER GETKEYSINSLOT " + slot + " 0"));
+    assertEquals("-ERR Invalid slot\r\n", ask("CLUSTER COUNTKEYSINSLOT 16384"));
+    assertEquals("-ERR value is not an integer or out of range\r\n", ask("CLUSTER GETKEYSINSLOT " + slot + " x"));
+  }
+
+  @Test
+  void allRegionsAreFlushed() {
+    set("a", "b", "c");
+    ask("SELECT 1", "SET other v", "SELECT 0");
+    regions.split(header("b"));
+    assertEquals("+OK\r\n:0\r\n*0\r\n", ask("FLUSHDB", "DBSIZE", "KEYS *"));
+    assertEquals("+OK\r\n:1\r\n", ask("SELECT 1", "DBSIZE"));
+    assertEquals("+OK\r\n:0\r\n", ask("FLUSHALL", "DBSIZE"));
+    assertEquals("-ERR syntax error\r\n", ask("FLUSHALL NOW"));
+  }
+
+  @Test
+  void whatFollowsOnTheConnectionWaitsForTheWalk() {
+    set("a", "b");
+    regions.split(header("b"));
+    assertEquals("+OK\r\n+OK\r\n+OK\r\n:2\r\n", ask("FLUSHALL", "SET a 1", "SET b 2", "DBSIZE"));
+  }
+
+  @Test
+  void aFlushThatFailsHalfwayDoesNotSayThatNothingWasDone() {
+    set("a", "b");
+    regions.split(header("b"));
+    regions.failAfter(1, new RegionFailure.Unavailable("gone"));
+    assertTrue(ask("FLUSHALL").startsWith("-UNKNOWN "));
+    regions.failAfter(1, new RegionFailure.Unavailable("gone"));
+    assertTrue(ask("DBSIZE").startsWith("-TRYAGAIN "));
+  }
+
+  @Test
+  void aSplitThatNobodyHasHeardOfIsHeardOfByTheWay() {
+    set("a", "b", "c");
+    regions.splitSecretly(header("b"));
+    assertEquals(":3\r\n", ask("DBSIZE"));
+    assertEquals(3, bulks(ask("KEYS *")).size());
+  }
+
+  @Test
+  void blocksAndWatchesOverSeveralRegionsAreRefusedWhereNobodyRunsThem() {
+    set("a", "b");
+    regions.split(RedisKeys.databaseFrom(0, 8000, 0).start());
+    assertTrue(ask("MULTI", "DBSIZE", "EXEC").contains("-CROSSREGION"));
+    assertTrue(ask("MULTI", "SET a 1", "SET b 1", "EXEC").contains("-CROSSREGION"));
+    assertTrue(ask("MGET a b").startsWith("-CROSSREGION"));
+    assertTrue(ask("SWAPDB 0 1").startsWith("-CROSSREGION"));
+    assertEquals("+OK\r\n+QUEUED\r\n+QUEUED\r\n*2\r\n+OK\r\n$1\r\n1\r\n", ask("MULTI", "SET a 1", "GET a", "EXEC"));
+    assertTrue(ask("OBJECT HELP").startsWith("*"));
+    assertTrue(ask("WATCH a b").startsWith("-CROSSREGION"));
+    assertEquals("+OK\r\n", ask("WATCH a"));
+  }
+
+  private void coordinate() { coordinate(ClusterVersion.newest()); }
+
+  private void coordinate(ClusterVersion version) {
+    settles = version.supports(Feature.SETTINGS);
+    regions.runWide(new Coordinator(new Coordinator.Environment(loop, regions, regions.routes(), RedisUnits.INSTANCE,
+        told -> told.accept(1), new ReadTimestamps(), version), new Random(3), 5_000_000_000L,
+        new TransactionCounters()));
+  }
+
+  @Test
+  void aBlockGoesThroughAllRegionsAndSeesItsOwnWrites() {
+    coordinate();
+    set("a1", "b1", "c2", "d1");
+    ask("HSET e1 f v", "PEXPIREAT a1 1");
+    regions.split(header("b1"));
+    regions.split(header("d1"));
+    regions.splitSecretly(RedisKeys.databaseFrom(0, 16_000, 0).start());
+    String reply = ask("MULTI", "SET f1 v", "DEL b1", "KEYS *1", "DBSIZE", "EXEC");
+    List<String> answers = bulks(reply.substring(reply.indexOf('*')));
+    assertEquals(List.of("+OK", ":1"), answers.subList(0, 2));
+    assertEquals(Set.of("d1", "e1", "f1"), new HashSet<>(answers.subList(2, 5)));
+    assertEquals(List.of(":4"), answers.subList(5, 6));
+    assertEquals(Set.of("c2", "d1", "e1", "f1"), new HashSet<>(bulks(ask("KEYS *"))));
+    assertTrue(ask("MULTI", "SCAN 0 TYPE hash", "RANDOMKEY", "EXEC").contains("$1\r\n0\r\n*1\r\n$2\r\ne1\r\n$2\r\n"));
+  }
+
+  @Test
+  void aBlockFlushesAllRegionsAndGoesOn() {
+    coordinate();
+    set("a", "b", "c", "d");
+    ask("SELECT 1", "SET other v", "SELECT 0");
+    regions.split(header("b"));
+    regions.split(header("d"));
+    assertTrue(ask("MULTI", "SET a 1", "FLUSHDB", "SETNX b 2", "KEYS *", "DBSIZE", "EXEC")
+        .endsWith("*5\r\n+OK\r\n+OK\r\n:1\r\n*1\r\n$1\r\nb\r\n:1\r\n"));
+    assertEquals("*1\r\n$1\r\nb\r\n:1\r\n", ask("KEYS *", "DBSIZE"));
+    assertEquals("+OK\r\n:1\r\n+OK\r\n", ask("SELECT 1", "DBSIZE", "SELECT 0"));
+    assertTrue(ask("MULTI", "FLUSHALL", "EXEC").endsWith("*1\r\n+OK\r\n"));
+    assertEquals("+OK\r\n:0\r\n+OK\r\n", ask("SELECT 1", "DBSIZE", "SELECT 0"));
+  }
+
+  @Test
+  void blocksFlushNothingInAClusterWithOlderPrograms() {
+    coordinate(ClusterVersion.unheard(new NodeVersion("", Feature.NEWEST)));
+    set("a", "b");
+    regions.split(header("b"));
+    assertTrue(ask("MULTI", "SET a 1", "FLUSHALL", "EXEC").contains("-CROSSREGION"));
+    assertTrue(ask("SWAPDB 0 1").startsWith("-CROSSREGION"));
+    assertEquals("$1\r\nv\r\n:2\r\n", ask("GET a", "DBSIZE"));
+  }
+
+  /** What follows would wait for it; here nobody sees to that. */
+  private void swap(int first, int second) {
+    assertEquals("+OK\r\n", ask("SWAPDB " + first + " " + second));
+  }
+
+  private void twoDatabases() {
+    coordinate();
+    set("a", "b", "c", "d");
+    assertEquals("+OK\r\n+OK\r\n+OK\r\n+OK\r\n", ask("SELECT 1", "SET a one", "SET e one", "SELECT 0"));
+  }
+
+  @Test
+  void databasesAreSwappedInAllRegions() {
+    twoDatabases();
+    regions.split(header("b"));
+    regions.split(header("d"));
+    regions.split(RedisKeys.database(1).start());
+    regions.split(RedisKeys.slot(1, 9_000).start());
+    swap(0, 1);
+    assertEquals("$3\r\none\r\n$-1\r\n:2\r\n", ask("GET a", "GET b", "DBSIZE"));
+    assertEquals(Set.of("a", "e"), new HashSet<>(bulks(ask("KEYS *"))));
+    assertEquals(Set.of("0", "a", "e"), new HashSet<>(bulks(ask("SCAN 0"))));
+    assertEquals("*2\r\n$3\r\none\r\n$3\r\none\r\n", ask("MGET a e"));
+    assertTrue(ask("INFO keyspace").contains("db0:keys=2,expires=0,avg_ttl=0\r\ndb1:keys=4,expires=0,avg_ttl=0\r\n"));
+    regions.split(header("c"));
+    assertEquals("+OK\r\n:4\r\n:1\r\n", ask("SELECT 1", "DBSIZE", "MOVE b 0"));
+    assertEquals("+OK\r\n:3\r\n", ask("SELECT 0", "DBSIZE"));
+    assertEquals("+OK\r\n:0\r\n+OK\r\n:3\r\n+OK\r\n", ask("FLUSHDB", "DBSIZE", "SELECT 1", "DBSIZE", "SELECT 0"));
+    swap(1, 0);
+    assertEquals(":3\r\n", ask("DBSIZE"));
+  }
+
+  @Test
+  void aBlockFindsTheDatabasesThatItHasSwapped() {
+    twoDatabases();
+    regions.split(header("b"));
+    regions.split(RedisKeys.database(1).start());
+    assertTrue(ask("MULTI", "GET a", "SWAPDB 0 1", "GET a", "SET a new", "SWAPDB 1 2", "DBSIZE", "SWAPDB 0 2", "KEYS b",
+        "EXEC")
+        .endsWith("*8\r\n$1\r\nv\r\n+OK\r\n$3\r\none\r\n+OK\r\n+OK\r\n:2\r\n+OK\r\n*1\r\n$1\r\nb\r\n"));
+    assertEquals("$1\r\nv\r\n+OK\r\n$3\r\nnew\r\n", ask("GET a", "SELECT 2", "GET a"));
+    assertTrue(ask("MULTI", "FLUSHDB", "SWAPDB 2 3", "SET x 1", "EXEC").endsWith("*3\r\n+OK\r\n+OK\r\n+OK\r\n"));
+    assertEquals("*1\r\n$1\r\nx\r\n+OK\r\n:0\r\n", ask("KEYS *", "SELECT 3", "DBSIZE"));
+  }
+
+  @Test
+  void aWatchedKeyIsTouchedByASwap() {
+    twoDatabases();
+    regions.split(header("b"));
+    regions.split(RedisKeys.database(1).start());
+    ask("WATCH a");
+    swap(0, 1);
+    assertTrue(ask("MULTI", "GET a", "EXEC").endsWith("*-1\r\n"));
+    ask("WATCH a");
+    swap(0, 1);
+    swap(0, 1);
+    assertTrue(ask("MULTI", "GET a", "EXEC").endsWith("*-1\r\n"));
+    ask("WATCH a", "WATCH nothing");
+    swap(2, 3);
+    assertTrue(ask("MULTI", "GET a", "EXEC").endsWith("*1\r\n$3\r\none\r\n"));
+    ask("WATCH nothing");
+    swap(0, 1);
+    assertTrue(ask("MULTI", "GET a", "EXEC").endsWith("*1\r\n$1\r\nv\r\n"));
+  }
+
+  /** It has swapped them by way of another node: this one hears of it when it asks in the wrong place. */
+  @Test
+  void whoHasNotHeardOfASwapFindsTheRightDatabase() {
+    for (String question : List.of("GET a", "MGET a e", "DBSIZE", "KEYS e", "SCAN 0 MATCH e", "EXISTS e",
+        "CLUSTER COUNTKEYSINSLOT " + KeyHash.slot(new byte[]{'e'}), "INFO keyspace", "DEBUG OBJECT e")) {
+      ask("FLUSHALL");
+      twoDatabases();
+      regions.split(header("b"));
+      regions.split(RedisKeys.database(1).start());
+      regions.split(RedisKeys.header(1, new byte[]{'e'}));
+      RouteCache deaf = new RouteCache();
+      deaf.learn(regions.routes().settings());
+      swap(0, 1);
+      ask("GET b");
+      String right = ask(question);
+      frontEnd.lookAt(deaf);
+      assertEquals(right, ask(question));
+      frontEnd.lookAt(regions.routes());
+    }
+  }
+
+  @Test
+  void aWalkStaysWithTheDatabaseThatItHasBegunWith() {
+    twoDatabases();
+    regions.split(header("b"));
+    regions.split(header("d"));
+    regions.split(RedisKeys.database(1).start());
+    Session other = frontLoop.open(new Sink());
+    regions.interruptAfter(2, () -> {
+      other.received(Unpooled.wrappedBuffer(Wire.encoded("SWAPDB", "0", "1")));
+      loop.runAll();
+    });
+    ask("FLUSHDB");
+    assertEquals(":2\r\n", ask("DBSIZE"));
+    assertEquals("+OK\r\n:0\r\n", ask("SELECT 1", "DBSIZE"));
+  }
+
+  @Test
+  void whatAnOlderProgramHasSwappedIsSettledInAllRegions() {
+    set("a", "b");
+    ask("SWAPDB 0 1", "SET a one", "SET e one");
+    regions.split(RedisKeys.database(1).start());
+    coordinate();
+    boolean[] settled = new boolean[1];
+    new SwapMigration(loop, regions, frontEnd.databases()).settle(() -> settled[0] = true);
+    loop.runAll();
+    assertTrue(settled[0]);
+    assertEquals(1, regions.settings().size());
+    assertEquals(1, regions.settings().getFirst().number());
+    assertEquals("$3\r\none\r\n:2\r\n", ask("GET a", "DBSIZE"));
+    swap(0, 1);
+    assertEquals("$1\r\nv\r\n", ask("GET b"));
+  }
+
+  @Test
+  void aRangeOfRawKeysIsNotRemovedInABlockOverRegions() {
+    coordinate();
+    set("a", "b");
+    regions.split(RedisKeys.databaseFrom(0, 8000, 0).start());
+    ask("RAW.SET k v");
+    assertTrue(ask("MULTI", "RAW.DELRANGE a z", "MSET a 1 b 1", "EXEC").contains("-CROSSREGION"));
+    assertEquals("$1\r\nv\r\n", ask("RAW.GET k"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"FLUSHALL", "MSET a 1 b 1"})
+  void aRangeOfRawKeysThatEndsBeforeItBeginsIsEmptyInABlockOverRegionsToo(String first) {
+    coordinate();
+    set("a", "b");
+    regions.split(RedisKeys.databaseFrom(0, 8000, 0).start());
+    ask("RAW.SET k v");
+    assertEquals(
+        "+OK\r\n+QUEUED\r\n+QUEUED\r\n+QUEUED\r\n*3\r\n+OK\r\n*2\r\n$-1\r\n*0\r\n*4\r\n$-1\r\n:0\r\n:0\r\n:0\r\n",
+        ask("MULTI", first, "RAW.SCAN z a", "RAW.CHECKSUM z a", "EXEC"));
+  }
+
+  @Test
+  void aTransactionSeesWhatWasSentBeforeIt() {
+    coordinate();
+    set("a", "b");
+    regions.split(RedisKeys.databaseFrom(0, 8000, 0).start());
+    assertEquals("+OK\r\n+OK\r\n$1\r\n1\r\n+OK\r\n", ask("MSET a 1 b 2", "BEGIN", "GET a", "COMMIT"));
+    assertEquals("+OK\r\n+OK\r\n$1\r\n3\r\n+OK\r\n", ask("MSET a 3 b 4", "BEGIN PESSIMISTIC", "GET a", "COMMIT"));
+  }
+
+  /** However it is given up. */
+  @ParameterizedTest
+  @ValueSource(strings = {"ROLLBACK", "RESET", "COMMIT"})
+  void aTransactionSeesNothingOfWhatWasSentBehindIt(String end) {
+    coordinate();
+    set("a");
+    String replies = ask("BEGIN", "LOCK", "GET a", end, "SET a 2", "GET a");
+    assertTrue(replies.contains("$1\r\nv\r\n"), replies);
+    assertTrue(replies.endsWith("+OK\r\n$1\r\n2\r\n"), replies);
+  }
+
+  @Test
+  void aBlockSeesEveryKeyOfManyOnce() {
+    coordinate();
+    Set<String> all = new TreeSet<>();
+    for (int i = 0; i < 3_000; i++) {
+      set("k" + i);
+      all.add("k" + i);
+    }
+    for (int slot = 1; slot < 16_384; slot += 3_000) regions.split(RedisKeys.slot(0, slot).start());
+    String reply = ask("MULTI", "KEYS *", "EXEC");
+    List<String> names = bulks(reply.substring(reply.indexOf('*')));
+    assertEquals(all, new TreeSet<>(names));
+    assertEquals(all.size(), names.size());
+  }
+
+  /** Redis' promise: what is there from the first page to the last is shown. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+  void aScanShowsAllKeysThatStayHoweverRegionsSplitMeanwhile(long seed) {
+    Random random = new Random(seed);
+    Set<String> stay = new TreeSet<>();
+    for (int i = 0; i < 150; i++) {
+      // Some in one slot, and large values whose parts lie between headers.
+      String name = random.nextInt(3) == 0 ? "{tag}" + i : "key" + i;
+      if (random.nextInt(20) == 0) for (int k = 0; k < 200; k++) ask("HSET " + name + " f" + k + " " + "v".repeat(70));
+      else set(name);
+      stay.add(name);
+    }
+    List<String> names = new ArrayList<>(stay);
+    Set<String> seen = new TreeSet<>();
+    String cursor = "0";
+    int pages = 0;
+    do {
+      if (random.nextInt(3) == 0) splitSomewhere(random, header(names.get(random.nextInt(names.size()))));
+      set("more" + random.nextInt(1000));
+      List<String> page = bulks(ask("SCAN " + cursor + " COUNT " + (1 + random.nextInt(12))));
+      cursor = page.getFirst();
+      for (String name : page.subList(1, page.size()))
+        assertTrue(seen.add(name) || !stay.contains(name), "seed " + seed + ": twice is " + name);
+      assertTrue(++pages < 2000, "seed " + seed + ": the scan does not end");
+    } while (!cursor.equals("0"));
+    assertTrue(seen.containsAll(stay), "seed " + seed + ": missing are " + minus(stay, seen));
+    assertEquals("*2\r\n$1\r\n0\r\n*0\r\n", ask("SCAN 9999999999999999"));
+    assertEquals("-ERR invalid cursor\r\n", ask("SCAN x"));
+  }
+
+  @Test
+  void oneScanShowsTheKeysOfManyRegions() {
+    ask("SELECT 3");
+    set("a", "b", "c");
+    ask("HSET h f v");
+    regions.split(RedisKeys.database(3).start());
+    for (int slot = 100; slot < 10_000; slot += 100) regions.split(RedisKeys.slot(3, slot).start());
+    regions.split(RedisKeys.header(3, "c".getBytes(StandardCharsets.UTF_8)));
+    assertEquals(Set.of("0", "a", "b", "c", "h"), new HashSet<>(bulks(ask("SCAN 0 COUNT 1000"))));
+    assertEquals(Set.of("0", "h"), new HashSet<>(bulks(ask("SCAN 0 COUNT 1000 TYPE hash"))));
+    assertEquals(Set.of("0", "b"), new HashSet<>(bulks(ask("SCAN 0 MATCH [bx] COUNT 1000"))));
+    assertEquals("*2\r\n$1\r\n0\r\n*0\r\n", ask("SELECT 4", "SCAN 0").substring(5));
+  }
+
+  /** Neither a call for each of them, nor one call for all. */
+  @Test
+  void thousandsOfEmptyRegionsTakeFewCallsOfBoundedWork() {
+    set("a");
+    for (int slot = 10; slot < 16_370; slot += 10) regions.splitSecretly(RedisKeys.slot(0, slot).start());
+    regions.split(RedisKeys.slot(0, 16_370).start());
+    int calls = 0;
+    Set<String> seen = new HashSet<>();
+    String cursor = "0";
+    do {
+      int before = regions.asked();
+      List<String> page = bulks(ask("SCAN " + cursor));
+      assertTrue(regions.asked() - before <= ScanPage.REGIONS_MAX);
+      cursor = page.getFirst();
+      seen.addAll(page.subList(1, page.size()));
+      calls++;
+    } while (!cursor.equals("0"));
+    assertEquals(Set.of("a"), seen);
+    assertEquals(Math.ceilDiv(regions.ranges().size(), ScanPage.REGIONS_MAX), calls);
+  }
+
+  /** What a filter leaves out is work too. */
+  @Test
+  void aScanThatFindsNothingEndsItsPageAfterAFewTimesItsCount() {
+    for (int i = 0; i < 2_000; i++) set("k" + i);
+    for (int slot = 512; slot < 16_384; slot += 512) regions.split(RedisKeys.slot(0, slot).start());
+    String cursor = "0";
+    int calls = 0;
+    do {
+      cursor = bulks(ask("SCAN " + cursor + " MATCH x* COUNT 100")).getFirst();
+      calls++;
+    } while (!cursor.equals("0"));
+    assertTrue(calls >= 2_000 / 1_100 && calls <= 2_000 / 100, calls + " calls");
+  }
+
+  private void splitSomewhere(Random random, byte[] header) {
+    byte[] at = switch (random.nextInt(4)) {
+      case 0 -> Arrays.copyOf(header, 5);
+      case 1 -> Arrays.copyOf(header, 9);
+      case 2 -> header;
+      default -> Arrays.copyOf(header, header.length + 3);
+    };
+    if (at.length > header.length) at[header.length - 1] = 1;
+    if (random.nextBoolean()) regions.split(at);
+    else regions.splitSecretly(at);
+  }
+
+  private static Set<String> minus(Set<String> all, Set<String> seen) {
+    Set<String> rest = new TreeSet<>(all);
+    rest.removeAll(seen);
+    return rest;
+  }
+
+  @Test
+  void theWholeIsOneRegionUntilItSplits() { assertEquals(KeyRange.ALL, regions.ranges().getFirst()); }
+
+  private static byte[] place(String raw) { return RawKeys.place(raw.getBytes(StandardCharsets.UTF_8)); }
+
+  /** Goes on as the replies say, while regions split. */
+  private List<String> rawKeys(String order, Random random, List<String> places) {
+    List<String> found = new ArrayList<>();
+    String from = "b";
+    String to = "y";
+    while (true) {
+      String reply = ask("RAW.SCAN " + from + " " + to + " COUNT " + (1 + random.nextInt(4)) + order);
+      List<String> lines = new ArrayList<>(bulks(reply));
+      boolean more = !reply.startsWith("*2\r\n$-1\r\n");
+      String next = more ? lines.removeFirst() : null;
+      for (int i = 0; i < lines.size(); i += 2) found.add(lines.get(i));
+      if (!more) return found;
+      if (order.isEmpty()) from = next;
+      else to = next;
+      if (random.nextInt(3) == 0) regions.splitSecretly(place(places.get(random.nextInt(places.size()))));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+  void rangesOfRawKeysGoOnFromRegionToRegion(int seed) {
+    Random random = new Random(seed);
+    TreeSet<String> keys = new TreeSet<>();
+    for (int i = 0; i < 60; i++) keys.add(Integer.toString(11 + random.nextInt(1 << 20), 36).replaceAll("\\d", "m"));
+    List<String> places = List.copyOf(keys);
+    for (String key : keys) assertEquals("+OK\r\n", ask("RAW.SET " + key + " v"));
+    for (int i = 0; i < seed; i++) regions.split(place(places.get(random.nextInt(places.size()))));
+    List<String> wanted = List.copyOf(keys.subSet("b", "y"));
+    assertEquals(wanted, rawKeys("", random, places));
+    assertEquals(wanted.reversed(), rawKeys(" REV", random, places));
+    for (String from = "b"; from != null;) {
+      String reply = ask("RAW.DELRANGE " + from + " y");
+      from = reply.equals("$-1\r\n") ? null : bulks(reply).getFirst();
+    }
+    assertEquals(List.of(), rawKeys("", random, places));
+    for (String key : keys) assertEquals(wanted.contains(key) ? "$-1\r\n" : "$1\r\nv\r\n", ask("RAW.GET " + key));
+  }
+}

@@ -1,0 +1,110 @@
+package io.vertikv.server;
+
+import io.vertikv.placement.ids.IdOutcome;
+import io.vertikv.placement.ids.RequestKey;
+import io.vertikv.server.cluster.BusEndpoint;
+import io.vertikv.server.cluster.ClusterIdentity;
+import io.vertikv.server.cluster.ClusterNode;
+import io.vertikv.server.cluster.ClusterRefused;
+import io.vertikv.server.node.NodeContext;
+import io.vertikv.server.node.Readiness;
+import io.vertikv.server.node.Service;
+import io.vertikv.server.node.StartRefused;
+import io.vertikv.server.store.StoreMembership;
+import io.vertikv.server.store.StoreService;
+import io.vertikv.store.rpc.StoreAddress;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** This node as one of a cluster: who it is, where the others are, and the door for those who come later. */
+final class ClusterService implements Service {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterService.class);
+  private static final String CHECK = "cluster";
+  /** Names the wishes for ids of stores, apart from all other wishes. */
+  private static final long STORE_IDS = 0x73746f7265L;
+  private static final long ADMISSION_MILLIS = 5_000;
+
+  private final NodeContext context;
+  private final ClusterNode node;
+
+  private ClusterService(NodeContext context, ClusterNode node) {
+    this.context = context;
+    this.node = node;
+  }
+
+  static boolean wanted(NodeContext context) {
+    return ClusterNode.wanted(context.config(), context.data());
+  }
+
+  /** Reads who this node is and goes to find the others. Blocks for the disk. */
+  static ClusterService open(NodeContext context) {
+    try {
+      ClusterNode node = ClusterNode.open(context.config(), context.data(), context.fatal());
+      node.start();
+      context.readiness().check(CHECK, () -> membership(node));
+      return new ClusterService(context, node);
+    } catch (ClusterRefused refused) {
+      throw new StartRefused(refused.getMessage(), refused);
+    }
+  }
+
+  /** What is odd around a node that belongs to its cluster is told, and keeps no client away. */
+  private static Readiness.Check membership(ClusterNode node) {
+    String said = node.hindrance();
+    if (!node.identity().isComplete()) return Readiness.Check.fail(said.isEmpty() ? "looking for the others" : said);
+    return Readiness.Check.pass(said.isEmpty() ? "as it should be" : said);
+  }
+
+  /** Blocks until the cluster is founded or joined; at once for a node that was part of it before. */
+  StoreMembership member() {
+    CompletableFuture<ClusterIdentity> found = node.identity().toCompletionStage().toCompletableFuture();
+    if (!found.isDone())
+      LOG.info("waiting at {} for the other nodes of the cluster {}", node.address(),
+          context.config().cluster().name());
+    try {
+      ClusterIdentity identity = found.join();
+      return new StoreMembership(identity.clusterName(), identity.store(), new TreeSet<>(identity.founders().keySet()),
+          node.directory()::addresses, node.directory()::listen, node::forget,
+          new StoreMembership.Clients(node.directory()::clients, node::serves));
+    } catch (CompletionException failed) {
+      throw new StartRefused("no place in the cluster: " + failed.getCause().getMessage(), failed);
+    }
+  }
+
+  /** From now on others may join: they get ids from the placement group. */
+  void admitThrough(StoreService store) {
+    node.admitThrough((nodeId, address) -> admit(store, nodeId, address));
+  }
+
+  private static Future<Long> admit(StoreService store, long nodeId, StoreAddress address) {
+    Promise<Long> promise = Promise.promise();
+    store.allocateId(new RequestKey(STORE_IDS, nodeId), ADMISSION_MILLIS, outcome -> {
+      if (outcome instanceof IdOutcome.Allocated(long id)) promise.complete(id);
+      else promise.fail("no id for the store at " + address + ": " + outcome);
+    });
+    return promise.future();
+  }
+
+  void open(BusEndpoint door) { node.open(door); }
+
+  void close(BusEndpoint door) { node.close(door); }
+
+  @Override
+  public String name() { return "cluster"; }
+
+  @Override
+  public Future<?> start() { return Future.succeededFuture(); }
+
+  @Override
+  public Future<?> stop() {
+    return context.vertx().executeBlocking(() -> {
+      node.close();
+      return null;
+    });
+  }
+}

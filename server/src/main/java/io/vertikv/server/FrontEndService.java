@@ -1,0 +1,138 @@
+package io.vertikv.server;
+
+import io.vertikv.resp.command.DatabaseMap;
+import io.vertikv.resp.server.RespServer;
+import io.vertikv.resp.server.SecurePort;
+import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.session.FrontLoop;
+import io.vertikv.resp.session.RegionFacts;
+import io.vertikv.resp.session.SwapMigration;
+import io.vertikv.resp.session.operation.SessionOperationReader;
+import io.vertikv.server.cluster.ClientAddress;
+import io.vertikv.server.config.TlsConfig;
+import io.vertikv.server.node.Certificates;
+import io.vertikv.server.node.NodeContext;
+import io.vertikv.server.node.OpenPort;
+import io.vertikv.server.node.Ports;
+import io.vertikv.server.node.Service;
+import io.vertikv.server.store.StoreHousekeeping;
+import io.vertikv.server.store.StoreReplicas;
+import io.vertikv.server.store.StoreService;
+import io.vertikv.txn.region.replica.RegionHost;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.net.NetServerOptions;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The Redis port: one verticle per event loop. */
+final class FrontEndService implements Service {
+  private final NodeContext context;
+  private final FrontEnd frontEnd;
+  private final StoreService store;
+  private final String host;
+  private final List<RespServer> servers = new ArrayList<>();
+  private final StoreHousekeeping housekeeping;
+  private final RegionFacts regions;
+  private final SwapMigration oldSwaps;
+  private String deployment;
+
+  FrontEndService(NodeContext context, FrontEnd frontEnd, StoreService store) {
+    this.context = context;
+    this.frontEnd = frontEnd;
+    this.store = store;
+    housekeeping = new StoreHousekeeping(store.gatewaysWhereLed(), context.config().cleaning(), frontEnd.expired());
+    frontEnd.events().leaveFrom(store.loop());
+    store.tell(new ReplicaListener());
+    regions = new RegionFacts(store.routes(), new SecureRandom());
+    host = ClientAddress.hostOf(context.config());
+    frontEnd.regionFollowed();
+    frontEnd.lookAt(store.routes());
+    oldSwaps = new SwapMigration(store.loop(), store.home(), frontEnd.databases());
+    store.serve(loop -> new SessionOperationReader(frontEnd, loop));
+  }
+
+  @Override
+  public String name() { return "front end"; }
+
+  @Override
+  public Future<?> start() { return settleOldSwaps().compose(tried -> open()); }
+
+  /** Who is alone has nobody to wait for: no client comes before. */
+  private Future<Void> settleOldSwaps() {
+    Promise<Void> tried = Promise.promise();
+    store.loop().execute(() -> oldSwaps.settle(tried::complete));
+    return store.isAlone() ? tried.future() : Future.succeededFuture();
+  }
+
+  private Future<?> open() {
+    int loops = context.config().server().eventLoops();
+    Future<String> deployed = context.vertx()
+        .deployVerticle(this::server, new DeploymentOptions().setInstances(loops)).onSuccess(id -> {
+          deployment = id;
+          int port = servers.getFirst().port();
+          // Any free one was taken: clients that ask are told which.
+          if (context.config().listen().port() == 0 && context.config().tls().plainPort())
+            frontEnd.configure(config -> config.listeningOn(config.host(), port));
+          store.openTo(ClientAddress.of(context.config(), host, port));
+        });
+    return Ports.explain(deployed, "port", context.config().listen().bind(), context.config().listen().port());
+  }
+
+  /** Who serves the record of the databases has to know it well. */
+  private final class ReplicaListener implements StoreReplicas.Listener {
+    @Override
+    public void begins(RegionHost.Hosted region) {
+      if (holdsDatabases(region)) frontEnd.regionLed(region.loop());
+      housekeeping.begins(region);
+    }
+
+    @Override
+    public void ends(RegionHost.Hosted region) {
+      if (holdsDatabases(region)) frontEnd.regionFollowed();
+      housekeeping.ends(region);
+    }
+
+    private boolean holdsDatabases(RegionHost.Hosted region) {
+      return DatabaseMap.isIn(region.region().range());
+    }
+  }
+
+  private RespServer server() {
+    RespServer server = new RespServer(frontEnd, store::gateway, regions, secure());
+    servers.add(server);
+    return server;
+  }
+
+  /** Once it has started. */
+  List<FrontLoop> loops() { return servers.stream().map(RespServer::frontLoop).toList(); }
+
+  private Optional<SecurePort> secure() {
+    TlsConfig tls = context.config().tls();
+    if (tls.port() == 0) return Optional.empty();
+    Certificates certificates = context.certificates().orElseThrow();
+    NetServerOptions options = new NetServerOptions();
+    certificates.applyTo(options);
+    return Optional.of(new SecurePort(tls.port(), tls.plainPort(), options, certificates::renewed));
+  }
+
+  @Override
+  public Future<?> stop() {
+    store.loop().execute(housekeeping::stop);
+    store.loop().execute(oldSwaps::stop);
+    return deployment == null ? Future.succeededFuture() : context.vertx().undeploy(deployment);
+  }
+
+  @Override
+  public Optional<OpenPort> listening() {
+    String host = context.config().listen().bind();
+    int port = servers.getFirst().port();
+    if (!context.config().tls().plainPort())
+      return Optional.of(new OpenPort("Redis protocol over TLS", host, port,
+          "redis-cli --tls -h " + host + " -p " + port));
+    return Optional.of(new OpenPort("Redis protocol", host, port, "redis-cli -h " + host + " -p " + port));
+  }
+}

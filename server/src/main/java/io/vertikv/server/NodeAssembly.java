@@ -1,0 +1,91 @@
+package io.vertikv.server;
+
+import io.vertikv.resp.admin.AdminCommands;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandTable;
+import io.vertikv.resp.command.ConnectionCommands;
+import io.vertikv.resp.command.DataCommands;
+import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.command.ServerCommands;
+import io.vertikv.resp.command.TransactionCommands;
+import io.vertikv.resp.eval.Scripts;
+import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.session.RespConfig;
+import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.type.EventKind;
+import io.vertikv.server.metrics.ServerMetrics;
+import io.vertikv.server.metrics.ServerReadings;
+import io.vertikv.server.node.ModuleConfigs;
+import io.vertikv.server.node.NodeContext;
+import io.vertikv.server.node.NodeServices;
+import io.vertikv.server.node.Service;
+import io.vertikv.server.node.StartRefused;
+import io.vertikv.server.store.StoreMembership;
+import io.vertikv.server.store.StoreService;
+import io.vertikv.server.store.StoreVolume;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+
+/** How a node is put together: the only place that knows every module. */
+public final class NodeAssembly implements NodeServices {
+
+  private final StoreVolume volume;
+
+  public NodeAssembly() { this(StoreVolume.FILES); }
+
+  public NodeAssembly(StoreVolume volume) { this.volume = volume; }
+
+  @Override
+  public List<Service> assemble(NodeContext context) {
+    List<Service> services = new ArrayList<>();
+    ClusterService cluster = ClusterService.wanted(context) ? ClusterService.open(context) : null;
+    if (cluster != null) services.add(cluster);
+    if (cluster == null && context.config().server().eventBus())
+      throw new StartRefused("server.event-bus = true: a single node has no event bus; name its cluster with join");
+    StoreMembership member = cluster == null
+        ? StoreMembership.alone(context.config().cluster().name())
+        : cluster.member();
+    StoreService store = StoreService.open(context, volume, member);
+    if (cluster != null) cluster.admitThrough(store);
+    RespConfig config = ModuleConfigs.resp(context.config());
+    Databases databases = new Databases(config.databases(), store::settles);
+    List<CommandSpec> commands = new ArrayList<>(Stream.of(ConnectionCommands.TABLE, TransactionCommands.TABLE,
+        DataCommands.TABLE, ServerCommands.table(databases)).flatMap(List::stream).toList());
+    Scripts scripts = new Scripts(store::runsScripts, store::runsFunctions, System::nanoTime);
+    // No field holds the logger: this class is there before the log is configured.
+    if (!Scripts.missing().isEmpty())
+      LoggerFactory.getLogger(NodeAssembly.class).warn("this node runs no scripts: {}", Scripts.missing());
+    commands.addAll(scripts.commands());
+    Map<String, SessionCommand> code = new HashMap<>(AdminCommands.all(store.facts()));
+    code.putAll(scripts.sessionCommands());
+    FrontEnd frontEnd = new FrontEnd(config, new CommandTable(commands), code, databases);
+    scripts.serve(frontEnd);
+    scripts.follow(store.loop(), store.home());
+    scripts.clustered(store.facts().clustered() || config.clusterMode());
+    frontEnd.askForRoom(store.room());
+    frontEnd.reportMemory(store::memoryAccounts);
+    store.share(scripts);
+    store.spread(frontEnd.channels(), frontEnd.events(), frontEnd.tracking());
+    frontEnd.waitsWhere(store::knowsWaiting);
+    frontEnd.countsCopiesWhere(store::countsCopies);
+    frontEnd.events().tellOf(EventKind.parse(context.config().server().keyspaceEvents()));
+    frontEnd.busyReplyAfter(context.config().server().busyReplyMillis());
+    frontEnd.slowLog().keep(context.config().watch().slowlogLength());
+    frontEnd.latencyEvents().keepFrom(context.config().watch().latencyThresholdMillis());
+    context.meters().getPrometheusRegistry().register(
+        new ServerMetrics(() -> new ServerReadings(frontEnd.statistics(), frontEnd.stageTimes(), frontEnd.channels(),
+            frontEnd.tracking().figures(), store.readings(), frontEnd.events().lost(), frontEnd.replyBytes(),
+            frontEnd.scripts().figures(), frontEnd.memoryAccounts())));
+    services.add(new ScriptService(context.vertx(), scripts));
+    services.add(store);
+    services.add(new RunningScripts(scripts));
+    FrontEndService clients = new FrontEndService(context, frontEnd, store);
+    services.add(clients);
+    if (context.config().server().eventBus()) services.add(new EventBusService(cluster, clients, member.store()));
+    return services;
+  }
+}

@@ -1,0 +1,44 @@
+package io.vertikv.server;
+
+import io.vertikv.resp.eval.Scripts;
+import io.vertikv.server.node.Service;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Stands before everything that runs scripts: once all of that has stopped, their interpreters give back what they hold outside of the heap. */
+final class ScriptService implements Service {
+  private static final Logger LOG = LoggerFactory.getLogger(ScriptService.class);
+
+  private final Vertx vertx;
+  private final Scripts scripts;
+  private Future<?> warmed = Future.succeededFuture();
+
+  ScriptService(Vertx vertx, Scripts scripts) {
+    this.vertx = vertx;
+    this.scripts = scripts;
+  }
+
+  @Override
+  public String name() { return "scripts"; }
+
+  /** The rest of the node starts meanwhile: a script that came before would only have to wait. */
+  @Override
+  public Future<?> start() {
+    warmed = vertx.executeBlocking(() -> {
+      scripts.warmUp();
+      return null;
+    }, false)
+        .onFailure(failure -> LOG.warn("the first script will take longer: no interpreter could be made", failure));
+    return Future.succeededFuture();
+  }
+
+  @Override
+  public Future<?> stop() {
+    return warmed.transform(made -> {
+      scripts.close();
+      return Future.succeededFuture();
+    });
+  }
+}

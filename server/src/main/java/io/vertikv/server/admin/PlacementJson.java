@@ -1,0 +1,193 @@
+package io.vertikv.server.admin;
+
+import io.vertikv.placement.cluster.ClusterState;
+import io.vertikv.placement.cluster.GcBarrier;
+import io.vertikv.placement.cluster.StoreRecord;
+import io.vertikv.placement.driver.PlacementQueries;
+import io.vertikv.placement.driver.RegionCondition;
+import io.vertikv.placement.driver.SchedulerStatus;
+import io.vertikv.placement.driver.StoreStatus;
+import io.vertikv.placement.operator.Operator;
+import io.vertikv.placement.report.RegionDescriptor;
+import io.vertikv.placement.report.RegionPeer;
+import io.vertikv.placement.report.StoreReport;
+import io.vertikv.placement.topology.RegionEntry;
+import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.version.ClusterUpgrade;
+import io.vertikv.resp.cluster.ClusterMap;
+import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.store.bytes.Bytes;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** What the placement leader knows, as JSON. */
+final class PlacementJson {
+  /** Rows of one answer. */
+  static final int ROWS_MAX = 1_000;
+
+  private PlacementJson() {}
+
+  static JsonObject stores(PlacementQueries overview, ClusterUpgrade upgrade) {
+    JsonArray all = new JsonArray();
+    Map<Long, Integer> broken = broken(overview);
+    for (StoreStatus store : overview.stores()) {
+      JsonObject json = store(store).put("broken", broken.getOrDefault(store.record().id(), 0));
+      upgrade.versionOf(overview.record(), store.record().id()).ifPresent(version -> json
+          .put("version", version.program()).put("clusterVersionMax", version.newest()));
+      all.add(json);
+    }
+    return new JsonObject().put("collecting", overview.collecting())
+        .put("clusterVersion", overview.record().versions().cluster())
+        .put("heldBackBy", new JsonArray(List.copyOf(upgrade.heldBackBy(overview.record())))).put("stores", all);
+  }
+
+  /** By store: how many of its replicas are to be replaced though it lives. */
+  private static Map<Long, Integer> broken(PlacementQueries overview) {
+    Map<Long, Integer> found = new HashMap<>();
+    for (RegionEntry region : overview.regions(RegionCondition.DOWN_PEER, Integer.MAX_VALUE)) {
+      for (RegionPeer peer : region.peers().list())
+        if (region.health().down().contains(peer.id())) found.merge(peer.store(), 1, Integer::sum);
+    }
+    return found;
+  }
+
+  private static JsonObject store(StoreStatus status) {
+    StoreRecord record = status.record();
+    JsonObject labels = new JsonObject();
+    record.labels().values().forEach(labels::put);
+    JsonObject json = new JsonObject().put("store", record.id()).put("state", word(status.state()))
+        .put("draining", record.draining()).put("address", record.addresses().store())
+        .put("adminAddress", record.addresses().admin()).put("clientAddress", record.addresses().resp())
+        .put("labels", labels).put("leaders", status.share().leaders()).put("regions", status.share().peers())
+        .put("bytes", status.share().bytes()).put("load", status.share().leaderLoad())
+        .put("silentMillis", status.silentMillis());
+    StoreReport report = status.report();
+    return report == null
+        ? json
+        : json.put("disk", new JsonObject().put("capacity", report.disk().capacity()).put("used", report.disk().used())
+            .put("available", report.disk().available())).put("slowScore", report.condition().slowScore())
+            .put("snapshots", report.condition().busySnapshots());
+  }
+
+  /** Empty: none with this id, or at this key. */
+  static Optional<JsonObject> regions(PlacementQuestion question, PlacementQueries overview) {
+    if (question.parameter("id").isPresent())
+      return overview.region(question.number("id")).map(region -> one(region, overview));
+    if (question.parameter("key").isPresent()) {
+      byte[] key = question.parameter("key").get().getBytes(StandardCharsets.UTF_8);
+      return overview.regionAt(Bytes.of(RedisKeys.header(0, key))).map(region -> one(region, overview));
+    }
+    List<RegionEntry> found = some(question, overview);
+    JsonArray rows = new JsonArray();
+    found.forEach(region -> rows.add(region(region)));
+    return Optional.of(new JsonObject().put("known", overview.regionCount()).put("gaps", overview.gaps())
+        .put("collecting", overview.collecting())
+        .put("more", rows.size() == ROWS_MAX && overview.regionCount() > ROWS_MAX)
+        .put("regions", rows));
+  }
+
+  private static List<RegionEntry> some(PlacementQuestion question, PlacementQueries overview) {
+    if (question.parameter("store").isPresent()) return overview.regionsOf(question.number("store"), ROWS_MAX);
+    if (question.parameter("hot").isPresent())
+      return overview.hottest(question.parameter("hot").get().equals("write"), ROWS_MAX);
+    if (question.parameter("state").isPresent()) {
+      String state = question.parameter("state").get();
+      for (RegionCondition each : RegionCondition.values())
+        if (word(each).equals(state)) return overview.regions(each, ROWS_MAX);
+      throw new IllegalArgumentException("there is no state " + state);
+    }
+    return overview.regionsFrom(Bytes.EMPTY, ROWS_MAX);
+  }
+
+  private static JsonObject one(RegionEntry region, PlacementQueries overview) {
+    return region(region).put("explain", new JsonArray(overview.explain(region.id())));
+  }
+
+  private static JsonObject region(RegionEntry region) {
+    JsonArray peers = new JsonArray();
+    for (RegionPeer peer : region.peers().list()) {
+      String health = region.health().down().contains(peer.id())
+          ? "down"
+          : region.health().pending().contains(peer.id()) ? "pending" : "good";
+      peers.add(new JsonObject().put("peer", peer.id()).put("store", peer.store()).put("role", word(peer.role()))
+          .put("health", health));
+    }
+    return new JsonObject().put("region", region.id()).put("slots", slots(region.region()))
+        .put("start", hex(region.region().start()))
+        .put("end", hex(region.region().end())).put("version", region.epoch().version())
+        .put("confVersion", region.epoch().confVersion()).put("leaderStore", region.leader().store())
+        .put("term", region.term()).put("bytes", region.bytes()).put("keys", region.keys())
+        .put("load", region.load()).put("peers", peers);
+  }
+
+  /** Those of database 0 that begin there; empty: the region lies within a slot, or is of other databases. */
+  private static String slots(RegionDescriptor region) {
+    return ClusterMap.Range.of(region.range(), ClusterMap.NOBODY, List.of())
+        .map(found -> found.first() + "-" + found.last()).orElse("");
+  }
+
+  private static String hex(Bytes key) { return HexFormat.of().formatHex(key.array()); }
+
+  static JsonObject operators(PlacementQueries overview) {
+    return new JsonObject().put("running", operators(overview.operators()))
+        .put("history", operators(overview.history()));
+  }
+
+  private static JsonArray operators(Collection<Operator> operators) {
+    JsonArray all = new JsonArray();
+    for (Operator operator : operators) {
+      all.add(new JsonObject().put("operator", operator.id()).put("region", operator.region())
+          .put("kind", word(operator.kind())).put("wish", operator.wish().toString())
+          .put("steps", operator.steps().size()).put("done", operator.done())
+          .put("status", word(operator.status())).put("reason", operator.reason()));
+    }
+    return all;
+  }
+
+  static JsonObject schedulers(PlacementQueries overview) {
+    JsonArray all = new JsonArray();
+    for (SchedulerStatus status : overview.schedulers()) {
+      JsonObject reasons = new JsonObject();
+      status.reasons().forEach((reason, count) -> reasons.put(reason.label(), count));
+      all.add(new JsonObject().put("scheduler", status.name().label()).put("runs", status.runs())
+          .put("started", status.proposed()).put("notBecause", reasons));
+    }
+    return new JsonObject().put("collecting", overview.collecting()).put("schedulers", all);
+  }
+
+  static JsonObject config(PlacementQueries overview) {
+    JsonArray all = new JsonArray();
+    overview.settings().forEach((setting, value) -> all.add(new JsonObject().put("setting", setting.label())
+        .put("value", value).put("default", setting.standard()).put("least", setting.least())
+        .put("most", setting.most()).put("meaning", setting.meaning())));
+    return new JsonObject().put("version", overview.record().config().version())
+        .put("labelLevels", new JsonArray(overview.record().config().labelLevels())).put("settings", all);
+  }
+
+  static JsonObject barriers(ClusterState record) {
+    JsonArray all = new JsonArray();
+    for (GcBarrier barrier : record.barriers().values()) {
+      all.add(new JsonObject().put("barrier", barrier.name()).put("timestamp", barrier.ts())
+          .put("time", Instant.ofEpochMilli(Timestamps.millis(barrier.ts())).toString())
+          .put("until", Instant.ofEpochMilli(barrier.untilMillis()).toString()));
+    }
+    return new JsonObject().put("barriers", all);
+  }
+
+  static JsonObject timestamp(long ts) {
+    long millis = Timestamps.millis(ts);
+    return new JsonObject().put("timestamp", ts).put("time", Instant.ofEpochMilli(millis).toString())
+        .put("millis", millis).put("logical", Timestamps.logical(ts));
+  }
+
+  private static String word(Enum<?> constant) { return constant.name().toLowerCase(Locale.ROOT).replace('_', '-'); }
+}

@@ -1,0 +1,82 @@
+package io.vertikv.server.admin;
+
+import io.vertikv.placement.driver.PlacementQueries;
+import io.vertikv.placement.operator.OperatorGoal;
+import io.vertikv.placement.operator.SplitBy;
+import io.vertikv.placement.topology.RegionEntry;
+import io.vertikv.resp.type.KeyHash;
+import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.store.bytes.Bytes;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Which regions have to be split so that some begin where somebody wants them to: {@code slot=N}, {@code key=K}, {@code even=N}
+ * pieces by slots; or {@code id=R} with {@code pieces=N}, where its leader sees fit. A region that begins there already is left
+ * alone, so that asking twice does no harm.
+ *
+ * @param regions by id, what is wanted of each; empty: all that is known is as it shall be
+ * @param known   false: of some places no leader has reported the region; ask again
+ */
+record SplitRequest(Map<Long, OperatorGoal.SplitRegion> regions, boolean known) {
+  private static final int EVEN_MAX = KeyHash.SLOTS;
+
+  /** @throws IllegalArgumentException when it is not understood */
+  static SplitRequest of(PlacementQuestion question, PlacementQueries overview) {
+    if (question.parameter("id").isPresent()) {
+      long pieces = question.parameter("pieces").isPresent() ? question.number("pieces") : 2;
+      if (pieces < 2 || pieces > OperatorGoal.SplitRegion.PIECES_MAX)
+        throw new IllegalArgumentException("pieces must be from 2 to " + OperatorGoal.SplitRegion.PIECES_MAX);
+      OperatorGoal.SplitRegion wish = new OperatorGoal.SplitRegion(SplitBy.HAND, List.of(), (int) pieces);
+      return new SplitRequest(Map.of(question.number("id"), wish), true);
+    }
+    return at(cuts(question), overview);
+  }
+
+  private static List<Bytes> cuts(PlacementQuestion question) {
+    if (question.parameter("key").isPresent()) {
+      byte[] key = question.parameter("key").get().getBytes(StandardCharsets.UTF_8);
+      return List.of(Bytes.of(RedisKeys.header(0, key)));
+    }
+    if (question.parameter("even").isEmpty()) return List.of(slot(number(question, "slot", 1, KeyHash.SLOTS - 1)));
+    int pieces = number(question, "even", 2, EVEN_MAX);
+    List<Bytes> cuts = new ArrayList<>();
+    for (int i = 1; i < pieces; i++) cuts.add(slot((int) ((long) KeyHash.SLOTS * i / pieces)));
+    return cuts;
+  }
+
+  private static int number(PlacementQuestion question, String name, int least, int most) {
+    long number = question.number(name);
+    if (number < least || number > most)
+      throw new IllegalArgumentException(name + " must be from " + least + " to " + most);
+    return (int) number;
+  }
+
+  private static Bytes slot(int slot) { return Bytes.of(RedisKeys.slot(0, slot).start()); }
+
+  private static SplitRequest at(List<Bytes> cuts, PlacementQueries overview) {
+    Map<Long, List<Bytes>> byRegion = new LinkedHashMap<>();
+    boolean known = true;
+    for (Bytes cut : cuts) {
+      RegionEntry region = overview.regionAt(cut).orElse(null);
+      known &= region != null;
+      if (region == null || region.region().start().equals(cut)) continue;
+      byRegion.computeIfAbsent(region.id(), id -> new ArrayList<>()).add(cut);
+    }
+    Map<Long, OperatorGoal.SplitRegion> wishes = new LinkedHashMap<>();
+    byRegion.forEach((region, its) -> wishes.put(region, OperatorGoal.SplitRegion.at(SplitBy.HAND, atOnce(its))));
+    return new SplitRequest(wishes, known);
+  }
+
+  /** Of many cuts in one region as many as one split may have, spread over them: what is left then is left to many regions. */
+  private static List<Bytes> atOnce(List<Bytes> cuts) {
+    int pieces = OperatorGoal.SplitRegion.PIECES_MAX;
+    if (cuts.size() < pieces) return cuts;
+    List<Bytes> some = new ArrayList<>();
+    for (int i = 1; i < pieces; i++) some.add(cuts.get((int) ((long) cuts.size() * i / pieces)));
+    return some;
+  }
+}

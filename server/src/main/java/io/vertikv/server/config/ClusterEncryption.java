@@ -1,0 +1,8 @@
+package io.vertikv.server.config;
+
+/** Whether nodes encrypt what they say to each other. OPTIONAL: wherever both can. */
+public enum ClusterEncryption {
+  FALSE, OPTIONAL, TRUE;
+
+  public boolean encrypts() { return this != FALSE; }
+}

@@ -1,0 +1,6 @@
+package io.vertikv.server.config;
+
+/** What INFO says of clusters. AUTO: a node of a cluster says that it is one, and that its mode is standalone all the same. */
+public enum ClusterMode {
+  AUTO, TRUE, FALSE
+}

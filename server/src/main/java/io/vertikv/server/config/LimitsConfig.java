@@ -1,0 +1,90 @@
+package io.vertikv.server.config;
+
+import io.vertikv.server.config.setting.Quantities;
+import io.vertikv.server.config.setting.Setting;
+import io.vertikv.server.config.setting.SettingType;
+import io.vertikv.server.config.setting.SettingValues;
+import java.util.List;
+
+/** What one client, and all of them together, may ask for. Checked before anything is allocated. */
+public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, long inlineBytes,
+    long unauthenticatedBulkBytes, int unauthenticatedMultibulkCount, int pipelineCommands, long pipelineBytes,
+    long outputBytes, long pipelinesBytes, long inputsBytes, long repliesBytes, Subscribers subscribers) {
+  /** How far one subscriber may be behind, and all together. */
+  public record Subscribers(long outputBytes, long softOutputBytes, long softMillis, long totalOutputBytes) {}
+
+  /** No value can be larger: it has to fit into one Raft entry. */
+  public static final long BULK_BYTES_HARD = 64L << 20;
+
+  static final Setting<Integer> CONNECTIONS = Setting.of("limits.connections", SettingType.integer(1, 1_000_000),
+      "10000",
+      "Open client connections; further ones get an error and are closed.");
+  static final Setting<Long> BULK = Setting.of("limits.bulk-length", SettingType.size(1024, BULK_BYTES_HARD), "16MiB",
+      "Longest argument, and so longest key or value.");
+  static final Setting<Integer> MULTIBULK = Setting.of("limits.multibulk-count", SettingType.integer(64, 16 << 20),
+      "4194304",
+      "Most arguments of one command.");
+  static final Setting<Long> INLINE = Setting.of("limits.inline-length", SettingType.size(1024, 1 << 20), "64KiB",
+      "Longest inline command, and longest line of the protocol.");
+  static final Setting<Long> UNAUTHENTICATED_BULK = Setting.of("limits.unauthenticated-bulk-length",
+      SettingType.size(512, BULK_BYTES_HARD), "16KiB", "Longest argument before AUTH, when a password is set.");
+  static final Setting<Integer> UNAUTHENTICATED_MULTIBULK = Setting.of("limits.unauthenticated-multibulk-count",
+      SettingType.integer(4, 1024), "10", "Most arguments of one command before AUTH, when a password is set.");
+  static final Setting<Integer> PIPELINE = Setting.of("limits.pipeline-commands", SettingType.integer(1, 1_000_000),
+      "10000",
+      "Commands of one client that may wait for their replies; beyond it the socket is not read.");
+  static final Setting<Long> PIPELINE_BYTES = Setting.of("limits.pipeline-bytes", SettingType.size(1 << 20, 1L << 30),
+      "64MiB",
+      "Bytes of commands of one client that may wait for their replies; beyond it the socket is not read.");
+  static final Setting<Long> OUTPUT = Setting.of("limits.output-buffer",
+      SettingType.autoSize(64 << 10, 1L << 30, machine -> Math.clamp(machine.heapBytes() / 8, 64L << 20, 1L << 30)),
+      "auto",
+      "The longest reply, never less than 1MiB; longer ones are refused. Beyond 1MiB that a client does not take, the next ones wait.",
+      "auto: an eighth of the heap, at least 64MiB.");
+  static final Setting<Long> PIPELINES_BYTES = Setting.of("limits.total-pipeline-bytes",
+      SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.heapBytes() / 8), "auto",
+      "Bytes of commands of all clients that may wait for their replies; beyond it each client's wait for one another.",
+      "auto: an eighth of the heap.");
+  static final Setting<Long> INPUTS_BYTES = Setting.of("limits.total-input-bytes",
+      SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.heapBytes() / 8), "auto",
+      "Bytes of unfinished large requests and of MULTI blocks of all clients; beyond it more of them are refused with BUSY.",
+      "auto: an eighth of the heap.");
+  static final Setting<Long> REPLIES_BYTES = Setting.of("limits.total-output-buffer",
+      SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.heapBytes() / 8), "auto",
+      "Bytes of long replies that all clients have not taken yet; beyond it who asks for another one is told BUSY.",
+      "auto: an eighth of the heap.");
+  static final Setting<Long> SUBSCRIBER_OUTPUT = Setting.of("limits.subscriber-output-buffer",
+      SettingType.size(64 << 10, 1L << 40), "32MiB",
+      "Bytes of messages that a subscriber may owe; then it is cut off. CONFIG SET client-output-buffer-limit changes this and the next two.");
+  static final Setting<Long> SUBSCRIBER_SOFT_OUTPUT = Setting.of("limits.subscriber-output-buffer-soft",
+      SettingType.size(64 << 10, 1L << 40), "8MiB", "Who owes more than this for too long is cut off as well.");
+  static final Setting<Long> SUBSCRIBER_SOFT_TIME = Setting.of("limits.subscriber-output-buffer-soft-time",
+      SettingType.time(1_000, 86_400_000), "60s",
+      "So long a subscriber may owe more than limits.subscriber-output-buffer-soft.");
+  static final Setting<Long> SUBSCRIBERS_OUTPUT = Setting.of("limits.total-subscriber-output-buffer",
+      SettingType.size(1 << 20, 1L << 40), "256MiB",
+      "Bytes of messages that all subscribers may owe, and as much again for the names that they have subscribed to.");
+  static final List<Setting<?>> SETTINGS = List.of(CONNECTIONS, BULK, MULTIBULK, INLINE, UNAUTHENTICATED_BULK,
+      UNAUTHENTICATED_MULTIBULK, PIPELINE, PIPELINE_BYTES, OUTPUT, PIPELINES_BYTES, INPUTS_BYTES, REPLIES_BYTES,
+      SUBSCRIBER_OUTPUT, SUBSCRIBER_SOFT_OUTPUT, SUBSCRIBER_SOFT_TIME, SUBSCRIBERS_OUTPUT);
+
+  public LimitsConfig {
+    if (unauthenticatedBulkBytes > bulkBytes)
+      throw new IllegalArgumentException(
+          "limits.unauthenticated-bulk-length = %s: must not be over limits.bulk-length, which is %s"
+              .formatted(Quantities.size(unauthenticatedBulkBytes), Quantities.size(bulkBytes)));
+    if (pipelineBytes < bulkBytes)
+      throw new IllegalArgumentException(
+          "limits.pipeline-bytes = %s: must be at least limits.bulk-length, which is %s"
+              .formatted(Quantities.size(pipelineBytes), Quantities.size(bulkBytes)));
+  }
+
+  static LimitsConfig from(SettingValues values) {
+    return new LimitsConfig(values.get(CONNECTIONS), values.get(BULK), values.get(MULTIBULK), values.get(INLINE),
+        values.get(UNAUTHENTICATED_BULK), values.get(UNAUTHENTICATED_MULTIBULK), values.get(PIPELINE),
+        values.get(PIPELINE_BYTES), values.get(OUTPUT), values.get(PIPELINES_BYTES), values.get(INPUTS_BYTES),
+        values.get(REPLIES_BYTES),
+        new Subscribers(values.get(SUBSCRIBER_OUTPUT), values.get(SUBSCRIBER_SOFT_OUTPUT),
+            values.get(SUBSCRIBER_SOFT_TIME), values.get(SUBSCRIBERS_OUTPUT)));
+  }
+}

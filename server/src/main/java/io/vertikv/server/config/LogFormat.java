@@ -1,0 +1,6 @@
+package io.vertikv.server.config;
+
+/** One line of text for people, or one JSON object for log collectors. */
+public enum LogFormat {
+  PLAIN, JSON
+}

@@ -1,0 +1,6 @@
+package io.vertikv.server.config;
+
+/** The least important message that is still logged. */
+public enum LogLevel {
+  TRACE, DEBUG, INFO, WARN, ERROR
+}

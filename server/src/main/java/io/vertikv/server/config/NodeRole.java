@@ -1,0 +1,6 @@
+package io.vertikv.server.config;
+
+/** What a node does in its cluster; ALL is every other one. */
+public enum NodeRole {
+  ALL, PLACEMENT, STORE, FRONTEND
+}

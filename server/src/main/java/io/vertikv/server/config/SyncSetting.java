@@ -1,0 +1,6 @@
+package io.vertikv.server.config;
+
+/** When a write is fsynced: before its reply, every interval, or whenever the operating system likes. */
+public enum SyncSetting {
+  ALWAYS, INTERVAL, NEVER
+}

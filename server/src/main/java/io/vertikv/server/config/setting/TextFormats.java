@@ -1,0 +1,31 @@
+package io.vertikv.server.config.setting;
+
+import java.util.regex.Pattern;
+
+/** Kinds of text that several rooms share. */
+public final class TextFormats {
+  public static final SettingType<String> HOST = SettingType.text(Pattern.compile("[0-9A-Za-z._:%-]{1,255}"),
+      "a host name or address");
+  public static final SettingType<String> NAME = SettingType.text(Pattern.compile("[0-9a-z][0-9a-z-]{0,62}"),
+      "1 to 63 lower-case letters, digits and hyphens, beginning with a letter or digit");
+  public static final SettingType<String> HOST_AND_PORT = SettingType.text(
+      Pattern.compile("[0-9A-Za-z._%-]{1,255}:[0-9]{1,5}|\\[[0-9A-Fa-f:.]+]:[0-9]{1,5}"),
+      "host:port or [address]:port");
+  public static final SettingType<String> HOST_OR_NOTHING = SettingType.text(Pattern.compile("[0-9A-Za-z._:%-]{0,255}"),
+      "a host name or address, or nothing");
+  public static final SettingType<String> HOST_AND_PORT_OR_NOTHING = SettingType.text(
+      Pattern.compile("|[0-9A-Za-z._%-]{1,255}:[0-9]{1,5}|\\[[0-9A-Fa-f:.]+]:[0-9]{1,5}"),
+      "host:port or [address]:port, or nothing");
+  public static final SettingType<String> LABEL = SettingType.text(
+      Pattern.compile("[A-Za-z0-9._/:-]{1,63}=[A-Za-z0-9._/:-]{1,63}"),
+      "name=value, both 1 to 63 of A-Z a-z 0-9 . _ / : -");
+  public static final SettingType<String> FILE_OR_NOTHING = SettingType.text(Pattern.compile("[^\\p{Cntrl}]{0,4096}"),
+      "the path of a file, or nothing");
+  public static final SettingType<String> PASSWORD = SettingType.text(Pattern.compile("[^\\p{Cntrl}]{0,512}"),
+      "at most 512 characters without control characters");
+
+  public static final SettingType<String> EVENT_LETTERS = SettingType.text(Pattern.compile("[Ag$lshzxeKEtmdn]{0,32}"),
+      "letters of Ag$lshzxeKEtmdn, or nothing");
+
+  private TextFormats() {}
+}

@@ -1,0 +1,42 @@
+package io.vertikv.server.metrics;
+
+import io.vertikv.store.engine.EngineStats;
+import io.vertikv.store.group.GroupSnapshots;
+import io.vertikv.store.loop.Durations;
+import io.vertikv.store.raftlog.writer.LogWriter;
+import io.vertikv.store.rpc.RpcCounters;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.txn.coordinate.TransactionCounters;
+import io.vertikv.txn.region.execute.RegionExecutor;
+import java.util.List;
+
+/** What a store has to tell metrics at one moment; what lies on its loop, as of a second ago. */
+public record StoreReadings(OfLoop loop, RegionMeters region, EngineStats engine, LogWriter.Counters log,
+    long logQueueBytes,
+    long logLiveBytes, Durations syncs, long garbageForgotten, RpcCounters wire,
+    TransactionCounters transactions, long safePointLagMillis, ClusterVersion version) {
+
+  /**
+   * What only the loop of the regions may look at; figures of several are added up.
+   *
+   * @param applyLag   entries that are committed and not yet applied
+   * @param timestamps given out so far
+   * @param snapshots  being sent or received, or waiting for that
+   * @param regions    of which this store has a replica
+   * @param leaderless regions among them of which no leader is known
+   * @param broken     replicas that are out of service
+   */
+  public record OfLoop(RegionExecutor.Stats region, long applyLag, long timestamps, long snapshots, int regions,
+      int leaderless, int broken, List<OfGroup> groups) {}
+
+  /**
+   * The replica of a group, or those of the groups of all regions: highest terms, added indexes.
+   *
+   * @param leads     how many of them lead
+   * @param answering other peers that answer, if this one leads
+   * @param lag       committed entries that the slowest of them has yet to get, if this one leads
+   */
+  public record OfGroup(String name, int leads, long term, long commitIndex, long appliedIndex, long answering,
+      long lag,
+      GroupSnapshots.Tally snapshots) {}
+}

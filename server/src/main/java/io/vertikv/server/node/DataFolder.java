@@ -1,0 +1,190 @@
+package io.vertikv.server.node;
+
+import io.vertikv.server.store.DiskReserve;
+import io.vertikv.store.version.Feature;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The data folder, held by this process alone. LOCK is locked by the operating system for as long as the process lives
+ * (a crash cannot leave it locked) and names the holder; VERSION says which format the folder has, so that a program
+ * never touches data that it does not understand.
+ */
+public final class DataFolder implements AutoCloseable {
+  /** The oldest and the newest that this program reads: a folder's format is the cluster version that a program must understand. */
+  static final int FORMAT_OLDEST = Feature.OLDEST;
+  static final int FORMAT_NEWEST = Feature.NEWEST;
+
+  private static final String LOCK = "LOCK";
+  public static final String VERSION = "VERSION";
+  private static final String VERSION_DRAFT = "VERSION.new";
+  private static final String HEADER = "vertikv data ";
+  /** What may lie in a folder that is about to become ours; lost+found is in the root of a fresh disk. */
+  private static final Set<String> HARMLESS = Set.of(LOCK, VERSION_DRAFT, "lost+found");
+
+  private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
+  private static final Logger LOG = LoggerFactory.getLogger(DataFolder.class);
+
+  private final Path path;
+  private final FileChannel lockFile;
+
+  private DataFolder(Path path, FileChannel lockFile) {
+    this.path = path;
+    this.lockFile = lockFile;
+  }
+
+  /** Makes the folder when it is not there, and takes it. */
+  public static DataFolder open(Path folder) {
+    Path path = folder.toAbsolutePath().normalize();
+    try {
+      Files.createDirectories(path);
+      return lock(path);
+    } catch (IOException failed) {
+      throw FullDiskStart.refused("the data folder " + path + " cannot be used: " + failed, failed);
+    }
+  }
+
+  public Path path() { return path; }
+
+  @Override
+  public void close() throws IOException { lockFile.close(); }
+
+  private static DataFolder lock(Path path) throws IOException {
+    FileChannel lockFile = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.READ,
+        StandardOpenOption.WRITE);
+    boolean taken = false;
+    try {
+      if (!tryLock(lockFile))
+        throw new StartRefused("the data folder " + path + " is in use by process " + holder(lockFile)
+            + ": stop that one, or choose another folder with --data");
+      DiskReserve.openUp(path);
+      writeHolder(lockFile);
+      checkVersion(path);
+      keepPrivate(path);
+      taken = true;
+      return new DataFolder(path, lockFile);
+    } finally {
+      if (!taken) lockFile.close();
+    }
+  }
+
+  /** Keys and values are for nobody else's eyes. Folders are enough: what lies in them cannot be reached then. */
+  private static void keepPrivate(Path path) throws IOException {
+    if (!Files.getFileStore(path).supportsFileAttributeView(PosixFileAttributeView.class)) return;
+    List<Path> folders = new ArrayList<>(List.of(path));
+    try (Stream<Path> entries = Files.list(path)) {
+      entries.filter(entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)).forEach(folders::add);
+    }
+    for (Path folder : folders) {
+      try {
+        if (!Files.getPosixFilePermissions(folder).equals(OWNER_ONLY))
+          Files.setPosixFilePermissions(folder, OWNER_ONLY);
+      } catch (FileSystemException notOurs) {
+        // The root of a mounted volume, or lost+found: whoever owns it says who may read it.
+        LOG.warn("{} cannot be closed to other accounts: {}", folder, notOurs.toString());
+      }
+    }
+  }
+
+  private static boolean tryLock(FileChannel file) throws IOException {
+    try {
+      FileLock lock = file.tryLock();
+      return lock != null;
+    } catch (OverlappingFileLockException heldByThisProcess) {
+      return false;
+    }
+  }
+
+  private static String holder(FileChannel file) throws IOException {
+    ByteBuffer text = ByteBuffer.allocate(32);
+    file.read(text, 0);
+    return StandardCharsets.US_ASCII.decode(text.flip()).toString().strip();
+  }
+
+  private static void writeHolder(FileChannel file) throws IOException {
+    // Not emptied first: on a full disk somebody else would have its one block.
+    byte[] holder = (ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII);
+    file.write(ByteBuffer.wrap(holder), 0);
+    file.truncate(holder.length);
+  }
+
+  private static void checkVersion(Path path) throws IOException {
+    Path version = path.resolve(VERSION);
+    if (!Files.exists(version)) {
+      refuseForeign(path);
+      // What this program makes older ones need not be able to open: there is no data of theirs in it.
+      writeVersion(path, FORMAT_NEWEST);
+      return;
+    }
+    int format = format(path);
+    if (format < FORMAT_OLDEST || format > FORMAT_NEWEST)
+      throw new StartRefused(
+          "the data folder " + path + " has format " + format + ", this program reads formats up to " + FORMAT_NEWEST
+              + ": use the version that wrote it, or a newer one");
+  }
+
+  /** What a program must understand to open the folder. Blocks. */
+  public static int format(Path path) throws IOException {
+    Path version = path.resolve(VERSION);
+    String text = Files.readString(version, StandardCharsets.US_ASCII).strip();
+    if (!text.matches(HEADER + "[0-9]{1,9}"))
+      throw new StartRefused(
+          "the data folder " + path + " has a VERSION file that VertiKV did not write: \"" + text + "\"");
+    return Integer.parseInt(text.substring(HEADER.length()));
+  }
+
+  /** Older programs refuse the folder from now on. Returns when that is on disk. Blocks. */
+  public static void refuseOlder(Path path, int format) {
+    try {
+      if (format(path) < format) writeVersion(path, format);
+    } catch (IOException failed) {
+      throw new UncheckedIOException("the format of " + path + " cannot be written", failed);
+    }
+  }
+
+  /** A slip in --data must not scatter database files over somebody's home folder. */
+  private static void refuseForeign(Path path) throws IOException {
+    try (Stream<Path> entries = Files.list(path)) {
+      List<String> foreign = entries.map(entry -> entry.getFileName().toString())
+          .filter(name -> !HARMLESS.contains(name)).sorted()
+          .limit(3).toList();
+      if (!foreign.isEmpty())
+        throw new StartRefused("the folder " + path + " is not a VertiKV data folder and not empty (it has "
+            + String.join(", ", foreign) + "): choose another with --data");
+    }
+  }
+
+  /** Written aside, synced and renamed, so that a crash leaves all of it or nothing. */
+  private static void writeVersion(Path path, int format) throws IOException {
+    Path draft = path.resolve(VERSION_DRAFT);
+    try (FileChannel file = FileChannel.open(draft, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
+        StandardOpenOption.TRUNCATE_EXISTING)) {
+      file.write(ByteBuffer.wrap((HEADER + format + "\n").getBytes(StandardCharsets.US_ASCII)));
+      file.force(true);
+    }
+    Files.move(draft, path.resolve(VERSION), StandardCopyOption.ATOMIC_MOVE);
+    try (FileChannel folder = FileChannel.open(path, StandardOpenOption.READ)) {
+      folder.force(true);
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.vertikv.server.node;
+
+import io.vertikv.server.config.NodeConfig;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.UnknownHostException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Words about ports. */
+public final class Ports {
+  private Ports() {}
+
+  /** Turns the failure to open a port into one that says which setting to change. */
+  public static <T> Future<T> explain(Future<T> listening, String setting, String host, int port) {
+    return listening.recover(failure -> Future.failedFuture(refused(failure, setting, host, port)));
+  }
+
+  /**
+   * Refuses the start when one of the node's ports cannot be opened: before anything else is, and in one line, whoever would
+   * open it. Blocks.
+   *
+   * @param member whether the node takes part in a cluster, and opens the ports for that
+   */
+  static void requireFree(NodeConfig config, boolean member) {
+    String host = config.listen().bind();
+    Map<String, Integer> ports = new LinkedHashMap<>();
+    ports.put("admin-port", config.listen().adminPort());
+    if (config.tls().plainPort()) ports.put("port", config.listen().port());
+    ports.put("tls.port", config.tls().port());
+    if (member) {
+      ports.put("node-port", config.listen().nodePort());
+      ports.put("discovery.port", config.discoveryPort());
+      ports.put("discovery.bus-port", config.busPort());
+    }
+    ports.forEach((setting, port) -> {
+      if (port != 0) requireFree(setting, host, port);
+    });
+  }
+
+  private static void requireFree(String setting, String host, int port) {
+    try (ServerSocket socket = new ServerSocket()) {
+      socket.setReuseAddress(true);
+      InetSocketAddress address = new InetSocketAddress(host, port);
+      if (address.isUnresolved()) throw new UnknownHostException(host);
+      socket.bind(address);
+    } catch (IOException failure) {
+      throw refused(failure, setting, host, port);
+    }
+  }
+
+  /** The address to connect to: one that listens everywhere is reached on this machine. */
+  public static String reachable(String host, int port) {
+    return switch (host) {
+      case "0.0.0.0" -> "127.0.0.1:" + port;
+      case "::" -> "[::1]:" + port;
+      default -> host.indexOf(':') >= 0 ? "[" + host + "]:" + port : host + ":" + port;
+    };
+  }
+
+  private static StartRefused refused(Throwable failure, String setting, String host, int port) {
+    String reason = reason(failure, setting, "--" + setting.replace('.', '-'), host, port);
+    return isTaken(failure) ? StartRefused.forNow(reason, failure) : new StartRefused(reason, failure);
+  }
+
+  private static boolean isTaken(Throwable failure) { return String.valueOf(failure.getMessage()).contains("in use"); }
+
+  private static String reason(Throwable failure, String setting, String flag, String host, int port) {
+    String at = setting + " = " + port + " on " + host;
+    String message = String.valueOf(failure.getMessage());
+    if (isTaken(failure))
+      return at + " is taken by another process: stop that one, or choose another port with " + flag;
+    if (message.contains("ermission denied"))
+      return at + " may not be opened by this user: choose a port from 1024 up with " + flag;
+    if (message.contains("assign requested address") || failure instanceof UnknownHostException)
+      return "bind = " + host + " is not an address of this machine: choose one that is with --bind";
+    return at + " cannot be opened: " + message;
+  }
+}

@@ -1,0 +1,119 @@
+package io.vertikv.server.store;
+
+import io.vertikv.raft.RaftStatus;
+import io.vertikv.resp.cluster.ClusterMap;
+import io.vertikv.resp.cluster.ClusterMap.Node;
+import io.vertikv.resp.cluster.ClusterMap.Range;
+import io.vertikv.server.cluster.ClientAddress;
+import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.rpc.StoreAddress;
+import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.replica.RegionHost;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+
+/**
+ * Who leads which slots, as cluster-aware clients are told by this node. Looked at on the store's loop, once a second and with
+ * every change of a leader; read by all loops.
+ */
+final class SlotLeaders {
+  private final StoreMembership member;
+  private volatile ClientAddress own;
+  private volatile ClusterMap map;
+  /** What {@link #ranges} was made of. */
+  private List<RegionRoute> routes = List.of();
+  private List<Range> ranges = List.of();
+
+  /** @param own where clients reach this node, until {@link #openTo} says it better */
+  SlotLeaders(StoreMembership member, ClientAddress own) {
+    this.member = member;
+    this.own = own;
+  }
+
+  void openTo(ClientAddress clients) { own = clients; }
+
+  ClusterMap map() { return map; }
+
+  /**
+   * @param known  the routes of all regions; the same list as long as they are the same
+   * @param held   of which this store has a replica
+   */
+  void look(List<RegionRoute> known, Collection<RegionHost.Hosted> held, LongPredicate reaches) {
+    if (known != routes) ranges = ranges(known);
+    routes = known;
+    Map<Long, Long> offsets = new HashMap<>();
+    long epoch = 0;
+    for (RegionRoute route : routes) epoch += route.epoch().version();
+    for (RegionHost.Hosted region : held) {
+      offsets(region.group(), region.group().leaderStore(), offsets);
+      epoch += region.group().term();
+    }
+    map = new ClusterMap(epoch, member.store(), nodes(offsets, reaches), ranges);
+    ranges = map.ranges();
+  }
+
+  private static List<Range> ranges(List<RegionRoute> routes) {
+    List<Range> ranges = new ArrayList<>();
+    for (RegionRoute route : routes) {
+      List<Long> followers = route.stores().stream().filter(store -> store != route.leaderStore()).toList();
+      Range.of(route.range(), route.leaderStore(), followers).ifPresent(ranges::add);
+    }
+    return ranges;
+  }
+
+  /** A store that holds nothing and is not heard of may have been removed long ago. */
+  private List<Node> nodes(Map<Long, Long> offsets, LongPredicate reaches) {
+    Map<Long, ClientAddress> doors = new TreeMap<>(member.clients().known().get());
+    doors.put(member.store(), own);
+    Map<Long, StoreAddress> addresses = member.addresses().get();
+    List<Node> nodes = new ArrayList<>();
+    doors.forEach((store, door) -> {
+      boolean reached = store == member.store() || reaches.test(store);
+      if (!reached && ranges.stream().noneMatch(range -> holds(range, store))) return;
+      int busPort = addresses.containsKey(store) ? addresses.get(store).port() : 0;
+      nodes.add(new Node(store, id(store), door.host(), door.port(), door.tlsPort(), busPort, reached,
+          offsets.getOrDefault(store, 0L)));
+    });
+    return nodes;
+  }
+
+  private static boolean holds(Range range, long store) {
+    return range.leader() == store || range.replicas().contains(store);
+  }
+
+  /** What a follower knows of others is only that the leader has at least what it has itself. */
+  private void offsets(RaftGroup group, long leader, Map<Long, Long> offsets) {
+    long committed = group.commitIndex();
+    offsets.merge(member.store(), committed, Long::max);
+    offsets.merge(leader, committed, Long::max);
+    if (!group.leads() || !tellsMore(group, committed, offsets)) return;
+    for (RaftStatus.PeerStatus peer : group.status().peers())
+      offsets.merge(group.addresses().storeOf(peer.peer()), peer.matched(), Long::max);
+  }
+
+  /** Of thousands of regions few do. */
+  private static boolean tellsMore(RaftGroup group, long committed, Map<Long, Long> offsets) {
+    for (long store : group.addresses().storeOfPeer().values())
+      if (offsets.getOrDefault(store, -1L) < committed) return true;
+    return false;
+  }
+
+  /** The same on every node and after every restart, without a word between them. */
+  private String id(long store) {
+    byte[] named = ByteBuffer.allocate(2 * Long.BYTES).putLong(member.identity().cluster()).putLong(store).array();
+    try {
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(named));
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException("every Java platform has SHA-1", impossible);
+    }
+  }
+}

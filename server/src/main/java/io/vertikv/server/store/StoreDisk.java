@@ -1,0 +1,443 @@
+package io.vertikv.server.store;
+
+import io.vertikv.placement.host.SlowScore;
+import io.vertikv.placement.report.RegionSize;
+import io.vertikv.placement.report.StoreReport;
+import io.vertikv.placement.version.StoreVersion;
+import io.vertikv.placement.version.VersionRecord;
+import io.vertikv.resp.session.DiskRoom;
+import io.vertikv.server.config.StorageConfig;
+import io.vertikv.server.node.DataFolder;
+import io.vertikv.server.node.FullDiskStart;
+import io.vertikv.server.node.ModuleConfigs;
+import io.vertikv.server.node.NodeContext;
+import io.vertikv.server.node.ProductVersion;
+import io.vertikv.server.node.StartRefused;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.Engine;
+import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.engine.EngineStats;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.HealthListener;
+import io.vertikv.store.engine.ReclaimOutcome;
+import io.vertikv.store.engine.rocks.RocksEngine;
+import io.vertikv.store.engine.rocks.RocksNatives;
+import io.vertikv.store.group.ApplyWorker;
+import io.vertikv.store.group.LogAdoption;
+import io.vertikv.store.group.LogCompactor;
+import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.loop.Durations;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.raftlog.CorruptLog;
+import io.vertikv.store.raftlog.GroupHealth;
+import io.vertikv.store.raftlog.GroupLog;
+import io.vertikv.store.raftlog.RecoveryReport;
+import io.vertikv.store.raftlog.SegmentedLog;
+import io.vertikv.store.raftlog.device.LogDevice;
+import io.vertikv.store.raftlog.writer.LogWriter;
+import io.vertikv.store.snapshot.SnapshotRecovery;
+import io.vertikv.store.snapshot.SnapshotStore;
+import io.vertikv.store.snapshot.device.DiskSnapshots;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
+import io.vertikv.store.version.NodeVersion;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a store has on disk, and the threads that touch it: the Raft log with its writer, the engine with its apply thread,
+ * workers for cold reads.
+ *
+ * <pre>
+ * DATA/log        segments of the Raft log
+ * DATA/engine     RocksDB
+ * DATA/snapshots  of regions, coming and going
+ * </pre>
+ */
+public final class StoreDisk {
+  /** In the data folder. */
+  public static final String LOG_FOLDER = "log";
+  public static final String ENGINE_FOLDER = "engine";
+  public static final String SNAPSHOT_FOLDER = "snapshots";
+  private static final Logger LOG = LoggerFactory.getLogger(StoreDisk.class);
+  private static final int WORKERS = 4;
+  private static final int WORKERS_END_SECONDS = 5;
+  /** The log may go so far below the free space at which data is refused: a node must start on a disk that is full. */
+  private static final int LOG_FREE_PART = 2;
+
+  private final NodeContext context;
+  private final RocksEngine engine;
+  private final SegmentedLog log;
+  private final SnapshotStore snapshots;
+  private final ApplyWorker apply;
+  private final ExecutorService workers;
+  private final LogCompactor keeper;
+  private final StoreVolume volume;
+  private final DiskWatch watch;
+  private final DiskReserve reserve;
+  private final AtomicBoolean looking = new AtomicBoolean();
+  private final AtomicBoolean givingBack = new AtomicBoolean();
+  /** The engine may be compacting in small steps only: it begins so where there is little room. */
+  private boolean saving = true;
+  private LogWriter writer;
+  /** Of the log writer's thread. */
+  private final Durations syncs = new Durations();
+  private final SlowScore slowness = new SlowScore();
+  /** Batches of the log when something waited for it at the last check; -1: nothing did. */
+  private long waitedAtBatch = -1;
+  private volatile EngineStats engineStats;
+  private volatile long logBytes;
+  private volatile StoreReport.Disk space = new StoreReport.Disk(0, 0, 0);
+  private volatile boolean roomToFlush = true;
+
+  private StoreDisk(NodeContext context, StoreVolume volume, RocksEngine engine, SegmentedLog log,
+      SnapshotStore snapshots, DiskReserve reserve) {
+    this.volume = volume;
+    this.reserve = reserve;
+    this.snapshots = snapshots;
+    this.watch = new DiskWatch(context.config().storage().freeBytesMin(), () -> writer.spaceLow());
+    this.context = context;
+    this.engine = engine;
+    this.log = log;
+    this.apply = new ApplyWorker(engine, context.fatal()::accept);
+    this.workers = Executors.newFixedThreadPool(WORKERS, Thread.ofPlatform().daemon().name("worker-", 0)
+        .uncaughtExceptionHandler((thread, failure) -> context.fatal().accept(failure)).factory());
+    this.keeper = new LogCompactor(engine, workers, log::liveBytes, this::logBytesMax, () -> roomToFlush);
+  }
+
+  /** Blocks. */
+  static StoreDisk open(NodeContext context, StoreVolume volume, DamagedStore lost) {
+    try {
+      String natives = System.getProperty("vertikv.native.dir");
+      if (natives != null) RocksNatives.load(Path.of(natives));
+      Path data = context.data();
+      long lowBytes = context.config().storage().freeBytesMin() / LOG_FREE_PART;
+      DiskReserve reserve = new DiskReserve(data, lowBytes);
+      // On a disk that is full already the log may have half of what is left.
+      LogDevice device = volume.log(data.resolve(LOG_FOLDER),
+          Math.min(lowBytes, volume.freeBytes(data) / LOG_FREE_PART));
+      SegmentedLog log = SegmentedLog.open(device, ModuleConfigs.log(context.config()));
+      refuseDamage(log.recovery(), device, lost);
+      RocksEngine engine = RocksEngine.open(data.resolve(ENGINE_FOLDER), ModuleConfigs.engine(context.config()),
+          new Health(context));
+      SnapshotStore snapshots = new SnapshotStore(DiskSnapshots.open(data.resolve(SNAPSHOT_FOLDER)));
+      refuseBroken(SnapshotRecovery.run(engine, snapshots), lost);
+      return new StoreDisk(context, volume, engine, log, snapshots, reserve);
+    } catch (CorruptLog damage) {
+      throw lost.refused("the Raft log is damaged: " + damage.getMessage(), damage);
+    } catch (EngineFailure failure) {
+      if (failure.kind() == EngineFailure.Kind.DISK_FULL) throw FullDiskStart.refused(failure.getMessage(), failure);
+      if (failure.kind() != EngineFailure.Kind.CORRUPTION) throw failure;
+      throw lost.refused(
+          "the engine in " + context.data().resolve(ENGINE_FOLDER) + " is damaged: " + failure.getMessage(),
+          failure);
+    } catch (IOException failure) {
+      throw FullDiskStart.refused("the data in " + context.data() + " cannot be opened: " + failure.getMessage(),
+          failure);
+    }
+  }
+
+  /** What was synced is gone, and with it perhaps what this store has voted or acknowledged. */
+  private static void refuseDamage(RecoveryReport report, LogDevice device, DamagedStore lost) {
+    if (report.tailBytesCut() > 0)
+      LOG.info("the log ended in {} bytes that were never acknowledged: cut", report.tailBytesCut());
+    if (report.damage().isEmpty()) return;
+    List<String> places = new ArrayList<>();
+    for (RecoveryReport.Damage damage : report.damage()) {
+      places.add("%s, bytes %,d to %,d: %s".formatted(device.name(damage.segment()), damage.from(), damage.to(),
+          damage.what()));
+      LOG.error("damage in the Raft log: {}", places.getLast());
+    }
+    report.quarantined().forEach((group, verdict) -> LOG.error("group {} ({}): {}", group, DamagedStore.name(group),
+        verdict.reason()));
+    String touched = report.quarantined().isEmpty()
+        ? "any group may be touched"
+        : report.quarantined().keySet().stream().map(group -> DamagedStore.name(group) + " (group " + group + ")")
+            .collect(Collectors.joining(" and ", "", " may be touched"));
+    throw lost.refused("the Raft log is damaged in %d places; %s; the first is %s".formatted(places.size(), touched,
+        places.getFirst()), null);
+  }
+
+  /** A replica that holds neither its old state nor the new one must not take part. */
+  private static void refuseBroken(SnapshotRecovery recovery, DamagedStore lost) {
+    recovery.restored().forEach(id -> LOG.info("{} was being put in place when this store died: done now", id));
+    if (recovery.broken().isEmpty()) return;
+    recovery.broken().forEach(broken -> LOG.error("{} is damaged: {}", broken.id(), broken.reason()));
+    throw lost.refused("a snapshot that was being put in place is damaged (see the log above)", null);
+  }
+
+  /**
+   * As this store knew it last. Of one that is alone it is that of its program, from the first moment. Blocks.
+   *
+   * @param alone there are no others to wait for
+   */
+  ClusterVersion clusterVersion(boolean alone) {
+    int known = VersionRecord.read(engine);
+    int max = context.config().cluster().versionMax();
+    int agreed = max == 0 ? Feature.NEWEST : Math.min(Feature.NEWEST, max);
+    // What the folder is ready for is agreed to, whatever the settings say since.
+    int newest = Math.max(agreed, Math.max(known, folderFormat()));
+    boolean risen = alone && known < newest && raise(newest);
+    return new ClusterVersion(new NodeVersion(ProductVersion.number(), newest), risen ? newest : known);
+  }
+
+  /** False: not now. Placement asks again. */
+  private boolean raise(int version) {
+    try {
+      versions().refuseOlder(version);
+      versions().remember(version);
+      return true;
+    } catch (UncheckedIOException failed) {
+      LOG.warn("the cluster's version cannot be written down yet: {}", failed.getMessage());
+      return false;
+    }
+  }
+
+  /** Blocks. */
+  int folderFormat() {
+    try {
+      return DataFolder.format(context.data());
+    } catch (IOException failed) {
+      throw new StartRefused("the data folder " + context.data() + " cannot be read: " + failed.getMessage(), failed);
+    }
+  }
+
+  /** Where the cluster's version is written down. */
+  StoreVersion.Disk versions() {
+    return new StoreVersion.Disk() {
+      @Override
+      public void refuseOlder(int version) { DataFolder.refuseOlder(context.data(), version); }
+
+      @Override
+      public void remember(int version) {
+        try {
+          VersionRecord.write(version, engine);
+        } catch (EngineFailure failure) {
+          if (failure.kind() != EngineFailure.Kind.DISK_FULL) throw failure;
+          throw new UncheckedIOException("the disk is full", new IOException(failure));
+        }
+      }
+    };
+  }
+
+  /** The engine may be ahead of the log; see {@link LogAdoption}. */
+  void adopt(long group, long appliedIndex, long appliedTerm) {
+    GroupLog stored = log.group(group);
+    if (log.recovery().health(group) instanceof GroupHealth.Quarantined quarantined) {
+      throw new StartRefused("the Raft log of group " + group + " is damaged: " + quarantined.reason());
+    }
+    long end = stored.lastIndex();
+    if (!LogAdoption.adopt(log, group, appliedIndex, appliedTerm)) return;
+    LOG.warn("group {}: the engine has entry {}, the log ends at {}: the log starts anew behind it", group,
+        appliedIndex, end);
+  }
+
+  void startWriting() {
+    writer = LogWriter.start(log, ModuleConfigs.writer(context.config()), System::nanoTime, this::synced,
+        context.fatal());
+    apply.start();
+    look();
+    saveSpace();
+  }
+
+  /** Where the disk has no room for another segment, old ones have to serve: a log that cannot go on never comes to the deletes. */
+  private long logBytesMax() {
+    StorageConfig storage = context.config().storage();
+    return writer.spaceLow() ? Math.min(storage.logSegmentBytes(), storage.logTotalBytes()) : storage.logTotalBytes();
+  }
+
+  private void synced(long nanos) {
+    syncs.record(nanos);
+    slowness.synced(nanos);
+  }
+
+  Engine engine() { return engine; }
+
+  SegmentedLog log() { return log; }
+
+  SnapshotStore snapshots() { return snapshots; }
+
+  LogWriter writer() { return writer; }
+
+  ApplyWorker apply() { return apply; }
+
+  ExecutorService workers() { return workers; }
+
+  /** From here on the group's log is cut when the engine has flushed. */
+  void keep(LogCompactor.Replica replica) {
+    keeper.add(replica);
+  }
+
+  /** Regions have split off. */
+  void newRegions() {
+    keeper.newRegions();
+  }
+
+  /** The group's replica is destroyed. */
+  void forget(RaftGroup group) {
+    keeper.remove(group);
+  }
+
+  /** Once a second. */
+  void check() {
+    keeper.check();
+    long waitsAtBatch = writer.queueBytes() > 0 ? writer.counters().batches() : -1;
+    slowness.everySecond(waitsAtBatch >= 0 && waitsAtBatch == waitedAtBatch);
+    waitedAtBatch = waitsAtBatch;
+    if (looking.compareAndSet(false, true)) workers.execute(this::look);
+    saveSpace();
+  }
+
+  private void look() {
+    try {
+      engineStats = engine.stats();
+      logBytes = log.liveBytes();
+      long freeBytes = volume.freeBytes(context.data());
+      seen(freeBytes);
+      space = new StoreReport.Disk(volume.totalBytes(context.data()), engineStats.tableFileBytes() + logBytes,
+          watch.lacking() == null ? freeBytes : 0);
+      roomToFlush = freeBytes > engineStats.memtableBytes();
+    } catch (IOException failure) {
+      LOG.error("the free space of {} cannot be read", context.data(), failure);
+    } finally {
+      looking.set(false);
+    }
+  }
+
+  /** What was deleted is to give back its space; on a full disk, in steps that fit into what is left. */
+  private void saveSpace() {
+    boolean lacks = watch.lacking() != null;
+    if (!givingBack.compareAndSet(false, true)) return;
+    boolean lacked = saving;
+    saving = lacks;
+    workers.execute(() -> {
+      try {
+        if (lacks) giveBack();
+        else if (lacked) engine.hasRoom();
+        else engine.compactDeleted();
+      } catch (IOException failure) {
+        LOG.error("the free space of {} cannot be read", context.data(), failure);
+      } finally {
+        givingBack.set(false);
+      }
+    });
+  }
+
+  private void giveBack() throws IOException {
+    while (watch.lacking() != null && !workers.isShutdown()) {
+      ReclaimOutcome given = engine.giveBack();
+      if (given == ReclaimOutcome.NOTHING || given == ReclaimOutcome.NO_ROOM && reserve.bytes() == 0) return;
+      if (given == ReclaimOutcome.NO_ROOM) reserve.release();
+      seen(volume.freeBytes(context.data()));
+    }
+  }
+
+  /** What the reserve has lent is for deletions, not for more data. */
+  private void seen(long freeBytes) throws IOException {
+    watch.seen(Math.max(0, freeBytes - reserve.lentBytes()));
+    if (freeBytes < reserve.fullBytes() / 2) reserve.release();
+    else
+      if (watch.lacking() == null && freeBytes >= context.config().storage().freeBytesMin() + reserve.fullBytes())
+        reserve.take();
+  }
+
+  /** The engine's gauges, as of a moment ago. */
+  EngineStats engineStats() {
+    return engineStats;
+  }
+
+  /** What the log's syncs took. */
+  Durations syncs() {
+    return syncs;
+  }
+
+  /** Whether commands that may add data can be taken. */
+  DiskRoom room() {
+    return watch;
+  }
+
+  /** For placement, as of a moment ago. */
+  StoreReport.Disk space() {
+    return space;
+  }
+
+  /** For placement: 1 (quick) to 100. */
+  int slowScore() {
+    return slowness.score();
+  }
+
+  /** About what the versions of each range's keys take, and how many keys of ours it holds, parts of collections included. Blocks. */
+  List<RegionSize> sizes(List<KeyRange> ranges) {
+    long[] keys = engine.approximateKeys(Family.WRITE, ranges);
+    List<RegionSize> sizes = new ArrayList<>();
+    for (int i = 0; i < keys.length; i++) {
+      KeyRange range = ranges.get(i);
+      long bytes = engine.approximateBytes(Family.WRITE, range) + engine.approximateBytes(Family.HISTORY, range);
+      sizes.add(new RegionSize(bytes, keys[i]));
+    }
+    return sizes;
+  }
+
+  /** Memory that the engine has for itself, as of a moment ago. */
+  long engineBytes() {
+    EngineStats stats = engineStats;
+    return stats.memtableBytes() + stats.cacheBytes() + stats.tableReaderBytes();
+  }
+
+  /** What the Raft log still needs on disk, as of a moment ago. */
+  long logBytes() {
+    return logBytes;
+  }
+
+  /** Everything accepted is written and applied; blocks. */
+  void close(Loop loop) throws InterruptedException {
+    if (writer != null) {
+      writer.close();
+      CountDownLatch acknowledged = new CountDownLatch(1);
+      loop.execute(acknowledged::countDown);
+      acknowledged.await();
+      apply.close();
+    }
+    engine.endCompactions();
+    workers.shutdown();
+    if (!workers.awaitTermination(WORKERS_END_SECONDS, TimeUnit.SECONDS))
+      LOG.warn("cold reads are still under way {} s after the end of the service", WORKERS_END_SECONDS);
+    flush("the next start replays the log");
+    engine.close();
+  }
+
+  /** @param otherwise what it means that the disk has no room for that */
+  private void flush(String otherwise) {
+    try {
+      engine.flush();
+    } catch (EngineFailure failure) {
+      if (failure.kind() != EngineFailure.Kind.DISK_FULL) throw failure;
+      LOG.warn("the disk has no room for what the engine holds in memory: {}", otherwise);
+    }
+  }
+
+  private record Health(NodeContext context) implements HealthListener {
+    @Override
+    public void flushed() {}
+
+    @Override
+    public void stallChanged(WriteStall stall) {
+      if (stall == WriteStall.NONE) LOG.info("the engine takes writes freely again");
+      else LOG.warn("the engine holds writes back: {}", stall);
+    }
+
+    @Override
+    public void failed(EngineFailure failure) { context.fatal().accept(failure); }
+  }
+}

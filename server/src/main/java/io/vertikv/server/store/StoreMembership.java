@@ -1,0 +1,51 @@
+package io.vertikv.server.store;
+
+import io.vertikv.server.cluster.ClientAddress;
+import io.vertikv.store.rpc.StoreAddress;
+import io.vertikv.store.rpc.StoreIdentity;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * A store's place in its cluster, as it was agreed when the cluster was formed.
+ *
+ * @param founders the stores that hold the first replicas of every group
+ * @param addresses where all stores are, as known now
+ * @param watch tells the consumer whenever that changes
+ * @param forget takes stores that have left for good: they are looked for no more
+ */
+public record StoreMembership(String cluster, StoreIdentity identity, SortedSet<Long> founders,
+    Supplier<Map<Long, StoreAddress>> addresses, Consumer<Consumer<Map<Long, StoreAddress>>> watch,
+    Consumer<Set<Long>> forget, Clients clients) {
+  /**
+   * Where stores serve Redis clients.
+   *
+   * @param known of which stores, as heard by now
+   * @param open tells the others that this store does there
+   */
+  public record Clients(Supplier<Map<Long, ClientAddress>> known, Consumer<ClientAddress> open) {}
+
+  private static final long ONLY_STORE = 1;
+  private static final long NO_CLUSTER = 0;
+
+  /** Of a node that is a cluster by itself, with no way to others. */
+  public static StoreMembership alone(String cluster) {
+    return new StoreMembership(cluster, new StoreIdentity(NO_CLUSTER, ONLY_STORE, 1), new TreeSet<>(Set.of(ONLY_STORE)),
+        Map::of, listener -> {}, departed -> {}, new Clients(Map::of, at -> {}));
+  }
+
+  public long store() { return identity.store(); }
+
+  boolean isAlone() { return identity.cluster() == NO_CLUSTER; }
+
+  /** Another store each time, of those that are known then. */
+  StoreRotation others() {
+    return new StoreRotation(store(), () -> addresses.get().keySet());
+  }
+
+  boolean isFounder() { return founders.contains(store()); }
+}

@@ -1,0 +1,57 @@
+package io.vertikv.server.store;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.placement.report.LoadBucket;
+import io.vertikv.placement.report.RegionFlow;
+import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.RedisUnits;
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.KeyRange;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class HostedLoadTest {
+  private static byte[] key(String name) { return RedisKeys.header(0, name.getBytes(StandardCharsets.UTF_8)); }
+
+  private static List<LoadBucket> buckets(List<byte[]> keys) {
+    return HostedLoad.buckets(keys, KeyRange.ALL, RedisUnits.INSTANCE);
+  }
+
+  @Test
+  void bucketsBeginWhereARegionCouldBeSplitAndHoldEverything() {
+    List<byte[]> keys = new ArrayList<>();
+    for (int i = 0; i < 500; i++) keys.add(key("key:" + i));
+    List<LoadBucket> buckets = buckets(keys);
+    assertTrue(buckets.size() > RegionFlow.BUCKETS_MAX / 2 && buckets.size() <= RegionFlow.BUCKETS_MAX,
+        buckets.size() + " buckets");
+    assertEquals(500, buckets.stream().mapToLong(LoadBucket::load).sum());
+    for (LoadBucket bucket : buckets.subList(1, buckets.size())) {
+      assertArrayEquals(RedisKeys.slot(0, slotOf(bucket.start().array())).start(), bucket.start().array(),
+          "keys of one slot stay together");
+    }
+    assertEquals(keys.stream().filter(key -> inBucket(key, buckets, 1)).count(), buckets.get(1).load());
+  }
+
+  private static int slotOf(byte[] key) { return new ByteReader(key, 3, 2).u16(); }
+
+  private static boolean inBucket(byte[] key, List<LoadBucket> buckets, int at) {
+    return Arrays.compareUnsigned(key, buckets.get(at).start().array()) >= 0
+        && Arrays.compareUnsigned(key, buckets.get(at + 1).start().array()) < 0;
+  }
+
+  @Test
+  void oneHotKeyIsOneBucketAndWhatIsElsewhereIsLeftOut() {
+    List<byte[]> keys = new ArrayList<>();
+    for (int i = 0; i < 100; i++) keys.add(key("hot"));
+    keys.add(key("{hot}:2"));
+    assertEquals(List.of(100L, 1L), buckets(keys).stream().map(LoadBucket::load).toList());
+    KeyRange other = RedisKeys.slot(0, slotOf(key("hot")) + 1);
+    assertEquals(List.of(), HostedLoad.buckets(keys, other, RedisUnits.INSTANCE));
+  }
+}

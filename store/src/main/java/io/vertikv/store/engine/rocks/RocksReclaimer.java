@@ -1,0 +1,249 @@
+package io.vertikv.store.engine.rocks;
+
+import static io.vertikv.store.engine.rocks.LiveTables.LAST_LEVEL;
+import static io.vertikv.store.engine.rocks.LiveTables.meets;
+import static io.vertikv.store.engine.rocks.LiveTables.size;
+
+import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.engine.ReclaimOutcome;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactionOptions;
+import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.MutableColumnFamilyOptions;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Snapshot;
+
+/**
+ * Gives back the space of what was deleted on a disk that is nearly full. A compaction writes its whole result before it
+ * lets go of what it read, and RocksDB's own begins with all of level 0 and the level below: half a gigabyte. Without room for
+ * that it refuses, picks the same one again, and no deletion frees anything. So while there is little room RocksDB picks none,
+ * and this class does, always the smallest:
+ *
+ * <ol>
+ * <li>Tables in which nothing lives any more are dropped, without writing anything.
+ * <li>The oldest table of level 0 goes to an empty level above the data, cut into small tables.
+ * <li>Those go down one by one, each with the few tables that it meets there; likewise tables with deletions further down.
+ * </ol>
+ *
+ * <p>One thread at a time, a worker: a step blocks for as long as it writes. Nobody may ingest tables meanwhile.
+ */
+final class RocksReclaimer {
+  private static final long MIB = 1 << 20;
+  private static final long TABLE_BYTES_MAX = 8 * MIB;
+  private static final long TABLE_BYTES_MIN = 8 << 10;
+  /** What a new table should meet at the next level, on average: the smaller, the smaller its own compaction. */
+  private static final long MET_BYTES = 16 * MIB;
+  private static final int TOO_MUCH = 4;
+  /** Left for RocksDB's own small files. */
+  private static final long SPARE_BYTES = 2 * MIB;
+  /** Once it has met a full disk, RocksDB wants to see twice the room of what a compaction reads. */
+  private static final int ROOM_FACTOR = 2;
+  private static final int PATH = 0;
+  private static final int LOOKS_PER_DROP = 10;
+
+  private final RocksDB db;
+  private final List<ColumnFamilyHandle> families;
+  private final LongSupplier freeBytes;
+  /** While this class picks: where each family's level 0 goes. */
+  private final Map<ColumnFamilyHandle, Integer> entries = new HashMap<>();
+  private final Set<String> whole = new HashSet<>();
+  /** The last step did not fit. */
+  private boolean blocked;
+  private int looks;
+  /** There were steps since dead tables were looked for last. */
+  private boolean stepped;
+  private int ends;
+
+  /**
+   * @param level that takes the result
+   * @param together what is read: a table, and those that it meets at that level
+   * @param belowBytes what it meets at the level after that
+   */
+  private record Step(ColumnFamilyHandle family, int level, List<LiveFileMetaData> together, long belowBytes) {
+    long bytes() { return size(together); }
+
+    /** A thousand deletions may meet all that there is: the more, the smaller they are cut. */
+    long tableBytes() {
+      long fit = belowBytes == 0 ? TABLE_BYTES_MAX : (long) ((double) bytes() * MET_BYTES / belowBytes);
+      return Math.clamp(fit, TABLE_BYTES_MIN, TABLE_BYTES_MAX);
+    }
+
+    /** Of one that only cuts a table into smaller ones, since it would meet too much below. */
+    boolean isWorthIt() {
+      return belowBytes > TOO_MUCH * MET_BYTES && bytes() > TOO_MUCH * tableBytes();
+    }
+  }
+
+  /** @param freeBytes on the engine's disk; may block */
+  RocksReclaimer(RocksDB db, List<ColumnFamilyHandle> families, LongSupplier freeBytes) {
+    this.db = db;
+    this.families = families;
+    this.freeBytes = freeBytes;
+  }
+
+  boolean picks() { return !entries.isEmpty(); }
+
+  /** From here on this class picks compactions, or else RocksDB. */
+  void pick(boolean here) throws RocksDBException {
+    if (here == picks()) return;
+    for (ColumnFamilyHandle family : families) disableCompactions(family, here);
+    entries.clear();
+    whole.clear();
+    if (!here) return;
+    for (ColumnFamilyHandle family : families) {
+      int data = LiveTables.of(db, family).stream().mapToInt(LiveFileMetaData::level).filter(level -> level > 0).min()
+          .orElse(LAST_LEVEL);
+      entries.put(family, Math.max(1, data - 1));
+    }
+  }
+
+  private void disableCompactions(ColumnFamilyHandle family, boolean disabled) throws RocksDBException {
+    try {
+      db.setOptions(family, MutableColumnFamilyOptions.builder().setDisableAutoCompactions(disabled).build());
+    } catch (RocksDBException e) {
+      // The option is in force before RocksDB writes its OPTIONS file, and no start reads that file.
+      if (RocksFailures.kind(e.getStatus()) != EngineFailure.Kind.DISK_FULL) throw e;
+    }
+  }
+
+  /** False: RocksDB ends what it had begun, and takes tables away meanwhile that a step here would read. */
+  boolean isAlone() throws RocksDBException {
+    return db.getLongProperty("rocksdb.num-running-compactions") == 0;
+  }
+
+  /** Whether to flush and look for dead tables: not every second where nothing comes of it, since each flush leaves a table. */
+  boolean isDropDue() {
+    return !blocked || ++looks % LOOKS_PER_DROP == 0;
+  }
+
+  /**
+   * Whether to look for dead tables when no step is left or fits: the steps may have made some, and somebody else may have flushed the deletions by
+   * which others died.
+   */
+  boolean isLastLookDue() { return stepped || ++ends % LOOKS_PER_DROP == 0; }
+
+  /**
+   * Drops tables without anything that lives, and returns whether there were any. Flushes in between: what is deleted only in memory would come back with a crash.
+   * From the bottom up, and only where nothing lies below: a deletion that goes must not let rise what it hides.
+   */
+  boolean dropDead(Flush flush) throws RocksDBException {
+    stepped = false;
+    boolean dropped = false;
+    boolean quiet = db.getLongProperty("rocksdb.num-snapshots") == 0 && isAlone();
+    Snapshot now = db.getSnapshot();
+    try (ReadOptions then = new ReadOptions().setSnapshot(now).setTotalOrderSeek(true).setFillCache(false)) {
+      flush.run();
+      if (quiet) for (ColumnFamilyHandle family : families) dropped |= dropDead(family, then);
+    } finally {
+      db.releaseSnapshot(now);
+    }
+    return dropped;
+  }
+
+  interface Flush {
+    void run() throws RocksDBException;
+  }
+
+  private boolean dropDead(ColumnFamilyHandle family, ReadOptions then) throws RocksDBException {
+    boolean dropped = false;
+    List<LiveFileMetaData> tables = LiveTables.of(db, family);
+    tables.removeIf(table -> table.level() == 0);
+    tables.sort(Comparator.comparingInt(LiveFileMetaData::level).reversed());
+    try (RocksIterator living = db.newIterator(family, then)) {
+      for (LiveFileMetaData table : List.copyOf(tables)) {
+        if (lives(living, table)) continue;
+        boolean alone = tables.stream().noneMatch(other -> other != table
+            && (isInside(other, table) || other.level() > table.level() && meets(other, table)));
+        if (!alone) continue;
+        db.deleteFilesInRanges(family, Arrays.asList(table.smallestKey(), table.largestKey()), true);
+        tables.remove(table);
+        dropped = true;
+      }
+    }
+    return dropped;
+  }
+
+  private static boolean lives(RocksIterator living, LiveFileMetaData table) throws RocksDBException {
+    living.seek(table.smallestKey());
+    living.status();
+    return living.isValid() && Arrays.compareUnsigned(living.key(), table.largestKey()) <= 0;
+  }
+
+  /** Runs the smallest compaction that may free something. */
+  ReclaimOutcome step() throws RocksDBException {
+    long bytesMax = (freeBytes.getAsLong() - SPARE_BYTES) / ROOM_FACTOR;
+    List<Step> steps = new ArrayList<>();
+    for (ColumnFamilyHandle family : families) steps(family, steps);
+    Optional<Step> least = steps.stream().min(Comparator.comparingLong(Step::bytes));
+    blocked = least.isPresent() && least.get().bytes() > bytesMax;
+    if (least.isEmpty()) return ReclaimOutcome.NOTHING;
+    if (blocked) return ReclaimOutcome.NO_ROOM;
+    run(least.get());
+    return ReclaimOutcome.SOME;
+  }
+
+  private void run(Step step) throws RocksDBException {
+    List<String> names = step.together().stream().map(LiveFileMetaData::fileName).toList();
+    try (CompactionOptions options = new CompactionOptions().setOutputFileSizeLimit(step.tableBytes())) {
+      List<String> made = db.compactFiles(options, step.family(), names, step.level(), PATH, null);
+      if (made.size() == 1) whole.add(made.getFirst());
+    }
+    stepped = true;
+  }
+
+  private void steps(ColumnFamilyHandle family, List<Step> steps) throws RocksDBException {
+    List<LiveFileMetaData> tables = LiveTables.of(db, family);
+    int entry = entries.get(family);
+    int before = steps.size();
+    for (LiveFileMetaData table : tables) {
+      if (table.level() == 0 || table.level() > entry && table.numDeletions() == 0) continue;
+      int next = below(tables, table, table.level());
+      if (next > LAST_LEVEL) continue;
+      Step cut = step(family, tables, table, table.level());
+      steps.add(cut.isWorthIt() && !isWhole(table) ? cut : step(family, tables, table, next));
+    }
+    if (steps.size() > before) return;
+    tables.stream().filter(table -> table.level() == 0).min(Comparator.comparingLong(LiveFileMetaData::largestSeqno))
+        .ifPresent(oldest -> steps.add(step(family, tables, oldest, entry)));
+  }
+
+  /** Cutting it left one table again: there is one large entry in it. */
+  private boolean isWhole(LiveFileMetaData table) {
+    return whole.stream().anyMatch(path -> path.endsWith(table.fileName()));
+  }
+
+  private static Step step(ColumnFamilyHandle family, List<LiveFileMetaData> tables, LiveFileMetaData table,
+      int level) {
+    List<LiveFileMetaData> together = new ArrayList<>(List.of(table));
+    if (level > table.level()) together.addAll(met(tables, table, level));
+    return new Step(family, level, together, size(met(tables, table, below(tables, table, level))));
+  }
+
+  /** The first level below this one at which the table meets others; one more than the last: it meets none. */
+  private static int below(List<LiveFileMetaData> tables, LiveFileMetaData table, int level) {
+    return tables.stream().filter(other -> other.level() > level && meets(other, table))
+        .mapToInt(LiveFileMetaData::level).min().orElse(LAST_LEVEL + 1);
+  }
+
+  private static List<LiveFileMetaData> met(List<LiveFileMetaData> tables, LiveFileMetaData table, int level) {
+    return tables.stream().filter(other -> other.level() == level && meets(other, table)).toList();
+  }
+
+  private static boolean isInside(LiveFileMetaData one, LiveFileMetaData other) {
+    return Arrays.compareUnsigned(one.smallestKey(), other.smallestKey()) >= 0
+        && Arrays.compareUnsigned(one.largestKey(), other.largestKey()) <= 0;
+  }
+}

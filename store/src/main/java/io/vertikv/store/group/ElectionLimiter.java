@@ -1,0 +1,25 @@
+package io.vertikv.store.group;
+
+import java.util.LinkedHashMap;
+
+/**
+ * Lets so many groups of a loop ask for votes at a time. After a restart thousands have no leader: if all asked at once, the answers would
+ * come so late that all would ask again, and again. The others wait without losing patience. Belongs to the loop.
+ */
+final class ElectionLimiter {
+  static final int UNDER_WAY_MAX = 1024;
+  /** Who finds no majority for so long keeps nobody from his. */
+  static final long NANOS_MAX = 1_000_000_000L;
+
+  /** When they began, the first ones first. */
+  private final LinkedHashMap<RaftGroup, Long> underWay = new LinkedHashMap<>();
+
+  boolean mayBegin(long nowNanos) {
+    while (!underWay.isEmpty() && nowNanos - underWay.firstEntry().getValue() > NANOS_MAX) underWay.pollFirstEntry();
+    return underWay.size() < UNDER_WAY_MAX;
+  }
+
+  void begun(RaftGroup group, long nowNanos) { underWay.put(group, nowNanos); }
+
+  void over(RaftGroup group) { underWay.remove(group); }
+}

@@ -1,0 +1,36 @@
+package io.vertikv.store.rpc;
+
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Hands requests of other stores to whoever knows about their kind; one for each loop, only for that loop. */
+public final class RequestDispatcher {
+  /** Answers requests of one kind. */
+  public interface RequestHandler {
+    /**
+     * @param payload whole, its first byte is the kind
+     * @param answer takes the reply, now or later, at most once; without one the asker waits until its deadline
+     */
+    void asked(long fromStore, byte[] payload, Consumer<byte[]> answer);
+
+    /** The connection to the store broke: answers that it still waits for may be for nobody. */
+    default void disconnected(long store) {}
+  }
+
+  private final Map<RequestKind, RequestHandler> handlers = new EnumMap<>(RequestKind.class);
+
+  public void place(RequestKind kind, RequestHandler handler) {
+    if (handlers.putIfAbsent(kind, handler) != null) throw new IllegalStateException("two answer requests of " + kind);
+  }
+
+  public void disconnected(long store) {
+    handlers.values().forEach(handler -> handler.disconnected(store));
+  }
+
+  /** What nobody here knows stays without an answer. */
+  public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
+    RequestHandler handler = handlers.get(RequestKind.of(payload));
+    if (handler != null) handler.asked(fromStore, payload, answer);
+  }
+}

@@ -1,0 +1,143 @@
+package io.vertikv.store.engine.rocks;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineCursor;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.HealthListener;
+import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.engine.ReclaimOutcome;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an engine gives back of deleted data in small steps, and that nothing else goes with it or comes back. */
+class RocksReclaimerTest {
+  private static final int KEYS = 4_000;
+  private static final int VALUE_BYTES = 2_000;
+  private static final int STEPS_MAX = 10_000;
+  private static final RocksConfig SMALL = new RocksConfig(8 << 20, 1 << 20, 256 << 10, 4096, 10, 1 << 20, 2, 100, 0,
+      false);
+
+  @TempDir
+  private Path folder;
+  private final Random random = new Random(7);
+  private final Map<Integer, byte[]> model = new TreeMap<>();
+
+  private static byte[] key(int number) { return ByteBuffer.allocate(Integer.BYTES).putInt(number).array(); }
+
+  private void put(RocksEngine engine, int key) {
+    byte[] value = new byte[VALUE_BYTES];
+    random.nextBytes(value);
+    engine.write(new EngineBatch().put(Family.WRITE, key(key), value));
+    model.put(key, value);
+  }
+
+  private void delete(RocksEngine engine, int key) {
+    engine.write(new EngineBatch().delete(Family.WRITE, key(key)));
+    model.remove(key);
+  }
+
+  private void deleteRange(RocksEngine engine, int from, int to) {
+    engine.write(new EngineBatch().deleteRange(Family.WRITE, new KeyRange(key(from), key(to))));
+    for (int i = from; i < to; i++) model.remove(i);
+  }
+
+  private static void giveBackAll(RocksEngine engine) {
+    // From here on RocksDB begins nothing; what it had begun ends first.
+    engine.giveBack();
+    while (engine.stats().runningCompactions() > 0) Thread.onSpinWait();
+    int steps = 0;
+    while (engine.giveBack() != ReclaimOutcome.NOTHING) assertTrue(steps++ < STEPS_MAX, "there is no end to it");
+  }
+
+  private void expectModel(RocksEngine engine) {
+    try (EngineCursor cursor = engine.cursor(Family.WRITE, KeyRange.ALL, ReadTier.DISK)) {
+      for (Map.Entry<Integer, byte[]> entry : model.entrySet()) {
+        assertTrue(cursor.next(), "missing from " + entry.getKey() + " on");
+        assertEquals(entry.getKey(), ByteBuffer.wrap(cursor.key()).getInt());
+        assertArrayEquals(entry.getValue(), cursor.value());
+      }
+      assertEquals(false, cursor.next(), "something has come back");
+    }
+  }
+
+  private static long bytes(RocksEngine engine) { return engine.stats().tableFileBytes(); }
+
+  @Test
+  void deletionsAllOverTheKeysGiveBackTheirSpace() {
+    try (RocksEngine engine = RocksEngine.open(folder, SMALL)) {
+      for (int i = 0; i < KEYS; i++) put(engine, random.nextInt(KEYS));
+      engine.flush();
+      long before = bytes(engine);
+      for (int i = 0; i < KEYS; i++) if (i % 4 != 0) delete(engine, i);
+      giveBackAll(engine);
+      assertTrue(bytes(engine) < before / 2, before + " bytes became " + bytes(engine));
+      expectModel(engine);
+    }
+  }
+
+  @Test
+  void oneDeletionOfEverythingGivesBackEverything() {
+    try (RocksEngine engine = RocksEngine.open(folder, SMALL)) {
+      for (int i = 0; i < KEYS; i++) put(engine, random.nextInt(KEYS));
+      engine.flush();
+      deleteRange(engine, 0, KEYS);
+      giveBackAll(engine);
+      put(engine, 17);
+      giveBackAll(engine);
+      assertTrue(bytes(engine) < 100_000, bytes(engine) + " bytes are left");
+      expectModel(engine);
+    }
+  }
+
+  @Test
+  void tablesInWhichNothingLivesGoWithoutAnyRoomWhoeverFlushedTheDeletions() {
+    AtomicLong freeBytes = new AtomicLong(1L << 40);
+    try (RocksEngine engine = RocksEngine.open(folder, SMALL, HealthListener.DEAF, freeBytes::get)) {
+      for (int i = 0; i < KEYS; i++) put(engine, i);
+      engine.flush();
+      giveBackAll(engine);
+      long before = bytes(engine);
+      for (int i = 0; i < KEYS; i++) delete(engine, i);
+      engine.flush();
+      freeBytes.set(0);
+      for (int i = 0; i < 20; i++) engine.giveBack();
+      assertTrue(bytes(engine) < before / 10, before + " bytes became " + bytes(engine));
+      expectModel(engine);
+    }
+  }
+
+  @Test
+  void whateverIsWrittenInBetweenTheStateIsTheSame() {
+    for (int round = 0; round < 2; round++) {
+      try (RocksEngine engine = RocksEngine.open(folder, SMALL)) {
+        expectModel(engine);
+        for (int i = 0; i < 1_500; i++) {
+          int key = random.nextInt(KEYS);
+          switch (random.nextInt(100)) {
+            case 0 -> deleteRange(engine, key, Math.min(KEYS, key + random.nextInt(KEYS)));
+            case 1, 2 -> engine.giveBack();
+            case 3 -> engine.hasRoom();
+            case 4 -> engine.flush();
+            default -> {
+              if (random.nextInt(3) == 0) delete(engine, key);
+              else put(engine, key);
+            }
+          }
+        }
+        expectModel(engine);
+        engine.flush();
+      }
+    }
+  }
+}

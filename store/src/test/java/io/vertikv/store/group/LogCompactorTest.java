@@ -1,0 +1,48 @@
+package io.vertikv.store.group;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertikv.proof.doubles.engine.MemoryEngine;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.ReadTier;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+class LogCompactorTest {
+  private static final byte[] KEY = {1};
+  private static final byte[] VALUE = {2};
+
+  @Test
+  void theEngineFlushesForALogThatIsTooLargeUnlessTheDiskHasNoRoomForThat() {
+    AtomicBoolean room = new AtomicBoolean();
+    try (MemoryEngine engine = new MemoryEngine()) {
+      LogCompactor keeper = new LogCompactor(engine, Runnable::run, () -> 11, () -> 10, room::get);
+      engine.write(new EngineBatch().put(Family.META, KEY, VALUE));
+      keeper.check();
+      assertEquals(null, engine.get(Family.META, KEY, ReadTier.FLUSHED));
+      room.set(true);
+      keeper.check();
+      assertEquals(Bytes.of(VALUE), Bytes.of(engine.get(Family.META, KEY, ReadTier.FLUSHED)));
+    }
+  }
+
+  @Test
+  void newRegionsAreFlushedSoonAndOthersWait() {
+    try (MemoryEngine engine = new MemoryEngine()) {
+      LogCompactor keeper = new LogCompactor(engine, Runnable::run, () -> 1, () -> 10, () -> true);
+      engine.write(new EngineBatch().put(Family.META, KEY, VALUE));
+      for (int i = 0; i < 100; i++) keeper.check();
+      assertEquals(null, engine.get(Family.META, KEY, ReadTier.FLUSHED));
+      keeper.newRegions();
+      keeper.check();
+      assertEquals(null, engine.get(Family.META, KEY, ReadTier.FLUSHED), "more may follow");
+      for (int i = 0; i < 10; i++) keeper.check();
+      assertEquals(Bytes.of(VALUE), Bytes.of(engine.get(Family.META, KEY, ReadTier.FLUSHED)));
+      engine.write(new EngineBatch().delete(Family.META, KEY));
+      for (int i = 0; i < 100; i++) keeper.check();
+      assertEquals(Bytes.of(VALUE), Bytes.of(engine.get(Family.META, KEY, ReadTier.FLUSHED)), "once");
+    }
+  }
+}

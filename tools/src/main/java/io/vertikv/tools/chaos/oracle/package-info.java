@@ -1,5 +1,0 @@
-/**
- * {@code vertikv oracle-bench}: how many timestamps a cluster gives out, how soon, and how long there are none when the node
- * that gives them dies.
- */
-package io.vertikv.tools.chaos.oracle;

@@ -1,8 +1,0 @@
-package io.vertikv.tools.config;
-
-/** Whether nodes encrypt what they say to each other. OPTIONAL: wherever both can. */
-public enum ClusterEncryption {
-  FALSE, OPTIONAL, TRUE;
-
-  public boolean encrypts() { return this != FALSE; }
-}

@@ -1,6 +1,0 @@
-package io.vertikv.tools.config;
-
-/** What INFO says of clusters. AUTO: a node of a cluster says that it is one, and that its mode is standalone all the same. */
-public enum ClusterMode {
-  AUTO, TRUE, FALSE
-}

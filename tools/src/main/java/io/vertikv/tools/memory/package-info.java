@@ -1,2 +1,0 @@
-/** Whether a node with little memory lives, and keeps what it has acknowledged, whatever sizes its clients choose. */
-package io.vertikv.tools.memory;

@@ -1,2 +1,0 @@
-/** Schedules: functions of their seed that never take a majority. */
-package io.vertikv.tools.chaos.fault;

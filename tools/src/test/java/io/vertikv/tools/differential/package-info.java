@@ -1,2 +1,0 @@
-/** See the package of the same name in the main sources. */
-package io.vertikv.tools.differential;

@@ -1,2 +1,0 @@
-/** A quarter of a minute of {@code vertikv memory-test} with every build. */
-package io.vertikv.tools.memory;

@@ -1,0 +1,38 @@
+package io.vertikv.txn;
+
+/**
+ * What an operation came upon: for statistics, keys that were there and keys that were not, and keys whose time had
+ * come that it took away; and what happened to keys, for those who want to hear of it. Whoever runs the operation clears it before and takes the figures after; a run that is thrown
+ * away is thus never counted.
+ */
+public final class AccessCounts {
+  private int hits;
+  private int misses;
+  private int expired;
+  private final KeyEvents events = new KeyEvents();
+
+  public void clear() { hits = misses = expired = 0; }
+
+  /** Not cleared with the rest, but when it is said what is wanted. */
+  public KeyEvents events() {
+    return events;
+  }
+
+  /** A key was looked up. */
+  public void looked(boolean found) {
+    if (found) hits++;
+    else misses++;
+  }
+
+  /** An expired key was removed, or made way for a new one. */
+  public void expired() { expired++; }
+
+  public int hits() { return hits; }
+
+  public int misses() { return misses; }
+
+  /** Keys that had expired and are gone now. */
+  public int expiredKeys() {
+    return expired;
+  }
+}

@@ -1,0 +1,40 @@
+package io.vertikv.txn;
+
+import io.vertikv.store.bytes.KeyRange;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Function;
+
+/** One scan over several ranges, in their order. */
+final class ChainedCursor implements Cursor {
+  private final Iterator<KeyRange> ranges;
+  private final Function<KeyRange, Cursor> scan;
+  /** Null: behind the last. */
+  private Cursor current;
+
+  ChainedCursor(List<KeyRange> ranges, Function<KeyRange, Cursor> scan) {
+    this.ranges = ranges.iterator();
+    this.scan = scan;
+    turn();
+  }
+
+  private void turn() { current = ranges.hasNext() ? scan.apply(ranges.next()) : null; }
+
+  @Override
+  public boolean next() {
+    while (current != null && !current.next()) {
+      current.close();
+      turn();
+    }
+    return current != null;
+  }
+
+  @Override
+  public byte[] key() { return current.key(); }
+
+  @Override
+  public byte[] value() { return current.value(); }
+
+  @Override
+  public void close() { if (current != null) current.close(); }
+}

@@ -1,0 +1,39 @@
+package io.vertikv.txn.action;
+
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.action.TransactionRecord.State;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a region remembers of transactions that have ended, so that whoever asks late is told the truth.
+ *
+ * @param old     records of those that nobody can ask for any more
+ * @param nothing there is none at all
+ */
+public record EndedRecords(List<byte[]> old, boolean nothing) {
+  /** At most so many. Reads only. */
+  public static EndedRecords find(Tx tx, int recordsMax) {
+    List<byte[]> old = new ArrayList<>();
+    boolean nothing = true;
+    try (Cursor records = tx.due(State.ROLLED_BACK.dueMillis(), State.ROLLED_BACK.dueMillis())) {
+      while (old.size() < recordsMax && records.next()) {
+        nothing = false;
+        if (areForgotten(tx, records.key())) old.add(records.key());
+      }
+    }
+    return new EndedRecords(old, nothing);
+  }
+
+  /** The transaction is so old that nobody knows any more how it has ended, once nothing is remembered of it. */
+  static boolean areForgotten(Tx tx, byte[] record) {
+    // Twice as long: a prewrite is refused by its age before its rollback is forgotten.
+    return tx.nowMillis() - TransactionRecord.idOf(record).millis() > 2 * TransactionRecord.PREWRITE_MILLIS_MAX;
+  }
+
+  /** Looks at the clock once more: another leader's may be behind the one by which they were found. */
+  public void forget(Tx tx) {
+    for (byte[] key : old) if (areForgotten(tx, key)) TransactionRecord.rolledBack().drop(tx, key);
+  }
+}

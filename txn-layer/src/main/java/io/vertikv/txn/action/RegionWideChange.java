@@ -1,0 +1,52 @@
+package io.vertikv.txn.action;
+
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.Tx;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a transaction does to a region as a whole, before it writes there: FLUSHALL in a block takes all away, SWAPDB changes what regions agree on.
+ *
+ * <pre>
+ * count varint | (start sized | end sized)* | count varint | (counter varint)* | settings
+ * </pre>
+ *
+ * @param ranges   deleted with all that is in them
+ * @param counters begin at 0 again
+ * @param settings of all regions from here on; number 0: they stay as they are
+ */
+public record RegionWideChange(List<KeyRange> ranges, List<Integer> counters, SharedSettings settings) {
+  public static final RegionWideChange NONE = new RegionWideChange(List.of(), List.of(), SharedSettings.NONE);
+
+  public boolean isNone() { return ranges.isEmpty() && counters.isEmpty() && !settles(); }
+
+  private boolean settles() { return settings.number() != 0; }
+
+  void applyTo(Tx tx) {
+    ranges.forEach(tx::deleteRange);
+    counters.forEach(tx::resetCounter);
+    if (settles()) tx.settle(settings);
+  }
+
+  void writeTo(ByteWriter out) {
+    out.varint(ranges.size());
+    for (KeyRange range : ranges) out.sized(range.start()).sized(range.end());
+    out.varint(counters.size());
+    for (int counter : counters) out.varint(counter);
+    settings.writeTo(out);
+  }
+
+  static RegionWideChange readFrom(ByteReader in) {
+    int count = ActionCodec.count(in);
+    List<KeyRange> ranges = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) ranges.add(new KeyRange(in.sized(), in.sized()));
+    count = ActionCodec.count(in);
+    List<Integer> counters = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) counters.add((int) in.varint());
+    return new RegionWideChange(ranges, counters, SharedSettings.readFrom(in));
+  }
+}

@@ -1,0 +1,292 @@
+package io.vertikv.txn.coordinate;
+
+import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.action.ReadUnits;
+import io.vertikv.txn.region.OpenTransaction;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/**
+ * A transaction whose operations are answered at once. It reads from the leaders and writes to itself; that all is as it
+ * was read is checked when it is committed, as for every operation over several regions ({@link DistributedOperation}). So it is strictly serializable, and
+ * whoever loses has to begin anew. As soon as it comes upon a change it fails.
+ *
+ * <p>One that locks first ({@link #lockFirst}) keeps others off what its writing operations name, before it reads that. As long as its {@link AcquiredLocks}
+ * are not lost, nobody can change it, and the comparison at the end finds nothing.
+ *
+ * <p>One that reads the past ({@link #readAsOf}) sees what does not change any more: there is nothing to compare.
+ */
+final class InteractiveTransaction implements OpenTransaction {
+  private static final int PAUSE_MILLIS_MAX = 64;
+
+  private final Coordinator home;
+  private final GatheredTx tx;
+  private final TransactionId id;
+  private final AcquiredLocks locks;
+  private final ArrayDeque<RegionOperation> waiting = new ArrayDeque<>();
+  private long submitted;
+  private long begun;
+  /** From this operation on it locks first: those before it may still wait to be run. */
+  private long locksFrom = Long.MAX_VALUE;
+  private RegionOperation running;
+  /** What is done when all are answered; null: it stays open. */
+  private Runnable end;
+  /** Why it cannot be committed; null: it may be. */
+  private RegionFailure spoiled;
+  private Loop.Cancellable idle;
+
+  InteractiveTransaction(Coordinator home) {
+    this.home = home;
+    this.tx = home.gather(0);
+    this.id = new TransactionId(tx.nowMillis(), home.random().nextLong());
+    this.locks = new AcquiredLocks(home, id);
+    tx.begin();
+  }
+
+  @Override
+  public void lockFirst() { locksFrom = Math.min(locksFrom, submitted + 1); }
+
+  @Override
+  public void readAsOf(long moment, LongConsumer told) {
+    home.now(now -> {
+      long wanted = moment > 0 ? moment : Timestamps.minusMillis(now, -moment);
+      boolean hasCome = wanted <= now;
+      if (hasCome) {
+        tx.readAsOf(wanted);
+        home.reads().begin(wanted);
+      }
+      told.accept(hasCome ? wanted : 0);
+    });
+  }
+
+  @Override
+  public boolean onlyReads() { return tx.asOf() != 0; }
+
+  @Override
+  public long bytes() { return tx.bytes(); }
+
+  @Override
+  public void submit(RegionOperation operation) {
+    submitted++;
+    waiting.add(operation);
+  }
+
+  @Override
+  public void flush() {
+    if (running == null) home.loop().execute(this::next);
+  }
+
+  private void next() {
+    if (running != null) return;
+    if (idle != null) idle.cancel();
+    idle = null;
+    running = waiting.poll();
+    if (running != null) begun++;
+    if (running == null) rest();
+    else if (spoiled != null) answer(spoiled);
+    else start();
+  }
+
+  private void rest() {
+    Runnable last = end;
+    end = null;
+    if (last != null && onlyReads()) home.reads().end(tx.asOf());
+    if (last != null) last.run();
+    else
+      if (!locks.isEmpty()) idle = home.loop().schedule(IDLE_MILLIS_MAX, () -> spoil(new RegionFailure.IdleTimeout()));
+  }
+
+  /** Nothing will come of it: others need not wait. */
+  private void spoil(RegionFailure failure) {
+    spoiled = failure;
+    locks.release();
+  }
+
+  // ---- one operation
+
+  private void start() {
+    SharedSettings current = home.settings();
+    boolean isCurrent = current.number() == tx.settingsNumber() || tx.adopt(current);
+    // Else it says where its keys lie by now, and not where they were when the transaction began: the run will tell.
+    if (isCurrent) running.routingKeys(key -> {
+      // What was read before it is locked may have changed since.
+      if (locksNow() && !locks.has(home.units().startOf(key))) tx.wantAgain(key);
+      else tx.want(key);
+    });
+    fetch(tx.wanted());
+  }
+
+  private boolean locksNow() { return begun >= locksFrom && running.mode() != Mode.READ; }
+
+  private void fetch(List<ReadUnits.Wanted> wanted) {
+    if (!locksNow()) {
+      read(wanted);
+      return;
+    }
+    locks.take(wanted.stream().map(ReadUnits.Wanted::unit).toList(), failure -> {
+      if (failure == null) read(wanted);
+      else answer(failure);
+    });
+  }
+
+  private void read(List<ReadUnits.Wanted> wanted) {
+    gather(wanted, home.loop().nanoTime(), same -> {
+      if (same) run();
+      else answer(conflict());
+    }, this::refused);
+  }
+
+  private void refused(RegionFailure failure) {
+    if (failure instanceof RegionFailure.OtherSettings(SharedSettings current) && tx.adopt(current)) start();
+    else answer(outcome(failure));
+  }
+
+  /** What it has read so far was found by settings that have changed since. */
+  private RegionFailure outcome(RegionFailure failure) {
+    if (!(failure instanceof RegionFailure.OtherSettings)) return failure;
+    return onlyReads() ? new RegionFailure.TooOld() : conflict();
+  }
+
+  private RegionFailure conflict() {
+    home.counters().conflicts.increment();
+    return new RegionFailure.Conflict();
+  }
+
+  /**
+   * Regions that move are asked again, for as long as anybody waits for a leader.
+   *
+   * @param then once all of it is there: whether what was known before is still the same
+   */
+  private void gather(List<ReadUnits.Wanted> wanted, long sinceNanos, Consumer<Boolean> then,
+      Consumer<RegionFailure> refused) {
+    ReadPhase.of(home, tx, id, wanted, new ReadPhase.Listener() {
+      @Override
+      public void gathered(boolean same) { then.accept(same); }
+
+      @Override
+      public void refused(RegionFailure failure) {
+        boolean patient = home.loop().nanoTime() - sinceNanos < home.patienceNanos();
+        if (!Coordinator.hasMoved(failure)) refused.accept(failure);
+        else
+          if (patient)
+            home.loop().schedule(Coordinator.MOVED_MILLIS, () -> gather(wanted, sinceNanos, then, refused));
+        else
+            refused.accept(Coordinator.MOVING);
+      }
+    });
+  }
+
+  private void run() {
+    int savepoint = tx.savepoint();
+    int following = tx.following().size();
+    RegionFailure failure = null;
+    try {
+      running.run(tx);
+    } catch (NotInMemory missing) {
+      tx.rollbackTo(savepoint);
+      tx.following().subList(following, tx.following().size()).clear();
+      fetch(tx.wanted());
+      return;
+    } catch (SpansUnits impossible) {
+      failure = new RegionFailure.SeveralRegions();
+    } catch (RuntimeException defect) {
+      Coordinator.LOG.error("an operation in an open transaction failed: {}", running, defect);
+      failure = new RegionFailure.Defect(String.valueOf(defect.getMessage()));
+    }
+    if (failure != null) tx.rollbackTo(savepoint);
+    answer(failure);
+  }
+
+  /** One that could not be run spoils all: who has sent a commit behind it means everything or nothing. */
+  private void answer(RegionFailure failure) {
+    if (failure != null) spoil(failure);
+    RegionOperation answered = running;
+    running = null;
+    if (failure == null) answered.completed();
+    else answered.failed(failure);
+    // Not within this call: there may be thousands behind it.
+    home.loop().execute(this::next);
+  }
+
+  // ---- the end
+
+  @Override
+  public void rollBack() {
+    end = locks::release;
+    flush();
+  }
+
+  @Override
+  public void commit(Consumer<RegionFailure> told) {
+    end = () -> finish(failure -> {
+      locks.release();
+      told.accept(failure);
+      if (failure == null) tx.following().forEach(Runnable::run);
+    });
+    flush();
+  }
+
+  private void finish(Consumer<RegionFailure> told) {
+    if (spoiled != null) told.accept(spoiled);
+    else if (tx.wrote()) write(told, home.loop().nanoTime(), 0);
+    else if (onlyReads()) told.accept(null);
+    else prove(told);
+  }
+
+  private void write(Consumer<RegionFailure> told, long sinceNanos, int losses) {
+    PrewritePhase.of(home, tx, id, new PrewritePhase.Listener() {
+      @Override
+      public void committed() { told.accept(null); }
+
+      @Override
+      public void lost(boolean conflict) {
+        boolean patient = home.loop().nanoTime() - sinceNanos < home.patienceNanos();
+        if (conflict) {
+          writeUnlessChanged(told, sinceNanos, losses + 1);
+        } else if (patient) {
+          // Regions that had prepared it have dropped its locks.
+          locks.beat();
+          home.loop().schedule(Coordinator.MOVED_MILLIS, () -> write(told, sinceNanos, losses));
+        } else {
+          told.accept(Coordinator.MOVING);
+        }
+      }
+
+      @Override
+      public void failed(RegionFailure failure) { told.accept(outcome(failure)); }
+    });
+  }
+
+  /**
+   * What it has read may be held by a transaction whose client was told that it is committed, and which ends there some round trips later. That client
+   * may be ours. So it tries again, as long as nothing has changed, and anybody would wait for a leader.
+   */
+  private void writeUnlessChanged(Consumer<RegionFailure> told, long sinceNanos, int losses) {
+    if (home.loop().nanoTime() - sinceNanos > home.patienceNanos()) {
+      told.accept(new RegionFailure.Conflict());
+      return;
+    }
+    locks.beat();
+    int longest = Math.min(PAUSE_MILLIS_MAX, 1 << Math.min(losses, Integer.SIZE - 2));
+    home.loop().schedule(1 + home.random().nextInt(longest), () -> prove(failure -> {
+      if (failure == null) write(told, sinceNanos, losses);
+      else told.accept(failure);
+    }));
+  }
+
+  /** That was one moment if all is still as it was. */
+  private void prove(Consumer<RegionFailure> told) {
+    List<ReadUnits.Wanted> all = tx.touched().stream().map(unit -> ReadUnits.Wanted.first(unit.start)).toList();
+    gather(all, home.loop().nanoTime(), same -> told.accept(same ? null : conflict()),
+        failure -> told.accept(outcome(failure)));
+  }
+}

@@ -1,0 +1,90 @@
+package io.vertikv.txn.coordinate;
+
+import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.action.Prewrite;
+import io.vertikv.txn.action.Prewrite.Verdict;
+import io.vertikv.txn.action.TransactionRecord.State;
+import io.vertikv.txn.region.RegionFailure;
+import java.util.List;
+
+/** Prewrites what a transaction has written, all regions at once, and says what came of it. */
+final class PrewritePhase {
+  interface Listener {
+    /** Whoever finds a part of it will see that. */
+    void committed();
+
+    /**
+     * Nothing was done, and it may be tried anew.
+     *
+     * @param conflict somebody has changed what was read, or is about to; else regions have moved, or were closed for a moment
+     */
+    void lost(boolean conflict);
+
+    /** Nothing was done, or {@link RegionFailure.Unknown}. */
+    void failed(RegionFailure failure);
+  }
+
+  private final Coordinator home;
+  private final List<Prewrite> parts;
+  private final long settings;
+  private final Listener told;
+  private int open;
+  private boolean all = true;
+  private boolean conflict;
+  private RegionFailure refusal;
+
+  private PrewritePhase(Coordinator home, List<Prewrite> parts, long settings, Listener told) {
+    this.home = home;
+    this.parts = parts;
+    this.settings = settings;
+    this.told = told;
+  }
+
+  /** @param locker the name under which the transaction has read, and locked if it has */
+  static void of(Coordinator home, GatheredTx tx, TransactionId locker, Listener told) {
+    // Regions refuse what is old by their clocks, which are known only now.
+    TransactionId id = new TransactionId(tx.nowMillis(), home.random().nextLong());
+    new PrewritePhase(home, new PrewritePlan(home, tx, locker, id).prewrites(), tx.settingsNumber(), told).prewrite();
+  }
+
+  private void prewrite() {
+    open = parts.size();
+    for (Prewrite part : parts) home.steps().ask(part, settings, failure -> prewritten(part, failure));
+  }
+
+  private void prewritten(Prewrite part, RegionFailure failure) {
+    if (failure != null) refusal = failure;
+    all &= failure == null && part.verdict() == Verdict.PREPARED;
+    conflict |= failure == null && part.verdict() == Verdict.CONFLICT;
+    if (--open > 0) return;
+    byte[] primary = parts.getFirst().key();
+    List<byte[]> others = parts.subList(1, parts.size()).stream().map(Prewrite::key).toList();
+    if (conflict) home.counters().conflicts.increment();
+    if (all) {
+      committed();
+      home.settlement().commit(primary, others);
+    } else {
+      home.settlement().rollBack(primary, others, this::rolledBack);
+    }
+  }
+
+  private void committed() {
+    home.counters().committed.increment();
+    told.committed();
+  }
+
+  private void rolledBack(State state) {
+    if (state == State.ROLLED_BACK) home.counters().rolledBack.increment();
+    if (state == null) told.failed(new RegionFailure.Unknown("it is not known whether the transaction was committed"));
+    // Somebody else has found all parts prepared before they were rolled back.
+    else if (state == State.COMMITTED) committed();
+    else if (isFinal(refusal)) told.failed(refusal);
+    else told.lost(conflict);
+  }
+
+  /** To try again would be vain, or has to begin elsewhere. */
+  private static boolean isFinal(RegionFailure failure) {
+    return failure instanceof RegionFailure.DiskFull || failure instanceof RegionFailure.TooLarge
+        || failure instanceof RegionFailure.Defect || failure instanceof RegionFailure.OtherSettings;
+  }
+}

@@ -1,0 +1,140 @@
+package io.vertikv.txn.coordinate;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.BufferedTx;
+import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.Participant.Held;
+import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.action.Effects;
+import io.vertikv.txn.action.Prewrite;
+import io.vertikv.txn.action.RegionWideChange;
+import io.vertikv.txn.action.TransactionRecord;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What an operation has touched and written, cut by regions: one {@link Prewrite} for each, the first of them the primary. What is counted is
+ * counted there: of counters only the sum over all regions means anything.
+ */
+final class PrewritePlan {
+  private final Coordinator home;
+  private final GatheredTx tx;
+  private final TransactionId locker;
+  private final TransactionId id;
+
+  /** @param id of the records */
+  PrewritePlan(Coordinator home, GatheredTx tx, TransactionId locker, TransactionId id) {
+    this.home = home;
+    this.tx = tx;
+    this.locker = locker;
+    this.id = id;
+  }
+
+  /** One region's. */
+  private static final class Part {
+    final byte[] key;
+    final List<GatheredTx.Unit> units;
+    /** Of the region, when the operation has gone through it; 0: it has not. */
+    final long closedSince;
+    final RegionWideChange clearance;
+    final List<Effects.Write> writes = new ArrayList<>();
+    final List<Effects.Reminder> reminders = new ArrayList<>();
+
+    Part(byte[] key, List<GatheredTx.Unit> units, long closedSince, RegionWideChange clearance) {
+      this.clearance = clearance;
+      this.key = key;
+      this.units = units;
+      this.closedSince = closedSince;
+    }
+
+    boolean writes() { return units.stream().anyMatch(unit -> unit.written); }
+  }
+
+  List<Prewrite> prewrites() {
+    List<Part> parts = cut();
+    beginWithWriter(parts);
+    Map<Bytes, Part> byUnit = new HashMap<>();
+    for (Part part : parts) for (GatheredTx.Unit unit : part.units) byUnit.put(Bytes.of(unit.start), part);
+    for (OverlayCursor.Entry entry : tx.written()) {
+      partOf(entry.key(), byUnit).writes.add(new Effects.Write(entry.key(), entry.value()));
+    }
+    for (BufferedTx.Reminder reminder : tx.reminders()) {
+      partOf(reminder.key(), byUnit).reminders
+          .add(new Effects.Reminder(reminder.key(), reminder.oldDueMillis(), reminder.newDueMillis()));
+    }
+    return prewrites(parts);
+  }
+
+  /** What lies in a region that the operation has gone through goes there in one part, and it has one even when it has nothing. */
+  private List<Part> cut() {
+    List<Part> parts = new ArrayList<>();
+    List<GatheredTx.Unit> elsewhere = new ArrayList<>();
+    Map<ScannedKeyspace.Region, List<GatheredTx.Unit>> through = new LinkedHashMap<>();
+    for (ScannedKeyspace.Region region : tx.regions()) through.put(region, new ArrayList<>());
+    for (GatheredTx.Unit unit : tx.touched()) {
+      through.getOrDefault(tx.regionOf(unit), elsewhere).add(unit);
+    }
+    through.forEach((region, units) -> {
+      // What is agreed on may rest on a key beside which no transaction can be remembered.
+      byte[] place = units.isEmpty() || tx.settled() != null
+          ? home.units().possibleIn(region.range)
+          : units.getFirst().start;
+      // Where no unit can be nobody writes.
+      if (place != null) parts.add(new Part(record(place), units, region.closedSince, tx.clearanceOf(region.range)));
+    });
+    for (List<GatheredTx.Unit> units : home.byRegion(elsewhere, unit -> unit.start)) {
+      parts.add(new Part(record(units.getFirst().start), units, 0, RegionWideChange.NONE));
+    }
+    return parts;
+  }
+
+  /**
+   * The primary counts for all. Where it changes a key, whoever wants the region's counters waits until it is committed; where it has only read,
+   * nobody would, and a client could miss what it was told is done.
+   */
+  private static void beginWithWriter(List<Part> parts) {
+    for (int i = 0; i < parts.size(); i++) {
+      if (!parts.get(i).writes()) continue;
+      parts.addFirst(parts.remove(i));
+      return;
+    }
+  }
+
+  private byte[] record(byte[] unit) { return home.units().record(unit, id.toByteArray()); }
+
+  private Part partOf(byte[] key, Map<Bytes, Part> byUnit) {
+    return byUnit.get(Bytes.of(home.units().startOf(key)));
+  }
+
+  private List<Prewrite> prewrites(List<Part> parts) {
+    byte[] primary = parts.getFirst().key;
+    List<byte[]> others = parts.subList(1, parts.size()).stream().map(part -> part.key).toList();
+    List<Prewrite> prewrites = new ArrayList<>(parts.size());
+    for (Part part : parts) {
+      boolean decides = part.key == primary;
+      Effects effects = new Effects(part.writes, part.reminders, decides ? counts() : List.of(), tx.lastUniqueId(),
+          part.clearance);
+      List<Held> held = new ArrayList<>(part.units.size());
+      List<Prewrite.Expected> expected = new ArrayList<>(part.units.size());
+      for (GatheredTx.Unit unit : part.units) {
+        held.add(new Held(unit.start, unit.written));
+        expected.add(new Prewrite.Expected(unit.there(), unit.commitTs));
+      }
+      TransactionRecord record = TransactionRecord.prepared(decides ? new byte[0] : primary,
+          decides ? others : List.of(), held, effects);
+      prewrites.add(new Prewrite(locker, part.closedSince, part.key,
+          part.closedSince == 0 ? record : record.restingOnAll(), expected));
+    }
+    return prewrites;
+  }
+
+  private List<Effects.Count> counts() {
+    List<Effects.Count> counts = new ArrayList<>();
+    long[] all = tx.counts();
+    for (int i = 0; i < all.length; i++) if (all[i] != 0) counts.add(new Effects.Count(i, all[i]));
+    return counts;
+  }
+}

@@ -1,0 +1,175 @@
+package io.vertikv.txn.coordinate;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.action.RegionScan;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * What a transaction has seen of the key space as a whole: first keys of units, page by page, and what regions have counted. Each page says where
+ * it ends, and each region what it is, so that splits meanwhile neither hide a unit nor show it twice. What is missing is {@link #missing}, and the
+ * operation runs again once {@link ScanPhase} has brought it.
+ */
+final class ScannedKeyspace {
+  private static final int ANY_COUNTER = 0;
+
+  /** A region that the transaction has closed: as long as that lasts, all that was seen of it is still so. */
+  static final class Region {
+    final KeyRange range;
+    final long closedSince;
+    private final Map<Integer, Long> counts = new HashMap<>();
+    /** By the last run. */
+    private boolean touched;
+
+    private Region(KeyRange range, long closedSince) {
+      this.range = range;
+      this.closedSince = closedSince;
+    }
+  }
+
+  /**
+   * @param counter or {@link RegionScan#NO_COUNTER}: units are missing
+   */
+  record Missing(KeyRange range, int counter) {}
+
+  private record Page(KeyRange range, List<RegionScan.Head> heads, Region region) {}
+
+  private final List<Region> regions = new ArrayList<>();
+  /** The latest, by their starts. */
+  private final NavigableMap<byte[], Region> byStart = new TreeMap<>(Arrays::compareUnsigned);
+  private final NavigableMap<byte[], Page> pages = new TreeMap<>(Arrays::compareUnsigned);
+  private Missing missing;
+  private long bytes;
+
+  /** For another run. */
+  void begin() {
+    missing = null;
+    for (Region region : regions) region.touched = false;
+  }
+
+  /** What the last run has missed; null: nothing. */
+  Missing missing() { return missing; }
+
+  boolean isEmpty() { return regions.isEmpty(); }
+
+  /** What the last run rests on. */
+  List<Region> touched() {
+    return regions.stream().filter(region -> region.touched).toList();
+  }
+
+  /** The region that the last run rests on and that has this key; null: there is none. */
+  Region touchedWith(byte[] key) {
+    Region region = regionOf(key);
+    return region != null && region.touched ? region : null;
+  }
+
+  /** Null: it is not closed. */
+  Region regionOf(byte[] key) {
+    Map.Entry<byte[], Region> before = byStart.floorEntry(key);
+    return before != null && before.getValue().range.contains(key) ? before.getValue() : null;
+  }
+
+  /** True when nobody need be asked for what is wanted from this key on. */
+  boolean knows(byte[] from, int counter) {
+    if (counter == RegionScan.NO_COUNTER) return pageOf(from) != null;
+    Region region = regionOf(from);
+    return region != null && region.counts.containsKey(counter);
+  }
+
+  private Page pageOf(byte[] key) {
+    Map.Entry<byte[], Page> before = pages.floorEntry(key);
+    return before != null && before.getValue().range.contains(key) ? before.getValue() : null;
+  }
+
+  void learn(RegionScan regionScan) {
+    Region region = byStart.get(regionScan.region().start());
+    if (region == null || region.closedSince != regionScan.closedSince()) {
+      region = new Region(regionScan.region(), regionScan.closedSince());
+      regions.add(region);
+      byStart.put(region.range.start(), region);
+    }
+    RegionScan.Query wish = regionScan.wish();
+    if (wish.counter() != RegionScan.NO_COUNTER) region.counts.put(wish.counter(), regionScan.count());
+    if (!wish.units()) return;
+    pages.put(wish.range().start(), new Page(regionScan.page(), regionScan.heads(), region));
+    for (RegionScan.Head head : regionScan.heads()) bytes += head.unit().length + head.outline().length;
+  }
+
+  long bytes() { return bytes; }
+
+  private NotInMemory miss(byte[] from, byte[] until, int counter) {
+    missing = new Missing(new KeyRange(from, until), counter);
+    return NotInMemory.INSTANCE;
+  }
+
+  /** The transaction rests on every region there is. */
+  void all() {
+    count(ANY_COUNTER);
+  }
+
+  /** Over all regions. */
+  long count(int counter) {
+    long sum = 0;
+    byte[] from = KeyRange.ALL.start();
+    while (true) {
+      if (!knows(from, counter)) throw miss(from, KeyRange.ALL.end(), counter);
+      Region region = regionOf(from);
+      region.touched = true;
+      sum += region.counts.get(counter);
+      if (region.range.unbounded()) return sum;
+      from = region.range.end();
+    }
+  }
+
+  /** First keys of units, with the outlines of their values. */
+  Cursor scan(KeyRange range) { return new Walk(range); }
+
+  private final class Walk implements Cursor {
+    private final KeyRange range;
+    /** Where the next page begins. */
+    private byte[] from;
+    private Page page;
+    private int at;
+
+    Walk(KeyRange range) {
+      this.range = range;
+      this.from = range.start();
+    }
+
+    @Override
+    public boolean next() {
+      at++;
+      while (page == null || at >= page.heads.size()) {
+        boolean over = page != null && page.range.unbounded() || !range.contains(from);
+        if (over) return false;
+        turn();
+      }
+      return range.contains(key());
+    }
+
+    private void turn() {
+      page = pageOf(from);
+      if (page == null) throw miss(from, range.end(), RegionScan.NO_COUNTER);
+      page.region.touched = true;
+      at = 0;
+      while (at < page.heads.size() && Arrays.compareUnsigned(key(), from) < 0) at++;
+      from = page.range.end();
+    }
+
+    @Override
+    public byte[] key() { return page.heads.get(at).unit(); }
+
+    @Override
+    public byte[] value() { return page.heads.get(at).outline(); }
+
+    @Override
+    public void close() {}
+  }
+}

@@ -1,0 +1,94 @@
+package io.vertikv.txn.coordinate;
+
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.action.EndedRecords;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionGateway;
+import io.vertikv.txn.region.RegionOperation;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Ends transactions over several regions whose coordinator is silent, and forgets what nobody can ask for any more: for the
+ * regions that are led here. On one loop.
+ */
+public final class TransactionCleaner {
+  /** A coordinator needs milliseconds; a region without a leader may hold it up for a second or two. */
+  public static final long SILENCE_NANOS_MAX = 3_000_000_000L;
+
+  private static final int RECORDS_PER_LOOK = 256;
+
+  private final Coordinator coordinator;
+  /** By region: how many steps had come to it when no rollback was remembered there. */
+  private final Map<Long, Long> clean = new HashMap<>();
+
+  public TransactionCleaner(Coordinator coordinator) { this.coordinator = coordinator; }
+
+  /** The transactions of these records are silent. */
+  public void settle(List<byte[]> records) {
+    coordinator.counters().silent.add(records.size());
+    records.forEach(coordinator.settlementForOthers()::settle);
+  }
+
+  /**
+   * Once a second or so for each region that is led here, so that it forgets rollbacks.
+   *
+   * @param steps   of transactions that have come to the region so far; a new reign counts as one
+   * @param gateway to the region, where it is led
+   */
+  public void clean(long region, long steps, RegionGateway gateway) {
+    if (clean.getOrDefault(region, -1L) == steps) return;
+    gateway.submit(
+        new CleanupOperation(RegionOperation.Mode.READ, tx -> EndedRecords.find(tx, RECORDS_PER_LOOK), found -> {
+          if (found.nothing()) clean.put(region, steps);
+          if (!found.old().isEmpty()) forget(gateway, found);
+        }));
+    gateway.flush();
+  }
+
+  private static void forget(RegionGateway gateway, EndedRecords found) {
+    gateway.submit(new CleanupOperation(RegionOperation.Mode.WRITE, tx -> {
+      found.forget(tx);
+      return found;
+    }, done -> {}));
+    gateway.flush();
+  }
+
+  private interface Work {
+    EndedRecords on(Tx tx);
+  }
+
+  /** What fails is found again. */
+  private static final class CleanupOperation implements RegionOperation {
+    private final Mode mode;
+    private final Work work;
+    private final Consumer<EndedRecords> then;
+    private EndedRecords found;
+
+    CleanupOperation(Mode mode, Work work, Consumer<EndedRecords> then) {
+      this.mode = mode;
+      this.work = work;
+      this.then = then;
+    }
+
+    @Override
+    public Mode mode() { return mode; }
+
+    @Override
+    public void keys(Consumer<byte[]> each) {}
+
+    @Override
+    public void run(Tx tx) { found = work.on(tx); }
+
+    @Override
+    public boolean wantsProof() { return false; }
+
+    @Override
+    public void completed() { then.accept(found); }
+
+    @Override
+    public void failed(RegionFailure failure) {}
+  }
+}

@@ -1,0 +1,86 @@
+package io.vertikv.txn.region.apply;
+
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.engine.EngineReader;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.ReadTier;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.region.RegionKeys;
+import java.util.Arrays;
+
+/**
+ * How far a region's replica has come, written in the same engine batch as the data, so that a restart goes on from exactly
+ * there.
+ *
+ * <pre>
+ * version u8 = 1 | applied index u64 | term u64 | last commit_ts u64 | clock ms u64
+ *     | history floor u64 | counters varint, value i64*
+ * version 2, once the regions have agreed on anything: the same, and {@link SharedSettings} behind the floor
+ * </pre>
+ */
+public final class AppliedState {
+  private static final int VERSION = 1;
+  private static final int SETTLED = 2;
+
+  public long index;
+  public long term;
+  public long commitTs;
+  public long clockMillis;
+  /** Readers at or after this timestamp find every version that they need. */
+  public long historyFloor;
+  public SharedSettings settings = SharedSettings.NONE;
+  public long[] counters = new long[0];
+
+  void count(int counter, long delta) {
+    if (counter >= counters.length) counters = Arrays.copyOf(counters, counter + 8);
+    counters[counter] += delta;
+  }
+
+  /** How a region begins that split off this one: see {@code SplitEffects}. */
+  public AppliedState ofChild() {
+    AppliedState child = new AppliedState();
+    child.index = index;
+    child.commitTs = commitTs;
+    child.clockMillis = clockMillis;
+    child.historyFloor = historyFloor;
+    child.settings = settings;
+    return child;
+  }
+
+  public byte[] encode() {
+    ByteWriter out = new ByteWriter(64 + 8 * counters.length);
+    boolean settled = settings.number() != 0;
+    out.u8(settled ? SETTLED : VERSION).u64(index).u64(term).u64(commitTs).u64(clockMillis).u64(historyFloor);
+    if (settled) settings.writeTo(out);
+    out.varint(counters.length);
+    for (long counter : counters) out.u64(counter);
+    return out.toByteArray();
+  }
+
+  /** Null: a replica that has applied nothing. */
+  static AppliedState decode(byte[] bytes) {
+    AppliedState state = new AppliedState();
+    if (bytes == null) return state;
+    ByteReader in = new ByteReader(bytes);
+    int version = in.u8();
+    if (version != VERSION && version != SETTLED) throw new MalformedBytes("applied state of an unknown version");
+    state.index = in.u64();
+    state.term = in.u64();
+    state.commitTs = in.u64();
+    state.clockMillis = in.u64();
+    state.historyFloor = in.u64();
+    if (version == SETTLED) state.settings = SharedSettings.readFrom(in);
+    long count = in.varint();
+    if (count < 0 || count * 8 != in.remaining()) throw new MalformedBytes(count + " counters");
+    state.counters = new long[(int) count];
+    for (int i = 0; i < count; i++) state.counters[i] = in.u64();
+    return state;
+  }
+
+  /** What the engine holds for a region; {@link ReadTier#FLUSHED}: what would survive a crash. Blocks. */
+  public static AppliedState read(EngineReader engine, long region, ReadTier tier) {
+    return decode(engine.get(Family.META, RegionKeys.appliedState(region), tier));
+  }
+}

@@ -1,0 +1,70 @@
+package io.vertikv.txn.region.apply;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.Family;
+import java.util.ArrayDeque;
+
+/**
+ * Replaced versions in the order of what replaced them, dropped when that has fallen behind the safe point. Bounded: when
+ * it is full the oldest is forgotten and left to the collector's scan, as is all of it in a restart. Of the apply thread.
+ */
+final class HistoryGarbage {
+  /** How much is dropped beside one write, so that a long queue does not make one write slow. */
+  private static final int DROPS_PER_CALL = 4096;
+  private static final long DROPPED_BYTES_PER_CALL = 1 << 20;
+  /** Keys may be a MiB long. */
+  private static final long BYTES_MAX = 32 << 20;
+
+  private record Replaced(long untilTs, byte[] historyKey) {}
+
+  private final ArrayDeque<Replaced> queue = new ArrayDeque<>();
+  private final int entriesMax;
+  private long bytes;
+  private volatile long forgotten;
+  private volatile boolean empty = true;
+
+  HistoryGarbage(int entriesMax) { this.entriesMax = entriesMax; }
+
+  /** @param untilTs never smaller than in an earlier call */
+  void add(long untilTs, byte[] historyKey) {
+    while (queue.size() >= entriesMax || bytes > BYTES_MAX) {
+      poll();
+      forgotten = forgotten + 1;
+    }
+    queue.add(new Replaced(untilTs, historyKey));
+    bytes += historyKey.length;
+    if (empty) empty = false;
+  }
+
+  /** True when anything was dropped. */
+  boolean collect(long safePoint, EngineBatch batch) {
+    int drops = 0;
+    long enough = bytes - DROPPED_BYTES_PER_CALL;
+    while (drops < DROPS_PER_CALL && bytes > enough && !queue.isEmpty() && queue.peek().untilTs() <= safePoint) {
+      batch.delete(Family.HISTORY, poll());
+      drops++;
+    }
+    if (drops > 0) empty = queue.isEmpty();
+    return drops > 0;
+  }
+
+  private byte[] poll() {
+    byte[] key = queue.poll().historyKey();
+    bytes -= key.length;
+    return key;
+  }
+
+  /** What lies elsewhere belongs to another region from now on, and is left to its scan. */
+  void confine(KeyRange history) {
+    queue.removeIf(replaced -> !history.contains(replaced.historyKey()));
+    bytes = queue.stream().mapToLong(replaced -> replaced.historyKey().length).sum();
+    empty = queue.isEmpty();
+  }
+
+  /** Any thread, a moment's view. */
+  boolean isEmpty() { return empty; }
+
+  /** Any thread, a moment's view. */
+  long forgotten() { return forgotten; }
+}

@@ -1,0 +1,320 @@
+package io.vertikv.txn.region.apply;
+
+import io.vertikv.raft.log.LogEntry;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.Span;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineReader;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.group.EntryBytes;
+import io.vertikv.store.region.RegionRecord;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.mvcc.CommitRecord;
+import io.vertikv.txn.mvcc.HistoryKeys;
+import io.vertikv.txn.region.RegionConfig;
+import io.vertikv.txn.region.RegionKeys;
+import io.vertikv.txn.region.lock.EndedTransactions;
+import io.vertikv.txn.region.lock.LockRecovery;
+import io.vertikv.txn.region.once.RequestCodec;
+import io.vertikv.txn.region.once.RequestGroup;
+import io.vertikv.txn.region.once.RequestWindow;
+import io.vertikv.txn.region.split.RegionSplit;
+import io.vertikv.txn.region.split.SplitEffects;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+
+/**
+ * Turns committed entries of a region into engine writes, on the apply thread: versions, reminders, counters, remembered
+ * requests, the applied index.
+ *
+ * <p>The newest version of a key is overwritten in place: one engine operation a write. What it replaces is copied into the
+ * history first when the entry says so, and the history's floor says from which timestamp on the history is whole.
+ */
+public final class RegionApplier implements RegionWrite.Visitor {
+  private static final int LARGE_BYTES = 1 << 20;
+
+  private static final byte[] GONE = new byte[0];
+
+  private final long region;
+  private final byte[] stateKey;
+  private final SafePoint safePoint;
+  private final AppliedState state;
+  private final RequestWindow requests;
+  private RegionRecord record;
+  /** Applied, for the region's loop to take up. */
+  private final Queue<RequestWindow.Entry> done = new ConcurrentLinkedQueue<>();
+  private final Queue<RegionChange> changes = new ConcurrentLinkedQueue<>();
+  private final EngineReader engine;
+  private final HistoryGarbage garbage;
+  private final DueIndex dues;
+  private final ByteWriter head = new ByteWriter(16);
+  /** Records of the engine batch that is being filled and that the engine does not show yet; {@link #GONE}: deleted. */
+  private Map<Bytes, byte[]> unwritten = new HashMap<>();
+  private final List<KeyRange> unwrittenRanges = new ArrayList<>();
+  private long unwrittenGeneration;
+  /** The batch that is being filled has writes that {@link #unwritten} does not tell of: none of its history is whole. */
+  private boolean unwrittenUnknown;
+  private volatile long clockTs;
+  /** Transactions over several regions that are under way here. */
+  private volatile int transactions;
+  private final EndedTransactions ended;
+  private boolean keepHistory;
+  /** Of what is written now. */
+  private long writtenTs;
+  private boolean floorsChanged;
+  private long index;
+  private EngineBatch out;
+
+  public RegionApplier(long region, EngineReader engine, LoadedRegion memory, RegionConfig config,
+      SafePoint safePoint) {
+    this.region = region;
+    this.stateKey = RegionKeys.appliedState(region);
+    this.state = memory.applied();
+    this.requests = memory.appliers();
+    this.record = memory.record();
+    this.transactions = memory.transactions();
+    this.ended = memory.ended();
+    this.engine = engine;
+    this.safePoint = safePoint;
+    this.garbage = new HistoryGarbage(config.garbageEntriesMax());
+    this.dues = new DueIndex(region, engine, memory.partitions());
+  }
+
+  /** Of the apply thread; the loop may look at it only while nothing is being applied. */
+  public AppliedState state() {
+    return state;
+  }
+
+  /** Replaced versions that had to be forgotten: work for the collector's scan. */
+  public long garbageForgotten() {
+    return garbage.forgotten();
+  }
+
+  /** Any thread: whether any transactions over several regions are under way here. */
+  public boolean hasTransactions() {
+    return transactions > 0;
+  }
+
+  public EndedTransactions ended() { return ended; }
+
+  /** Any thread: false, nothing that was replaced waits for its time. */
+  public boolean hasGarbage() {
+    return !garbage.isEmpty();
+  }
+
+  public void apply(List<LogEntry> entries, EngineBatch batch) {
+    out = batch;
+    if (unwrittenGeneration != batch.generation()) {
+      // Not cleared: that walks through all the room that a larger batch once needed.
+      if (!unwritten.isEmpty()) unwritten = new HashMap<>();
+      unwrittenRanges.clear();
+      unwrittenUnknown = false;
+      unwrittenGeneration = batch.generation();
+    }
+    for (LogEntry entry : entries) {
+      index = entry.index();
+      state.index = entry.index();
+      state.term = entry.term();
+      switch (entry.kind()) {
+        case COMMAND -> command(((EntryBytes) entry.payload()).bytes().array());
+        case MEMBERSHIP -> become(record.reconfigured(), List.of());
+        case NO_OP -> {}
+      }
+    }
+    if (floorsChanged) batch.put(Family.META, RegionKeys.floors(region), RequestCodec.floors(requests));
+    floorsChanged = false;
+    boolean dropped = collectGarbage(batch);
+    if (dropped || !entries.isEmpty()) batch.put(Family.META, stateKey, state.encode());
+    out = null;
+  }
+
+  private void command(byte[] command) {
+    // Each key and value comes again, with a few bytes more.
+    if (command.length > LARGE_BYTES) out.expect(command.length + command.length / 8);
+    if (RegionSplit.isSplit(command)) split(RegionSplit.decode(command));
+    else if (DueDivision.isDivision(command)) divide(DueDivision.decode(command));
+    else RegionWrite.decode(command, this);
+  }
+
+  private void divide(DueDivision division) {
+    if (division.regionVersion() == record.epoch().version()) dues.divide(division.at(), division.most(), out);
+  }
+
+  /** Any thread: where reminders lie once the last entry is in the engine. */
+  public DuePartitions partitions() {
+    return dues.partitions();
+  }
+
+  /** One that was made for another epoch is nothing, at every replica. */
+  private void split(RegionSplit split) {
+    if (!split.fits(record)) {
+      changes.add(new RegionChange(index, record, List.of()));
+      return;
+    }
+    RegionRecord before = record;
+    // Children begin with this floor, whatever else is applied together with the split, and what is below it goes with theirs.
+    raiseFloor();
+    dues.split(split.starts(), out);
+    become(split.parentAfter(before), SplitEffects.make(split, before, state, requests, out));
+    garbage.confine(HistoryKeys.of(record.range()));
+    ended.confine(record.range());
+  }
+
+  private void become(RegionRecord now, List<RegionChange.NewRegion> children) {
+    record = now;
+    record.put(region, out);
+    changes.add(new RegionChange(index, record, children));
+  }
+
+  /** A leader writes nothing while a split of its own is under way, and nothing before it has applied those of others. */
+  @Override
+  public void regionVersion(long version) {
+    if (version != record.epoch().version()) {
+      throw new IllegalStateException("a write of version " + version + " of the region at entry " + index
+          + ", which is " + record.epoch());
+    }
+  }
+
+  private boolean collectGarbage(EngineBatch batch) {
+    return garbage.collect(raiseFloor(), batch);
+  }
+
+  /** Up to here history may go. */
+  private long raiseFloor() {
+    long goes = safePoint.at(Math.max(state.commitTs, clockTs));
+    state.historyFloor = Math.max(state.historyFloor, goes);
+    return goes;
+  }
+
+  /** The history is whole from that safe point on. What belongs to another region by now is left to its scan. */
+  public void drop(GarbageScan.Found found, EngineBatch batch) {
+    if (!found.range().equals(record.range())) return;
+    state.historyFloor = Math.max(state.historyFloor, found.safePoint());
+    batch.append(found.drops()).put(Family.META, stateKey, state.encode());
+  }
+
+  /** Any thread: the time goes on even when nothing is written. */
+  public void clock(long ts) { clockTs = ts; }
+
+  @Override
+  public void begin(long commitTs, long clockMillis, boolean keep) {
+    state.commitTs = commitTs;
+    state.clockMillis = clockMillis;
+    unwrittenUnknown |= !keep;
+    keepHistory = !unwrittenUnknown;
+    if (!keepHistory) state.historyFloor = commitTs;
+    asOf(commitTs);
+  }
+
+  @Override
+  public void asOf(long commitTs) {
+    writtenTs = commitTs == 0 ? state.commitTs : commitTs;
+    head.clear();
+    CommitRecord.head(writtenTs, head);
+  }
+
+  @Override
+  public void requests(List<RequestGroup> groups) {
+    RequestWindow.Entry entry = new RequestWindow.Entry(index, state.clockMillis, groups,
+        groups.isEmpty() ? 0 : record(groups));
+    done.add(entry);
+    List<RequestWindow.Entry> old = requests.next(entry);
+    if (old.isEmpty()) return;
+    out.deleteRange(Family.META, new KeyRange(RegionKeys.requests(region, old.getFirst().index()),
+        RegionKeys.requests(region, old.getLast().index() + 1)));
+    floorsChanged = true;
+  }
+
+  /** Returns what it takes. */
+  private int record(List<RequestGroup> groups) {
+    byte[] key = RegionKeys.requests(region, index);
+    byte[] record = RequestCodec.record(state.clockMillis, groups);
+    out.put(Family.META, key, record);
+    return key.length + record.length;
+  }
+
+  /** On the region's loop: the requests of entries up to this index that were not taken before. */
+  public void takeRequests(long upTo, Consumer<RequestWindow.Entry> each) {
+    for (RequestWindow.Entry next = done.peek(); next != null && next.index() <= upTo; next = done.peek()) {
+      done.remove();
+      each.accept(next);
+    }
+  }
+
+  /** On the region's loop: what entries up to this index made of the region and was not taken before. */
+  public void takeChanges(long upTo, Consumer<RegionChange> each) {
+    for (RegionChange next = changes.peek(); next != null && next.index() <= upTo; next = changes.peek()) {
+      changes.remove();
+      each.accept(next);
+    }
+  }
+
+  @Override
+  public void count(int counter, long delta) { state.count(counter, delta); }
+
+  @Override
+  public void put(Span key, Span value) {
+    if (keepHistory) replace(key, recordOf(value));
+    out.put(Family.WRITE, key, head, value);
+  }
+
+  @Override
+  public void delete(Span key) {
+    if (keepHistory) replace(key, GONE);
+    out.delete(Family.WRITE, key);
+  }
+
+  private byte[] recordOf(Span value) {
+    ByteWriter record = new ByteWriter(head.length() + value.length());
+    return record.raw(head.buffer(), 0, head.length()).raw(value.bytes(), value.at(), value.length()).toByteArray();
+  }
+
+  private void replace(Span key, byte[] by) {
+    byte[] bare = key.toByteArray();
+    byte[] before = unwritten.put(Bytes.of(bare), by);
+    if (before == null && !deletedAsRange(bare)) before = engine.get(Family.WRITE, bare, ReadTier.DISK);
+    if (before == null || before == GONE) return;
+    byte[] historyKey = HistoryKeys.of(bare, writtenTs);
+    out.put(Family.HISTORY, historyKey, before);
+    garbage.add(state.commitTs, historyKey);
+  }
+
+  private boolean deletedAsRange(byte[] key) {
+    for (KeyRange range : unwrittenRanges) if (range.contains(key)) return true;
+    return false;
+  }
+
+  @Override
+  public void remind(byte[] userKey, long oldDueMillis, long newDueMillis) {
+    int more = LockRecovery.change(oldDueMillis, newDueMillis);
+    if (more != 0) transactions = transactions + more;
+    ended.moved(userKey, oldDueMillis, newDueMillis);
+    dues.remind(userKey, oldDueMillis, newDueMillis, out);
+  }
+
+  /** States of before are read by other settings, which nobody knows any more. */
+  @Override
+  public void settle(SharedSettings settings) {
+    state.settings = settings;
+    state.historyFloor = Math.max(state.historyFloor, writtenTs);
+  }
+
+  /** Everything in the range was written by earlier entries, so the engine may drop it as a whole, history included. */
+  @Override
+  public void deleteRange(KeyRange range) {
+    out.deleteRange(Family.WRITE, range);
+    out.deleteRange(Family.HISTORY, HistoryKeys.of(range));
+    // A transaction over several regions ends here later than it was committed: who reads the moment after that finds nothing missing.
+    state.historyFloor = Math.max(state.historyFloor, writtenTs);
+    unwritten.keySet().removeIf(key -> range.contains(key.array()));
+    unwrittenRanges.add(range);
+  }
+}

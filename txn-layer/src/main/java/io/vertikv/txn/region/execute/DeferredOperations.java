@@ -1,0 +1,54 @@
+package io.vertikv.txn.region.execute;
+
+import io.vertikv.txn.region.Lane;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * While a worker computes what one operation will write, clients go on reading what was before it. What else comes meanwhile, and what is behind that in its
+ * lane, waits here until the worker is done. Belongs to the region's loop.
+ */
+final class DeferredOperations {
+  private final ArrayDeque<RegionOperation> operations = new ArrayDeque<>();
+  private final List<ParkedOperation> ready = new ArrayList<>();
+  private final Set<Lane> lanes = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  boolean isEmpty() { return operations.isEmpty() && ready.isEmpty(); }
+
+  int count() { return operations.size(); }
+
+  /** True: it waits here. */
+  boolean takes(RegionOperation operation) {
+    if (readsOnly(operation) && !lanes.contains(operation.lane())) return false;
+    operations.add(operation);
+    if (operation.lane() != null) lanes.add(operation.lane());
+    return true;
+  }
+
+  /** One whose keys have been loaded, and that holds its lane since. */
+  boolean takes(ParkedOperation parked) {
+    if (readsOnly(parked.operation)) return false;
+    ready.add(parked);
+    return true;
+  }
+
+  /** What is asked for again may have to be remembered, which is a write. */
+  private static boolean readsOnly(RegionOperation operation) {
+    return operation.mode() == Mode.READ && operation.isOfClient()
+        && (operation.request() == null || !operation.request().again());
+  }
+
+  /** They go where they have come from, in front of what came later. */
+  void giveBack(ArrayDeque<RegionOperation> inbox, ParkedOperations parking) {
+    while (!operations.isEmpty()) inbox.addFirst(operations.removeLast());
+    lanes.clear();
+    ready.forEach(parking::wake);
+    ready.clear();
+  }
+}

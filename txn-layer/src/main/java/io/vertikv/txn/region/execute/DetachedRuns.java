@@ -1,0 +1,200 @@
+package io.vertikv.txn.region.execute;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.engine.EngineReader;
+import io.vertikv.store.engine.EngineSnapshot;
+import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.region.Region;
+import io.vertikv.store.region.RegionRecord;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.KeyOutsideRegion;
+import io.vertikv.txn.region.OutcomeNotifier;
+import io.vertikv.txn.region.RegionBounds;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.apply.AppliedState;
+import io.vertikv.txn.region.apply.DuePartitions;
+import io.vertikv.txn.region.lock.LockRecovery;
+import io.vertikv.txn.region.lock.UnitLocked;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs operations on workers, over a snapshot; what comes of them goes back to the loop. */
+final class DetachedRuns {
+  private static final Logger LOG = LoggerFactory.getLogger(DetachedRuns.class);
+
+  /** Hears what became of a read. */
+  interface Read {
+    /**
+     * @param seen      the youngest batch that it could see
+     * @param following what is to be done behind it
+     * @param failure   null: it has run
+     */
+    void done(Batch seen, List<Runnable> following, RegionFailure failure);
+
+    /** It has met a unit that a transaction over several regions holds. */
+    void held(byte[] unit);
+  }
+
+  /** Hears of a write: its effects, and its failure or null. */
+  interface Write {
+    void done(DetachedTx effects, RegionFailure failure);
+  }
+
+  /** A transaction over several regions that is prepared may be committed, and only the leader finds out. */
+  private static final RegionFailure MAY_BE_COMMITTED = new RegionFailure.Unavailable("only the leader can tell");
+
+  private final RegionExecutor.Parts parts;
+  private final RegionBounds bounds;
+  private final PendingIndex index;
+  private final OutcomeNotifier telling;
+
+  DetachedRuns(RegionExecutor.Parts parts, RegionBounds bounds, PendingIndex index) {
+    this.parts = parts;
+    this.bounds = bounds;
+    this.index = index;
+    this.telling = parts.outcomes();
+  }
+
+  /** A reading operation sees what its region's loop would have shown it now. */
+  void read(ParkedOperation parked, RegionTx tx, Read then) {
+    NavigableMap<byte[], DetachedTx.PendingRow> pending = new TreeMap<>(Arrays::compareUnsigned);
+    for (KeyState row : index.in(KeyRange.ALL)) {
+      pending.put(row.key, new DetachedTx.PendingRow(row.value, row.version()));
+    }
+    Batch seen = tx.youngest();
+    Detached detached = detach(tx, pending, tx.holds().unreadable());
+    run(parked, detached, failure -> {
+      if (detached.tx().held() == null) then.done(seen, detached.tx().following(), failure);
+      else then.held(detached.tx().held());
+    });
+  }
+
+  /** A writing operation; nothing is pending, and nothing runs until the callback has installed its effects. Returns what it runs on. */
+  DetachedTx write(ParkedOperation parked, RegionTx tx, Write then) {
+    Detached detached = detach(tx, new TreeMap<>(Arrays::compareUnsigned), Collections.emptyNavigableMap());
+    run(parked, detached, failure -> then.done(detached.tx(), failure));
+    return detached.tx();
+  }
+
+  /** Reads of what is applied, by whatever replica. Each is told on the loop. */
+  void readApplied(List<RegionOperation> operations) {
+    EngineSnapshot snapshot = parts.engine().snapshot();
+    SplittableRandom random = new SplittableRandom(parts.random().nextLong());
+    long wallMillis = parts.loop().wallMillis();
+    parts.workers().execute(() -> {
+      List<RegionFailure> outcomes = new ArrayList<>(operations.size());
+      try (snapshot) {
+        Region region = regionIn(snapshot);
+        boolean prepared = LockRecovery.anyPrepared(snapshot,
+            DuePartitions.read(snapshot, region.id(), region.range(), ReadTier.DISK));
+        AppliedState state = AppliedState.read(snapshot, bounds.region().id(), ReadTier.DISK);
+        DetachedTx.Moment moment = new DetachedTx.Moment(region, Math.max(wallMillis, state.clockMillis), 0,
+            random, state.counters, state.settings, 0);
+        for (RegionOperation operation : operations) {
+          if (operation.asOf() != 0) outcomes.add(readPast(operation, snapshot, state, moment));
+          else
+            outcomes.add(prepared
+                ? MAY_BE_COMMITTED
+                : run(operation, new DetachedTx(snapshot, new TreeMap<>(Arrays::compareUnsigned),
+                    Collections.emptyNavigableMap(), moment)));
+        }
+      } catch (EngineFailure | MalformedBytes unreadable) {
+        outcomes.clear();
+        for (int i = 0; i < operations.size(); i++) outcomes.add(unreadable(unreadable));
+      }
+      parts.loop().execute(() -> tell(operations, outcomes));
+    });
+  }
+
+  /** {@link HistoricalReads} has seen to it that all is applied that it is to see. */
+  private RegionFailure readPast(RegionOperation operation, EngineReader snapshot, AppliedState state,
+      DetachedTx.Moment moment) {
+    return operation.asOf() < state.historyFloor
+        ? new RegionFailure.TooOld()
+        : run(operation,
+            new HistoricalTx(snapshot, moment.region().range(), state.settings, operation.asOf(), moment.random()));
+  }
+
+  /** The apply thread may be ahead of what the loop knows. */
+  private Region regionIn(EngineReader snapshot) {
+    Region known = bounds.region();
+    return RegionRecord.read(snapshot, known.id())
+        .map(now -> new Region(known.id(), now.range(), now.epoch(), known.membership())).orElse(known);
+  }
+
+  private void tell(List<RegionOperation> operations, List<RegionFailure> outcomes) {
+    for (int i = 0; i < operations.size(); i++) {
+      if (outcomes.get(i) == null) telling.completed(operations.get(i));
+      else telling.failed(operations.get(i), told(outcomes.get(i)));
+    }
+  }
+
+  private record Detached(DetachedTx tx, EngineSnapshot snapshot) {}
+
+  private Detached detach(RegionTx tx, NavigableMap<byte[], DetachedTx.PendingRow> pending,
+      NavigableMap<byte[], ?> unreadable) {
+    EngineSnapshot snapshot = parts.engine().snapshot();
+    SplittableRandom random = new SplittableRandom(parts.random().nextLong());
+    DetachedTx.Moment moment = new DetachedTx.Moment(bounds.region(), tx.nowMillis(), tx.uniqueId(), random,
+        tx.counters().clone(), tx.agreed(), tx.holds().closedSince());
+    return new Detached(new DetachedTx(snapshot, pending, unreadable, moment), snapshot);
+  }
+
+  private void run(ParkedOperation parked, Detached detached, Consumer<RegionFailure> then) {
+    parts.workers().execute(() -> {
+      RegionFailure outcome;
+      try (EngineSnapshot _ = detached.snapshot()) {
+        outcome = run(parked.operation, detached.tx());
+      }
+      RegionFailure failure = outcome;
+      parts.loop().execute(() -> then.accept(told(failure)));
+    });
+  }
+
+  /** Only the loop knows where to go instead. */
+  private RegionFailure told(RegionFailure failure) {
+    return failure instanceof RegionFailure.EpochNotMatch(List<RegionRoute> _, SharedSettings settings)
+        ? bounds.elsewhere(settings)
+        : failure;
+  }
+
+  /** The replica is to fail of it, and not an operation, which may do better elsewhere. */
+  private RegionFailure unreadable(RuntimeException damage) {
+    parts.loop().execute(() -> {
+      throw damage;
+    });
+    return new RegionFailure.NotLeader(0);
+  }
+
+  /** As on the loop, one command's defect is its own. Null: it has run. */
+  private RegionFailure run(RegionOperation operation, Tx tx) {
+    try {
+      operation.run(tx);
+      return null;
+    } catch (KeyOutsideRegion outside) {
+      return new RegionFailure.EpochNotMatch(List.of(), tx.settings());
+    } catch (SharedSettings.Differ differ) {
+      return new RegionFailure.OtherSettings(differ.there());
+    } catch (UnitLocked held) {
+      return MAY_BE_COMMITTED;
+    } catch (EngineFailure damage) {
+      return unreadable(damage);
+    } catch (RuntimeException defect) {
+      LOG.error("an operation failed: {}", operation, defect);
+      return new RegionFailure.Defect(String.valueOf(defect.getMessage()));
+    }
+  }
+}

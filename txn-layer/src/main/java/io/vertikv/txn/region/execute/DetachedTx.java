@@ -1,0 +1,194 @@
+package io.vertikv.txn.region.execute;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineReader;
+import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.region.Region;
+import io.vertikv.txn.BufferedTx;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.Version;
+import io.vertikv.txn.action.TransactionRecord.State;
+import io.vertikv.txn.mvcc.MvccCursor;
+import io.vertikv.txn.mvcc.MvccReader;
+import io.vertikv.txn.mvcc.Versioned;
+import io.vertikv.txn.region.KeyOutsideRegion;
+import io.vertikv.txn.region.apply.DueCursor;
+import io.vertikv.txn.region.lock.UnitLocked;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.random.RandomGenerator;
+
+/**
+ * The transaction of an operation that runs on a worker, with reads that may block: over a snapshot of the engine and what
+ * was pending when it was detached. Its writes are collected and installed by the executor, which has stood still for it.
+ */
+final class DetachedTx extends BufferedTx {
+  /** A row as it was pending; value null: deleted. */
+  record PendingRow(byte[] value, Version version) {}
+
+  /** What only the region's loop can hand out; taken before the operation leaves it. */
+  record Moment(Region region, long nowMillis, long firstUniqueId, RandomGenerator random, long[] counters,
+      SharedSettings settings, long closedSince) {}
+
+  private final EngineReader engine;
+  private final NavigableMap<byte[], PendingRow> pending;
+  private final NavigableMap<byte[], ?> unreadable;
+  private final Moment moment;
+  private long uniqueIds;
+  private byte[] held;
+  /** Written by the worker, read by the region's loop. */
+  private volatile String busy;
+  private volatile boolean vain;
+
+  /** @param unreadable first keys of units that transactions over several regions hold */
+  DetachedTx(EngineReader engine, NavigableMap<byte[], PendingRow> pending, NavigableMap<byte[], ?> unreadable,
+      Moment moment) {
+    this.engine = engine;
+    this.pending = pending;
+    this.unreadable = unreadable;
+    this.moment = moment;
+  }
+
+  /** Repeats all writes on the region's own transaction; deleted ranges come first there, as in its entry. */
+  void installOn(RegionTx tx) {
+    deletedRanges().forEach(tx::dropRange);
+    for (OverlayCursor.Entry entry : written()) {
+      if (entry.value() == null) tx.delete(entry.key());
+      else tx.put(entry.key(), entry.value());
+    }
+    for (Reminder reminder : reminders()) {
+      tx.remind(reminder.key(), reminder.oldDueMillis(), reminder.newDueMillis());
+    }
+    long[] counts = counts();
+    for (int i = 0; i < counts.length; i++) if (counts[i] != 0) tx.count(i, counts[i]);
+    if (settled() != null) tx.settle(settled());
+    tx.raiseUniqueId(moment.firstUniqueId() + uniqueIds);
+    following().forEach(tx::afterCommit);
+  }
+
+  boolean deletesRanges() { return !deletedRanges().isEmpty(); }
+
+  /** The unit at which the run ended because somebody holds it; null: none. */
+  byte[] held() {
+    return held;
+  }
+
+  private void require(byte[] key) {
+    if (!range().contains(key)) throw KeyOutsideRegion.INSTANCE;
+  }
+
+  private void stopAt(byte[] unit) {
+    held = unit;
+    throw UnitLocked.INSTANCE;
+  }
+
+  @Override
+  protected byte[] stored(byte[] key) {
+    require(key);
+    if (!unreadable.isEmpty() && unreadable.containsKey(key)) stopAt(key);
+    PendingRow row = pending.get(key);
+    return row != null ? row.value() : MvccReader.newest(engine, key, ReadTier.DISK).value();
+  }
+
+  @Override
+  protected SharedSettings agreed() { return moment.settings(); }
+
+  /** Other regions would not hear of it. */
+  @Override
+  public void settle(SharedSettings next) {
+    if (!range().equals(KeyRange.ALL)) throw KeyOutsideRegion.INSTANCE;
+    super.settle(next);
+  }
+
+  @Override
+  protected void writes(byte[] key) { require(key); }
+
+  @Override
+  public KeyRange range() { return moment.region().range(); }
+
+  @Override
+  protected Cursor storedIn(KeyRange wanted, Direction direction) {
+    KeyRange range = range().intersect(wanted);
+    if (!unreadable.isEmpty()) {
+      NavigableMap<byte[], ?> stops = part(unreadable, range);
+      if (!stops.isEmpty()) stopAt(stops.firstKey());
+    }
+    List<OverlayCursor.Entry> over = new ArrayList<>();
+    part(pending, range).forEach((key, row) -> over.add(new OverlayCursor.Entry(key, row.value())));
+    Cursor below = new MvccCursor(engine, range, direction, ReadTier.DISK);
+    return over.isEmpty()
+        ? below
+        : new OverlayCursor(direction == Direction.FORWARD ? over : over.reversed(), below, direction);
+  }
+
+  /** It was closed, or not, before the operation left the loop. */
+  @Override
+  public long close(long since, boolean patient) {
+    return since == 0 || since == moment.closedSince() ? moment.closedSince() : 0;
+  }
+
+  @Override
+  public boolean hasTime() { return true; }
+
+  @Override
+  public void letNobodyWait(String reason) { busy = reason; }
+
+  @Override
+  public boolean isVain() { return vain; }
+
+  /** On the region's loop: what it does is void. */
+  void isInVain() { vain = true; }
+
+  /** Why nobody is to wait for the operation; null: they may. Any thread. */
+  String busy() {
+    return busy;
+  }
+
+  @Override
+  public long nowMillis() { return moment.nowMillis(); }
+
+  @Override
+  public long uniqueId() { return moment.firstUniqueId() + ++uniqueIds; }
+
+  @Override
+  public RandomGenerator random() { return moment.random(); }
+
+  @Override
+  public Cursor due(long fromMillis, byte[] fromKey, long untilMillis) {
+    return DueCursor.of(moment.region(), engine, fromMillis, fromKey, untilMillis, ReadTier.DISK);
+  }
+
+  @Override
+  public long counter(int counter) {
+    if (!unreadable.isEmpty()) stopAt(unreadable.firstKey());
+    long[] before = moment.counters();
+    return counted(counter) + (counter < before.length ? before[counter] : 0);
+  }
+
+  @Override
+  public Version version(byte[] key) {
+    require(key);
+    PendingRow row = pending.get(key);
+    if (row != null) return row.version();
+    Versioned newest = MvccReader.newest(engine, key, ReadTier.DISK);
+    return newest::commitTs;
+  }
+
+  @Override
+  public void deleteRange(KeyRange wanted) {
+    KeyRange range = range().intersect(wanted);
+    if (range.isEmpty()) return;
+    List<OverlayCursor.Entry> kept = new ArrayList<>();
+    try (Cursor ended = due(State.COMMITTED.dueMillis(), State.ROLLED_BACK.dueMillis())) {
+      while (ended.next()) {
+        if (range.contains(ended.key())) kept.add(new OverlayCursor.Entry(ended.key(), get(ended.key())));
+      }
+    }
+    deleteAllIn(range);
+    for (OverlayCursor.Entry record : kept) if (record.value() != null) put(record.key(), record.value());
+  }
+}

@@ -1,0 +1,143 @@
+package io.vertikv.txn.region.execute;
+
+import io.vertikv.store.group.RaftGroup;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation;
+
+/**
+ * The operation that runs alone (R8): an exclusive one, or a writing one that had to leave the loop. Nothing else is run from
+ * the moment it stands here until its own effects are there, but for clients who read while it runs: they are before it.
+ *
+ * <pre>
+ *   stand ─► WAITING ── all before it is applied ─► RUNNING on a worker ─► INSTALLED ── ranges that it deletes are gone ─► gone
+ * </pre>
+ */
+final class ExclusiveRun {
+  private enum Stage {
+    WAITING, RUNNING, INSTALLED
+  }
+
+  private final OperationRunner runner;
+  private final ParkedOperations parking;
+  private final RegionTx tx;
+  private final DetachedRuns detached;
+  private RaftGroup group;
+  private ParkedOperation parked;
+  /** What it runs on while a worker has it. */
+  private DetachedTx running;
+  private Stage stage = Stage.WAITING;
+  private boolean rangesDeleted;
+  /** An operation that ran on the loop has deleted ranges, as the last one of its batch: what rows say is void once that is applied. */
+  private boolean clearing;
+  /** Leadership was lost while the worker had it: what it computed is void. */
+  private boolean dropped;
+
+  ExclusiveRun(OperationRunner runner, ParkedOperations parking, RegionTx tx, DetachedRuns detached) {
+    this.runner = runner;
+    this.parking = parking;
+    this.tx = tx;
+    this.detached = detached;
+  }
+
+  void bind(RaftGroup raft) { group = raft; }
+
+  /** True while nothing else may be run, but {@link #isRunning}. */
+  boolean busy() {
+    return parked != null || clearing;
+  }
+
+  /** On a worker, which sees the state of before. */
+  boolean isRunning() { return running != null; }
+
+  /** Why nobody is to wait until it ends; null: they may. */
+  String letsNobodyWait() {
+    return running == null ? null : running.busy();
+  }
+
+  /** Whoever sent it waits for it himself. */
+  boolean isBehind(RegionOperation other) {
+    return other.lane() != null && other.lane() == parked.operation.lane();
+  }
+
+  void stand(ParkedOperation next) {
+    parked = next;
+    stage = Stage.WAITING;
+    dropped = false;
+  }
+
+  /** Nothing else runs until the ranges are gone that the open batch deletes. */
+  void clear() {
+    clearing = true;
+  }
+
+  void advance() {
+    if (clearing && runner.settled()) {
+      clearing = false;
+      runner.forgetRows();
+      runner.flush();
+    }
+    if (parked == null || dropped) return;
+    switch (stage) {
+      case WAITING -> {
+        if (!runner.settled()) return;
+        stage = Stage.RUNNING;
+        runner.beginRun();
+        running = detached.write(parked, tx, this::ran);
+      }
+      case RUNNING -> {}
+      // What it has written stands in rows, what it has deleted of ranges only in the engine.
+      case INSTALLED -> {
+        if (!rangesDeleted || runner.settled()) end();
+      }
+    }
+  }
+
+  private void ran(DetachedTx effects, RegionFailure failure) {
+    running = null;
+    if (dropped) {
+      RegionOperation operation = parked.operation;
+      parked = null;
+      parking.refuse(operation, new RegionFailure.NotLeader(group.leaderStore()));
+      runner.flush();
+      return;
+    }
+    stage = Stage.INSTALLED;
+    if (failure != null) runner.outcomes().failed(parked.operation, failure);
+    else install(effects);
+    advance();
+  }
+
+  private void install(DetachedTx effects) {
+    runner.beginRun();
+    tx.beginOperation(false);
+    tx.holds().letPass();
+    effects.installOn(tx);
+    rangesDeleted = effects.deletesRanges();
+    runner.finish(parked.operation);
+    runner.endRun();
+  }
+
+  private void end() {
+    RegionOperation operation = parked.operation;
+    parked = null;
+    if (rangesDeleted) runner.forgetRows();
+    rangesDeleted = false;
+    runner.resume(operation);
+  }
+
+  /** Leadership is lost; what had been installed has been told so with its batch. */
+  void drop(RegionFailure elsewhere) {
+    clearing = false;
+    if (parked == null) return;
+    rangesDeleted = false;
+    if (stage == Stage.RUNNING) {
+      dropped = true;
+      if (running != null) running.isInVain();
+      return;
+    }
+    RegionOperation operation = parked.operation;
+    parked = null;
+    if (stage == Stage.WAITING) parking.refuse(operation, elsewhere);
+    else parking.refuseBehind(operation, elsewhere);
+  }
+}

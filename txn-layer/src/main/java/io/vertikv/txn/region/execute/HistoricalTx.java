@@ -1,0 +1,86 @@
+package io.vertikv.txn.region.execute;
+
+import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineReader;
+import io.vertikv.store.engine.ReadTier;
+import io.vertikv.txn.BufferedTx;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.Version;
+import io.vertikv.txn.mvcc.MvccReader;
+import io.vertikv.txn.mvcc.PastCursor;
+import io.vertikv.txn.region.KeyOutsideRegion;
+import java.util.random.RandomGenerator;
+
+/** A region as it was at a timestamp, its clock included. Only keys have a past: counters and due times are known as of now. Blocks. */
+final class HistoricalTx extends BufferedTx {
+  private final EngineReader engine;
+  private final KeyRange range;
+  private final SharedSettings settings;
+  private final long ts;
+  private final RandomGenerator random;
+
+  /** @param settings are older than the timestamp: that of their change is the least that can be read */
+  HistoricalTx(EngineReader engine, KeyRange range, SharedSettings settings, long ts, RandomGenerator random) {
+    this.engine = engine;
+    this.range = range;
+    this.settings = settings;
+    this.ts = ts;
+    this.random = random;
+  }
+
+  private void require(byte[] key) {
+    if (!range.contains(key)) throw KeyOutsideRegion.INSTANCE;
+  }
+
+  @Override
+  protected byte[] stored(byte[] key) {
+    require(key);
+    return MvccReader.at(engine, key, ts, ReadTier.DISK).value();
+  }
+
+  @Override
+  protected Cursor storedIn(KeyRange wanted, Direction direction) {
+    return new PastCursor(engine, range.intersect(wanted), direction, ts);
+  }
+
+  @Override
+  public Version version(byte[] key) {
+    require(key);
+    long commitTs = MvccReader.at(engine, key, ts, ReadTier.DISK).commitTs();
+    return () -> commitTs;
+  }
+
+  @Override
+  protected SharedSettings agreed() { return settings; }
+
+  @Override
+  public KeyRange range() { return range; }
+
+  @Override
+  public long nowMillis() { return Timestamps.millis(ts); }
+
+  @Override
+  public RandomGenerator random() { return random; }
+
+  @Override
+  protected void writes(byte[] key) { throw unknown(); }
+
+  @Override
+  public long uniqueId() { throw unknown(); }
+
+  @Override
+  public Cursor due(long fromMillis, byte[] fromKey, long untilMillis) { throw unknown(); }
+
+  @Override
+  public long counter(int counter) { throw unknown(); }
+
+  @Override
+  public void deleteRange(KeyRange deleted) { throw unknown(); }
+
+  private static IllegalStateException unknown() {
+    return new IllegalStateException("the past has only keys, and nobody changes them");
+  }
+}

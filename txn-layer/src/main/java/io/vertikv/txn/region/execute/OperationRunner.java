@@ -1,0 +1,636 @@
+package io.vertikv.txn.region.execute;
+
+import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.region.CommittedChanges;
+import io.vertikv.txn.region.KeyOutsideRegion;
+import io.vertikv.txn.region.OutcomeNotifier;
+import io.vertikv.txn.region.RegionBounds;
+import io.vertikv.txn.region.RegionConfig;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RegionTimings;
+import io.vertikv.txn.region.RegionTraffic;
+import io.vertikv.txn.region.apply.AppliedState;
+import io.vertikv.txn.region.lock.EndedTransactions;
+import io.vertikv.txn.region.lock.LockTable;
+import io.vertikv.txn.region.lock.LockWaiters;
+import io.vertikv.txn.region.lock.UnitLocked;
+import io.vertikv.txn.region.once.NoOpRequests;
+import io.vertikv.txn.region.once.RequestId;
+import io.vertikv.txn.region.once.RequestMemory;
+import io.vertikv.txn.region.once.RequestWindow;
+import io.vertikv.txn.region.wait.ReplicationWaiters;
+import io.vertikv.txn.region.wait.Waiter;
+import io.vertikv.txn.region.wait.Waiters;
+import java.util.ArrayDeque;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The inbox of a region and what becomes of it at the leader: {@link #turn} runs what waits against the pending layer, ends
+ * the batch, and completes what rests on nothing pending. Active from {@link #begin} to {@link #drop}: one reign.
+ */
+public final class OperationRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(OperationRunner.class);
+
+  /** What an operation writes may take so many times its entry's bytes: short keys and values do. */
+  private static final int MEMORY_OF_ENTRY = 2;
+  /** A turn ends with the operation that brings it to so many rows: some milliseconds. */
+  private static final int ROWS_PER_TURN = 4096;
+
+  private final Loop loop;
+  private final RegionBounds bounds;
+  private final RegionConfig config;
+  private final RegionTimings timings;
+  private final Runnable flush;
+  private final Runnable lost;
+  private final KeyTable table;
+  private final PendingIndex index = new PendingIndex();
+  private final RegionTx tx;
+  private final DetachedRuns detached;
+  private final OutcomeNotifier outcomes;
+  private final ReadConfirmation reads;
+  private final BatchQueue batches;
+  private final ParkedOperations parking;
+  private final LockWaiters heldBack;
+  private final ExclusiveRun alone;
+  private final DeferredOperations aside = new DeferredOperations();
+  private final AppliedReads hereReads;
+  private final HistoricalReads past;
+  private final RegionTraffic traffic;
+  private final Waiters waiters;
+  private final ReplicationWaiters copyWaiters;
+  private final CommittedChanges changes;
+  private final ArrayDeque<RegionOperation> inbox = new ArrayDeque<>();
+  private final NoOpRequests idle = new NoOpRequests();
+  private RequestMemory requests;
+  private RaftGroup group;
+  private boolean active;
+  /** Leadership is being handed over: nothing is taken from the inbox. */
+  private boolean fenced;
+  /** Tells what a worker brings back from an earlier reign. */
+  private long reign;
+  private long clockMillis;
+  private long inboxSinceNanos;
+  private long turnBeganAtRows;
+  private long stalls;
+  private long steps;
+
+  /**
+   * @param flush lets the region run again
+   * @param lost  leadership turned out to be lost: {@link #drop} follows
+   */
+  OperationRunner(RegionExecutor.Parts parts, RegionBounds bounds, RegionConfig config, Runnable flush, Runnable lost) {
+    this.loop = parts.loop();
+    this.bounds = bounds;
+    this.config = config;
+    this.timings = parts.timings();
+    this.flush = flush;
+    this.lost = lost;
+    this.outcomes = parts.outcomes();
+    this.reads = new ReadConfirmation(outcomes);
+    this.table = new KeyTable(parts.cache(), parts.random().nextLong());
+    this.tx = new RegionTx(bounds, table, index, parts.engine(), parts.random(),
+        config.retentionMillis() > 0);
+    this.detached = new DetachedRuns(parts, bounds, index);
+    this.batches = new BatchQueue(parts, bounds, config, reads, flush);
+    this.parking = new ParkedOperations(tx, new ColdReader(parts.engine(), parts.workers(), loop),
+        config.loadRoundsMax(),
+        outcomes, flush);
+    this.heldBack = new LockWaiters(loop, tx, parking);
+    this.traffic = new RegionTraffic(parts.random());
+    this.waiters = new Waiters(outcomes);
+    this.copyWaiters = new ReplicationWaiters(outcomes, flush);
+    this.changes = parts.changes();
+    this.alone = new ExclusiveRun(this, parking, tx, detached);
+    this.hereReads = new AppliedReads(loop, detached);
+    this.past = new HistoricalReads(tx, batches, hereReads);
+  }
+
+  void bind(RaftGroup raft) {
+    group = raft;
+    batches.bind(raft);
+    reads.bind(raft);
+    alone.bind(raft);
+    hereReads.bind(raft);
+    copyWaiters.bind(raft);
+  }
+
+  /** Before anything else, and again when the replica's state has been replaced. */
+  void remember(RequestMemory memory) {
+    requests = memory;
+  }
+
+  AppliedReads hereReads() { return hereReads; }
+
+  OutcomeNotifier outcomes() { return outcomes; }
+
+  RegionTraffic traffic() { return traffic; }
+
+  long steps() { return steps; }
+
+  void trim() { table.trim(); }
+
+  // ---- a reign
+
+  /**
+   * R4.
+   *
+   * @param freshTs greater than every timestamp given out before
+   * @param ended   as far as it is applied, always
+   */
+  void begin(AppliedState state, long freshTs, EndedTransactions ended) {
+    steps++;
+    batches.raiseMaxTs(Math.max(freshTs, state.commitTs));
+    clockMillis = Math.max(clockMillis, state.clockMillis);
+    tx.restoreCounters(state.counters);
+    tx.restoreEnded(ended);
+    tx.restoreSettings(state.settings);
+    tx.raiseUniqueId(Math.max(batches.maxTs(), Timestamps.of(state.clockMillis + 1, 0)));
+    reign++;
+    active = true;
+  }
+
+  /** Between {@link #begin} and the first operation: what transactions over several regions hold. */
+  void restore(List<LockTable.Found> found) {
+    tx.holds().restore(found, loop.nanoTime(), Math.max(clockMillis, loop.wallMillis()));
+  }
+
+  /** R3: leadership is lost, and with it everything that is not known to be committed. */
+  void drop(RegionFailure elsewhere) {
+    active = false;
+    fenced = false;
+    waiters.sendBack(all -> true);
+    copyWaiters.refuse(all -> true, elsewhere);
+    for (ParkedOperation waiting : tx.holds().drop()) parking.refuse(waiting.operation, elsewhere);
+    batches.drop(new RegionFailure.Unknown("leadership was lost before the write was known to be committed"),
+        elsewhere);
+    requests.dropPending();
+    idle.drop();
+    reads.drop(elsewhere);
+    alone.drop(elsewhere);
+    aside.giveBack(inbox, parking);
+    forgetRows();
+    refuseAll(elsewhere);
+  }
+
+  public void fence(boolean closed) { fenced = closed; }
+
+  /** No transaction over several regions begins here any more, or may again. True when none is under way. */
+  public boolean admitTransactions(boolean admitted) {
+    tx.holds().close(!admitted);
+    return tx.holds().isEmpty();
+  }
+
+  // ---- intake
+
+  void submit(RegionOperation operation) {
+    if (inbox.isEmpty()) inboxSinceNanos = loop.nanoTime();
+    inbox.add(operation);
+  }
+
+  public void flush() { flush.run(); }
+
+  /** Something could be done if it were not for what is pending. */
+  boolean hasWork() {
+    return !inbox.isEmpty() || !aside.isEmpty() || !parking.isEmpty() || batches.blocked() || tx.holds().anybodyWaits()
+        || waiters.hasWork() || copyWaiters.hasWork();
+  }
+
+  /** A transaction has locked something here, or prepared it: should nothing more be heard of it, time must pass here. */
+  boolean isHeld() {
+    return !tx.holds().isIdle();
+  }
+
+  /** What writes take away as they come has to be taken away where none come. */
+  void forgetOldRequests() {
+    if (!requests.isLarge() || !requests.isOld(loop.wallMillis()) || !settled() || stalled() || alone.busy()) return;
+    beginRun();
+    batches.open().tellsTime = true;
+    endRun();
+  }
+
+  /** Records of transactions over several regions of which nothing was heard for so long. */
+  List<byte[]> silentTransactions(long nanosMax) {
+    long now = loop.nanoTime();
+    return tx.holds().silentSince(now - nanosMax, now);
+  }
+
+  /** Refuses those that have waited too long for transactions over several regions to end; see {@link LockWaiters#refuse}. */
+  void refuseHeld(long leaderWaitNanos) {
+    heldBack.refuse(leaderWaitNanos);
+  }
+
+  /** How long the first one in the inbox has waited; 0 when it is empty. */
+  long waitedNanos() {
+    return inbox.isEmpty() ? 0 : loop.nanoTime() - inboxSinceNanos;
+  }
+
+  /** Those that wait now; whoever is refused may submit again at once, and waits anew. */
+  void refuseAll(RegionFailure why) {
+    aside.giveBack(inbox, parking);
+    for (int waiting = inbox.size(); waiting > 0; waiting--) outcomes.failed(inbox.remove(), why);
+    parking.refuse(why);
+    inboxSinceNanos = loop.nanoTime();
+  }
+
+  /** While an operation that takes too long runs alone. Steps of transactions over several regions wait: others wait for them. */
+  void refuseBusy() {
+    String reason = alone.letsNobodyWait();
+    if (reason == null) return;
+    aside.giveBack(inbox, parking);
+    for (int waiting = inbox.size(); waiting > 0; waiting--) {
+      RegionOperation operation = inbox.remove();
+      if (operation.isOfClient() && !alone.isBehind(operation))
+        outcomes.failed(operation, new RegionFailure.Busy(reason));
+      else
+        inbox.add(operation);
+    }
+  }
+
+  private boolean stalled() {
+    boolean full = batches.unappliedBytes() > config.unappliedBytesMax();
+    if (full) stalls++;
+    return full || fenced || batches.blocked() || alone.busy() && !alone.isRunning();
+  }
+
+  // ---- a turn
+
+  void turn() {
+    if (batches.blocked() && !batches.propose(clockMillis)) lost.run();
+    refuseBusy();
+    runInbox();
+    endRun();
+    parking.load();
+    alone.advance();
+    boolean more = !inbox.isEmpty() || !parking.isEmpty() || anybodyIsServed();
+    if (more && !stalled()) flush();
+  }
+
+  /** Others of the loop come before the next one. */
+  boolean turnWasLong() {
+    return tx.rows() - turnBeganAtRows >= ROWS_PER_TURN;
+  }
+
+  /** Who has waited for something that is there. */
+  private boolean anybodyIsServed() {
+    return !alone.isRunning() && (waiters.hasWork() || copyWaiters.hasWork());
+  }
+
+  private void runInbox() {
+    long startedNanos = loop.nanoTime();
+    long queuedNanos = inbox.isEmpty() ? 0 : startedNanos - inboxSinceNanos;
+    inboxSinceNanos = startedNanos;
+    beginRun(startedNanos);
+    if (!alone.isRunning()) aside.giveBack(inbox, parking);
+    turnBeganAtRows = tx.rows();
+    int ran = 0;
+    for (; ran < config.runOperationsMax() && active && !turnWasLong() && !stalled(); ran++) {
+      if (!runNext()) break;
+      if (batches.full() || tx.cutAfter()) {
+        if (!batches.open().deletedRanges.isEmpty()) alone.clear();
+        cut();
+        beginRun(startedNanos);
+      }
+    }
+    if (ran > 0) timings.ran(ran, queuedNanos, loop.nanoTime() - startedNanos);
+  }
+
+  void beginRun() { beginRun(loop.nanoTime()); }
+
+  private void beginRun(long nowNanos) {
+    // Who reads beside an operation is before it, and must not see what expires behind it.
+    if (!alone.isRunning()) clockMillis = Math.max(clockMillis, loop.wallMillis());
+    batches.open().startedNanos = nowNanos;
+    tx.beginRun(batches.open(), batches.youngestUncommitted(), clockMillis);
+    tx.holds().beginRun(nowNanos);
+  }
+
+  /** Proposes what was written, proves what was read, and sends both. */
+  void endRun() {
+    tx.forgetUndo();
+    cut();
+    reads.settle();
+    group.pump();
+  }
+
+  private void cut() {
+    if (!batches.cut(clockMillis)) lost.run();
+  }
+
+  /** False when there is nothing to run. */
+  private boolean runNext() {
+    if (!alone.isRunning() && waiters.hasWork()) {
+      RegionOperation fed = waiters.next(tx);
+      if (fed != null) {
+        attempt(fed, null);
+        waiters.passes();
+        return true;
+      }
+    }
+    if (!alone.isRunning() && copyWaiters.hasWork()) {
+      attempt(copyWaiters.next(), null);
+      return true;
+    }
+    ParkedOperation parked = parking.poll();
+    if (parked != null) {
+      if (alone.isRunning() && aside.takes(parked)) return true;
+      if (attempt(parked.operation, parked)) parking.resume(parked.operation);
+      return true;
+    }
+    RegionOperation operation = inbox.poll();
+    if (operation == null) return false;
+    if (parking.waitsInLane(operation) || alone.isRunning() && aside.takes(operation)) return true;
+    attempt(operation, null);
+    return true;
+  }
+
+  /** Runs the operation; false when it has to wait. Before: what it was the last time, or null. */
+  private boolean attempt(RegionOperation operation, ParkedOperation before) {
+    if (operation.wouldOvertake()) {
+      outcomes.failed(operation, new RegionFailure.NotLeader(0));
+      return true;
+    }
+    tx.beginOperation(operation.isOfClient());
+    if (operation.isOfClient() && operation.mode() == RegionOperation.Mode.READ) tx.countGets();
+    try {
+      RequestId request = operation.request();
+      if (request != null && isKnown(request, operation)) return true;
+      if (operation.asOf() != 0) {
+        past.read(operation);
+        return true;
+      }
+      if (operation.mode() == RegionOperation.Mode.EXCLUSIVE) {
+        standAlone(before == null ? new ParkedOperation(operation) : before);
+        return false;
+      }
+      operation.run(tx);
+      if (tx.waiter() != null && waits(tx.waiter(), operation)) return true;
+      if (tx.holds().acts()) steps++;
+    } catch (NotInMemory cold) {
+      // A step of a transaction may not wait until no transaction is under way.
+      boolean stays = tx.holds().acts();
+      tx.rollbackOperation();
+      ParkedOperation parked = before == null ? new ParkedOperation(operation) : before;
+      if (stays) parked.rounds = 0;
+      if (!parking.park(parked)) leaveLoop(parked);
+      return false;
+    } catch (UnitLocked held) {
+      tx.rollbackOperation();
+      parking.hold(operation);
+      tx.holds().await(before == null ? new ParkedOperation(operation) : before, loop.nanoTime());
+      return false;
+    } catch (KeyOutsideRegion outside) {
+      tx.rollbackOperation();
+      outcomes.failed(operation, bounds.elsewhere(tx.agreed()));
+      return true;
+    } catch (SharedSettings.Differ differ) {
+      tx.rollbackOperation();
+      outcomes.failed(operation, new RegionFailure.OtherSettings(differ.there()));
+      return true;
+    } catch (EngineFailure damage) {
+      tx.rollbackOperation();
+      // The replica is to fail of it, once this turn is over, and not the operation, which may do better elsewhere.
+      loop.execute(() -> {
+        throw damage;
+      });
+      outcomes.failed(operation, new RegionFailure.NotLeader(0));
+      return true;
+    } catch (RuntimeException defect) {
+      broken(operation, defect);
+      return true;
+    }
+    finish(operation);
+    return true;
+  }
+
+  private boolean waits(Waiter waiter, RegionOperation operation) {
+    return waiter.copies > 0
+        ? copyWaiters.add(waiter, operation, loop.nanoTime())
+        : waiters.add(waiter, operation, loop.nanoTime());
+  }
+
+  /** One command's defect must not take the region with it: its effects are undone, and it is told. */
+  private void broken(RegionOperation operation, RuntimeException defect) {
+    tx.rollbackOperation();
+    LOG.error("an operation failed: {}", operation, defect);
+    outcomes.failed(operation, new RegionFailure.Defect(String.valueOf(defect.getMessage())));
+  }
+
+  /** It has run on the region's transaction: it is refused, or waits for what it rests on. */
+  void finish(RegionOperation operation) {
+    long written = tx.writtenBytes();
+    RegionFailure refused = written == 0 ? null : refusalOf(written);
+    if (refused != null) {
+      tx.rollbackOperation();
+      outcomes.failed(operation, refused);
+      return;
+    }
+    RequestId request = operation.request();
+    boolean remembered = request != null && (tx.wrote() || request.again());
+    if (request != null && !note(request, operation, remembered)) return;
+    traffic.ran(operation, written);
+    batches.wrote(written);
+    // One that was sent again is remembered even when it wrote nothing: the earlier copy may yet come, and would write.
+    Batch gate = remembered ? batches.open() : tx.gate();
+    batches.gate(gate, operation);
+    if (tx.following() != null) batches.gate(gate, new AfterCommitTask(tx.following()));
+    CommittedChanges.Listener told = changes.listener();
+    if (told != null && tx.wrote())
+      batches.gate(gate, new AfterCommitTask(List.of(tx.changes(operation.origin(), told))));
+    if (tx.holds().acts()) tx.holds().settle(loop.nanoTime()).forEach(parking::wake);
+    if (!waiters.isEmpty()) feed(operation);
+  }
+
+  private RegionFailure refusalOf(long writtenBytes) {
+    long most = config.entryBytesMax();
+    if (writtenBytes > MEMORY_OF_ENTRY * most) return new RegionFailure.TooLarge(writtenBytes, MEMORY_OF_ENTRY * most);
+    if (writtenBytes > most && tx.loggedBytes() > most) return new RegionFailure.TooLarge(tx.loggedBytes(), most);
+    return group.diskFull() ? new RegionFailure.DiskFull("no space left on device") : null;
+  }
+
+  /** Who waits for what the operation has written runs next. */
+  private void feed(RegionOperation operation) {
+    // Names may stand for other keys from here on, and ranges be gone.
+    if (tx.settled() || operation.mode() == RegionOperation.Mode.EXCLUSIVE) waiters.sendBack(all -> true);
+    else waiters.written(tx);
+  }
+
+  /** Those whose keys do not lie in the region any more look for them elsewhere. */
+  void parted() {
+    waiters.sendBack(this::isOutside);
+    copyWaiters.refuse(this::isOutside, bounds.elsewhere(tx.agreed()));
+  }
+
+  private boolean isOutside(Waiter waiter) {
+    return waiter.keys.stream().anyMatch(key -> !bounds.contains(key.array()));
+  }
+
+  // ---- once
+
+  /** @param now by the open batch; else by the next one that is written. False: the operation cannot tell what came of it. */
+  private boolean note(RequestId request, RegionOperation operation, boolean now) {
+    byte[] outcome;
+    try {
+      outcome = operation.outcome();
+    } catch (RuntimeException defect) {
+      broken(operation, defect);
+      return false;
+    }
+    operation.forgottenBefore(before -> {
+      if (requests.look(before) instanceof RequestMemory.New) idle.add(before);
+    });
+    if (!now) idle.add(request, outcome);
+    if (now || idle.isFull()) idle.tell(requests, batches);
+    if (!now) return true;
+    requests.pending(request, outcome, batches.open());
+    batches.remembers(outcome);
+    return true;
+  }
+
+  /** True when the request was done before, or may have been: then the operation has its outcome, or a gate. */
+  private boolean isKnown(RequestId request, RegionOperation operation) {
+    if (request.again() && idle.hasAnswered()) idle.tell(requests, batches);
+    return switch (requests.look(request)) {
+      case RequestMemory.New _ -> false;
+      case RequestMemory.Forgotten _ -> {
+        outcomes.failed(operation,
+            new RegionFailure.Unknown("sent again so late that nobody knows whether it was done"));
+        yield true;
+      }
+      case RequestMemory.Done done -> {
+        recall(operation, done);
+        yield true;
+      }
+    };
+  }
+
+  private void recall(RegionOperation operation, RequestMemory.Done done) {
+    if (done.outcome() == null) {
+      outcomes.failed(operation,
+          new RegionFailure.Unknown("it was answered before: refused, or with an answer too large to be kept"));
+      return;
+    }
+    operation.recall(done.outcome());
+    batches.gate(done.batch(), operation);
+  }
+
+  // ---- what leaves the loop
+
+  private void leaveLoop(ParkedOperation parked) {
+    if (parked.operation.mode() != RegionOperation.Mode.READ) {
+      standAlone(parked);
+      return;
+    }
+    long left = reign;
+    detached.read(parked, tx, new DetachedRuns.Read() {
+      @Override
+      public void done(Batch seen, List<Runnable> following, RegionFailure failure) {
+        readDone(left, parked.operation, new AfterCommitTask(following), seen, failure);
+      }
+
+      @Override
+      public void held(byte[] unit) { readHeld(left, parked, unit); }
+    });
+  }
+
+  private void readHeld(long left, ParkedOperation parked, byte[] unit) {
+    if (!active || left != reign) {
+      parking.refuse(parked.operation, new RegionFailure.NotLeader(group.leaderStore()));
+      return;
+    }
+    if (!tx.holds().await(parked, unit, loop.nanoTime())) parking.wake(parked);
+    flush();
+  }
+
+  /** A read that ran on a worker; its gate is the youngest batch that was uncommitted when it left. */
+  private void readDone(long left, RegionOperation operation, AfterCommitTask following, Batch seen,
+      RegionFailure failure) {
+    if (!active || left != reign) {
+      parking.refuse(operation, new RegionFailure.NotLeader(group.leaderStore()));
+      return;
+    }
+    if (failure != null) {
+      outcomes.failed(operation, failure);
+    } else {
+      Batch gate = batches.gateOf(seen);
+      batches.gate(gate, operation);
+      if (!following.tasks().isEmpty()) batches.gate(gate, following);
+    }
+    resume(operation);
+  }
+
+  /**
+   * What transactions over several regions have prepared here ends first: it cannot while something stands alone. What they have only locked or closed
+   * keeps off those that write single keys, not those that run alone by their nature, such as FLUSHALL.
+   */
+  private void standAlone(ParkedOperation parked) {
+    parking.hold(parked.operation);
+    if (parked.operation.mode() == RegionOperation.Mode.WRITE && heldBack.awaitsLock(parked)) return;
+    if (!tx.holds().isEmpty()) {
+      tx.holds().awaitEmpty(parked, loop.nanoTime());
+      return;
+    }
+    heldBack.reopen();
+    alone.stand(parked);
+  }
+
+  /** What waits in its lane may run. */
+  void resume(RegionOperation done) {
+    parking.resume(done);
+    flush();
+  }
+
+  /** All rows are clean, or void: they are read again when somebody asks. */
+  void forgetRows() {
+    heldBack.forgetLocks();
+    parking.forgetRows();
+    table.clear();
+    index.clear();
+  }
+
+  // ---- what the group tells
+
+  void committed(long commitIndex) { batches.committed(commitIndex); }
+
+  /** What these entries did of requests. */
+  void requestsApplied(RequestWindow.Entry entry) {
+    if (requests.applied(entry) && !waiters.isEmpty()) waiters.sendBack(this::isNamedTooLongAgo);
+  }
+
+  /** Of its name nobody could tell any more whether it was done: it comes again with another one. */
+  private boolean isNamedTooLongAgo(Waiter waiter) {
+    RequestId name = waiter.operation.request();
+    return name != null && requests.look(name) instanceof RequestMemory.Forgotten;
+  }
+
+  void applied(long appliedIndex) {
+    batches.applied(appliedIndex);
+    table.evict();
+    alone.advance();
+  }
+
+  /** True when the engine has everything that was written. */
+  boolean settled() { return batches.settled(); }
+
+  /** True when all that was run is proposed. */
+  public boolean nothingRuns() {
+    return batches.open().isEmpty() && !batches.blocked() && !alone.busy();
+  }
+
+  /** True when nothing waits for its commit, and nothing is about to be written. */
+  boolean quiet() {
+    return batches.youngestUncommitted() == null && !batches.blocked() && !alone.busy();
+  }
+
+  RegionExecutor.Stats stats() {
+    return new RegionExecutor.Stats(table.count(), table.sizeBytes(), table.evictions(), batches.unappliedBytes(),
+        inbox.size() + aside.count(), stalls);
+  }
+}

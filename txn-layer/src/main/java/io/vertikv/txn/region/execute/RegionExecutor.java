@@ -1,0 +1,617 @@
+package io.vertikv.txn.region.execute;
+
+import io.vertikv.placement.tso.TimestampSource;
+import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.raft.log.EntryKind;
+import io.vertikv.raft.log.LogEntry;
+import io.vertikv.raft.message.SnapshotMark;
+import io.vertikv.raft.ready.RoleName;
+import io.vertikv.raft.ready.SoftState;
+import io.vertikv.store.engine.Engine;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.group.ApplyTarget;
+import io.vertikv.store.group.GroupClock;
+import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.region.Region;
+import io.vertikv.store.region.RegionEpoch;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
+import io.vertikv.txn.region.CommittedChanges;
+import io.vertikv.txn.region.Freshness;
+import io.vertikv.txn.region.OutcomeNotifier;
+import io.vertikv.txn.region.RegionBounds;
+import io.vertikv.txn.region.RegionConfig;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionGateway;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.RegionTimings;
+import io.vertikv.txn.region.RegionTraffic;
+import io.vertikv.txn.region.RegionWatcher;
+import io.vertikv.txn.region.apply.AppliedState;
+import io.vertikv.txn.region.apply.DueDivision;
+import io.vertikv.txn.region.apply.DuePartitions;
+import io.vertikv.txn.region.apply.GarbageScan;
+import io.vertikv.txn.region.apply.LoadedRegion;
+import io.vertikv.txn.region.apply.RegionApplier;
+import io.vertikv.txn.region.apply.RegionChange;
+import io.vertikv.txn.region.apply.RegionMachine;
+import io.vertikv.txn.region.apply.SafePoint;
+import io.vertikv.txn.region.lock.LockRecovery;
+import io.vertikv.txn.region.lock.LockTable;
+import io.vertikv.txn.region.once.RequestMemory;
+import io.vertikv.txn.region.split.SplitChild;
+import io.vertikv.txn.region.split.SplitFence;
+import io.vertikv.txn.region.split.SplitHandler;
+import io.vertikv.txn.region.split.SplitListener;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A region's leader: a single-threaded machine on an event loop. Everything that waits in the inbox is run in one go against
+ * the pending layer, and what all of it wrote becomes one batch: one Raft entry, one commit timestamp, one engine write. The
+ * next run does not wait for the last one's commit; only replies do, at the gate of the youngest batch that they touched.
+ *
+ * <pre>
+ *   submit → inbox → run ─┬─ reads only committed state ─► lease, or one round to the voters ─► completed
+ *                         └─ touches a pending batch ────► gated ─► batch committed ──────────► completed
+ *   run's writes → batch → timestamp → propose → committed → apply thread → clean
+ * </pre>
+ *
+ * The rules that hold it together (architecture: rules of the region):
+ * <ul>
+ * <li>R1: batches are proposed in the order of their runs, and their timestamps rise.
+ * <li>R2: {@link RegionTx} notes the youngest uncommitted batch that an operation read or wrote; it completes with it.
+ * <li>R3: when leadership is lost, the pending layer is dropped as a whole. What was not proposed gets
+ * {@link RegionFailure.NotLeader}, as do reads; what was gets {@link RegionFailure.Unknown}.
+ * <li>R4: a new leader serves only after its opening entry is applied and max_ts is raised to a fresh timestamp.
+ * <li>R6: an operation that meets what a transaction over several regions holds waits until that has ended ({@link LockTable}).
+ * <li>R8: exclusive operations, and writing ones that had to leave the loop, stop the intake, wait until everything
+ * before them is applied, and hold back what follows until their effects are there ({@link ExclusiveRun}). Only clients who read go on, and
+ * see what was before. A transfer of leadership stops the intake as well ({@link TransferFence}).
+ * <li>R9: what was read is only told when it is proven that this replica still led afterwards ({@link ReadConfirmation}).
+ * <li>R10: unapplied bytes are bounded: above the bound nothing more is run, and the sockets feel it.
+ * </ul>
+ *
+ * This class is the replica's outside: roles, service, housekeeping. {@link OperationRunner} runs the inbox; batches live in
+ * {@link BatchQueue}. What is not in memory: the operation is parked ({@link ParkedOperations}), its keys are read by workers, and it is
+ * run again from the start; after too many rounds, or when a scan is what misses or goes on for long, it runs on a worker over a snapshot
+ * ({@link DetachedTx}).
+ *
+ * <p><b>A snapshot in place of the state.</b> Whoever restores one (the group's {@code SnapshotPort}) calls {@link #suspend}
+ * first, replaces the region's data in the engine once told that nothing here uses it, then calls {@link #reread} on a
+ * worker and hands it to {@link #replaced} before it reports success to the group; or {@link #resume} when nothing has changed.
+ */
+public final class RegionExecutor implements RegionMachine, RegionGateway, GroupClock.Ticked {
+  private static final Logger LOG = LoggerFactory.getLogger(RegionExecutor.class);
+
+  private final Parts parts;
+  private final Loop loop;
+  private final RegionConfig config;
+  private final TimestampSource timestamps;
+  private final BiConsumer<ApplyTarget, List<LogEntry>> applies;
+  private final RegionBounds bounds;
+  private final OperationRunner runner;
+  private final TransferFence handover;
+  private final SplitFence splitting;
+  private final AppliedReads hereReads;
+  private final List<Runnable> awaitingService = new ArrayList<>();
+  /** Of the apply thread; another one after a snapshot, while nothing is being applied. */
+  private volatile RegionApplier applier;
+  private volatile long garbageForgottenBefore;
+  private ApplyTarget machine = this;
+  private SplitHandler splitHandler = SplitHandler.NONE;
+  private RegionWatcher watcher = RegionWatcher.NONE;
+  private RaftGroup group;
+  /**
+   * It does not split before. Each child remembers what its parent does of requests; if it could hand that on at once, a thousand would have
+   * more than there is memory for.
+   */
+  private long splitsFromNanos;
+  private boolean drainScheduled;
+  private boolean leading;
+  private boolean serving;
+  private long leadingTerm;
+  /** The term whose opening entry was applied last. */
+  private long openedTerm;
+  private boolean awaitsTimestamp;
+  private boolean readsHolds;
+  /** As of the opening of this term. */
+  private List<LockTable.Found> held = List.of();
+  private long heldTerm;
+  /** Collections on their way through the apply thread: they write the applied state. */
+  private int collecting;
+  private boolean suspended;
+  private Runnable whenQuiet;
+  /** Read from the engine and not yet taken. */
+  private LoadedRegion replacement;
+
+  /**
+   * What an executor is made of.
+   *
+   * @param version to be asked before anything is written that older programs do not know
+   */
+  public record Parts(Region region, Loop loop, Engine engine, TimestampSource timestamps, Executor workers,
+      RegionTimings timings, RandomGenerator random, CacheBudget cache, SafePoint safePoint, ClusterVersion version,
+      CommittedChanges changes) {
+    OutcomeNotifier outcomes() { return new OutcomeNotifier(loop); }
+  }
+
+  /**
+   * Reads the replica's applied state: blocks.
+   *
+   * @param applies hands entries to the apply thread with their target: this object, or what it is watched by
+   */
+  public RegionExecutor(Parts parts, RegionConfig config, BiConsumer<ApplyTarget, List<LogEntry>> applies) {
+    this.parts = parts;
+    this.loop = parts.loop();
+    this.config = config;
+    this.timestamps = parts.timestamps();
+    this.applies = applies;
+    this.bounds = new RegionBounds(parts.region());
+    this.runner = new OperationRunner(parts, bounds, config, this::flush, this::loseLeadership);
+    this.handover = new TransferFence(loop, runner);
+    this.splitting = new SplitFence(loop, runner, bounds, () -> applier.partitions(), this::remindersPerEntry);
+    this.hereReads = runner.hereReads();
+    take(reread());
+  }
+
+  private DueDivision.Portion remindersPerEntry() {
+    return parts.version().supports(Feature.WEIGHED_REMINDERS)
+        ? new DueDivision.Portion(config.remindersPerEntry(), config.batchBytesMax())
+        : DueDivision.Portion.counted(config.remindersPerEntry());
+  }
+
+  private void take(LoadedRegion memory) {
+    applier = new RegionApplier(parts.region().id(), parts.engine(), memory, config, parts.safePoint());
+    bounds.become(memory.record());
+    RequestMemory requests = new RequestMemory(memory.loops());
+    runner.remember(requests);
+    splitsFromNanos = loop.nanoTime() + (requests.isLarge() ? requests.keptNanos() : 0);
+  }
+
+  public void bind(RaftGroup raft) {
+    group = raft;
+    bounds.bind(raft);
+    runner.bind(raft);
+    handover.bind(raft);
+    splitting.bind(raft);
+  }
+
+  /** Before the group starts. */
+  public void watch(RegionWatcher told) {
+    watcher = told;
+  }
+
+  /** What was applied last of its range and epoch; any thread. */
+  public Region region() { return bounds.region(); }
+
+  /** Where the region is, as far as this replica knows; on the loop. */
+  public RegionRoute route() {
+    return bounds.route();
+  }
+
+  /** What this replica had applied when it was opened. */
+  public long appliedIndex() { return applier.state().index; }
+
+  /** True when operations are run: this replica leads and knows everything that was committed before it did. */
+  public boolean serving() {
+    return serving;
+  }
+
+  public boolean leading() { return leading; }
+
+  /** Runs the task, once, as soon as operations are run; on the loop. */
+  public void whenServing(Runnable task) {
+    if (serving) task.run();
+    else awaitingService.add(task);
+  }
+
+  // ---- intake
+
+  /**
+   * On the region's loop; {@link #flush} lets it run. A replica that does not lead refuses it as soon as it knows who does;
+   * otherwise it waits for a leader that serves, but not for long.
+   */
+  @Override
+  public void submit(RegionOperation operation) { runner.submit(operation); }
+
+  /** Runs what was submitted, once everything else that this turn of the loop brings has been submitted too. */
+  @Override
+  public void flush() {
+    if (drainScheduled) return;
+    drainScheduled = true;
+    if (runner.turnWasLong()) loop.executeAfterIo(this::drain);
+    else loop.execute(this::drain);
+  }
+
+  private void drain() {
+    drainScheduled = false;
+    if (serving) {
+      runner.turn();
+      advance();
+    } else if (group.isRetired()) {
+      runner.refuseAll(new RegionFailure.NotLeader(0));
+    } else if (!leading && group.leader() != 0) {
+      runner.refuseAll(new RegionFailure.NotLeader(group.leaderStore()));
+    }
+    if (runner.hasWork() || serving && runner.isHeld()) group.stir();
+  }
+
+  /**
+   * A read of what this replica has applied; leader or not, on the region's loop. Fails with {@link RegionFailure.NotLeader}
+   * when no leader could be asked: try again, or elsewhere.
+   */
+  public void readHere(RegionOperation operation, Freshness freshness) { hereReads.read(operation, freshness); }
+
+  /** The same for an answer that may be so old; 0: not at all, Long.MAX_VALUE: however old, and then nobody is asked. */
+  public void readHere(RegionOperation operation, long staleNanosMax) {
+    hereReads.read(operation, staleNanosMax);
+  }
+
+  /**
+   * Hands leadership to a voter: the intake stops until it has gone there, or for {@link RegionConfig#HANDOVER_NANOS_MAX}.
+   * False when this replica does not serve, the peer cannot lead or another transfer is under way.
+   */
+  public boolean transferLeader(long peer) {
+    return serving && !splitting.isClosing() && handover.begin(peer);
+  }
+
+  /**
+   * Splits these off at the right. Where many keys expire that takes seconds; the intake stops at its end only, for no longer than
+   * a transfer may take.
+   *
+   * @param epoch of the region that the children were thought of for. Whoever asks twice, since he did not hear, may be heard after the
+   *     region has split: their ids belong to others then.
+   */
+  public void split(RegionEpoch epoch, List<SplitChild> children, SplitListener told) {
+    String refusal = splitRefusal();
+    if (refusal == null) refusal = splitting.begin(epoch, children, told);
+    if (refusal != null) told.notSplit(refusal);
+  }
+
+  /** One was begun and is not over. */
+  public boolean isSplitting() { return splitting.busy(); }
+
+  private String splitRefusal() {
+    if (!serving) return "it is not served here";
+    if (loop.nanoTime() - splitsFromNanos < 0)
+      return "it remembers much from before it was opened here, and so would its children";
+    return handover.busy() ? "its leadership is being handed over" : null;
+  }
+
+  /** Before the group starts: what is applied comes here by way of this. */
+  public void through(ApplyTarget watched) {
+    machine = watched;
+  }
+
+  /** Before the group starts: who opens what split off. */
+  public void onSplit(SplitHandler opens) {
+    splitHandler = opens;
+  }
+
+  // ---- what the group tells
+
+  @Override
+  public void committed(long commitIndex) {
+    runner.committed(commitIndex);
+    splitting.committed(commitIndex);
+    handover.advance();
+  }
+
+  /** One after the other: both stop the intake. */
+  private void advance() {
+    handover.advance();
+    if (!handover.busy()) splitting.advance();
+  }
+
+  @Override
+  public void apply(List<LogEntry> entries) { applies.accept(machine, entries); }
+
+  @Override
+  public void apply(List<LogEntry> entries, EngineBatch to) { applier.apply(entries, to); }
+
+  @Override
+  public void applied(List<LogEntry> entries) {
+    if (entries.isEmpty()) {
+      collected();
+      return;
+    }
+    long appliedIndex = entries.getLast().index();
+    group.applied(appliedIndex);
+    applier.takeRequests(appliedIndex, runner::requestsApplied);
+    runner.applied(appliedIndex);
+    applier.takeChanges(appliedIndex, this::changed);
+    for (LogEntry entry : entries) if (entry.kind() == EntryKind.NO_OP) openedTerm = entry.term();
+    activate();
+    splitting.applied(appliedIndex);
+    advance();
+    if (runner.hasWork()) flush();
+  }
+
+  private void changed(RegionChange change) {
+    bounds.become(change.now());
+    if (!change.children().isEmpty()) {
+      // Everything is applied. To look for what lies outside now would take a while; the children remember nothing either.
+      runner.forgetRows();
+      bounds.parted(splitHandler.born(change, leading));
+      runner.parted();
+    }
+    splitting.applied(change);
+    watcher.changed();
+  }
+
+  @Override
+  public void roleChanged(SoftState state) {
+    boolean leads = state.role() == RoleName.LEADER;
+    if (leading && !(leads && state.term() == leadingTerm)) loseLeadership();
+    leading = leads;
+    if (leads) leadingTerm = state.term();
+    else if (state.leader() != 0) flush();
+    watcher.leader(group.addresses().storeOf(state.leader()));
+  }
+
+  /** R4: the opening entry of this term is applied, so everything committed before is, and nothing else is pending. */
+  private void activate() {
+    if (!leading || serving || openedTerm != group.term()) return;
+    if (heldTerm != openedTerm) {
+      if (applier.hasTransactions()) {
+        readHolds();
+        return;
+      }
+      // Read in an earlier reign that ended before it began to serve: whatever that was is over.
+      held = List.of();
+    }
+    long fresh = timestamps.next();
+    if (fresh == 0) {
+      awaitTimestamp();
+      return;
+    }
+    AppliedState state = applier.state();
+    runner.begin(state, fresh, applier.ended());
+    runner.restore(held);
+    held = List.of();
+    watcher.begins();
+    parts.changes().unsure();
+    serving = true;
+    List<Runnable> awaiting = List.copyOf(awaitingService);
+    awaitingService.clear();
+    awaiting.forEach(Runnable::run);
+    LOG.debug("region leader of term {} serves, applied index {}", group.term(), state.index);
+    flush();
+  }
+
+  /** Everything committed before is in the engine; a worker reads what transactions over several regions hold. */
+  private void readHolds() {
+    if (readsHolds) return;
+    readsHolds = true;
+    long term = openedTerm;
+    DuePartitions partitions = applier.partitions();
+    parts.workers().execute(() -> {
+      List<LockTable.Found> found = LockRecovery.read(parts.engine(), partitions);
+      loop.execute(() -> {
+        readsHolds = false;
+        held = found;
+        heldTerm = term;
+        activate();
+      });
+    });
+  }
+
+  private void awaitTimestamp() {
+    if (awaitsTimestamp) return;
+    awaitsTimestamp = true;
+    long term = leadingTerm;
+    timestamps.whenAvailable(() -> {
+      awaitsTimestamp = false;
+      // One that was asked for in an earlier reign may be older than what was done since; the next tick asks again.
+      if (leadingTerm == term) activate();
+    });
+  }
+
+  /** R3. */
+  private void loseLeadership() {
+    serving = false;
+    heldTerm = 0;
+    watcher.ends();
+    parts.changes().unsure();
+    splitting.drop();
+    runner.drop(new RegionFailure.NotLeader(handover.leaderStore()));
+  }
+
+  // ---- a snapshot in place of the state
+
+  /** Before the start, of a replica that holds nothing yet. */
+  public void awaitSnapshot() {
+    hereReads.suspend(true);
+    group.awaitSnapshot();
+  }
+
+  /** This replica takes no part any more, and its group is retired: who waits for something here is told to look elsewhere. */
+  public void end() {
+    hereReads.suspend(true);
+    if (leading) loseLeadership();
+    else runner.refuseAll(new RegionFailure.NotLeader(0));
+    leading = false;
+    watcher.leader(0);
+  }
+
+  /**
+   * The region's state in the engine is about to be replaced: it is neither read nor written here from now on.
+   *
+   * @param quiet runs on the loop once nothing from before is under way either
+   */
+  public void suspend(Runnable quiet) {
+    suspended = true;
+    hereReads.suspend(true);
+    whenQuiet = quiet;
+    quiet();
+  }
+
+  private void quiet() {
+    if (whenQuiet == null || collecting > 0) return;
+    Runnable told = whenQuiet;
+    whenQuiet = null;
+    loop.execute(told);
+  }
+
+  /** Nothing has been replaced after all. */
+  public void resume() {
+    suspended = false;
+    hereReads.suspend(false);
+  }
+
+  /** What {@link #replaced} takes: the state as the engine has it now. On a worker; blocks. */
+  public LoadedRegion reread() {
+    return LoadedRegion.read(parts.engine(), parts.region(), config.requests());
+  }
+
+  /** The engine holds another state, durably, and this is what it says; the group's {@link #restored} takes it up. */
+  public void replaced(LoadedRegion memory) {
+    replacement = memory;
+  }
+
+  @Override
+  public void restored(SnapshotMark snapshot) {
+    LoadedRegion memory = replacement;
+    if (memory == null || memory.appliedIndex() != snapshot.last().index()) {
+      throw new IllegalStateException("the engine's state is not that of " + snapshot);
+    }
+    replacement = null;
+    // What the snapshot brought of replaced versions is in nobody's memory: work for the collector's scan.
+    garbageForgottenBefore = garbageForgotten() + 1;
+    take(memory);
+    resume();
+  }
+
+  // ---- housekeeping
+
+  /** False: everything that happens here begins with the group, or with an operation, and both wake. */
+  @Override
+  public boolean wantsTicks() {
+    boolean fenced = splitting.busy() || handover.busy();
+    return group.wantsTicks() || runner.hasWork() || fenced || leading && !serving || serving && runner.isHeld();
+  }
+
+  /** A few times per heartbeat interval, for as long as it {@link #wantsTicks}. */
+  @Override
+  public void tick() {
+    group.tick();
+    if (serving) {
+      advance();
+      runner.refuseHeld(config.leaderWaitNanos());
+      runner.refuseBusy();
+      if (runner.hasWork()) flush();
+      return;
+    }
+    activate();
+    // Nobody leads, or the leader does not know yet what it may answer: nothing has been done for those who wait.
+    if (!serving && runner.waitedNanos() >= config.leaderWaitNanos()) {
+      runner.refuseAll(new RegionFailure.Unavailable("no leader serves the region"));
+    }
+  }
+
+  /** About once a second: where nobody writes any more, requests that nobody asks for any more are forgotten too. */
+  public void forgetOldRequests() {
+    if (serving) runner.forgetOldRequests();
+  }
+
+  /** About once a second: a region that is no longer written gets rid of replaced versions too. */
+  public void collectGarbage() {
+    if (suspended || !applier.hasGarbage()) return;
+    applier.clock(Timestamps.of(loop.wallMillis(), 0));
+    collecting++;
+    applies.accept(machine, List.of());
+  }
+
+  private void collected() {
+    collecting--;
+    quiet();
+  }
+
+  /**
+   * Goes through this replica for replaced versions that it has forgotten ({@link #garbageForgotten}; a restart forgets all).
+   *
+   * @param done runs on the loop when that is over, whether it came to the end or not
+   */
+  public void scanForGarbage(Runnable done) {
+    collecting++;
+    long safePoint = parts.safePoint().at(Timestamps.of(loop.wallMillis(), 0));
+    new GarbageScan(parts.engine(), region().range(), safePoint, parts.workers(), loop, new Scanned(done)).step();
+  }
+
+  private final class Scanned implements GarbageScan.Scanned {
+    private final Runnable done;
+
+    Scanned(Runnable done) { this.done = done; }
+
+    @Override
+    public boolean isOpen() { return !suspended; }
+
+    @Override
+    public void submit(ApplyTarget drops) { applies.accept(drops, List.of()); }
+
+    @Override
+    public void drop(GarbageScan.Found found, EngineBatch batch) { applier.drop(found, batch); }
+
+    @Override
+    public void ended() {
+      // Maybe before its end: another one is to go through the rest.
+      if (suspended) garbageForgottenBefore = garbageForgottenBefore + 1;
+      collected();
+      done.run();
+    }
+  }
+
+  /** About once a second, while memory is tight: a region that nobody uses gives back what it remembers of keys. */
+  public void trim() {
+    if (group.sleeps()) runner.trim();
+  }
+
+  /** How many replaced versions were forgotten so far, and so are left to a scan. Any thread, a moment's view. */
+  public long garbageForgotten() {
+    return garbageForgottenBefore + applier.garbageForgotten();
+  }
+
+  /** Figures for metrics; a copy. */
+  public record Stats(long rows, long rowBytes, long evictions, long unappliedBytes, long inbox, long stalls) {
+    public static final Stats NONE = new Stats(0, 0, 0, 0, 0, 0);
+
+    /** Of both together. */
+    public Stats plus(Stats more) {
+      return new Stats(rows + more.rows, rowBytes + more.rowBytes, evictions + more.evictions,
+          unappliedBytes + more.unappliedBytes, inbox + more.inbox, stalls + more.stalls);
+    }
+  }
+
+  public Stats stats() { return runner.stats(); }
+
+  /** Of transactions over several regions that have come here so far; a new reign counts as one. For its loop. */
+  public long steps() {
+    return runner.steps();
+  }
+
+  /**
+   * Records of transactions over several regions that are under way here and of which nothing was heard for so long: their
+   * coordinator may be gone. For its loop.
+   */
+  public List<byte[]> silentTransactions(long nanosMax) {
+    return runner.silentTransactions(nanosMax);
+  }
+
+  /** How many operations have written, for its loop; negative while the engine lacks some of that. */
+  public long writesApplied() {
+    return runner.settled() ? runner.traffic().writes() : -1;
+  }
+
+  /** For its loop. */
+  public RegionTraffic traffic() {
+    return runner.traffic();
+  }
+}

@@ -1,0 +1,666 @@
+package io.vertikv.txn.region.execute;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineReader;
+import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.store.engine.ReadTier;
+import io.vertikv.txn.AccessCounts;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.Participant;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.Version;
+import io.vertikv.txn.mvcc.MvccCursor;
+import io.vertikv.txn.mvcc.MvccReader;
+import io.vertikv.txn.mvcc.Versioned;
+import io.vertikv.txn.region.CommittedChanges;
+import io.vertikv.txn.region.KeyOutsideRegion;
+import io.vertikv.txn.region.Origin;
+import io.vertikv.txn.region.RegionBounds;
+import io.vertikv.txn.region.apply.DueCursor;
+import io.vertikv.txn.region.execute.KeyState.Knowledge;
+import io.vertikv.txn.region.lock.EndedTransactions;
+import io.vertikv.txn.region.lock.LockTable;
+import io.vertikv.txn.region.wait.Waiter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+import java.util.random.RandomGenerator;
+
+/**
+ * The transaction of the operation that runs right now at the leader: reads the pending layer, the version cache and the
+ * engine's memory; writes straight into the pending layer, with an undo log, so that reading one's own writes costs
+ * nothing and a failed operation leaves nothing. One object serves all operations of a region, one after the other.
+ */
+public final class RegionTx implements Tx {
+  private static final int CLEAN_AT_LEAST = 64;
+  private static final int UNDO_KEPT = 1024;
+  /** So many rows a client's operation may look at while all others of the loop wait: some milliseconds. */
+  private static final int ROWS_ON_LOOP_MAX = 4096;
+  /** A row of a scan counts once more for so many bytes: the block of a list holds a hundred elements. */
+  private static final int BYTES_PER_ROW = 256;
+
+  private enum Kind { ROW, COUNTER, REMINDER, RANGE, SETTINGS }
+
+  /** How one row was before, or what else to take back; undone backwards. */
+  private static final class Undo {
+    Kind kind;
+    KeyState state;
+    byte[] value;
+    Batch batch;
+    long commitTs;
+    long asOf;
+    Knowledge knowledge;
+    boolean wasAbsent;
+    int counter;
+    long delta;
+    SharedSettings settings;
+    SharedSettings batchSettings;
+    long settledAsOf;
+
+    void forget() {
+      state = null;
+      value = null;
+      batch = null;
+      settings = null;
+      batchSettings = null;
+    }
+  }
+
+  private final KeyTable table;
+  private final PendingIndex index;
+  private final EngineReader engine;
+  private final MemoryReadPolicy trials = new MemoryReadPolicy();
+  private final RandomGenerator random;
+  private final RegionBounds bounds;
+  private final boolean keepsHistory;
+  private final LockTable holds = new LockTable(this::row, this::raiseUniqueId);
+  /** From {@link #undoCount} on they hold nothing. */
+  private final ArrayList<Undo> undo = new ArrayList<>();
+  private int undoCount;
+  /** The latest. */
+  private int savepoint;
+
+  private EndedTransactions ended;
+  /** Records of transactions that have ended and of which {@link #ended} may not tell yet; some more than once. */
+  private final ArrayList<KeyState> unappliedEnded = new ArrayList<>(0);
+  private int cleanEndedAt = CLEAN_AT_LEAST;
+  /** Live counters, unapplied batches included. */
+  private long[] counters = new long[64];
+  private SharedSettings settings = SharedSettings.NONE;
+  private Batch batch;
+  private long nowMillis;
+  private long lastUniqueId;
+  private RandomGenerator operationRandom;
+  /** The youngest uncommitted batch that the operation read or wrote: its reply waits for it. */
+  private Batch gate;
+  private Batch youngestUncommitted;
+  private boolean cutAfter;
+  private long asOf;
+  private final ArrayList<KeyState> missing = new ArrayList<>();
+  /** Of all operations so far: rows of scans, and single rows that were read or written. */
+  private long scanned;
+  private long touched;
+  /** Where the operation leaves the loop. */
+  private long scannedMax;
+  private long touchedMax;
+  /** Null: the operation does not wait for anybody. */
+  private Waiter waiter;
+  private final AccessCounts tally = new AccessCounts();
+  /** Null: nothing. */
+  private List<Runnable> following;
+
+  /** @param keepsHistory what is replaced can be read for a while */
+  RegionTx(RegionBounds bounds, KeyTable table, PendingIndex index, EngineReader engine, RandomGenerator random,
+      boolean keepsHistory) {
+    this.keepsHistory = keepsHistory;
+    this.bounds = bounds;
+    this.table = table;
+    this.index = index;
+    this.engine = engine;
+    this.random = random;
+  }
+
+  // For the executor.
+
+  /** @param youngestUncommitted the last batch proposed and not committed, or null */
+  void beginRun(Batch batch, Batch youngestUncommitted, long nowMillis) {
+    this.batch = batch;
+    this.youngestUncommitted = youngestUncommitted;
+    this.nowMillis = nowMillis;
+  }
+
+  /** The operation may leave the loop, and writes nothing that the loop would have to repeat: single rows count too. */
+  void countGets() {
+    touchedMax = touched + ROWS_ON_LOOP_MAX;
+  }
+
+  /** How many rows all operations so far have looked at or written. */
+  long rows() { return scanned + touched; }
+
+  /** @param mayLeave where it looks at many rows it is run again on a worker */
+  void beginOperation(boolean mayLeave) {
+    scannedMax = mayLeave ? scanned + ROWS_ON_LOOP_MAX : Long.MAX_VALUE;
+    touchedMax = Long.MAX_VALUE;
+    forgetUndo();
+    gate = null;
+    cutAfter = false;
+    asOf = 0;
+    operationRandom = null;
+    waiter = null;
+    following = null;
+    missing.clear();
+    holds.beginOperation();
+  }
+
+  /** What the last operation has replaced does not stay in memory until there is a next one. */
+  void forgetUndo() {
+    if (undo.size() > UNDO_KEPT) {
+      undo.clear();
+      undo.trimToSize();
+    } else {
+      for (int i = 0; i < undoCount; i++) undo.get(i).forget();
+    }
+    undoCount = 0;
+    savepoint = 0;
+  }
+
+  public LockTable holds() { return holds; }
+
+  /** Null: nothing uncommitted was touched. */
+  Batch gate() { return gate; }
+
+  /** True when the run must end here, so that later writes get a later timestamp. */
+  boolean cutAfter() {
+    return cutAfter;
+  }
+
+  /** Rows that the operation needs and that are not in memory; empty after a scan that was not. */
+  ArrayList<KeyState> missing() {
+    return missing;
+  }
+
+  void rollbackOperation() {
+    rollbackTo(0);
+    holds.undo();
+  }
+
+  /** True when the operation has left any write. */
+  boolean wrote() { return undoCount > 0; }
+
+  /** Where the operation wants to wait, since it has found nothing; null: it has its outcome. */
+  Waiter waiter() {
+    return waiter;
+  }
+
+  /** The operation has changed what all regions agree on. */
+  boolean settled() {
+    for (int i = 0; i < undoCount; i++) if (undo.get(i).kind == Kind.SETTINGS) return true;
+    return false;
+  }
+
+  /** Rows that the operation has written, in the order of the writes; some more than once. */
+  public void eachWritten(Consumer<KeyState> each) {
+    for (int i = 0; i < undoCount; i++) {
+      Undo done = undo.get(i);
+      if (done.kind == Kind.ROW) each.accept(done.state);
+    }
+  }
+
+  /**
+   * What tells of all that the operation has changed. What a transaction over several regions changes is told when it is prepared: from then on nobody reads
+   * it until it is done, and its client may have his reply long before.
+   */
+  Runnable changes(Origin origin, CommittedChanges.Listener told) {
+    List<byte[]> keys;
+    List<KeyRange> ranges;
+    if (holds.acts()) {
+      keys = List.copyOf(holds.taken());
+      ranges = holds.tookAll() ? List.of(range()) : List.of();
+    } else {
+      keys = new ArrayList<>();
+      eachWritten(row -> keys.add(row.key));
+      ranges = deletedRanges();
+    }
+    boolean settled = settled();
+    return () -> {
+      if (settled) told.renamed();
+      told.changed(origin, keys, ranges);
+    };
+  }
+
+  private List<KeyRange> deletedRanges() {
+    int deleted = 0;
+    for (int i = 0; i < undoCount; i++) if (undo.get(i).kind == Kind.RANGE) deleted++;
+    int all = batch.deletedRanges.size();
+    return deleted == 0 ? List.of() : List.copyOf(batch.deletedRanges.subList(all - deleted, all));
+  }
+
+  /** Of a key that was written a moment ago: whether there is anything now, as far as rows tell. */
+  public boolean exists(byte[] key) {
+    KeyState state = bounds.contains(key) ? table.find(key, table.hash(key)) : null;
+    return state != null && state.known() && state.value != null;
+  }
+
+  /** What is to be done once the operation is committed; null: nothing. */
+  List<Runnable> following() {
+    return following;
+  }
+
+  /** What the operation wrote takes in memory, roughly. */
+  long writtenBytes() {
+    return bytesOfWritten(KeyState::sizeBytes);
+  }
+
+  /** What the operation wrote takes in the log, roughly. */
+  long loggedBytes() {
+    return bytesOfWritten(KeyState::loggedBytes);
+  }
+
+  private long bytesOfWritten(ToIntFunction<KeyState> each) {
+    long bytes = 0;
+    for (int i = 0; i < undoCount; i++) {
+      KeyState state = undo.get(i).state;
+      if (state != null) bytes += each.applyAsInt(state);
+    }
+    return bytes;
+  }
+
+  void restoreCounters(long[] values) {
+    counters = Arrays.copyOf(values, Math.max(64, values.length));
+  }
+
+  long[] counters() { return counters; }
+
+  /** @param applied goes on telling what is */
+  void restoreEnded(EndedTransactions applied) {
+    ended = applied;
+    unappliedEnded.clear();
+  }
+
+  void restoreSettings(SharedSettings values) { settings = values; }
+
+  /** For an operation that has met nobody who is about to change them. */
+  SharedSettings agreed() {
+    return settings;
+  }
+
+  /** Unique ids given out from here on are greater. */
+  void raiseUniqueId(long least) {
+    lastUniqueId = Math.max(lastUniqueId, least);
+  }
+
+  /** The key's row, made when there is none. A key outside the region has none and never gets one. */
+  public KeyState row(byte[] key) {
+    int hash = table.hash(key);
+    KeyState state = table.find(key, hash);
+    return state == null ? insert(key, hash) : state;
+  }
+
+  private KeyState insert(byte[] key, int hash) {
+    if (!bounds.contains(key)) throw KeyOutsideRegion.INSTANCE;
+    return table.insert(key, hash);
+  }
+
+  public boolean mayHave(byte[] key) { return bounds.contains(key); }
+
+  /** The youngest batch that a scan made now could see and that is not committed; null when there is none. */
+  Batch youngest() {
+    return batch.states.isEmpty() ? youngestUncommitted : batch;
+  }
+
+  // Tx.
+
+  @Override
+  public byte[] get(byte[] key) {
+    if (++touched > touchedMax) takeTime();
+    return read(key).value;
+  }
+
+  private KeyState read(byte[] key) {
+    KeyState state = row(key);
+    if (holds.isAboutToBeCleared()) holds.passClearer();
+    if (state.lock != null) holds.pass(state, false);
+    if (!state.known()) fetch(state);
+    if (state.batch != null && !state.batch.committed) raiseGate(state.batch);
+    return state;
+  }
+
+  private void fetch(KeyState state) {
+    if (state.knowledge == Knowledge.NONE && trials.worthwhile()) {
+      try {
+        fill(state, MvccReader.newest(engine, state.key, ReadTier.MEMORY));
+        trials.hit();
+        return;
+      } catch (NotInMemory cold) {
+        trials.miss();
+      }
+    }
+    missing.add(state);
+    throw NotInMemory.INSTANCE;
+  }
+
+  void fill(KeyState state, Versioned newest) {
+    state.knowledge = Knowledge.NEWEST;
+    state.value = newest.value();
+    state.commitTs = newest.commitTs();
+    if (newest.value() != null) table.resized(newest.value().length);
+  }
+
+  private void raiseGate(Batch by) {
+    if (gate == null || by.sequence > gate.sequence) gate = by;
+  }
+
+  @Override
+  public void put(byte[] key, byte[] value) { write(key, value); }
+
+  @Override
+  public void delete(byte[] key) { write(key, null); }
+
+  private void write(byte[] key, byte[] value) {
+    touched++;
+    KeyState state = row(key);
+    if (holds.isClosed()) holds.passClosed();
+    if (state.lock != null) holds.pass(state, true);
+    if (value == null && state.knowledge == Knowledge.NEWEST && state.value == null) return;
+    remember(state);
+    if (state.batch != batch) {
+      enter(state);
+      batch.states.add(state);
+      state.batch = batch;
+      index.add(state);
+    }
+    table.resized((value == null ? 0 : value.length) - (state.value == null ? 0 : state.value.length));
+    state.value = value;
+    state.asOf = asOf;
+    raiseGate(batch);
+  }
+
+  /** The state's first write in this batch. */
+  private static void enter(KeyState state) {
+    state.wasAbsent = state.known() && state.value == null;
+    if (!state.known()) state.knowledge = Knowledge.BLIND;
+  }
+
+  /** Once since the last savepoint: a block that grows with each of a thousand members would be kept in a thousand versions. */
+  private void remember(KeyState state) {
+    int at = state.undoAt;
+    if (at >= savepoint && at < undoCount && undo.get(at).state == state) return;
+    state.undoAt = undoCount;
+    Undo u = nextUndo(Kind.ROW);
+    u.state = state;
+    u.value = state.value;
+    u.batch = state.batch;
+    u.commitTs = state.commitTs;
+    u.asOf = state.asOf;
+    u.knowledge = state.knowledge;
+    u.wasAbsent = state.wasAbsent;
+  }
+
+  private Undo nextUndo(Kind kind) {
+    if (undoCount == undo.size()) undo.add(new Undo());
+    Undo u = undo.get(undoCount++);
+    u.kind = kind;
+    return u;
+  }
+
+  @Override
+  public int savepoint() {
+    savepoint = undoCount;
+    return savepoint;
+  }
+
+  @Override
+  public void rollbackTo(int savepoint) {
+    while (undoCount > savepoint) {
+      Undo u = undo.get(--undoCount);
+      switch (u.kind) {
+        case ROW -> restore(u);
+        case COUNTER -> addToCounter(u.counter, -u.delta);
+        case REMINDER -> batch.reminders.removeLast();
+        case RANGE -> batch.deletedRanges.removeLast();
+        case SETTINGS -> {
+          settings = u.settings;
+          batch.settings = u.batchSettings;
+          batch.settledAsOf = u.settledAsOf;
+        }
+      }
+      u.forget();
+    }
+  }
+
+  private void restore(Undo u) {
+    KeyState state = u.state;
+    table.resized((u.value == null ? 0 : u.value.length) - (state.value == null ? 0 : state.value.length));
+    if (state.batch == batch && u.batch != batch) batch.states.removeLast();
+    state.value = u.value;
+    state.batch = u.batch;
+    state.commitTs = u.commitTs;
+    state.asOf = u.asOf;
+    state.knowledge = u.knowledge;
+    state.wasAbsent = u.wasAbsent;
+  }
+
+  @Override
+  public void actFor(Bytes name) { holds.actFor(name); }
+
+  @Override
+  public Participant participant() { return holds.participate(); }
+
+  @Override
+  public long close(long since, boolean patient) { return holds.close(since, patient, uniqueId()); }
+
+  @Override
+  public boolean keepsHistory() { return keepsHistory; }
+
+  /** The batch ends with the operation: of what a later one overwrote in it there would be no version. */
+  @Override
+  public void writeAsOf(long commitTs) {
+    asOf = commitTs;
+    if (commitTs != 0) cutAfter = true;
+  }
+
+  /** Waits until nobody holds the unit who may have been told that it is written. */
+  void expectReadable(byte[] unit) {
+    KeyState state = row(unit);
+    if (holds.isAboutToBeCleared()) holds.passClearer();
+    if (state.lock != null) holds.pass(state, false);
+  }
+
+  @Override
+  public boolean isHeld(byte[] unit) { return holds.keepsFromChange(unit); }
+
+  @Override
+  public void await(Waiter place, List<byte[]> keys) {
+    waiter = place;
+    place.keys = keys.stream().map(Bytes::of).toList();
+  }
+
+  @Override
+  public Set<Long> copies(Waiter place, byte[] key, int wanted) {
+    if (!bounds.contains(key)) throw KeyOutsideRegion.INSTANCE;
+    // One that waits keeps the index that it came with, or it would run after writes that are none of its business.
+    if (!place.hasCome()) place.index = bounds.commitIndex();
+    Set<Long> stores = bounds.storesWith(place.index);
+    if (stores.size() >= wanted) return stores;
+    waiter = place;
+    place.keys = List.of(Bytes.of(key));
+    place.copies = wanted;
+    return stores;
+  }
+
+  @Override
+  public void afterCommit(Runnable task) {
+    if (following == null) following = new ArrayList<>(1);
+    following.add(task);
+  }
+
+  @Override
+  public AccessCounts tally() { return tally; }
+
+  @Override
+  public KeyRange range() { return bounds.range(); }
+
+  @Override
+  public Cursor scan(KeyRange wanted, Direction direction) {
+    KeyRange range = bounds.range().intersect(wanted);
+    holds.pass(range);
+    gateOnEverything();
+    List<KeyState> pending = index.in(range);
+    List<OverlayCursor.Entry> entries = new ArrayList<>(pending.size());
+    for (KeyState state : pending) entries.add(new OverlayCursor.Entry(state.key, state.value));
+    Cursor below = counted(new MvccCursor(engine, range, direction, ReadTier.MEMORY));
+    if (entries.isEmpty()) return below;
+    return new OverlayCursor(direction == Direction.FORWARD ? entries : entries.reversed(), below, direction);
+  }
+
+  private Cursor counted(Cursor cursor) {
+    return new Cursor() {
+      @Override
+      public boolean next() {
+        if (++scanned > scannedMax) takeTime();
+        return cursor.next();
+      }
+
+      @Override
+      public byte[] key() { return cursor.key(); }
+
+      @Override
+      public byte[] value() {
+        byte[] value = cursor.value();
+        scanned += value.length / BYTES_PER_ROW;
+        return value;
+      }
+
+      @Override
+      public void close() { cursor.close(); }
+    };
+  }
+
+  /** A scan may have seen any batch; finding out which is dearer than waiting for the youngest. */
+  private void gateOnEverything() {
+    Batch youngest = youngest();
+    if (youngest != null) raiseGate(youngest);
+  }
+
+  @Override
+  public long nowMillis() { return nowMillis; }
+
+  @Override
+  public long uniqueId() { return ++lastUniqueId; }
+
+  @Override
+  public RandomGenerator random() {
+    if (operationRandom == null) operationRandom = new SplittableRandom(random.nextLong());
+    return operationRandom;
+  }
+
+  @Override
+  public void remind(byte[] key, long oldDueMillis, long newDueMillis) {
+    nextUndo(Kind.REMINDER);
+    batch.reminders.add(new Batch.Reminder(key, oldDueMillis, newDueMillis));
+    if (EndedTransactions.isOne(newDueMillis)) ends(row(key));
+    raiseGate(batch);
+  }
+
+  private void ends(KeyState record) {
+    if (unappliedEnded.size() >= cleanEndedAt) {
+      unappliedEnded.removeIf(each -> each.batch == null);
+      cleanEndedAt = Math.max(CLEAN_AT_LEAST, 2 * unappliedEnded.size());
+    }
+    unappliedEnded.add(record);
+  }
+
+  @Override
+  public Cursor due(long fromMillis, byte[] fromKey, long untilMillis) {
+    gateOnEverything();
+    return DueCursor.of(bounds.region(), engine, fromMillis, fromKey, untilMillis, ReadTier.MEMORY);
+  }
+
+  @Override
+  public void count(int counter, long delta) {
+    Undo u = nextUndo(Kind.COUNTER);
+    u.counter = counter;
+    u.delta = delta;
+    addToCounter(counter, delta);
+    raiseGate(batch);
+  }
+
+  private void addToCounter(int counter, long delta) {
+    if (counter >= counters.length) counters = Arrays.copyOf(counters, counter + 8);
+    counters[counter] += delta;
+    batch.count(counter, delta);
+  }
+
+  @Override
+  public long counter(int counter) {
+    holds.passAll();
+    gateOnEverything();
+    return counter < counters.length ? counters[counter] : 0;
+  }
+
+  @Override
+  public Version version(byte[] key) {
+    KeyState state = read(key);
+    if (state.batch == batch) cutAfter = true;
+    return state.version();
+  }
+
+  @Override
+  public SharedSettings settings() {
+    if (holds.isAboutToBeCleared()) holds.passClearer();
+    return settings;
+  }
+
+  @Override
+  public void settle(SharedSettings next) {
+    Undo u = nextUndo(Kind.SETTINGS);
+    u.settings = settings;
+    u.batchSettings = batch.settings;
+    u.settledAsOf = batch.settledAsOf;
+    settings = next;
+    batch.settings = next;
+    batch.settledAsOf = asOf;
+    raiseGate(batch);
+  }
+
+  @Override
+  public void deleteRange(KeyRange range) {
+    KeyRange here = bounds.range().intersect(range);
+    Map<byte[], byte[]> kept = new TreeMap<>(Arrays::compareUnsigned);
+    for (KeyState record : unappliedEnded) if (here.contains(record.key)) kept.put(record.key, get(record.key));
+    for (byte[] record : ended.in(here)) kept.put(record, get(record));
+    dropRange(here);
+    kept.forEach((record, value) -> {
+      if (value != null) put(record, value);
+    });
+  }
+
+  /**
+   * With all that is remembered of transactions that have ended. The batch ends with the operation: nobody may read on before the range is
+   * gone.
+   */
+  void dropRange(KeyRange range) {
+    cutAfter = true;
+    nextUndo(Kind.RANGE);
+    batch.deletedRanges.add(bounds.range().intersect(range));
+    batch.deletedAsOf = asOf;
+    raiseGate(batch);
+  }
+
+  /** Nothing is missing, so loading would not help: it leaves the loop. */
+  @Override
+  public void takeTime() {
+    missing.clear();
+    throw NotInMemory.INSTANCE;
+  }
+}

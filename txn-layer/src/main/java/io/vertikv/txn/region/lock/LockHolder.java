@@ -1,0 +1,35 @@
+package io.vertikv.txn.region.lock;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.Participant.Wait;
+import io.vertikv.txn.region.execute.KeyState;
+import io.vertikv.txn.region.execute.ParkedOperation;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What a transaction has locked in this region, or prepared with one record, and the operations that wait for it. */
+final class LockHolder {
+  /** Of the transaction, if it has locked; else of its record. */
+  final Bytes name;
+  /** Where the region remembers it; null: it does not, these are locks. */
+  final byte[] record;
+  /** It may yet change what it holds. */
+  boolean prepared;
+  /** Since when nothing was heard of it. */
+  long silentSinceNanos;
+  /** What names its closure of the region, see {@link io.vertikv.txn.Tx#close}; 0: it has not closed it. */
+  long closedSince;
+  /** Of one that has locked: for whom it waits itself, as it has told last. */
+  List<Wait> waits = List.of();
+  /** Rows of its units. */
+  final List<KeyState> rows = new ArrayList<>();
+  List<ParkedOperation> waiters = new ArrayList<>(0);
+
+  LockHolder(Bytes name, byte[] record, long nowNanos) {
+    this.name = name;
+    this.record = record;
+    this.silentSinceNanos = nowNanos;
+  }
+
+  boolean isRemembered() { return record != null; }
+}

@@ -1,0 +1,497 @@
+package io.vertikv.txn.region.lock;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Participant;
+import io.vertikv.txn.action.TransactionRecord;
+import io.vertikv.txn.action.TransactionRecord.State;
+import io.vertikv.txn.region.execute.KeyState;
+import io.vertikv.txn.region.execute.ParkedOperation;
+import io.vertikv.txn.region.lock.UnitLock.Mode;
+import io.vertikv.txn.region.lock.UnitLock.Use;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.SequencedSet;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+
+/**
+ * R6: what transactions hold of this region, in the memory of its leader. A unit's lock hangs on its first
+ * key's row, which everybody reads who wants anything of the unit: where nothing is held, looking costs one comparison with null.
+ *
+ * <p>Of what is <em>prepared</em> the truth are the records that the transactions' operations have written ({@link TransactionRecord}); a
+ * new leader begins with what they say ({@link #restore}). What is <em>locked</em> is here and nowhere else, and goes when nothing is heard of
+ * the transaction, when it prepares, and when the region is split or loses a range: nobody's correctness rests on it.
+ *
+ * <p>What an operation changes here is only noted while it runs, and is done by {@link #settle} once its writes stand. Belongs to
+ * the region's loop.
+ */
+public final class LockTable implements Participant {
+  /** A record with what it says, as read by {@link LockRecovery}. */
+  public record Found(byte[] key, TransactionRecord record) {}
+
+  private static final int OVER_MAX = 256;
+
+  private final Function<byte[], KeyState> rows;
+  /** By their names. */
+  private final Map<Bytes, LockHolder> all = new HashMap<>();
+  /** How many of them are remembered by records, and how many of those have not ended. */
+  private int remembered;
+  private int prepared;
+  /** Units that nobody else may read, for scans. */
+  private final NavigableMap<byte[], KeyState> alone = new TreeMap<>(Arrays::compareUnsigned);
+  /** Operations that run when nothing is remembered or nothing is prepared any more; until then no transaction begins here. */
+  private final List<ParkedOperation> wantEmpty = new ArrayList<>(0);
+  private final List<Runnable> noted = new ArrayList<>(0);
+  private final List<ParkedOperation> awake = new ArrayList<>(0);
+  /** What nobody else may read any more since the operation that runs now: it is going to change. */
+  private final List<byte[]> taken = new ArrayList<>(0);
+  private boolean tookAll;
+  private final LongConsumer uniqueIds;
+  /** Transactions that have let go, the latest: a question of theirs that was sent twice, or still waits here, closes nothing any more. */
+  private final SequencedSet<Bytes> over = new LinkedHashSet<>();
+  private boolean closed;
+  /** Who keeps all others from writing in the region: it has closed it, or is prepared and rests on all of it; null: nobody. */
+  private LockHolder closer;
+  /** A prepared transaction that is about to clear the region, which is the {@link #closer} too: it keeps all others from reading; null: there is none. */
+  private LockHolder clearer;
+  private long nowNanos;
+  /** For whom the operation acts that runs now; null: for nobody. */
+  private Bytes actor;
+  private LockHolder actors;
+  private LockHolder inTheWay;
+  /** The operation that runs has waited for all that it had to. */
+  private boolean unstoppable;
+  /** It is a step that looks at what is remembered of transactions, and not at data. */
+  private boolean participates;
+
+  /**
+   * @param rows      finds or makes the row of a key
+   * @param uniqueIds raises what the region gives out next
+   */
+  public LockTable(Function<byte[], KeyState> rows, LongConsumer uniqueIds) {
+    this.rows = rows;
+    this.uniqueIds = uniqueIds;
+  }
+
+  // ---- what an operation meets
+
+  public void beginRun(long nanos) { nowNanos = nanos; }
+
+  public void beginOperation() {
+    actor = null;
+    actors = null;
+    inTheWay = null;
+    unstoppable = false;
+    participates = false;
+    noted.clear();
+    taken.clear();
+    tookAll = false;
+  }
+
+  /** For the operation that has just begun: it was alone, and its effects are installed. */
+  public void letPass() {
+    unstoppable = true;
+  }
+
+  /** True when the operation is a step of a transaction: it never waits for transactions to end. */
+  public boolean acts() {
+    return actor != null;
+  }
+
+  /** First keys of units that the operation has prepared a transaction to change. */
+  public List<byte[]> taken() {
+    return taken;
+  }
+
+  /** The transaction is going to clear the region. */
+  public boolean tookAll() {
+    return tookAll;
+  }
+
+  /** For a row that has a lock. */
+  public void pass(KeyState row, boolean writes) {
+    stopAt(row.lock.inTheWay(actors, writes ? Use.CHANGE : Use.READ));
+  }
+
+  /** For a write, when the region {@link #isClosed}. Steps write what they must: whether they may is decided by prewrites. */
+  public void passClosed() {
+    if (!acts()) stopAt(closer);
+  }
+
+  public boolean isClosed() { return closer != null; }
+
+  /** For a reading, when the region {@link #isAboutToBeCleared}. */
+  public void passClearer() {
+    if (!participates && clearer != actors) stopAt(clearer);
+  }
+
+  public boolean isAboutToBeCleared() { return clearer != null; }
+
+  public Participant participate() {
+    participates = true;
+    return this;
+  }
+
+  /** For a scan, when anything is held. */
+  public void pass(KeyRange range) {
+    if (clearer != null) passClearer();
+    if (alone.isEmpty()) return;
+    NavigableMap<byte[], KeyState> part = alone.tailMap(range.start(), true);
+    for (KeyState row : part.values()) {
+      if (!range.contains(row.key)) return;
+      pass(row, false);
+    }
+  }
+
+  /** For what rests on every key of the region. */
+  public void passAll() {
+    if (clearer != null) passClearer();
+    for (KeyState row : alone.values()) pass(row, false);
+  }
+
+  private void stopAt(LockHolder other) {
+    if (other == null || unstoppable) return;
+    inTheWay = other;
+    throw UnitLocked.INSTANCE;
+  }
+
+  /** The first keys of units that may not be read, for an operation that leaves the loop. */
+  public NavigableMap<byte[], KeyState> unreadable() {
+    if (alone.isEmpty()) return alone;
+    NavigableMap<byte[], KeyState> others = new TreeMap<>(alone);
+    others.values().removeIf(row -> row.lock.inTheWay(actors, Use.READ) == null);
+    return others;
+  }
+
+  /** Nothing is prepared; there may be locks. */
+  public boolean isEmpty() { return remembered == 0; }
+
+  /** Nothing is held or locked, and nobody waits. */
+  public boolean isIdle() {
+    return all.isEmpty() && wantEmpty.isEmpty();
+  }
+
+  // ---- as a participant
+
+  public void actFor(Bytes name) {
+    actor = name;
+    actors = all.get(name);
+  }
+
+  @Override
+  public boolean admits() { return !closed && wantEmpty.isEmpty() && (closer == null || closer == actors); }
+
+  /** @param number for a new closure */
+  public long close(long since, boolean patient, long number) {
+    if (closer != null && closer == actors) closer.silentSinceNanos = nowNanos;
+    if (since != 0) return since == closedSince() ? since : 0;
+    if (closedSince() != 0) return closedSince();
+    if (over.contains(actor)) return 0;
+    // What is prepared may be about to write, and whoever clears the region would take along what is remembered of the others. Until all
+    // have ended, no other transaction begins here.
+    if (remembered > 0) throw UnitLocked.INSTANCE;
+    if (closer != null && patient) stopAt(closer);
+    if (closer != null) return 0;
+    if (actors == null) actors = new LockHolder(actor, null, nowNanos);
+    all.put(actor, actors);
+    closer = actors;
+    closer.closedSince = number;
+    return number;
+  }
+
+  /** Of the transaction that the operation acts for; 0: it has not closed the region. */
+  public long closedSince() {
+    return closer != null && closer == actors ? closer.closedSince : 0;
+  }
+
+  @Override
+  public boolean isClosedSince(long since) { return since == closedSince(); }
+
+  /** An operation runs alone, whoever has closed the region; that one will find out. Returns those that may run now. */
+  List<ParkedOperation> reopen() {
+    awake.clear();
+    if (closer == null) return awake;
+    awake.addAll(closer.waiters);
+    closer.waiters = new ArrayList<>(0);
+    closer.closedSince = 0;
+    closer = null;
+    return awake;
+  }
+
+  /** True when somebody else keeps the unit, or all of the region, from being changed. */
+  public boolean keepsFromChange(byte[] unit) {
+    return closer != null && closer != actors || obstacle(List.of(unit)) != null;
+  }
+
+  @Override
+  public boolean isFree(List<Held> units) {
+    for (Held unit : units) {
+      UnitLock lock = rows.apply(unit.key()).lock;
+      if (lock != null && lock.inTheWay(actors, unit.alone() ? Use.CHANGE : Use.REST) != null) return false;
+    }
+    return true;
+  }
+
+  @Override
+  public void hold(byte[] record, List<Held> units, Reach reach) {
+    LockHolder locked = actors;
+    for (Held unit : units) if (unit.alone()) taken.add(unit.key());
+    tookAll = reach == Reach.ALL_ALONE;
+    noted.add(() -> {
+      if (locked != null) remove(locked);
+      remember(record, units, reach).prepared = true;
+      prepared++;
+    });
+  }
+
+  private LockHolder remember(byte[] record, List<Held> units, Reach reach) {
+    LockHolder hold = new LockHolder(Bytes.of(record), record, nowNanos);
+    all.put(hold.name, hold);
+    remembered++;
+    if (reach != Reach.UNITS) closer = hold;
+    if (reach == Reach.ALL_ALONE) clearer = hold;
+    for (Held unit : units) take(rows.apply(unit.key()), hold, unit.alone() ? Mode.ALONE : Mode.RESTS);
+    return hold;
+  }
+
+  private void take(KeyState row, LockHolder hold, Mode mode) {
+    if (row.lock == null) row.lock = new UnitLock(mode);
+    row.lock.add(hold, mode);
+    hold.rows.add(row);
+    if (mode == Mode.ALONE) alone.put(row.key, row);
+  }
+
+  @Override
+  public void awaitUnlocked(List<byte[]> units) {
+    for (byte[] unit : units) {
+      KeyState row = rows.apply(unit);
+      if (row.lock != null) pass(row, true);
+    }
+  }
+
+  @Override
+  public void lock(List<byte[]> units) {
+    Bytes transaction = actor;
+    noted.add(() -> {
+      LockHolder hold = all.computeIfAbsent(transaction, name -> new LockHolder(name, null, nowNanos));
+      hold.silentSinceNanos = nowNanos;
+      for (byte[] unit : units) {
+        KeyState row = rows.apply(unit);
+        if (row.lock == null || !row.lock.isHeldBy(hold)) take(row, hold, Mode.LOCKED);
+      }
+    });
+  }
+
+  @Override
+  public void unlock() {
+    over.add(actor);
+    if (over.size() > OVER_MAX) over.removeFirst();
+    if (actors != null && !actors.isRemembered()) forget();
+  }
+
+  @Override
+  public boolean hear(List<Wait> waits) {
+    LockHolder hold = actors;
+    if (hold == null) return false;
+    noted.add(() -> {
+      hold.silentSinceNanos = nowNanos;
+      hold.waits = waits;
+    });
+    return true;
+  }
+
+  @Override
+  public Obstacle obstacle(List<byte[]> units) {
+    for (byte[] unit : units) {
+      UnitLock lock = rows.apply(unit).lock;
+      LockHolder other = lock == null ? null : lock.inTheWay(actors, Use.CHANGE);
+      if (other != null) return new Obstacle(unit, other.waits);
+    }
+    return null;
+  }
+
+  @Override
+  public void release() {
+    LockHolder hold = actors;
+    if (hold != null) noted.add(() -> free(hold));
+  }
+
+  private void free(LockHolder hold) {
+    if (closer == hold) closer = null;
+    if (clearer == hold) clearer = null;
+    if (hold.prepared && --prepared == 0) wakeWantEmpty();
+    hold.prepared = false;
+    for (KeyState row : hold.rows) {
+      if (!row.lock.remove(hold)) continue;
+      if (row.lock.mode() == Mode.ALONE) alone.remove(row.key);
+      row.lock = null;
+    }
+    hold.rows.clear();
+    awake.addAll(hold.waiters);
+    hold.waiters = new ArrayList<>(0);
+  }
+
+  @Override
+  public void forget() {
+    LockHolder hold = actors;
+    if (hold != null) noted.add(() -> remove(hold));
+  }
+
+  private void remove(LockHolder hold) {
+    free(hold);
+    if (all.remove(hold.name, hold) && hold.isRemembered() && --remembered == 0) wakeWantEmpty();
+  }
+
+  /** Those for whom that is not enough come back. */
+  private void wakeWantEmpty() {
+    awake.addAll(wantEmpty);
+    wantEmpty.clear();
+  }
+
+  /** At once: it does no harm when the operation is undone. */
+  @Override
+  public void raiseUniqueId(long least) { uniqueIds.accept(least); }
+
+  /** The operation's writes stand. Returns those that may run now; the list is this object's own. */
+  public List<ParkedOperation> settle(long nanos) {
+    awake.clear();
+    nowNanos = nanos;
+    for (Runnable change : noted) change.run();
+    noted.clear();
+    return awake;
+  }
+
+  /** The operation's writes were undone. */
+  public void undo() {
+    noted.clear();
+  }
+
+  // ---- who waits
+
+  /** The operation that has just thrown {@link UnitLocked}. */
+  public void await(ParkedOperation parked, long nowNanos) {
+    if (inTheWay == null) awaitEmpty(parked, nowNanos);
+    else await(parked, inTheWay, nowNanos);
+  }
+
+  /** One that has met a held unit elsewhere than on the loop. False: it may be free by now. */
+  public boolean await(ParkedOperation parked, byte[] unit, long nowNanos) {
+    KeyState row = alone.get(unit);
+    if (row == null) return false;
+    await(parked, row.lock.inTheWay(null, Use.READ), nowNanos);
+    return true;
+  }
+
+  private static void await(ParkedOperation parked, LockHolder hold, long nowNanos) {
+    if (parked.heldSinceNanos == 0) parked.heldSinceNanos = nowNanos;
+    hold.waiters.add(parked);
+  }
+
+  /**
+   * For a writing operation that is about to leave the loop, where nobody looks at locks. False: nobody has locked that unit.
+   */
+  boolean awaitUnlocked(ParkedOperation parked, KeyState unit, long nowNanos) {
+    LockHolder other = unit.lock == null ? null : unit.lock.inTheWay(null, Use.CHANGE);
+    if (other != null) await(parked, other, nowNanos);
+    return other != null;
+  }
+
+  /** The same for the region as a whole. False: it is open. */
+  boolean awaitOpen(ParkedOperation parked, long nowNanos) {
+    if (closer != null) await(parked, closer, nowNanos);
+    return closer != null;
+  }
+
+  /** The operation runs once nothing is prepared. Until then no transaction begins here. */
+  public void awaitEmpty(ParkedOperation parked, long nanos) {
+    if (parked.heldSinceNanos == 0) parked.heldSinceNanos = nanos;
+    wantEmpty.add(parked);
+  }
+
+  /** No transaction begins here any more, or may again. */
+  public void close(boolean closing) {
+    closed = closing;
+  }
+
+  public boolean anybodyWaits() {
+    if (!wantEmpty.isEmpty()) return true;
+    for (LockHolder hold : all.values()) if (!hold.waiters.isEmpty()) return true;
+    return false;
+  }
+
+  /**
+   * Those that have waited since that time, or longer; they wait no more.
+   *
+   * @param forLocks whether for transactions that have locked, or for those that are prepared
+   */
+  List<ParkedOperation> waitingSince(long nanos, boolean forLocks) {
+    List<ParkedOperation> late = new ArrayList<>();
+    Predicate<ParkedOperation> isLate = parked -> parked.heldSinceNanos - nanos <= 0 && late.add(parked);
+    for (LockHolder hold : all.values()) if (hold.isRemembered() != forLocks) hold.waiters.removeIf(isLate);
+    if (!forLocks) wantEmpty.removeIf(isLate);
+    return late;
+  }
+
+  // ---- a reign
+
+  /** Leaders may change faster than a silent coordinator is noticed: what is found has been silent since its transaction began. */
+  public void restore(List<Found> found, long nanos, long clockMillis) {
+    nowNanos = nanos;
+    for (Found each : found) {
+      LockHolder hold = remember(each.key(), each.record().held(), each.record().reach());
+      long ageMillis = Math.max(0, clockMillis - TransactionRecord.idOf(each.key()).millis());
+      hold.silentSinceNanos -= TimeUnit.MILLISECONDS.toNanos(ageMillis);
+      hold.prepared = each.record().state() == State.PREPARED;
+      if (hold.prepared) prepared++;
+    }
+  }
+
+  /** What was locked by transactions of which nothing was heard since that time is free. Returns those that may run now. */
+  List<ParkedOperation> unlockSilentSince(long nanos) {
+    awake.clear();
+    List<LockHolder> silent = new ArrayList<>(0);
+    for (LockHolder hold : all.values()) {
+      if (!hold.isRemembered() && hold.silentSinceNanos - nanos <= 0) silent.add(hold);
+    }
+    silent.forEach(this::remove);
+    return awake;
+  }
+
+  /** Records of transactions of which nothing was heard since that time, each told of once in so long. */
+  public List<byte[]> silentSince(long nanos, long now) {
+    if (isEmpty()) return List.of();
+    List<byte[]> silent = new ArrayList<>();
+    for (LockHolder hold : all.values()) {
+      if (!hold.isRemembered() || hold.silentSinceNanos - nanos > 0) continue;
+      hold.silentSinceNanos = now;
+      silent.add(hold.record);
+    }
+    return silent;
+  }
+
+  /** Leadership is lost. Returns all who waited. */
+  public List<ParkedOperation> drop() {
+    List<ParkedOperation> waiting = new ArrayList<>(wantEmpty);
+    for (LockHolder hold : all.values()) {
+      waiting.addAll(hold.waiters);
+      hold.waiters = new ArrayList<>(0);
+      free(hold);
+    }
+    all.clear();
+    remembered = 0;
+    alone.clear();
+    wantEmpty.clear();
+    closed = false;
+    beginOperation();
+    return waiting;
+  }
+}

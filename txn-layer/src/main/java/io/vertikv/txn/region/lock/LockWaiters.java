@@ -1,0 +1,71 @@
+package io.vertikv.txn.region.lock;
+
+import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.execute.ParkedOperation;
+import io.vertikv.txn.region.execute.ParkedOperations;
+import io.vertikv.txn.region.execute.RegionTx;
+
+/** Operations that wait for what transactions have prepared or locked in a region: when they may go on, and when they are refused. */
+public final class LockWaiters {
+  /** After so long a silence a transaction's coordinator is gone, or cut off: others get what it had locked. */
+  private static final long SILENCE_NANOS_MAX = 3_000_000_000L;
+  /**
+   * Whoever holds something may himself wait for a leader, or for one who has died and is silent. So others wait for him so many times as long as
+   * anybody does for a leader.
+   */
+  private static final int PATIENCE = 2;
+
+  private final Loop loop;
+  private final RegionTx tx;
+  private final ParkedOperations parking;
+
+  public LockWaiters(Loop loop, RegionTx tx, ParkedOperations parking) {
+    this.loop = loop;
+    this.tx = tx;
+    this.parking = parking;
+  }
+
+  /**
+   * Refuses those that have waited too long: they do not learn how the transaction ends.
+   *
+   * @param leaderWaitNanos so long a leader is waited for
+   */
+  public void refuse(long leaderWaitNanos) {
+    if (tx.holds().isIdle()) return;
+    long nowNanos = loop.nanoTime();
+    long lateSinceNanos = nowNanos - PATIENCE * leaderWaitNanos;
+    unlock(nowNanos - SILENCE_NANOS_MAX);
+    for (ParkedOperation late : tx.holds().waitingSince(lateSinceNanos, true)) {
+      parking.refuse(late.operation, new RegionFailure.LockTimeout());
+    }
+    for (ParkedOperation late : tx.holds().waitingSince(lateSinceNanos, false)) {
+      parking.refuse(late.operation,
+          new RegionFailure.Busy("a transaction over several regions holds the data and does not end"));
+    }
+  }
+
+  /** Locks hang on rows, and those are about to be forgotten. Whoever has them takes them again with the next heartbeat. */
+  public void forgetLocks() {
+    unlock(loop.nanoTime());
+  }
+
+  /** For what runs alone by its nature. */
+  public void reopen() {
+    tx.holds().reopen().forEach(parking::wake);
+  }
+
+  private void unlock(long silentSinceNanos) {
+    tx.holds().unlockSilentSince(silentSinceNanos).forEach(parking::wake);
+  }
+
+  /** Of an operation that writes where nobody looks at locks. False: nothing that it names is locked, nor the region closed. */
+  public boolean awaitsLock(ParkedOperation parked) {
+    if (tx.holds().awaitOpen(parked, loop.nanoTime())) return true;
+    boolean[] awaits = new boolean[1];
+    parked.operation.keys(key -> {
+      if (!awaits[0] && tx.mayHave(key)) awaits[0] = tx.holds().awaitUnlocked(parked, tx.row(key), loop.nanoTime());
+    });
+    return awaits[0];
+  }
+}

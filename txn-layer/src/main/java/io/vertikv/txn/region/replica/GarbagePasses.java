@@ -1,0 +1,93 @@
+package io.vertikv.txn.region.replica;
+
+import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.store.loop.Loop;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Lets each replica of a store, leader or not, go through what it has forgotten of replaced versions: once, as soon as all of that
+ * may go. One replica at a time, and none again at once. On the store's loop.
+ */
+public final class GarbagePasses {
+  private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+  /** What one replica has forgotten and not gone through; of one that was just opened nobody knows. */
+  private static final class Forgotten {
+    private boolean waits;
+    /** As the replica counted when this began to wait, and the time then: all of it was replaced before. */
+    private long count;
+    private long beforeTs;
+    private long restsUntilNanos;
+
+    void await(long counted, long nowTs) {
+      waits = true;
+      count = counted;
+      beforeTs = nowTs;
+    }
+  }
+
+  private final Loop loop;
+  private final RegionHost host;
+  private final Map<RegionHost.Hosted, Forgotten> replicas = new HashMap<>();
+  private final ArrayDeque<RegionHost.Hosted> due = new ArrayDeque<>();
+  /** The replica that is gone through; null: none. */
+  private RegionHost.Hosted scanned;
+
+  public GarbagePasses(Loop loop, RegionHost host) {
+    this.loop = loop;
+    this.host = host;
+  }
+
+  /** Now and then for every replica. */
+  public void look(Collection<RegionHost.Hosted> some) {
+    if (replicas.size() > host.count()) replicas.keySet().removeIf(replica -> !isHere(replica));
+    for (RegionHost.Hosted replica : some) {
+      if (isDue(replica)) due.add(replica);
+    }
+    // One that goes meanwhile may never say that it is done.
+    if (scanned == null || !isHere(scanned)) next();
+  }
+
+  private boolean isHere(RegionHost.Hosted replica) {
+    return host.region(replica.id()) == replica;
+  }
+
+  private boolean isDue(RegionHost.Hosted replica) {
+    long nowTs = Timestamps.of(loop.wallMillis(), 0);
+    long count = replica.executor().garbageForgotten();
+    Forgotten known = replicas.get(replica);
+    if (known == null) {
+      known = new Forgotten();
+      known.restsUntilNanos = loop.nanoTime() + PAUSE_NANOS;
+      known.await(count, nowTs);
+      replicas.put(replica, known);
+    } else if (!known.waits && known.count != count) {
+      known.await(count, nowTs);
+    }
+    boolean rests = loop.nanoTime() - known.restsUntilNanos < 0;
+    if (!known.waits || rests || host.safePoint().at(nowTs) < known.beforeTs) return false;
+    known.waits = false;
+    return true;
+  }
+
+  private void next() {
+    scanned = null;
+    while (scanned == null && !due.isEmpty()) {
+      RegionHost.Hosted replica = due.poll();
+      if (isHere(replica)) scan(replica);
+    }
+  }
+
+  private void scan(RegionHost.Hosted replica) {
+    scanned = replica;
+    replica.guard().run(() -> replica.executor().scanForGarbage(() -> {
+      Forgotten known = replicas.get(replica);
+      if (known != null) known.restsUntilNanos = loop.nanoTime() + PAUSE_NANOS;
+      if (scanned == replica) next();
+    }));
+  }
+}

@@ -1,0 +1,276 @@
+package io.vertikv.txn.region.replica;
+
+import io.vertikv.placement.tso.TimestampSource;
+import io.vertikv.raft.RaftConfig;
+import io.vertikv.raft.membership.Membership;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.Engine;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.group.ApplyWorker;
+import io.vertikv.store.group.GroupHost;
+import io.vertikv.store.group.GroupLimits;
+import io.vertikv.store.group.GroupWire;
+import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.group.SnapshotPort;
+import io.vertikv.store.group.member.GroupRecord;
+import io.vertikv.store.group.member.PeerAddresses;
+import io.vertikv.store.group.member.ReplicaRecord;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.raftlog.SegmentedLog;
+import io.vertikv.store.raftlog.writer.LogSink;
+import io.vertikv.store.region.Region;
+import io.vertikv.store.region.RegionRecord;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.txn.region.CommittedChanges;
+import io.vertikv.txn.region.RegionConfig;
+import io.vertikv.txn.region.RegionTimings;
+import io.vertikv.txn.region.apply.AppliedState;
+import io.vertikv.txn.region.apply.DueIndexMigration;
+import io.vertikv.txn.region.apply.RegionMachine;
+import io.vertikv.txn.region.apply.SafePoint;
+import io.vertikv.txn.region.execute.CacheBudget;
+import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.split.SplitHandler;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/**
+ * The regions of which this store has a replica: opens them, also those that split off one here, and finds the one that a key
+ * belongs to. Changed on the store's assignment loop only; whoever looks sees one moment, from any thread.
+ */
+public final class RegionHost {
+  /**
+   * What all regions of a store share.
+   *
+   * @param machine what a group drives that has this executor: the executor, or who watches what passes between them
+   * @param breakdown takes replicas out of service that are broken
+   * @param version   to be asked before anything is written that older programs do not know
+   */
+  public record Shared(Engine engine, SegmentedLog log, LogSink writer, ApplyWorker apply, Executor workers,
+      RaftConfig raft, GroupLimits limits, RegionConfig config, Function<RegionExecutor, RegionMachine> machine,
+      ReplicaGuard.Breakdown breakdown, ClusterVersion version) {
+    public Shared(Engine engine, SegmentedLog log, LogSink writer, ApplyWorker apply, Executor workers, RaftConfig raft,
+        GroupLimits limits, RegionConfig config, ClusterVersion version) {
+      this(engine, log, writer, apply, workers, raft, limits, config, executor -> executor,
+          ReplicaGuard.Breakdown.NOBODY, version);
+    }
+
+    /** The same, where somebody takes care of what breaks. */
+    public Shared guarded(ReplicaGuard.Breakdown by) {
+      return new Shared(engine, log, writer, apply, workers, raft, limits, config, machine, by, version);
+    }
+  }
+
+  /**
+   * A replica's place in its group and on its store.
+   *
+   * @param wire       of the loop, to the other replicas
+   * @param snapshots  how its state travels; see {@link RegionExecutor} for what a restoring one must do
+   * @param timestamps on the same loop
+   */
+  public record Environment(RaftGroup.Identity identity, Loop loop, GroupWire wire, SnapshotPort snapshots,
+      TimestampSource timestamps) {}
+
+  /**
+   * A region with the loop that it is pinned to.
+   *
+   * @param guard through which work is done for it that may find it broken
+   */
+  public record Hosted(Loop loop, RegionExecutor executor, RaftGroup group, ReplicaGuard guard) {
+    /** As it was applied last. */
+    public Region region() { return executor.region(); }
+
+    public long id() { return group.id(); }
+  }
+
+  final Shared shared;
+  private final CacheBudget cache;
+  private final SafePoint safePoint;
+  private final CommittedChanges changes = new CommittedChanges();
+  private final RegionIndex index = new RegionIndex();
+
+  public RegionHost(Shared shared) {
+    this.shared = shared;
+    this.cache = new CacheBudget(shared.config().versionCacheBytesMax());
+    this.safePoint = new SafePoint(shared.config().retentionMillis());
+  }
+
+  /** Of all regions here. */
+  public CacheBudget cache() {
+    return cache;
+  }
+
+  /** Of all regions here. */
+  public SafePoint safePoint() {
+    return safePoint;
+  }
+
+  /** Of all regions here. */
+  public CommittedChanges changes() {
+    return changes;
+  }
+
+  /** Opens every replica that was {@link #found}. Blocks. */
+  public List<Hosted> openFound(ReplicaFactory replicaFactory) {
+    List<Hosted> opened = new ArrayList<>();
+    found(shared.engine()).forEach((id, record) -> opened.add(open(id, record, replicaFactory)));
+    return opened;
+  }
+
+  /** The same, but for those that are out of service or turn out to be broken. Blocks. */
+  public List<Hosted> openFound(ReplicaFactory replicaFactory, ReplicaQuarantine quarantine) {
+    List<Hosted> opened = new ArrayList<>();
+    found(shared.engine())
+        .forEach((id, record) -> quarantine.admits(id, () -> opened.add(open(id, record, replicaFactory))));
+    return opened;
+  }
+
+  private Hosted open(long id, RegionRecord record, ReplicaFactory replicaFactory) {
+    RaftGroup.Identity identity = identity(shared.engine(), id, replicaFactory.store());
+    Region region = new Region(id, record.range(), record.epoch(), identity.founders());
+    DueIndexMigration.move(shared.engine(), region);
+    ReplicaFactory.Assignment assignment = replicaFactory.assign(region, identity);
+    return open(region, assignment.place(), assignment.timings(), assignment.random(), replicaFactory);
+  }
+
+  /** The regions of which the engine holds a replica, as far as they were ever written down. Blocks. */
+  public static SortedMap<Long, RegionRecord> found(Engine engine) {
+    return RegionRecord.all(engine);
+  }
+
+  /** This store's part in a region that was {@link #found}. Blocks. */
+  public static RaftGroup.Identity identity(Engine engine, long region, long store) {
+    Membership members = GroupRecord.membership(engine, region).orElse(Membership.UNINITIALISED);
+    PeerAddresses homes = GroupRecord.addresses(engine, region).orElse(PeerAddresses.NONE);
+    long peer = peer(engine, region, store);
+    if (peer == 0)
+      throw new IllegalStateException("region " + region + " is here, and store " + store + " not its peer");
+    return new RaftGroup.Identity(region, peer, members, homes);
+  }
+
+  /** The peer as which this store takes part in a region that was {@link #found}; 0: nothing says so. Blocks. */
+  public static long peer(Engine engine, long region, long store) {
+    long peer = ReplicaRecord.peer(engine, region);
+    if (peer != 0) return peer;
+    PeerAddresses homes = GroupRecord.addresses(engine, region).orElse(PeerAddresses.NONE);
+    for (Map.Entry<Long, Long> assignment : homes.storeOfPeer().entrySet()) {
+      if (assignment.getValue() == store) peer = assignment.getKey();
+    }
+    return peer;
+  }
+
+  /**
+   * Opens this store's replica of the region; reads the disk, so call it where blocking is allowed.
+   *
+   * @param founded what it is unless the engine knows better, which then is told
+   */
+  public Hosted open(Region founded, Environment place, RegionTimings timings, RandomGenerator random) {
+    return open(founded, place, timings, random, SplitHandler.NONE);
+  }
+
+  /** @param replicaFactory where the regions go that split off this one, and theirs */
+  public Hosted open(Region founded, Environment place, RegionTimings timings, RandomGenerator random,
+      ReplicaFactory replicaFactory) {
+    return open(founded, place, timings, random, new ChildOpener(this, shared, replicaFactory));
+  }
+
+  private Hosted open(Region founded, Environment place, RegionTimings timings, RandomGenerator random,
+      SplitHandler splitHandler) {
+    Hosted hosted = build(founded, place, timings, random, splitHandler);
+    index.add(hosted);
+    return hosted;
+  }
+
+  /** Blocks. */
+  Hosted build(Region founded, ReplicaFactory.Assignment assignment, ReplicaFactory replicaFactory) {
+    return build(founded, assignment.place(), assignment.timings(), assignment.random(),
+        new ChildOpener(this, shared, replicaFactory));
+  }
+
+  /** Blocks. */
+  Hosted build(Region founded, Environment place, RegionTimings timings, RandomGenerator random,
+      SplitHandler splitHandler) {
+    if (RegionRecord.read(shared.engine(), founded.id()).isEmpty()) record(founded);
+    ApplyWorker apply = shared.apply();
+    ReplicaGuard guard = new ReplicaGuard(founded.id(), place.loop(), shared.breakdown());
+    Loop loop = guard.loop();
+    Executor workers = guard.workers(shared.workers());
+    RegionExecutor executor = new RegionExecutor(new RegionExecutor.Parts(founded, loop, shared.engine(),
+        place.timestamps(), workers, timings, random, cache, safePoint, shared.version(), changes),
+        shared.config(), (target, entries) -> apply.submit(target, place.loop(), entries));
+    GuardedMachine machine = new GuardedMachine(shared.machine().apply(executor), guard);
+    executor.through(machine);
+    GroupHost host = new GroupHost(loop, guard.log(shared.writer()), apply, shared.engine(), place.wire(), workers,
+        shared.raft(), shared.limits());
+    RaftGroup group = new RaftGroup(host, place.identity(),
+        new RaftGroup.Machine(machine, machine, place.snapshots(), executor.appliedIndex()),
+        shared.log().group(founded.id()), random);
+    group.peers().outgrowDeparted();
+    machine.bind(group);
+    executor.bind(group);
+    if (!group.membership().isInitialised()) executor.awaitSnapshot();
+    executor.onSplit(splitHandler);
+    return new Hosted(place.loop(), executor, group, guard);
+  }
+
+  private void record(Region region) {
+    EngineBatch batch = new EngineBatch();
+    new RegionRecord(region.range(), region.epoch()).put(region.id(), batch);
+    shared.engine().write(batch);
+  }
+
+  void add(Hosted hosted) { index.add(hosted); }
+
+  /** The replica is destroyed. */
+  public void remove(long region) { index.remove(region); }
+
+  /** Null: not on this store. */
+  public Hosted regionOf(byte[] key) {
+    return index.regionOf(key);
+  }
+
+  /** Null: not on this store. */
+  public Hosted region(long id) {
+    return index.region(id);
+  }
+
+  /** What the region is; null: it is not on this store, or its leader here does not know yet. */
+  public Region known(long id) {
+    Hosted hosted = region(id);
+    boolean behind = hosted == null || hosted.group().leads() && !hosted.executor().serving();
+    return behind ? null : hosted.region();
+  }
+
+  /** Those that have a part of the range. */
+  public List<Hosted> overlapping(KeyRange range) {
+    return index.overlapping(range);
+  }
+
+  public int count() { return index.count(); }
+
+  /** In the order of their keys. */
+  public Collection<Hosted> all() {
+    return index.all();
+  }
+
+  /** The index up to which a region's writes survive a crash in the engine. Blocks. */
+  public static long flushedIndex(Engine engine, long region) {
+    return AppliedState.read(engine, region, ReadTier.FLUSHED).index;
+  }
+
+  /** What a region's replica has applied, as the engine holds it now. Blocks. */
+  public static long appliedIndex(Engine engine, long region) {
+    return AppliedState.read(engine, region, ReadTier.DISK).index;
+  }
+
+  public static long appliedTerm(Engine engine, long region) {
+    return AppliedState.read(engine, region, ReadTier.DISK).term;
+  }
+}

@@ -1,0 +1,69 @@
+package io.vertikv.txn.region.wait;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.region.RegionOperation;
+import java.util.List;
+
+/**
+ * An operation's place among those that wait for somebody to write what they want. The operation makes one and hands it to
+ * {@link io.vertikv.txn.Tx#await} whenever a run of it finds nothing.
+ *
+ * <p>It ends in one of two ways: a run finds something, or the operation completes with the nothing that its last run has found, because
+ * {@link #withdraw} was called or because its keys are not to be waited for here any more. So whoever gets nothing and has not withdrawn it looks again.
+ */
+public final class Waiter {
+  final int kind;
+  private final long waitedNanos;
+  /** What follows belongs to the region's loop. Null until it has come. */
+  private Owner home;
+  /** As of its last run. */
+  public List<Bytes> keys = List.of();
+  public RegionOperation operation;
+  long sinceNanos;
+  long number;
+  /** It stands in the lines of its keys. */
+  boolean stands;
+  boolean withdrawn;
+  /** It waits for so many copies of all up to an index, and for no key; 0: it does not. */
+  public int copies;
+  public long index;
+
+  /** Where it stands. */
+  interface Owner {
+    /** It was withdrawn. */
+    void sendBack(Waiter waiter);
+  }
+
+  /**
+   * @param kind what it wants to find in them, 0 to 31: who finds nothing in a key speaks for all of the same kind
+   * @param waitedNanos so long it has waited elsewhere: those who have waited longest are served first
+   */
+  public Waiter(int kind, long waitedNanos) {
+    this.kind = kind;
+    this.waitedNanos = waitedNanos;
+  }
+
+  /** How long it had waited when it was made. */
+  public long waitedNanos() {
+    return waitedNanos;
+  }
+
+  /** It waits no longer: its operation completes, with nothing unless it was served before. On the region's loop. */
+  public void withdraw() {
+    withdrawn = true;
+    if (stands) home.sendBack(this);
+  }
+
+  /** It has waited here. */
+  public boolean hasCome() { return home != null; }
+
+  void comes(Owner to, RegionOperation by, long nowNanos, long arrival) {
+    if (home == null) {
+      sinceNanos = nowNanos - waitedNanos;
+      number = arrival;
+    }
+    home = to;
+    operation = by;
+    stands = true;
+  }
+}

@@ -1,0 +1,148 @@
+package io.vertikv.txn.region.wait;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.region.OutcomeNotifier;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.execute.RegionTx;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Operations that wait at a region's leader until somebody writes one of their keys: a line for each key, in the order of arrival. They are no
+ * operations under way: the region does nothing for them, and may sleep, split or be handed over meanwhile.
+ *
+ * <p>When an operation has written, {@link #written} notes which of the awaited keys exist, in the order in which they were written. Then
+ * {@link #next} names who is to run before anybody else does: for one key after the other, the first in its line, as long as the key exists and whoever
+ * was served before has left something. That is Redis' order (blocked.c, handleClientsBlockedOnKeys). Belongs to the region's loop.
+ */
+public final class Waiters implements Waiter.Owner {
+  /** One more is refused. */
+  static final int COUNT_MAX = 1 << 17;
+
+  private static final Comparator<Waiter> ARRIVAL = (a, b) -> {
+    long later = a.sinceNanos - b.sinceNanos;
+    return later != 0 ? Long.signum(later) : Long.compare(a.number, b.number);
+  };
+
+  private static final class Line {
+    final Bytes key;
+    final TreeSet<Waiter> waiting = new TreeSet<>(ARRIVAL);
+    /** It is among those that were written. */
+    boolean written;
+    /** Kinds that have found nothing since the key was written last, as bits. */
+    int disappointed;
+
+    Line(Bytes key) { this.key = key; }
+
+    Waiter first() {
+      for (Waiter each : waiting) if ((disappointed & 1 << each.kind) == 0) return each;
+      return null;
+    }
+  }
+
+  private final OutcomeNotifier outcomes;
+  private final Map<Bytes, Line> lines = new HashMap<>();
+  private final ArrayDeque<Line> written = new ArrayDeque<>();
+  /** Whom the operation that runs now was taken from. */
+  private Line served;
+  private int count;
+  private long arrivals;
+
+  public Waiters(OutcomeNotifier outcomes) { this.outcomes = outcomes; }
+
+  /** Nobody waits: nothing else need be asked. */
+  public boolean isEmpty() { return count == 0; }
+
+  int count() { return count; }
+
+  /** Somebody may be served. */
+  public boolean hasWork() {
+    return !written.isEmpty();
+  }
+
+  /** The operation's run has found nothing. False: it does not wait, and is to be told so. */
+  public boolean add(Waiter waiter, RegionOperation operation, long nowNanos) {
+    if (waiter.withdrawn) return false;
+    if (count >= COUNT_MAX) {
+      outcomes.failed(operation, new RegionFailure.Busy("too many clients wait for keys of one region"));
+      return true;
+    }
+    if (served != null) served.disappointed |= 1 << waiter.kind;
+    waiter.comes(this, operation, nowNanos, ++arrivals);
+    count++;
+    for (Bytes key : waiter.keys) lines.computeIfAbsent(key, Line::new).waiting.add(waiter);
+    return true;
+  }
+
+  /** An operation has left these writes, and nothing has run since. */
+  public void written(RegionTx tx) {
+    tx.eachWritten(row -> {
+      Line line = row.value == null ? null : lines.get(Bytes.of(row.key));
+      if (line == null) return;
+      line.disappointed = 0;
+      if (line.written) return;
+      line.written = true;
+      written.add(line);
+    });
+  }
+
+  /** Who is to run now, taken out of all lines; null: nobody. */
+  public RegionOperation next(RegionTx tx) {
+    served = null;
+    for (Line line = written.peek(); line != null; line = written.peek()) {
+      Waiter first = tx.exists(line.key.array()) ? line.first() : null;
+      if (first != null) {
+        served = line;
+        leave(first);
+        return first.operation;
+      }
+      written.remove();
+      line.written = false;
+    }
+    return null;
+  }
+
+  /** What runs now was not taken from here. */
+  public void passes() {
+    served = null;
+  }
+
+  private void leave(Waiter waiter) {
+    waiter.stands = false;
+    count--;
+    for (Bytes key : waiter.keys) {
+      Line line = lines.get(key);
+      // The same key may be named twice.
+      if (line == null) continue;
+      line.waiting.remove(waiter);
+      if (line.waiting.isEmpty()) lines.remove(key);
+    }
+    if (isEmpty()) written.clear();
+  }
+
+  /** It completes with the nothing that it has found. */
+  @Override
+  public void sendBack(Waiter waiter) {
+    leave(waiter);
+    outcomes.completed(waiter.operation);
+  }
+
+  /** The same for all of whom this is true, in the order of their arrival. */
+  public void sendBack(Predicate<Waiter> these) {
+    if (isEmpty()) return;
+    Set<Waiter> all = new HashSet<>();
+    for (Line line : lines.values()) for (Waiter each : line.waiting) if (these.test(each)) all.add(each);
+    List<Waiter> sorted = new ArrayList<>(all);
+    sorted.sort(ARRIVAL);
+    sorted.forEach(this::sendBack);
+  }
+}

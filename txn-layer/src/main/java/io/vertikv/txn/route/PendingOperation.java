@@ -1,0 +1,213 @@
+package io.vertikv.txn.route;
+
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.CommitTimes;
+import io.vertikv.txn.region.Lane;
+import io.vertikv.txn.region.Origin;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.once.RequestId;
+import io.vertikv.txn.route.remote.PortableOperation;
+import java.util.function.Consumer;
+
+/**
+ * An operation between its submission and its outcome: in the gateway's line, and perhaps on its way. At the region of this
+ * process it stands for the operation. Its fields belong to the gateway's loop; while it is at the region, to the region's.
+ */
+public final class PendingOperation implements RegionOperation {
+  private final RegionOperation operation;
+  private final PortableOperation portable;
+  private final InFlightOperations intake;
+  /** Rises with each that the front-end loop takes. */
+  final long submission;
+  /** By then it must have set out for a leader. */
+  long deadlineNanos;
+  /** Whose line it stands in, or stood in last: it comes back there. */
+  private LocalSender sender;
+  /** Its name, wherever it goes; sequence 0: it has none. */
+  private long stream;
+  private long sequence;
+  private RequestId request;
+  private byte[] form;
+
+  /** Rises along the line; 0: it is in none. */
+  long number;
+  PendingOperation before;
+  PendingOperation after;
+  boolean flying;
+  /** Its last journey to another store, if that counts; else null. */
+  RemoteSender.RemoteCall flight;
+  /** The attempt that it set out with. */
+  public long attempt;
+  /** The number of the settings by which it was placed. */
+  long settings;
+  /** A region has said that it needs keys elsewhere. */
+  boolean spreads;
+  /** It was sent, and what became of it was not learned. */
+  public boolean uncertain;
+  /** A read, and a write behind it on its keys may have been done: it is not sent again. */
+  boolean overtaken;
+  /** How often the leader itself did not know. */
+  int unknowns;
+  /** Sent to this store's replica, whoever leads. */
+  boolean here;
+  /** The replica here had nothing to answer it from. */
+  boolean leaderOnly;
+  /** How it came back from the region of this process; null: completed. */
+  RegionFailure failure;
+
+  public PendingOperation(RegionOperation operation, InFlightOperations intake, long submission, long deadlineNanos) {
+    this.submission = submission;
+    this.operation = operation;
+    this.portable = operation instanceof PortableOperation p ? p : null;
+    this.intake = intake;
+    this.deadlineNanos = deadlineNanos;
+  }
+
+  RegionOperation operation() { return operation; }
+
+  boolean travels() { return portable != null; }
+
+  boolean reads() { return operation.mode() == Mode.READ; }
+
+  long staleNanosMax() { return portable == null ? 0 : portable.staleNanosMax(); }
+
+  public long laneNumber() { return portable.laneNumber(); }
+
+  boolean anyReplica() { return portable != null && reads() && !leaderOnly && portable.anyReplica(); }
+
+  /** Unless it has a name, it is done at most once, and sent again only when it certainly was not done. */
+  boolean isNamed() {
+    return sequence != 0;
+  }
+
+  /** For ever, once it may have been done: the region's children know their parent's requests by their names. */
+  public void name(long stream, long sequence) {
+    this.stream = stream;
+    this.sequence = sequence;
+    request = null;
+  }
+
+  /** It stands in a line from here on. */
+  void enters(LocalSender sender) {
+    this.sender = sender;
+    here = false;
+  }
+
+  /** It goes to this store's replica, whoever leads. */
+  void reads(LocalSender sender) {
+    this.sender = sender;
+    here = true;
+  }
+
+  /** Encodes it once; returns how many bytes that has added. */
+  public int form(ByteWriter scratch) {
+    if (form != null) return 0;
+    scratch.clear();
+    portable.writeTo(scratch);
+    form = scratch.toByteArray();
+    return form.length;
+  }
+
+  public byte[] form() { return form; }
+
+  int formBytes() { return form == null ? 0 : form.length; }
+
+  boolean hasSetOut() { return attempt != 0; }
+
+  /** It sets out for a leader. */
+  public void setsOut(long attempt) {
+    this.attempt = attempt;
+    flying = true;
+    failure = null;
+    if (sequence != 0 && (request == null || request.again() != uncertain)) {
+      request = new RequestId(stream, sequence, uncertain);
+    }
+  }
+
+  // ---- its end
+
+  /** It has its outcome. */
+  void succeed() { tell(null); }
+
+  /** @param failure null: it has its outcome */
+  private void tell(RegionFailure failure) {
+    RuntimeException broken = null;
+    intake.over(this);
+    try {
+      if (failure == null) operation.completed();
+      else operation.failed(failure);
+    } catch (RuntimeException defect) {
+      broken = defect;
+    }
+    intake.told(this, broken);
+  }
+
+  /** There is none. What may have been done by an earlier sending was not refused by a later one. */
+  void fail(RegionFailure why) {
+    boolean unknown = why instanceof RegionFailure.Unknown;
+    if (reads()) tell(unknown ? new RegionFailure.Unavailable("no leader has answered") : why);
+    else
+      if (uncertain && !unknown)
+        tell(new RegionFailure.Unknown("the answer of a leader was lost, and asking again did not help: " + why));
+      else
+        tell(why);
+  }
+
+  // ---- as an operation
+
+  @Override
+  public Mode mode() { return operation.mode(); }
+
+  @Override
+  public void keys(Consumer<byte[]> each) { operation.keys(each); }
+
+  @Override
+  public void routingKeys(Consumer<byte[]> each) { operation.routingKeys(each); }
+
+  @Override
+  public boolean mayNeedOtherKeys() { return operation.mayNeedOtherKeys(); }
+
+  @Override
+  public boolean isOfClient() { return operation.isOfClient(); }
+
+  @Override
+  public boolean wouldOvertake() { return !here && sender.wouldOvertake(this); }
+
+  @Override
+  public void run(Tx tx) { operation.run(tx); }
+
+  @Override
+  public void released(CommitTimes times) { operation.released(times); }
+
+  @Override
+  public RequestId request() { return request; }
+
+  @Override
+  public byte[] outcome() { return operation.outcome(); }
+
+  @Override
+  public void recall(byte[] outcome) { operation.recall(outcome); }
+
+  @Override
+  public boolean wantsProof() { return operation.wantsProof(); }
+
+  @Override
+  public long asOf() { return operation.asOf(); }
+
+  @Override
+  public Lane lane() { return operation.lane(); }
+
+  @Override
+  public Origin origin() { return operation.origin(); }
+
+  @Override
+  public void completed() { sender.comeBack(this, null); }
+
+  @Override
+  public void failed(RegionFailure why) { sender.comeBack(this, why); }
+
+  @Override
+  public String toString() { return operation.toString(); }
+}

@@ -1,0 +1,116 @@
+package io.vertikv.txn.route;
+
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.WaitingOperation;
+import io.vertikv.txn.region.wait.Waiter;
+import io.vertikv.txn.route.remote.PortableOperation;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Asks the region of a key which stores have all that was committed there ({@link Tx#copies}), and waits there until they are as many as are wanted.
+ *
+ * <pre>
+ * mark u8 = 0xA8, which no other operation begins with | version u8 = 1 | key sized | wanted varint
+ * outcome: version u8 = 1 | end of the region's range sized, empty: none | store varint*
+ * </pre>
+ */
+public final class ReplicationOperation implements WaitingOperation, PortableOperation {
+  private static final int MARK = 0xA8;
+  private static final int VERSION = 1;
+
+  private final byte[] key;
+  private final int wanted;
+  private final Consumer<RegionFailure> end;
+  private final Waiter waiter = new Waiter(0, 0);
+  private Set<Long> stores = Set.of();
+  private byte[] rangeEnd = KeyRange.ALL.end();
+
+  /**
+   * @param wanted 0: it does not wait
+   * @param end    told once; null: it has its outcome
+   */
+  ReplicationOperation(byte[] key, int wanted, Consumer<RegionFailure> end) {
+    this.key = key;
+    this.wanted = wanted;
+    this.end = end;
+  }
+
+  public static boolean isNext(ByteReader in) { return in.remaining() > 0 && in.peek() == MARK; }
+
+  /** One that came from another store and is completed there. */
+  public static ReplicationOperation read(ByteReader in) {
+    in.u8();
+    version(in);
+    byte[] key = in.sized();
+    long wanted = in.varint();
+    if (wanted < 0 || wanted > Integer.MAX_VALUE) throw new MalformedBytes("so many copies are wanted: " + wanted);
+    in.expectEnd();
+    return new ReplicationOperation(key, (int) wanted, failure -> {
+      throw new IllegalStateException("a question that came from another node has no end here");
+    });
+  }
+
+  private static void version(ByteReader in) {
+    int version = in.u8();
+    if (version != VERSION) throw new MalformedBytes("a question for copies of version " + version);
+  }
+
+  /** They have all that the region had committed when it was asked. */
+  Set<Long> stores() { return stores; }
+
+  /** The answer is about all keys from the one that was named to here; empty: to the end of the key space. */
+  byte[] rangeEnd() {
+    return rangeEnd;
+  }
+
+  @Override
+  public Waiter waiter() { return waiter; }
+
+  @Override
+  public Mode mode() { return Mode.READ; }
+
+  @Override
+  public void keys(Consumer<byte[]> each) { each.accept(key); }
+
+  /** One that does not wait may run at one leader after the other, and each has a log of its own. */
+  @Override
+  public void run(Tx tx) {
+    stores = tx.copies(wanted == 0 ? new Waiter(0, 0) : waiter, key, wanted);
+    rangeEnd = tx.range().end();
+  }
+
+  @Override
+  public void writeTo(ByteWriter out) { out.u8(MARK).u8(VERSION).sized(key).varint(wanted); }
+
+  @Override
+  public byte[] outcome() {
+    ByteWriter out = new ByteWriter().u8(VERSION).sized(rangeEnd);
+    stores.forEach(out::varint);
+    return out.toByteArray();
+  }
+
+  @Override
+  public void recall(byte[] outcome) {
+    ByteReader in = new ByteReader(outcome);
+    version(in);
+    rangeEnd = in.sized();
+    stores = new HashSet<>();
+    while (in.remaining() > 0) stores.add(in.varint());
+  }
+
+  @Override
+  public void completed() { end.accept(null); }
+
+  @Override
+  public void failed(RegionFailure failure) { end.accept(failure); }
+
+  @Override
+  public String toString() { return "a question for copies"; }
+}

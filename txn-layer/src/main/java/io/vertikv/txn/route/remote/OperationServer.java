@@ -1,0 +1,262 @@
+package io.vertikv.txn.route.remote;
+
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.Transport;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.Lane;
+import io.vertikv.txn.region.Origin;
+import io.vertikv.txn.region.RegionConfig;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.once.RequestId;
+import io.vertikv.txn.route.ActionOperation;
+import io.vertikv.txn.route.ReplicationOperation;
+import io.vertikv.txn.route.RouteConfig;
+import io.vertikv.txn.route.RoutedGateway;
+import io.vertikv.txn.split.KeyUnits;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the operations of other stores' front ends at this store's replica of a region, when it leads; on the region's loop. The
+ * other half of {@link RoutedGateway}. Each is answered when it has its outcome; the answers of a turn leave together.
+ */
+public final class OperationServer implements RequestDispatcher.RequestHandler {
+  private static final Logger LOG = LoggerFactory.getLogger(OperationServer.class);
+
+  private final RoutedGateway.Replica replica;
+  private final OperationReader reader;
+  private final KeyUnits units;
+  private final Runnable flush;
+  private final RouteConfig.Limits limits;
+  private final WaitServer waits;
+  private final SequencedMap<Long, StreamOrder> streams = new LinkedHashMap<>(16, 0.75f, true);
+  private int underWay;
+  private long underWayBytes;
+  private boolean flushes;
+
+  /** @param transport of the region's loop, through which the requests came */
+  public OperationServer(RoutedGateway.Replica replica, OperationReader reader, KeyUnits units, Transport transport,
+      RouteConfig.Limits limits) {
+    this(replica, reader, units, limits, transport::flush);
+  }
+
+  /** @param flush at the end of a turn of the region's loop in which something was answered */
+  OperationServer(RoutedGateway.Replica replica, OperationReader reader, KeyUnits units, RouteConfig.Limits limits,
+      Runnable flush) {
+    this.replica = replica;
+    this.reader = reader;
+    this.units = units;
+    this.limits = limits;
+    this.flush = flush;
+    this.waits = new WaitServer(replica, reader);
+  }
+
+  boolean serves(RoutedGateway.Replica asked) { return replica == asked; }
+
+  /** Operations without an outcome. */
+  public int underWay() {
+    return underWay;
+  }
+
+  /** Whoever waits here for clients of that store may wait for nobody. */
+  @Override
+  public void disconnected(long store) {
+    waits.sendBack(store);
+  }
+
+  @Override
+  public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
+    try {
+      if (WaitRequest.isOne(payload)) waits.asked(fromStore, WaitRequest.decode(payload), told -> tell(answer, told));
+      else asked(fromStore, OperationRequest.decode(payload), payload.length, answer);
+    } catch (MalformedBytes malformed) {
+      LOG.warn("store {} has sent {} bytes that are no operation: {}", fromStore, payload.length,
+          malformed.getMessage());
+      tell(answer,
+          OperationResponse.failed(new RegionFailure.Defect("the leader cannot read it: " + malformed.getMessage())));
+    }
+  }
+
+  private void asked(long fromStore, OperationRequest ask, int bytes, Consumer<byte[]> answer) {
+    StreamOrder order = order(ask.stream());
+    if (ask.region() != replica.region() || !order.admits(ask.attempt(), ask.position(), ask.lane())) {
+      tell(answer, OperationResponse.failed(elsewhere()));
+      return;
+    }
+    RegionFailure refused = refused(bytes, ActionOperation.isNext(ask.operation()));
+    if (refused != null) {
+      refuse(ask, refused, answer);
+      return;
+    }
+    RegionOperation own = ownOperation(ask.operation());
+    RegionOperation operation = own != null ? own : reader.read(ask.operation());
+    // One that was sent before may have been done: that is for the region to say.
+    boolean again = ask.request() != null && ask.request().again();
+    RegionFailure unwanted = again || own != null ? null : reader.refusal(operation);
+    if (unwanted != null) {
+      refuse(ask, unwanted, answer);
+      return;
+    }
+    underWay++;
+    underWayBytes += bytes;
+    replica.door().submit(new ServedOperation(operation, fromStore, ask, order, bytes, answer));
+    replica.door().flush();
+  }
+
+  /** Null: it is one of a client's. */
+  private RegionOperation ownOperation(ByteReader in) {
+    if (ActionOperation.isNext(in)) return ActionOperation.read(in, units);
+    return ReplicationOperation.isNext(in) ? ReplicationOperation.read(in) : null;
+  }
+
+  private void refuse(OperationRequest ask, RegionFailure why, Consumer<byte[]> answer) {
+    ForgottenRequests forgotten = order(ask.stream()).forgotten(ask.lane());
+    if (forgotten != null) forgotten.add(ask.request());
+    tell(answer, OperationResponse.failed(why));
+  }
+
+  /** @param step of a transaction: whoever asks for it was let in somewhere, and only its bytes count */
+  private RegionFailure refused(int bytes, boolean step) {
+    if (bytes > limits.operationBytesMax()) return new RegionFailure.TooLarge(bytes, limits.operationBytesMax());
+    boolean room = step || underWay < limits.servedOperationsMax();
+    if (room && underWayBytes + bytes <= limits.servedBytesMax()) return null;
+    return new RegionFailure.Busy("the leader of the data has too many operations of other stores");
+  }
+
+  private RegionFailure elsewhere() {
+    long leader = replica.leader().leaderStore();
+    return new RegionFailure.NotLeader(leader == replica.store() ? 0 : leader);
+  }
+
+  private StreamOrder order(long stream) {
+    StreamOrder order = streams.computeIfAbsent(stream, unknown -> new StreamOrder());
+    if (streams.size() > limits.streamsMax()) streams.pollFirstEntry();
+    return order;
+  }
+
+  private void tell(Consumer<byte[]> answer, byte[] told) {
+    answer.accept(told);
+    if (flushes) return;
+    flushes = true;
+    replica.loop().execute(() -> {
+      flushes = false;
+      flush.run();
+    });
+  }
+
+  private final class ServedOperation implements RegionOperation {
+    private final RegionOperation operation;
+    private final Origin origin;
+    private final RequestId request;
+    private final long attempt;
+    private final StreamOrder order;
+    private final Lane lane;
+    /** Null with the lane. */
+    private final ForgottenRequests forgotten;
+    private final int bytes;
+    private final Consumer<byte[]> answer;
+    private byte[] outcome;
+
+    ServedOperation(RegionOperation operation, long fromStore, OperationRequest ask, StreamOrder order, int bytes,
+        Consumer<byte[]> answer) {
+      this.operation = operation;
+      this.origin = new Origin(fromStore, ask.lane(), null);
+      this.request = ask.request();
+      this.attempt = ask.attempt();
+      this.order = order;
+      this.lane = order.lane(ask.lane());
+      this.forgotten = order.forgotten(ask.lane());
+      this.bytes = bytes;
+      this.answer = answer;
+    }
+
+    @Override
+    public Mode mode() { return operation.mode(); }
+
+    @Override
+    public void keys(Consumer<byte[]> each) { operation.keys(each); }
+
+    @Override
+    public void routingKeys(Consumer<byte[]> each) { operation.routingKeys(each); }
+
+    @Override
+    public boolean mayNeedOtherKeys() { return operation.mayNeedOtherKeys(); }
+
+    @Override
+    public boolean isOfClient() { return operation.isOfClient(); }
+
+    @Override
+    public boolean wouldOvertake() { return order.sentBack().has(lane, attempt); }
+
+    @Override
+    public void run(Tx tx) {
+      outcome = null;
+      operation.run(tx);
+    }
+
+    @Override
+    public RequestId request() { return request; }
+
+    @Override
+    public long asOf() { return operation.asOf(); }
+
+    @Override
+    public Lane lane() { return lane; }
+
+    @Override
+    public Origin origin() { return origin; }
+
+    /** Encoded once, for the log and for the answer. */
+    @Override
+    public byte[] outcome() {
+      if (outcome == null) outcome = operation.outcome();
+      return outcome;
+    }
+
+    @Override
+    public void forgottenBefore(Consumer<RequestId> each) {
+      if (forgotten == null) return;
+      forgotten.tell(each);
+      if (outcome().length > RegionConfig.OUTCOME_BYTES_MAX) forgotten.add(request);
+    }
+
+    @Override
+    public void recall(byte[] before) { outcome = before; }
+
+    @Override
+    public void completed() {
+      byte[] told = outcome();
+      if (told.length <= limits.outcomeBytesMax()) end(OperationResponse.done(told));
+      else end(OperationResponse.failed(tooLong(told.length)));
+    }
+
+    private RegionFailure tooLong(int length) {
+      if (mode() == Mode.READ) return new RegionFailure.Busy("the reply of " + length + " bytes is too long to travel");
+      return new RegionFailure.Unknown("it was done, but its reply of " + length + " bytes is too long to travel");
+    }
+
+    @Override
+    public void failed(RegionFailure failure) {
+      boolean moves = failure instanceof RegionFailure.EpochNotMatch || failure instanceof RegionFailure.SeveralRegions;
+      if (RoutedGateway.bounces(failure)) order.refuse(attempt);
+      else if (!moves && forgotten != null) forgotten.add(request);
+      order.sentBack().refused(this, attempt, failure);
+      end(OperationResponse.failed(failure));
+    }
+
+    private void end(byte[] told) {
+      underWay--;
+      underWayBytes -= bytes;
+      tell(answer, told);
+    }
+
+    @Override
+    public String toString() { return operation.toString(); }
+  }
+}

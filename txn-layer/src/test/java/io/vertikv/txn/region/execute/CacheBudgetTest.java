@@ -1,0 +1,56 @@
+package io.vertikv.txn.region.execute;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.txn.region.TestOperation;
+import org.junit.jupiter.api.Test;
+
+class CacheBudgetTest {
+  private static final long BYTES_MAX = 100_000;
+
+  private final CacheBudget budget = new CacheBudget(BYTES_MAX);
+  private final KeyTable idle = new KeyTable(budget, 3);
+  private final KeyTable busy = new KeyTable(budget, 5);
+
+  private static void fill(KeyTable table, int rows) {
+    for (int i = 0; i < rows; i++) {
+      byte[] key = TestOperation.bytes("key " + i);
+      table.insert(key, table.hash(key));
+    }
+  }
+
+  @Test
+  void aRowThatWasJustMadeStaysHoweverTightMemoryIs() {
+    KeyTable tight = new KeyTable(new CacheBudget(0), 7);
+    for (int i = 0; i < 100; i++) {
+      byte[] key = TestOperation.bytes("key " + i);
+      KeyState row = tight.insert(key, tight.hash(key));
+      assertSame(row, tight.find(key, tight.hash(key)));
+    }
+  }
+
+  @Test
+  void regionsTogetherStayWithinTheBudgetAndOneThatSleepsGivesBackWhatItHolds() {
+    fill(idle, 10_000);
+    assertTrue(budget.usedBytes() <= BYTES_MAX + 1_000, budget.usedBytes() + " bytes");
+    assertTrue(budget.isTight());
+    assertEquals(idle.sizeBytes(), budget.usedBytes());
+    fill(busy, 10_000);
+    assertTrue(budget.usedBytes() <= BYTES_MAX + 1_000, budget.usedBytes() + " bytes");
+    assertEquals(idle.sizeBytes() + busy.sizeBytes(), budget.usedBytes());
+    idle.trim();
+    idle.trim();
+    assertEquals(0, idle.count());
+    assertEquals(busy.sizeBytes(), budget.usedBytes());
+    fill(busy, 10_000);
+    assertTrue(busy.sizeBytes() > BYTES_MAX / 2, "what the other one had");
+    busy.clear();
+    assertEquals(0, budget.usedBytes());
+    assertFalse(budget.isTight());
+    assertNull(busy.find(TestOperation.bytes("key 1"), busy.hash(TestOperation.bytes("key 1"))));
+  }
+}

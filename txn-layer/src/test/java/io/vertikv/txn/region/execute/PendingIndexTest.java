@@ -1,0 +1,47 @@
+package io.vertikv.txn.region.execute;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertikv.store.bytes.KeyRange;
+import java.lang.ref.WeakReference;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+class PendingIndexTest {
+  private final PendingIndex index = new PendingIndex();
+
+  private KeyState written(int first, int length) {
+    byte[] key = new byte[length];
+    key[0] = (byte) first;
+    KeyState state = new KeyState(key, 0);
+    state.batch = new Batch(1);
+    index.add(state);
+    return state;
+  }
+
+  @Test
+  void pendingRowsAreFoundInOrder() {
+    KeyState second = written(2, 1);
+    KeyState first = written(1, 1);
+    KeyState applied = written(3, 1);
+    applied.batch = null;
+    assertEquals(List.of(first, second), index.in(KeyRange.ALL));
+    assertEquals(List.of(second), index.in(new KeyRange(new byte[]{2}, new byte[0])));
+  }
+
+  /** Members of sets are parts of keys: a hundred long ones may be all the memory there is. */
+  @Test
+  @Timeout(60)
+  void fewRowsWithLongKeysAreForgottenOnceTheyAreApplied() {
+    WeakReference<KeyState> first = new WeakReference<>(applied(1));
+    for (int i = 2; i < 10; i++) applied(i);
+    while (first.get() != null) System.gc();
+  }
+
+  private KeyState applied(int first) {
+    KeyState state = written(first, 1 << 20);
+    state.batch = null;
+    return state;
+  }
+}

@@ -1,0 +1,54 @@
+package io.vertikv.txn.region.replica;
+
+import static io.vertikv.txn.region.TestOperation.put;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.Family;
+import io.vertikv.txn.region.Rows;
+import io.vertikv.txn.region.TestReplica;
+import io.vertikv.txn.region.TestReplicas;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a restart has made the replicas forget does not stay on their disks. */
+class GarbagePassesTest {
+  private static final long MINUTE_MILLIS = TimeUnit.MINUTES.toMillis(1);
+  private static final int RETENTION_MINUTES = 20;
+
+  private static List<Integer> replaced(TestReplicas replicas) {
+    return replicas.all().stream().map(each -> Rows.count(each.engine, Family.HISTORY, KeyRange.ALL)).toList();
+  }
+
+  private static void pass(TestReplicas replicas, List<GarbagePasses> passes, int minutes) {
+    for (int i = 0; i < minutes; i++) {
+      for (TestReplica each : replicas.all()) passes.get((int) each.store - 1).look(each.host.all());
+      replicas.loop.elapse(MINUTE_MILLIS);
+    }
+  }
+
+  @Test
+  void everyReplicaFindsItOnceItMayGo(@TempDir Path folder) throws IOException {
+    TestReplicas replicas = new TestReplicas(folder, RETENTION_MINUTES * MINUTE_MILLIS);
+    replicas.leader().run(put("a", "1"), put("b", "1"));
+    replicas.leader().run(put("a", "2"), put("b", "2"));
+    replicas.loop.elapse(1000);
+    for (TestReplica each : replicas.all()) {
+      each.compact();
+      each.crash();
+    }
+    for (TestReplica each : replicas.all()) each.start();
+    replicas.leader();
+    List<GarbagePasses> passes = replicas.all().stream().map(each -> new GarbagePasses(replicas.loop, each.host))
+        .toList();
+
+    pass(replicas, passes, RETENTION_MINUTES);
+    assertEquals(List.of(2, 2, 2), replaced(replicas));
+    pass(replicas, passes, 2);
+    assertEquals(List.of(0, 0, 0), replaced(replicas));
+  }
+}

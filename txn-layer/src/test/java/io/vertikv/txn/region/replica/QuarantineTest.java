@@ -1,0 +1,215 @@
+package io.vertikv.txn.region.replica;
+
+import static io.vertikv.txn.region.TestOperation.bytes;
+import static io.vertikv.txn.region.TestOperation.get;
+import static io.vertikv.txn.region.TestOperation.put;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.engine.Family;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionKeys;
+import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.execute.RegionExecutor;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One region's replica breaks, and its store goes on with the others. */
+class QuarantineTest {
+  private static final long LEFT = PeerStores.REGION;
+  private static final long RIGHT = 10;
+  private static final Map<Long, Long> RIGHTS_PEERS = Map.of(1L, 11L, 2L, 12L, 3L, 13L);
+  private static final long NEW_STORE = 4;
+
+  @TempDir
+  Path folder;
+  private PeerStores stores;
+  private PeerStore second;
+
+  @BeforeEach
+  void found() throws IOException {
+    stores = new PeerStores(folder);
+    second = stores.store(2);
+    stores.lead(LEFT, 1);
+    stores.run(LEFT, put("a", "left"));
+    stores.run(LEFT, put("z", "right"));
+    stores.split(LEFT, RIGHT, "m", RIGHTS_PEERS);
+    stores.loop.until(() -> second.replica(RIGHT) != null);
+  }
+
+  private void write(PeerStore store, String key, byte[] record) {
+    EngineBatch batch = new EngineBatch();
+    batch.put(Family.WRITE, bytes(key), record);
+    store.engine.write(batch);
+  }
+
+  /** Its disk has flipped bits, and it reads them. */
+  private void meetDamage() {
+    write(second, "z", new byte[]{99});
+    stores.lead(RIGHT, 12);
+    TestOperation read = get("z");
+    second.replica(RIGHT).executor().submit(read);
+    second.replica(RIGHT).executor().flush();
+    stores.loop.until(read::isDone);
+    assertInstanceOf(RegionFailure.NotLeader.class, read.failure);
+    stores.loop.until(() -> second.quarantine().holds(RIGHT, 12));
+  }
+
+  private void assertOthersServe() {
+    assertEquals("right", stores.run(RIGHT, get("z")).result);
+    stores.run(RIGHT, put("y", "written without it"));
+    stores.lead(LEFT, 2);
+    stores.run(LEFT, put("b", "led by the store that is damaged"));
+    assertEquals("left", stores.run(LEFT, get("a")).result);
+  }
+
+  /** What placement does when it hears of it. */
+  private void replaceOnTheSameStore() {
+    stores.loop.until(() -> stores.leader(RIGHT).group().brokenPeers().equals(Set.of(12L)));
+    stores.remove(RIGHT, 12);
+    stores.loop.until(() -> !second.quarantine().holds(RIGHT));
+    assertEquals(List.of("a", "b"), second.keys(Family.WRITE));
+    stores.add(RIGHT, 60, 2);
+    assertEquals("right", stores.readHere(RIGHT, 2, "z"));
+    assertTrue(stores.leader(RIGHT).group().brokenPeers().isEmpty());
+  }
+
+  @Test
+  void aDamagedRecordCostsOneReplicaWhichIsReplacedFromTheOthers() {
+    meetDamage();
+    assertOthersServe();
+    stores.loop.until(() -> second.replica(RIGHT) == null);
+    replaceOnTheSameStore();
+    assertNull(second.ended);
+  }
+
+  @Test
+  void whatIsOutOfServiceStaysSoOverARestartAndIsReplacedAfterIt() throws IOException {
+    meetDamage();
+    stores.loop.elapse(1_000);
+    second.crash();
+    second.start();
+    assertTrue(second.quarantine().holds(RIGHT, 12));
+    assertNull(second.replica(RIGHT));
+    assertTrue(second.quarantine().all().iterator().next().reason().contains("a commit record of 1 bytes"));
+    assertOthersServe();
+    replaceOnTheSameStore();
+  }
+
+  @Test
+  void aStoreThatDiesWhileItsReplicaIsDestroyedFinishesThat() throws IOException {
+    meetDamage();
+    stores.remove(RIGHT, 12);
+    for (int turns = 0; second.quarantine().holds(RIGHT); turns += 7) {
+      stores.loop.turns(turns);
+      second.crash();
+      second.start();
+    }
+    stores.loop.until(() -> second.tombstones().has(RIGHT, 12));
+    stores.add(RIGHT, 60, 2);
+    assertEquals("right", stores.readHere(RIGHT, 2, "z"));
+  }
+
+  @Test
+  void anotherBuildTriesAgain() throws IOException {
+    meetDamage();
+    stores.loop.elapse(1_000);
+    second.crash();
+    write(second, "z", stores.store(1).engine.get(Family.WRITE, bytes("z"), io.vertikv.store.engine.ReadTier.DISK));
+    second.build = "2";
+    second.start();
+    assertFalse(second.quarantine().holds(RIGHT));
+    stores.lead(RIGHT, 12);
+    assertEquals("right", stores.run(RIGHT, get("z")).result);
+    assertTrue(stores.leader(RIGHT).group().brokenPeers().isEmpty());
+  }
+
+  @Test
+  void aRegionThatBreaksWhileItAppliesLosesNothingOfTheOthersInTheSameBatch() {
+    stores.lead(LEFT, 1);
+    stores.lead(RIGHT, 11);
+    second.failing.applying = RIGHT;
+    TestOperation left = put("c", "kept");
+    TestOperation right = put("x", "not applied there");
+    for (TestOperation each : List.of(right, left)) {
+      RegionExecutor executor = stores.leader(each == left ? LEFT : RIGHT).executor();
+      executor.submit(each);
+      executor.flush();
+    }
+    stores.loop.until(() -> left.isDone() && right.isDone());
+    stores.loop.until(() -> second.quarantine().holds(RIGHT, 12));
+    stores.loop.until(() -> "kept".equals(stores.readHere(LEFT, 2, "c")));
+    assertEquals(List.of("a", "c", "z"), second.keys(Family.WRITE));
+    assertEquals("not applied there", stores.run(RIGHT, get("x")).result);
+    second.failing.applying = 0;
+    stores.loop.until(() -> second.replica(RIGHT) == null);
+    assertNull(second.ended);
+  }
+
+  @Test
+  void anImpossibleStateOfALeaderIsFollowedByAnotherLeader() {
+    stores.lead(RIGHT, 12);
+    second.failing.committing = RIGHT;
+    TestOperation write = put("x", "by whom it may be");
+    second.replica(RIGHT).executor().submit(write);
+    second.replica(RIGHT).executor().flush();
+    stores.loop.until(write::isDone);
+    assertNotNull(write.failure);
+    assertTrue(second.quarantine().holds(RIGHT, 12));
+    assertOthersServe();
+    assertNull(second.ended);
+  }
+
+  @Test
+  void theOnlyCopyOfARegionEndsTheProcess() {
+    stores.remove(RIGHT, 11);
+    stores.remove(RIGHT, 13);
+    stores.loop.until(() -> stores.leader(RIGHT).group().membership().voters().size() == 1);
+    second.failing.committing = RIGHT;
+    stores.leader(RIGHT).group().tick();
+    stores.loop.until(() -> second.ended != null);
+    assertFalse(second.quarantine().holds(RIGHT));
+  }
+
+  @Test
+  void anEngineThatFailsForOtherReasonsEndsTheProcess() {
+    second.replica(RIGHT).guard().broke(new EngineFailure(EngineFailure.Kind.IO, "too many open files", null));
+    stores.loop.until(() -> second.ended != null);
+    assertFalse(second.quarantine().holds(RIGHT));
+  }
+
+  @Test
+  void aStoreThatMeetsDamageWhenItOpensAReplicaStartsWithoutIt() throws IOException {
+    second.engine.flush();
+    second.crash();
+    EngineBatch batch = new EngineBatch();
+    batch.put(Family.META, RegionKeys.appliedState(RIGHT), new byte[]{99});
+    second.engine.write(batch);
+    second.start();
+    assertTrue(second.quarantine().holds(RIGHT, 12));
+    assertOthersServe();
+    replaceOnTheSameStore();
+  }
+
+  @Test
+  void aBrokenReplicaOfAStoreThatWasLeftIsReplacedElsewhere() {
+    meetDamage();
+    stores.add(RIGHT, 50, NEW_STORE);
+    stores.remove(RIGHT, 12);
+    stores.loop.until(() -> !second.quarantine().holds(RIGHT));
+    assertEquals("right", stores.readHere(RIGHT, NEW_STORE, "z"));
+    assertEquals(List.of("a"), second.keys(Family.WRITE));
+  }
+}
