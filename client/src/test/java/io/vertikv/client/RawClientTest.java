@@ -7,17 +7,19 @@ import io.vertikv.client.bus.BusCodec;
 import io.vertikv.client.bus.BusMessage;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.junit5.VertxExtension;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class RawClientTest {
   /** Each of them deeper on the stack would be too many. */
   private static final int PAGES = 30_000;
 
   @Test
-  void aRangeMayHaveAnyNumberOfPages() throws Exception {
-    Vertx vertx = Vertx.vertx();
+  void aRangeMayHaveAnyNumberOfPages(Vertx vertx) throws Exception {
     RawClient raw = VertikvClient.create(vertx).raw();
     AtomicInteger pages = new AtomicInteger();
     vertx.eventBus().<BusMessage>consumer(BusMessage.ADDRESS, message -> {
@@ -26,6 +28,5 @@ class RawClientTest {
     });
     assertEquals(new Checksum(0, PAGES, 2 * PAGES),
         raw.checksum(RawRange.all()).toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS));
-    vertx.close().toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
   }
 }

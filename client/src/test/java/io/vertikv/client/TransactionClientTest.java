@@ -10,16 +10,19 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.Message;
+import io.vertx.junit5.VertxExtension;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What is sent, and what is made of answers that are lost; transactions against a server are tested where the server is. */
+@ExtendWith(VertxExtension.class)
 class TransactionClientTest {
-  private final Vertx vertx = Vertx.vertx();
+  private Vertx vertx;
   private final List<String> sent = Collections.synchronizedList(new ArrayList<>());
 
   /** Answers OK to each message; when it meets this word it does not know what became of it. */
@@ -42,8 +45,8 @@ class TransactionClientTest {
     message.reply(request.last() ? Answer.last(replies) : new Answer("here", 7, replies), BusCodec.delivery());
   }
 
-  @AfterEach
-  void close() throws Exception { await(vertx.close()); }
+  @BeforeEach
+  void open(Vertx own) { vertx = own; }
 
   private static <T> T await(Future<T> future) throws Exception {
     return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);

@@ -1,5 +1,6 @@
 package io.vertikv.client.bus;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -7,11 +8,14 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageCodec;
+import io.vertx.junit5.VertxExtension;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class BusCodecTest {
   private static final Request REQUEST = new Request(0x0102030405060708L, true, Buffer.buffer("*1\r\n"));
   private static final Answer ANSWER = new Answer("at", 9, Buffer.buffer("+OK\r\n"));
@@ -49,11 +53,9 @@ class BusCodecTest {
   }
 
   @Test
-  void aBusMayBeTaughtTwice() throws Exception {
-    Vertx vertx = Vertx.vertx();
+  void aBusMayBeTaughtTwice(Vertx vertx) {
     EventBus bus = vertx.eventBus();
     BusCodec.teach(bus);
-    BusCodec.teach(bus);
-    vertx.close().toCompletionStage().toCompletableFuture().get();
+    assertDoesNotThrow(() -> BusCodec.teach(bus));
   }
 }

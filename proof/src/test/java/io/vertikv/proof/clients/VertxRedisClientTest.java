@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisAPI;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** vertx-redis-client as it comes: HELLO 3 on each pooled connection, replies of the server's own types. */
 @ExtendWith(NodeExtension.class)
+@ExtendWith(VertxExtension.class)
 class VertxRedisClientTest {
   private final String url;
   private Vertx vertx;
@@ -37,8 +39,8 @@ class VertxRedisClientTest {
   VertxRedisClientTest(RunningNode node) { url = "redis://" + node.host() + ":" + node.port(); }
 
   @BeforeEach
-  void connect() {
-    vertx = Vertx.vertx();
+  void connect(Vertx own) {
+    vertx = own;
     client = Redis.createClient(vertx, new RedisOptions().setConnectionString(url).setMaxPoolWaiting(2_000));
     redis = RedisAPI.api(client);
   }
@@ -47,7 +49,6 @@ class VertxRedisClientTest {
   void disconnect() throws Exception {
     await(redis.ping(List.of()));
     client.close();
-    await(vertx.close());
   }
 
   @Test

@@ -13,20 +13,31 @@ import io.vertikv.client.Reply;
 import io.vertikv.client.Subscription;
 import io.vertikv.client.VertikvClient;
 import io.vertikv.client.VertikvException;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.junit5.VertxExtension;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Programs on the event bus listen to channels. */
+@ExtendWith(VertxExtension.class)
 class BusChannelsTest {
   private static final int MESSAGES = 2_000;
 
-  private final BusServer bus = BusServer.start();
-  private final VertikvClient client = bus.client();
+  private BusServer bus;
+  private VertikvClient client;
   private final BlockingQueue<ChannelMessage> heard = new LinkedBlockingQueue<>();
+
+  @BeforeEach
+  void start(Vertx vertx) {
+    bus = BusServer.start(vertx);
+    client = bus.client();
+  }
 
   @AfterEach
   void stop() { bus.close(); }

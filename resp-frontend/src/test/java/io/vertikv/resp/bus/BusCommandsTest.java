@@ -15,14 +15,17 @@ import io.vertikv.resp.server.Wire;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.junit5.VertxExtension;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class BusCommandsTest {
   @Test
-  void aCommandIsAnsweredAsOnASocket() {
-    try (BusServer bus = BusServer.start()) {
+  void aCommandIsAnsweredAsOnASocket(Vertx vertx) {
+    try (BusServer bus = BusServer.start(vertx)) {
       VertikvClient client = bus.client();
       assertEquals("OK", await(client.command("SET", "user:1", "ada")).text());
       assertEquals("ada", await(client.command("GET", "user:1")).text());
@@ -39,8 +42,8 @@ class BusCommandsTest {
   }
 
   @Test
-  void everyRequestHasASessionOfItsOwnWhichEndsWithIt() {
-    try (BusServer bus = BusServer.start()) {
+  void everyRequestHasASessionOfItsOwnWhichEndsWithIt(Vertx vertx) {
+    try (BusServer bus = BusServer.start(vertx)) {
       VertikvClient client = bus.client();
       assertEquals("OK", await(client.command("SELECT", "3")).text());
       await(client.command("SET", "k", "v"));
@@ -55,8 +58,8 @@ class BusCommandsTest {
   }
 
   @Test
-  void anErrorReplyFailsWithItsCode() {
-    try (BusServer bus = BusServer.start()) {
+  void anErrorReplyFailsWithItsCode(Vertx vertx) {
+    try (BusServer bus = BusServer.start(vertx)) {
       VertikvClient client = bus.client();
       await(client.command("SET", "k", "text"));
       VertikvException wrong = failure(client.command("LPUSH", "k", "x"));
@@ -67,8 +70,8 @@ class BusCommandsTest {
   }
 
   @Test
-  void programsPublishAndNobodyCanBeToldWhatHeHasNotAskedFor() {
-    try (BusServer bus = BusServer.start(); Wire listener = bus.server().connect()) {
+  void programsPublishAndNobodyCanBeToldWhatHeHasNotAskedFor(Vertx vertx) {
+    try (BusServer bus = BusServer.start(vertx); Wire listener = bus.server().connect()) {
       listener.ask("SUBSCRIBE", "a");
       assertEquals(1, await(bus.client().command("PUBLISH", "a", "hello")).integer());
       assertTrue(listener.reply().endsWith("\"hello\""));
@@ -78,8 +81,8 @@ class BusCommandsTest {
   }
 
   @Test
-  void aPasswordIsAskedForAsOnASocket() {
-    try (BusServer bus = new BusServer(TestServer.config().withPassword("secret"))) {
+  void aPasswordIsAskedForAsOnASocket(Vertx vertx) {
+    try (BusServer bus = new BusServer(vertx, TestServer.config().withPassword("secret"))) {
       assertEquals("NOAUTH Authentication required.", failure(bus.client().command("GET", "k")).getMessage());
       ClientOptions options = ClientOptions.defaults();
       VertikvException wrong = failure(bus.client(options.withPassword("guess")).command("GET", "k"));
@@ -90,17 +93,15 @@ class BusCommandsTest {
   }
 
   @Test
-  void whereNoServerListensNothingWasDone() {
-    Vertx alone = Vertx.vertx();
+  void whereNoServerListensNothingWasDone(Vertx alone) {
     VertikvException failed = failure(VertikvClient.create(alone).command("SET", "k", "v"));
     assertEquals(FailureCode.NO_SERVER, failed.code());
     assertTrue(failed.code().nothingDone());
-    await(alone.close());
   }
 
   @Test
-  void anAnswerThatDoesNotComeInTimeIsAnUnknownOutcome() {
-    try (BusServer bus = BusServer.start()) {
+  void anAnswerThatDoesNotComeInTimeIsAnUnknownOutcome(Vertx vertx) {
+    try (BusServer bus = BusServer.start(vertx)) {
       bus.server().region().hold(true);
       VertikvException failed = failure(
           bus.client(ClientOptions.defaults().withTimeoutMillis(1)).command("SET", "k", "v"));
@@ -111,8 +112,8 @@ class BusCommandsTest {
   }
 
   @Test
-  void moreClientsThanTheServerTakesAreTurnedAway() {
-    try (BusServer bus = new BusServer(
+  void moreClientsThanTheServerTakesAreTurnedAway(Vertx vertx) {
+    try (BusServer bus = new BusServer(vertx,
         TestServer.config().withLimits(TestServer.config().limits().withConnectionsMax(1)), 1)) {
       bus.server().region().hold(true);
       Future<Reply> first = bus.client().command("SET", "k", "v");

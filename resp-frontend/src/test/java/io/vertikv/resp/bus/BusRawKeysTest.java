@@ -10,21 +10,25 @@ import io.vertikv.client.Checksum;
 import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawClient;
 import io.vertikv.client.RawRange;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.junit5.VertxExtension;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class BusRawKeysTest {
   private static final Buffer KEY = Buffer.buffer("key");
   private static final Buffer ONE = Buffer.buffer("1");
   private static final Buffer TWO = Buffer.buffer("2");
 
   @Test
-  void keysAreSetReadAndRemoved() {
-    try (BusServer bus = BusServer.start()) {
+  void keysAreSetReadAndRemoved(Vertx vertx) {
+    try (BusServer bus = BusServer.start(vertx)) {
       RawClient raw = bus.client().raw();
       await(raw.put(KEY, ONE));
       assertEquals(ONE, await(raw.get(KEY)));
@@ -40,8 +44,8 @@ class BusRawKeysTest {
   }
 
   @Test
-  void aKeyIsSetOnlyIfItIsWhatWasExpected() {
-    try (BusServer bus = BusServer.start()) {
+  void aKeyIsSetOnlyIfItIsWhatWasExpected(Vertx vertx) {
+    try (BusServer bus = BusServer.start(vertx)) {
       RawClient raw = bus.client().raw();
       assertFalse(await(raw.compareAndSet(KEY, ONE, TWO)));
       assertTrue(await(raw.compareAndSet(KEY, null, ONE)));
@@ -52,8 +56,8 @@ class BusRawKeysTest {
   }
 
   @Test
-  void aKeyWithAnEndDies() {
-    try (BusServer bus = BusServer.start()) {
+  void aKeyWithAnEndDies(Vertx vertx) {
+    try (BusServer bus = BusServer.start(vertx)) {
       RawClient raw = bus.client().raw();
       await(raw.put(KEY, ONE, 1000));
       assertEquals(1000, await(raw.ttlMillis(KEY)));
@@ -64,8 +68,8 @@ class BusRawKeysTest {
   }
 
   @Test
-  void rangesOfAnyLengthAreReadBothWaysSummedAndRemoved() {
-    try (BusServer bus = BusServer.start()) {
+  void rangesOfAnyLengthAreReadBothWaysSummedAndRemoved(Vertx vertx) {
+    try (BusServer bus = BusServer.start(vertx)) {
       RawClient raw = bus.client().raw();
       Map<Buffer, Buffer> entries = new LinkedHashMap<>();
       for (int i = 0; i < 2_500; i++) entries.put(Buffer.buffer("n%05d".formatted(i)), ONE);

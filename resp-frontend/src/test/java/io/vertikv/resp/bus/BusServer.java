@@ -7,7 +7,6 @@ import io.vertikv.resp.server.TestServer;
 import io.vertikv.resp.session.RespConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import java.security.SecureRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -18,16 +17,17 @@ final class BusServer implements AutoCloseable {
   private static final int TIMEOUT_SECONDS = 20;
 
   private final TestServer server;
-  private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+  private final Vertx vertx;
 
-  BusServer(RespConfig config) { this(config, 2); }
+  BusServer(Vertx vertx, RespConfig config) { this(vertx, config, 2); }
 
-  BusServer(RespConfig config, int loops) {
+  BusServer(Vertx vertx, RespConfig config, int loops) {
+    this.vertx = vertx;
     server = TestServer.start(config, 0, loops);
     new BusGateway("vertikv.test", server.loops(), new SecureRandom()).listen(vertx.eventBus());
   }
 
-  static BusServer start() { return new BusServer(TestServer.config()); }
+  static BusServer start(Vertx vertx) { return new BusServer(vertx, TestServer.config()); }
 
   TestServer server() { return server; }
 
@@ -55,7 +55,6 @@ final class BusServer implements AutoCloseable {
 
   @Override
   public void close() {
-    await(vertx.close());
     server.close();
   }
 }

@@ -14,21 +14,25 @@ import io.vertikv.client.TransactionMode;
 import io.vertikv.client.VertikvClient;
 import io.vertikv.resp.server.TestServer;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.junit5.VertxExtension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class BusTransactionsTest {
   /** On one loop: a region in memory lets others read between the last prewrite, when a commit is acknowledged, and the commit. */
-  private static BusServer start() {
-    return new BusServer(TestServer.config(), 1);
+  private static BusServer start(Vertx vertx) {
+    return new BusServer(vertx, TestServer.config(), 1);
   }
 
   @Test
-  void nobodySeesATransactionBeforeItsCommit() {
-    try (BusServer bus = start()) {
+  void nobodySeesATransactionBeforeItsCommit(Vertx vertx) {
+    try (BusServer bus = start(vertx)) {
       VertikvClient client = bus.client();
       Transaction open = await(client.transactions().begin(TransactionMode.OPTIMISTIC));
       await(open.put("k", Buffer.buffer("v")));
@@ -41,8 +45,8 @@ class BusTransactionsTest {
   }
 
   @Test
-  void commandsThatAreNotWaitedForKeepTheirOrder() {
-    try (BusServer bus = start()) {
+  void commandsThatAreNotWaitedForKeepTheirOrder(Vertx vertx) {
+    try (BusServer bus = start(vertx)) {
       Transaction open = await(bus.client().transactions().begin(TransactionMode.OPTIMISTIC));
       List<Future<Reply>> counts = new ArrayList<>();
       for (int i = 0; i < 200; i++) counts.add(open.command("INCR", "n"));
@@ -54,8 +58,8 @@ class BusTransactionsTest {
   }
 
   @Test
-  void aRolledBackTransactionLeavesNothing() {
-    try (BusServer bus = start()) {
+  void aRolledBackTransactionLeavesNothing(Vertx vertx) {
+    try (BusServer bus = start(vertx)) {
       Transaction open = await(bus.client().transactions().begin(TransactionMode.OPTIMISTIC));
       await(open.command("SET", "k", "v"));
       await(open.rollback());
@@ -64,8 +68,8 @@ class BusTransactionsTest {
   }
 
   @Test
-  void whoWasSlowerIsToldOfTheConflict() {
-    try (BusServer bus = start()) {
+  void whoWasSlowerIsToldOfTheConflict(Vertx vertx) {
+    try (BusServer bus = start(vertx)) {
       Transaction open = await(bus.client().transactions().begin(TransactionMode.OPTIMISTIC));
       await(open.get("k"));
       await(bus.client().command("SET", "k", "theirs"));
@@ -76,8 +80,8 @@ class BusTransactionsTest {
   }
 
   @Test
-  void workIsDoneAgainAfterAConflictAndOnlyThen() {
-    try (BusServer bus = start()) {
+  void workIsDoneAgainAfterAConflictAndOnlyThen(Vertx vertx) {
+    try (BusServer bus = start(vertx)) {
       VertikvClient client = bus.client();
       TransactionClient transactions = client.transactions();
       AtomicInteger tries = new AtomicInteger();
@@ -98,8 +102,8 @@ class BusTransactionsTest {
   }
 
   @Test
-  void aTransactionWhoseServerIsGoneHasDoneNothing() {
-    try (BusServer bus = start()) {
+  void aTransactionWhoseServerIsGoneHasDoneNothing(Vertx vertx) {
+    try (BusServer bus = start(vertx)) {
       Transaction open = await(bus.client().transactions().begin(TransactionMode.OPTIMISTIC));
       await(open.command("SET", "k", "v"));
       await(bus.client().command("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes"));

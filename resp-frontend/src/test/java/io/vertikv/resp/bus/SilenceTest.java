@@ -15,13 +15,16 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.VertxLoop;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.security.SecureRandom;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A bus tells nobody who has gone. Long times pass when the test says so. */
+@ExtendWith(VertxExtension.class)
 class SilenceTest {
   private static final long LONG_MILLIS = 30_000;
 
@@ -59,8 +62,7 @@ class SilenceTest {
   }
 
   @Test
-  void aTransactionInWhichNobodyTalksIsDropped() {
-    Vertx vertx = Vertx.vertx();
+  void aTransactionInWhichNobodyTalksIsDropped(Vertx vertx) {
     try (TestServer server = TestServer.start()) {
       PatientLoop loop = new PatientLoop(VertxLoop.of(vertx.getOrCreateContext()));
       FrontLoop frontLoop = new FrontLoop(server.frontEnd(), loop, server.region().on(loop));
@@ -85,8 +87,6 @@ class SilenceTest {
       assertEquals(0, server.frontEnd().clients().connected());
       assertEquals(FailureCode.TRY_AGAIN, failure(open.commit()).code());
       assertTrue(await(client.command("GET", "k")).isNil());
-    } finally {
-      await(vertx.close());
     }
   }
 }

@@ -123,17 +123,17 @@ public final class LoopGroups implements Mailbox {
 
   /** Now and then: none of them sleeps while the store that it relies on is not there. */
   public void look(Collection<RaftGroup> some, LongPredicate reached) {
-    for (RaftGroup group : some) guard(group, () -> group.look(reached));
+    for (RaftGroup group : some) guard(group, () -> group.liveness().look(reached));
   }
 
   @Override
   public void connected(long store) {
-    for (RaftGroup group : List.copyOf(groups.values())) guard(group, () -> group.storeFound(store));
+    for (RaftGroup group : List.copyOf(groups.values())) guard(group, () -> group.liveness().storeFound(store));
   }
 
   @Override
   public void disconnected(long store) {
     requests.disconnected(store);
-    for (RaftGroup group : List.copyOf(groups.values())) guard(group, () -> group.storeLost(store));
+    for (RaftGroup group : List.copyOf(groups.values())) guard(group, () -> group.liveness().storeLost(store));
   }
 }

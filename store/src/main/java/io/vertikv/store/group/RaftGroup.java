@@ -32,8 +32,6 @@ import io.vertikv.store.raftlog.writer.AckTarget;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.LongConsumer;
-import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -48,9 +46,7 @@ import java.util.random.RandomGenerator;
  * ({@link HeldEntries}), at most {@link GroupLimits#heldBytesMax} of what is durable. The others are read off the loop
  * ({@link HostedLog}).
  *
- * <p><b>Snapshots.</b> One that the node wants is put in place when the log is settled and nothing is being applied: first
- * the state in the engine, durably, then the log is reset. A crash between the two leaves an engine that is ahead of its
- * log, which {@link LogAdoption} mends at the next start.
+ * <p><b>Snapshots.</b> See {@link PendingRestore}.
  */
 public final class RaftGroup implements AckTarget {
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -87,19 +83,18 @@ public final class RaftGroup implements AckTarget {
   private final ApplyFeed applyFeed;
   private final GroupPeers peers;
   private final RaftNode node;
+  private final PeerLiveness liveness;
+  private final PendingRestore restore;
   private boolean awaitsSnapshot;
   private boolean retired;
   /** What to do once nothing of a retired replica is under way; null: nothing. */
   private Runnable whenStill;
-  /** Wanted by the node and not yet in place; null: none. */
-  private SnapshotMark restoring;
-  private boolean restoreBegun;
+
   /** Where the log begins once everything queued for it is written. */
   private long compacted;
   private volatile boolean mayCompact = true;
   private long activeNanos;
-  /** The store of the last leader, while it is lost; 0: none. */
-  private long leaderLostWith;
+
   private long turns;
   private long loggedNanos;
   private Runnable stirred = () -> {};
@@ -124,6 +119,8 @@ public final class RaftGroup implements AckTarget {
     RestoredState restored = new RestoredState(new HardState(state.term(), state.vote(), state.commit()), membership,
         machine.appliedIndex(), reader);
     node = new RaftNode(host.raft(), identity.peer(), restored, random, host.loop().nanoTime());
+    liveness = new PeerLiveness(this, node, peers);
+    restore = new PendingRestore(this, snapshots, logFeed, applyFeed);
     reader.recoveredMemberships().forEach(peers::learn);
     reader.neverBlock(this::entriesLoaded);
     activeNanos = host.loop().nanoTime() - idleNanosMax();
@@ -261,55 +258,8 @@ public final class RaftGroup implements AckTarget {
     return begun;
   }
 
-  /**
-   * The connection to a store broke, or its heartbeat was missed: do not wait for a timeout to find out more. Where a majority is left
-   * with the leader there is nothing to be done, and who sleeps sleeps on.
-   */
-  public void storeLost(long store) {
-    boolean led = node.leader() != 0 && leaderStore() == store;
-    if (!node.isLeader() && !led) return;
-    stir();
-    peersAt(store, node::reportUnreachable);
-    if (led) {
-      leaderLostWith = store;
-      node.campaign();
-    }
-    pump();
-  }
-
-  private void peersAt(long store, LongConsumer action) {
-    peers.addresses().storeOfPeer().forEach((peer, at) -> {
-      if (at == store) action.accept(peer);
-    });
-  }
-
-  /** There is a connection to the store again. */
-  public void storeFound(long store) {
-    if (store == leaderLostWith) leaderLostWith = 0;
-    if (!node.isLeader()) return;
-    stir();
-    peersAt(store, node::reportReachable);
-    pump();
-  }
-
-  /**
-   * A sleeping group relies on the stores of its leader and peers, and is told when one is lost or found. This look, now and then, finds
-   * what a group missed that fell asleep, or heard the last word of a peer, at that very moment.
-   */
-  public void look(LongPredicate reached) {
-    PeerSet members = node.membership().peers();
-    for (int i = 0; i < members.size(); i++) {
-      long peer = members.at(i);
-      long store = peers.storeOf(peer);
-      if (peer == identity.peer() || store == 0) continue;
-      boolean missed = node.misses(peer);
-      boolean relied = !missed && (node.isLeader() || node.isQuiesced() && peer == node.leader());
-      if (!(missed || relied) || relied == reached.test(store)) continue;
-      if (relied) storeLost(store);
-      else storeFound(store);
-      return;
-    }
-  }
+  /** Hears which stores are lost and found. */
+  PeerLiveness liveness() { return liveness; }
 
   // ---- reports
 
@@ -322,7 +272,7 @@ public final class RaftGroup implements AckTarget {
     node.onApplied(index);
     applyFeed.applied(index);
     stillIfSettled();
-    if (!reads.isEmpty() || restoring != null) host.loop().execute(this::settle);
+    if (!reads.isEmpty() || restoring()) host.loop().execute(this::settle);
   }
 
   /** The state machine, which is broken, has passed over the entries up to this index. Only of a retired replica. */
@@ -352,7 +302,7 @@ public final class RaftGroup implements AckTarget {
   public void compact(long flushed, long pinned, boolean pressed) {
     if (retired) return;
     // While a snapshot replaces state and log, what the engine has flushed says nothing about the log.
-    if (restoring != null) return;
+    if (restoring()) return;
     long unwanted = pressed
         ? pinned
         : Math.min(pinned, LogRetention.until(node.status(), node.isLeader(), host.limits()));
@@ -453,12 +403,12 @@ public final class RaftGroup implements AckTarget {
 
   /** True from the moment the node wants this snapshot until it is in place or has failed. */
   public boolean restores(SnapshotMark mark) {
-    return mark.equals(restoring);
+    return mark.equals(restore.mark());
   }
 
   /** True while a snapshot is being put in place: the log on disk may then be of another state than the node. */
   public boolean restoring() {
-    return restoring != null;
+    return restore.mark() != null;
   }
 
   /** True while the log takes no entries because the disk is full. */
@@ -501,7 +451,7 @@ public final class RaftGroup implements AckTarget {
   public boolean isRetired() { return retired; }
 
   private void stillIfSettled() {
-    if (whenStill == null || !logFeed.settled() || !applyFeed.idle() || restoreBegun) return;
+    if (whenStill == null || !logFeed.settled() || !applyFeed.idle() || restore.hasBegun()) return;
     Runnable told = whenStill;
     whenStill = null;
     host.loop().execute(told);
@@ -538,8 +488,7 @@ public final class RaftGroup implements AckTarget {
     send(ready.sendNow());
     if (ready.softState().isPresent()) {
       if (!node.isCampaigning()) host.wire().elections().over(this);
-      // Or it would wait for the dead one's answer, and thousands would stay awake for that.
-      if (node.isLeader() && leaderLostWith != 0) peersAt(leaderLostWith, node::reportUnreachable);
+      if (node.isLeader()) liveness.elected();
       listener.roleChanged(ready.softState().get());
     }
     if (ready.append().isPresent()) append(ready.append().get());
@@ -550,11 +499,7 @@ public final class RaftGroup implements AckTarget {
       reads.release(applyFeed.applied());
     }
     for (SnapshotNeed need : ready.snapshotsNeeded()) sendSnapshot(need);
-    if (ready.restore().isPresent()) {
-      restoring = ready.restore().get();
-      restoreBegun = false;
-      restoreWhenSettled();
-    }
+    if (ready.restore().isPresent()) restore.want(ready.restore().get());
   }
 
   private void send(List<Envelope> envelopes) {
@@ -586,10 +531,10 @@ public final class RaftGroup implements AckTarget {
         send(promise.messages());
         node.onAppended(promise.ack());
         if (held.sizeBytes() > host.limits().heldBytesMax() && !node.isLeader()) dropDurable(append);
-        if (restoring != null) restoreWhenSettled();
+        restore.advance();
         pump();
       }
-      case LogOperation.Reset reset -> restored();
+      case LogOperation.Reset reset -> restored(restore.end());
       case LogOperation.Truncate truncate -> {}
       case LogOperation.Compact compact -> {}
       case LogOperation.Remove remove -> {}
@@ -613,7 +558,7 @@ public final class RaftGroup implements AckTarget {
 
   private void settle() {
     reads.release(applyFeed.applied());
-    if (restoring != null) restoreWhenSettled();
+    restore.advance();
     pump();
   }
 
@@ -632,34 +577,17 @@ public final class RaftGroup implements AckTarget {
     else snapshots.send(this, need, store);
   }
 
-  private void restoreWhenSettled() {
-    if (retired || restoreBegun || !logFeed.settled() || !applyFeed.idle()) return;
-    restoreBegun = true;
-    snapshots.restore(this, restoring, this::stateRestored);
-  }
-
-  private void stateRestored(boolean inPlace) {
+  /** The state is as it was, or this replica has retired meanwhile. */
+  void notRestored(SnapshotMark mark) {
     if (retired) {
-      restoring = null;
-      restoreBegun = false;
       stillIfSettled();
       return;
     }
-    if (inPlace) {
-      logFeed.reset(restoring);
-      return;
-    }
-    SnapshotMark failed = restoring;
-    restoring = null;
-    restoreBegun = false;
-    node.onSnapshotFailed(failed);
+    node.onSnapshotFailed(mark);
     pump();
   }
 
-  private void restored() {
-    SnapshotMark mark = restoring;
-    restoring = null;
-    restoreBegun = false;
+  private void restored(SnapshotMark mark) {
     if (retired) {
       stillIfSettled();
       return;

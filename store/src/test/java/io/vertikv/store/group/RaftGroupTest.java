@@ -150,7 +150,7 @@ class RaftGroupTest {
   void whoLooksAtASleepingGroupCanTellThatSomethingHasHappened() {
     fallAsleep();
     long before = group.turns();
-    group.look(store -> true);
+    group.liveness().look(store -> true);
     assertEquals(before, group.turns());
     group.snapshotSent(3, true);
     group.tick();
@@ -161,12 +161,12 @@ class RaftGroupTest {
   @Test
   void aLeaderSleepsOnWhenOneStoreIsLostAndWakesWhenItIsFound() {
     fallAsleep();
-    group.storeLost(13);
+    group.liveness().storeLost(13);
     assertTrue(group.sleeps());
     assertTrue(sent.isEmpty());
-    group.look(store -> store != 13);
+    group.liveness().look(store -> store != 13);
     assertTrue(group.sleeps());
-    group.look(store -> true);
+    group.liveness().look(store -> true);
     assertFalse(group.sleeps());
   }
 
@@ -177,7 +177,7 @@ class RaftGroupTest {
     step(13, new AppendRequest(3, 1, LogMark.ZERO, List.of(), 0, 0));
     disk();
     sent.clear();
-    group.storeLost(13);
+    group.liveness().storeLost(13);
     awaitVoteRequest();
     step(12, new PreVoteReply(2, 2, true));
     disk();
@@ -194,8 +194,8 @@ class RaftGroupTest {
   @Test
   void aLeaderWakesWhenItsMajorityIsLost() {
     fallAsleep();
-    group.storeLost(13);
-    group.storeLost(12);
+    group.liveness().storeLost(13);
+    group.liveness().storeLost(12);
     assertFalse(group.sleeps());
   }
 

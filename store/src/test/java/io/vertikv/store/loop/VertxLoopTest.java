@@ -7,19 +7,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.junit5.VertxExtension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class VertxLoopTest {
-  private final Vertx vertx = Vertx.vertx();
-  private final Loop loop = VertxLoop.of(((VertxInternal) vertx).createEventLoopContext());
+  private Loop loop;
 
-  @AfterEach
-  void close() { vertx.close(); }
+  @BeforeEach
+  void open(Vertx vertx) { loop = VertxLoop.of(((VertxInternal) vertx).createEventLoopContext()); }
 
   @Test
   void runsTasksInTheirOrderOnItsOwnThread() throws InterruptedException {
@@ -59,7 +61,7 @@ class VertxLoopTest {
   }
 
   @Test
-  void wantsAnEventLoop() {
+  void wantsAnEventLoop(Vertx vertx) {
     assertThrows(IllegalArgumentException.class,
         () -> VertxLoop.of(((VertxInternal) vertx).createWorkerContext()));
   }

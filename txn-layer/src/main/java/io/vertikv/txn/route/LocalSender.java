@@ -45,21 +45,21 @@ final class LocalSender {
     if (!touched) return;
     touched = false;
     if (sameLoop) {
-      replica.door().flush();
+      replica.gateway().flush();
       return;
     }
     List<PendingOperation> together = outbound;
     outbound = new ArrayList<>();
     replica.loop().execute(() -> {
       together.forEach(this::arrive);
-      replica.door().flush();
+      replica.gateway().flush();
     });
   }
 
   private void arrive(PendingOperation pending) {
     if (pending.here) replica.reads().readHere(pending, pending.staleNanosMax());
     else if (pending.attempt == bouncedAttempt) pending.failed(new RegionFailure.NotLeader(0));
-    else replica.door().submit(pending);
+    else replica.gateway().submit(pending);
   }
 
   /** On the region's loop. */

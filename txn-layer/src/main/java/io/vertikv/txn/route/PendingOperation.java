@@ -1,22 +1,19 @@
 package io.vertikv.txn.route;
 
 import io.vertikv.store.bytes.ByteWriter;
-import io.vertikv.txn.Tx;
-import io.vertikv.txn.region.CommitTimes;
+import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.once.RequestId;
 import io.vertikv.txn.route.remote.PortableOperation;
-import java.util.function.Consumer;
 
 /**
  * An operation between its submission and its outcome: in the gateway's line, and perhaps on its way. At the region of this
  * process it stands for the operation. Its fields belong to the gateway's loop; while it is at the region, to the region's.
  */
-public final class PendingOperation implements RegionOperation {
-  private final RegionOperation operation;
+public final class PendingOperation extends ForwardingOperation {
   private final PortableOperation portable;
   private final InFlightOperations intake;
   /** Rises with each that the front-end loop takes. */
@@ -58,8 +55,8 @@ public final class PendingOperation implements RegionOperation {
   RegionFailure failure;
 
   public PendingOperation(RegionOperation operation, InFlightOperations intake, long submission, long deadlineNanos) {
+    super(operation);
     this.submission = submission;
-    this.operation = operation;
     this.portable = operation instanceof PortableOperation p ? p : null;
     this.intake = intake;
     this.deadlineNanos = deadlineNanos;
@@ -158,43 +155,10 @@ public final class PendingOperation implements RegionOperation {
   // ---- as an operation
 
   @Override
-  public Mode mode() { return operation.mode(); }
-
-  @Override
-  public void keys(Consumer<byte[]> each) { operation.keys(each); }
-
-  @Override
-  public void routingKeys(Consumer<byte[]> each) { operation.routingKeys(each); }
-
-  @Override
-  public boolean mayNeedOtherKeys() { return operation.mayNeedOtherKeys(); }
-
-  @Override
-  public boolean isOfClient() { return operation.isOfClient(); }
-
-  @Override
   public boolean wouldOvertake() { return !here && sender.wouldOvertake(this); }
 
   @Override
-  public void run(Tx tx) { operation.run(tx); }
-
-  @Override
-  public void released(CommitTimes times) { operation.released(times); }
-
-  @Override
   public RequestId request() { return request; }
-
-  @Override
-  public byte[] outcome() { return operation.outcome(); }
-
-  @Override
-  public void recall(byte[] outcome) { operation.recall(outcome); }
-
-  @Override
-  public boolean wantsProof() { return operation.wantsProof(); }
-
-  @Override
-  public long asOf() { return operation.asOf(); }
 
   @Override
   public Lane lane() { return operation.lane(); }
@@ -208,6 +172,4 @@ public final class PendingOperation implements RegionOperation {
   @Override
   public void failed(RegionFailure why) { sender.comeBack(this, why); }
 
-  @Override
-  public String toString() { return operation.toString(); }
 }

@@ -29,7 +29,7 @@ import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
 
 /**
- * A front-end loop's door to all regions: each operation goes to the gateway of the one that its keys lie in. Regions split
+ * A front-end loop's gateway to all regions: each operation goes to the gateway of the one that its keys lie in. Regions split
  * and move meanwhile, and nobody who submits is bothered with it.
  *
  * <p><b>When a region is not what was thought</b>, because a store said so or another loop of this process learned it, its

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * A front-end loop's door to a region whose leader is in this process or in another one, and may move at any time.
+ * A front-end loop's gateway to a region whose leader is in this process or in another one, and may move at any time.
  *
  * <p>All operations stand in one {@link PendingQueue} until they have an outcome. While a leader is known they set out for it in
  * that order, all in one <em>attempt</em>. When one comes back because the leader is no longer one, or its connection broke, the
@@ -53,10 +53,11 @@ public final class RoutedGateway implements RegionGateway {
    * @param region its id
    * @param store where it lives
    * @param loop it is pinned to
-   * @param door to its executor, used on that loop
+   * @param gateway to its executor, used on that loop
    * @param reads used on that loop
    */
-  public record Replica(long region, long store, Loop loop, RegionGateway door, LocalReads reads, LeaderView leader) {}
+  public record Replica(long region, long store, Loop loop, RegionGateway gateway, LocalReads reads,
+      LeaderView leader) {}
 
   /** What all gateways of a front-end loop share. */
   record Environment(Loop loop, Transport transport, Replicas replicas, RouteConfig config, RandomGenerator random,

@@ -4,16 +4,16 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.Transport;
-import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.region.once.RequestId;
+import io.vertikv.txn.region.wait.Waiter;
 import io.vertikv.txn.route.remote.OperationResponse;
 import io.vertikv.txn.route.remote.PortableOperation;
 import io.vertikv.txn.route.remote.WaitRequest;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,8 +79,8 @@ final class WaitSender {
     RequestId name = config.requestIds() && operation.mode() != RegionOperation.Mode.READ ? name(operation) : null;
     LocalWait waiting = new LocalWait(operation, replica, name);
     replica.loop().execute(() -> {
-      replica.door().submit(waiting);
-      replica.door().flush();
+      replica.gateway().submit(waiting);
+      replica.gateway().flush();
     });
     return waiting;
   }
@@ -109,40 +109,26 @@ final class WaitSender {
   }
 
   /** Stands for the operation on the region's loop; its outcome is told at home. */
-  private final class LocalWait implements RegionOperation, WaitHandle {
-    private final WaitingOperation operation;
+  private final class LocalWait extends ForwardingOperation implements WaitHandle {
+    private final Waiter waiter;
     private final RoutedGateway.Replica replica;
     private final RequestId name;
 
     LocalWait(WaitingOperation operation, RoutedGateway.Replica replica, RequestId name) {
-      this.operation = operation;
+      super(operation);
+      this.waiter = operation.waiter();
       this.replica = replica;
       this.name = name;
     }
 
     @Override
-    public void withdraw() { replica.loop().execute(operation.waiter()::withdraw); }
+    public void withdraw() { replica.loop().execute(waiter::withdraw); }
 
     @Override
     public RequestId name() { return name; }
 
     @Override
-    public Mode mode() { return operation.mode(); }
-
-    @Override
-    public void keys(Consumer<byte[]> each) { operation.keys(each); }
-
-    @Override
-    public void run(Tx tx) { operation.run(tx); }
-
-    @Override
     public RequestId request() { return name; }
-
-    @Override
-    public byte[] outcome() { return operation.outcome(); }
-
-    @Override
-    public void recall(byte[] outcome) { operation.recall(outcome); }
 
     @Override
     public void completed() {
@@ -160,8 +146,6 @@ final class WaitSender {
       });
     }
 
-    @Override
-    public String toString() { return operation.toString(); }
   }
 
   private final class RemoteWait implements Transport.ReplyTarget, WaitHandle {

@@ -3,7 +3,7 @@
  * deadline. {@link io.vertikv.txn.route.remote.PortableOperation} is what can travel, {@link io.vertikv.txn.route.remote.OperationReader}
  * makes it runnable on the other side. Nothing here knows Redis.
  *
- * <p>Read {@link io.vertikv.txn.route.RoutedGateway} (a front-end loop's door to one region), then {@code PendingOperation} (an operation
+ * <p>Read {@link io.vertikv.txn.route.RoutedGateway} (a front-end loop's gateway to one region), then {@code PendingOperation} (an operation
  * on its way), {@code LeaderTracker} (who leads), {@code LocalSender} and {@code RemoteSender} (to the replica of this process, to other
  * stores), {@code OperationRequest} and {@code OperationResponse} (the bytes between stores), {@link io.vertikv.txn.route.remote.OperationServer} and
  * {@code StreamOrder} (the leader's side), {@code ReplicaReads} (what does not go to the leader).

@@ -75,7 +75,7 @@ final class DetachedRuns {
       pending.put(row.key, new DetachedTx.PendingRow(row.value, row.version()));
     }
     Batch seen = tx.youngest();
-    Detached detached = detach(tx, pending, tx.holds().unreadable());
+    Detached detached = detach(tx, pending, tx.locks().unreadable());
     run(parked, detached, failure -> {
       if (detached.tx().held() == null) then.done(seen, detached.tx().following(), failure);
       else then.held(detached.tx().held());
@@ -149,7 +149,7 @@ final class DetachedRuns {
     EngineSnapshot snapshot = parts.engine().snapshot();
     SplittableRandom random = new SplittableRandom(parts.random().nextLong());
     DetachedTx.Moment moment = new DetachedTx.Moment(bounds.region(), tx.nowMillis(), tx.uniqueId(), random,
-        tx.counters().clone(), tx.agreed(), tx.holds().closedSince());
+        tx.counters().clone(), tx.agreed(), tx.locks().closedSince());
     return new Detached(new DetachedTx(snapshot, pending, unreadable, moment), snapshot);
   }
 

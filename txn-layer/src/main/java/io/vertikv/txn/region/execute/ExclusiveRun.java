@@ -110,7 +110,7 @@ final class ExclusiveRun {
   private void install(DetachedTx effects) {
     runner.beginRun();
     tx.beginOperation(false);
-    tx.holds().letPass();
+    tx.locks().letPass();
     effects.installOn(tx);
     rangesDeleted = effects.deletesRanges();
     runner.finish(parked.operation);

@@ -20,7 +20,6 @@ import io.vertikv.txn.region.lock.EndedTransactions;
 import io.vertikv.txn.region.lock.LockTable;
 import io.vertikv.txn.region.lock.LockWaiters;
 import io.vertikv.txn.region.lock.UnitLocked;
-import io.vertikv.txn.region.once.NoOpRequests;
 import io.vertikv.txn.region.once.RequestId;
 import io.vertikv.txn.region.once.RequestMemory;
 import io.vertikv.txn.region.once.RequestWindow;
@@ -58,18 +57,18 @@ public final class OperationRunner {
   private final ReadConfirmation reads;
   private final BatchQueue batches;
   private final ParkedOperations parking;
-  private final LockWaiters heldBack;
-  private final ExclusiveRun alone;
-  private final DeferredOperations aside = new DeferredOperations();
-  private final AppliedReads hereReads;
+  private final LockWaiters lockWaiters;
+  private final ExclusiveRun exclusive;
+  private final DeferredOperations deferred = new DeferredOperations();
+  private final AppliedReads appliedReads;
   private final HistoricalReads past;
   private final RegionTraffic traffic;
   private final Waiters waiters;
-  private final ReplicationWaiters copyWaiters;
+  private final ReplicationWaiters replicationWaiters;
   private final CommittedChanges changes;
   private final ArrayDeque<RegionOperation> inbox = new ArrayDeque<>();
-  private final NoOpRequests idle = new NoOpRequests();
-  private RequestMemory requests;
+  private final Deduplicator once;
+
   private RaftGroup group;
   private boolean active;
   /** Leadership is being handed over: nothing is taken from the inbox. */
@@ -100,34 +99,35 @@ public final class OperationRunner {
         config.retentionMillis() > 0);
     this.detached = new DetachedRuns(parts, bounds, index);
     this.batches = new BatchQueue(parts, bounds, config, reads, flush);
+    this.once = new Deduplicator(batches, outcomes);
     this.parking = new ParkedOperations(tx, new ColdReader(parts.engine(), parts.workers(), loop),
         config.loadRoundsMax(),
         outcomes, flush);
-    this.heldBack = new LockWaiters(loop, tx, parking);
+    this.lockWaiters = new LockWaiters(loop, tx, parking);
     this.traffic = new RegionTraffic(parts.random());
     this.waiters = new Waiters(outcomes);
-    this.copyWaiters = new ReplicationWaiters(outcomes, flush);
+    this.replicationWaiters = new ReplicationWaiters(outcomes, flush);
     this.changes = parts.changes();
-    this.alone = new ExclusiveRun(this, parking, tx, detached);
-    this.hereReads = new AppliedReads(loop, detached);
-    this.past = new HistoricalReads(tx, batches, hereReads);
+    this.exclusive = new ExclusiveRun(this, parking, tx, detached);
+    this.appliedReads = new AppliedReads(loop, detached);
+    this.past = new HistoricalReads(tx, batches, appliedReads);
   }
 
   void bind(RaftGroup raft) {
     group = raft;
     batches.bind(raft);
     reads.bind(raft);
-    alone.bind(raft);
-    hereReads.bind(raft);
-    copyWaiters.bind(raft);
+    exclusive.bind(raft);
+    appliedReads.bind(raft);
+    replicationWaiters.bind(raft);
   }
 
   /** Before anything else, and again when the replica's state has been replaced. */
   void remember(RequestMemory memory) {
-    requests = memory;
+    once.remember(memory);
   }
 
-  AppliedReads hereReads() { return hereReads; }
+  AppliedReads appliedReads() { return appliedReads; }
 
   OutcomeNotifier outcomes() { return outcomes; }
 
@@ -159,7 +159,7 @@ public final class OperationRunner {
 
   /** Between {@link #begin} and the first operation: what transactions over several regions hold. */
   void restore(List<LockTable.Found> found) {
-    tx.holds().restore(found, loop.nanoTime(), Math.max(clockMillis, loop.wallMillis()));
+    tx.locks().restore(found, loop.nanoTime(), Math.max(clockMillis, loop.wallMillis()));
   }
 
   /** R3: leadership is lost, and with it everything that is not known to be committed. */
@@ -167,15 +167,14 @@ public final class OperationRunner {
     active = false;
     fenced = false;
     waiters.sendBack(all -> true);
-    copyWaiters.refuse(all -> true, elsewhere);
-    for (ParkedOperation waiting : tx.holds().drop()) parking.refuse(waiting.operation, elsewhere);
+    replicationWaiters.refuse(all -> true, elsewhere);
+    for (ParkedOperation waiting : tx.locks().drop()) parking.refuse(waiting.operation, elsewhere);
     batches.drop(new RegionFailure.Unknown("leadership was lost before the write was known to be committed"),
         elsewhere);
-    requests.dropPending();
-    idle.drop();
+    once.drop();
     reads.drop(elsewhere);
-    alone.drop(elsewhere);
-    aside.giveBack(inbox, parking);
+    exclusive.drop(elsewhere);
+    deferred.giveBack(inbox, parking);
     forgetRows();
     refuseAll(elsewhere);
   }
@@ -184,8 +183,8 @@ public final class OperationRunner {
 
   /** No transaction over several regions begins here any more, or may again. True when none is under way. */
   public boolean admitTransactions(boolean admitted) {
-    tx.holds().close(!admitted);
-    return tx.holds().isEmpty();
+    tx.locks().close(!admitted);
+    return tx.locks().isEmpty();
   }
 
   // ---- intake
@@ -199,18 +198,19 @@ public final class OperationRunner {
 
   /** Something could be done if it were not for what is pending. */
   boolean hasWork() {
-    return !inbox.isEmpty() || !aside.isEmpty() || !parking.isEmpty() || batches.blocked() || tx.holds().anybodyWaits()
-        || waiters.hasWork() || copyWaiters.hasWork();
+    return !inbox.isEmpty() || !deferred.isEmpty() || !parking.isEmpty() || batches.blocked()
+        || tx.locks().anybodyWaits()
+        || waiters.hasWork() || replicationWaiters.hasWork();
   }
 
   /** A transaction has locked something here, or prepared it: should nothing more be heard of it, time must pass here. */
   boolean isHeld() {
-    return !tx.holds().isIdle();
+    return !tx.locks().isIdle();
   }
 
   /** What writes take away as they come has to be taken away where none come. */
   void forgetOldRequests() {
-    if (!requests.isLarge() || !requests.isOld(loop.wallMillis()) || !settled() || stalled() || alone.busy()) return;
+    if (!once.hasManyOld(loop.wallMillis()) || !settled() || stalled() || exclusive.busy()) return;
     beginRun();
     batches.open().tellsTime = true;
     endRun();
@@ -219,12 +219,12 @@ public final class OperationRunner {
   /** Records of transactions over several regions of which nothing was heard for so long. */
   List<byte[]> silentTransactions(long nanosMax) {
     long now = loop.nanoTime();
-    return tx.holds().silentSince(now - nanosMax, now);
+    return tx.locks().silentSince(now - nanosMax, now);
   }
 
   /** Refuses those that have waited too long for transactions over several regions to end; see {@link LockWaiters#refuse}. */
   void refuseHeld(long leaderWaitNanos) {
-    heldBack.refuse(leaderWaitNanos);
+    lockWaiters.refuse(leaderWaitNanos);
   }
 
   /** How long the first one in the inbox has waited; 0 when it is empty. */
@@ -234,7 +234,7 @@ public final class OperationRunner {
 
   /** Those that wait now; whoever is refused may submit again at once, and waits anew. */
   void refuseAll(RegionFailure why) {
-    aside.giveBack(inbox, parking);
+    deferred.giveBack(inbox, parking);
     for (int waiting = inbox.size(); waiting > 0; waiting--) outcomes.failed(inbox.remove(), why);
     parking.refuse(why);
     inboxSinceNanos = loop.nanoTime();
@@ -242,12 +242,12 @@ public final class OperationRunner {
 
   /** While an operation that takes too long runs alone. Steps of transactions over several regions wait: others wait for them. */
   void refuseBusy() {
-    String reason = alone.letsNobodyWait();
+    String reason = exclusive.letsNobodyWait();
     if (reason == null) return;
-    aside.giveBack(inbox, parking);
+    deferred.giveBack(inbox, parking);
     for (int waiting = inbox.size(); waiting > 0; waiting--) {
       RegionOperation operation = inbox.remove();
-      if (operation.isOfClient() && !alone.isBehind(operation))
+      if (operation.isOfClient() && !exclusive.isBehind(operation))
         outcomes.failed(operation, new RegionFailure.Busy(reason));
       else
         inbox.add(operation);
@@ -257,7 +257,7 @@ public final class OperationRunner {
   private boolean stalled() {
     boolean full = batches.unappliedBytes() > config.unappliedBytesMax();
     if (full) stalls++;
-    return full || fenced || batches.blocked() || alone.busy() && !alone.isRunning();
+    return full || fenced || batches.blocked() || exclusive.busy() && !exclusive.isRunning();
   }
 
   // ---- a turn
@@ -268,7 +268,7 @@ public final class OperationRunner {
     runInbox();
     endRun();
     parking.load();
-    alone.advance();
+    exclusive.advance();
     boolean more = !inbox.isEmpty() || !parking.isEmpty() || anybodyIsServed();
     if (more && !stalled()) flush();
   }
@@ -280,7 +280,7 @@ public final class OperationRunner {
 
   /** Who has waited for something that is there. */
   private boolean anybodyIsServed() {
-    return !alone.isRunning() && (waiters.hasWork() || copyWaiters.hasWork());
+    return !exclusive.isRunning() && (waiters.hasWork() || replicationWaiters.hasWork());
   }
 
   private void runInbox() {
@@ -288,13 +288,13 @@ public final class OperationRunner {
     long queuedNanos = inbox.isEmpty() ? 0 : startedNanos - inboxSinceNanos;
     inboxSinceNanos = startedNanos;
     beginRun(startedNanos);
-    if (!alone.isRunning()) aside.giveBack(inbox, parking);
+    if (!exclusive.isRunning()) deferred.giveBack(inbox, parking);
     turnBeganAtRows = tx.rows();
     int ran = 0;
     for (; ran < config.runOperationsMax() && active && !turnWasLong() && !stalled(); ran++) {
       if (!runNext()) break;
       if (batches.full() || tx.cutAfter()) {
-        if (!batches.open().deletedRanges.isEmpty()) alone.clear();
+        if (!batches.open().deletedRanges.isEmpty()) exclusive.clear();
         cut();
         beginRun(startedNanos);
       }
@@ -306,10 +306,10 @@ public final class OperationRunner {
 
   private void beginRun(long nowNanos) {
     // Who reads beside an operation is before it, and must not see what expires behind it.
-    if (!alone.isRunning()) clockMillis = Math.max(clockMillis, loop.wallMillis());
+    if (!exclusive.isRunning()) clockMillis = Math.max(clockMillis, loop.wallMillis());
     batches.open().startedNanos = nowNanos;
     tx.beginRun(batches.open(), batches.youngestUncommitted(), clockMillis);
-    tx.holds().beginRun(nowNanos);
+    tx.locks().beginRun(nowNanos);
   }
 
   /** Proposes what was written, proves what was read, and sends both. */
@@ -326,7 +326,7 @@ public final class OperationRunner {
 
   /** False when there is nothing to run. */
   private boolean runNext() {
-    if (!alone.isRunning() && waiters.hasWork()) {
+    if (!exclusive.isRunning() && waiters.hasWork()) {
       RegionOperation fed = waiters.next(tx);
       if (fed != null) {
         attempt(fed, null);
@@ -334,19 +334,19 @@ public final class OperationRunner {
         return true;
       }
     }
-    if (!alone.isRunning() && copyWaiters.hasWork()) {
-      attempt(copyWaiters.next(), null);
+    if (!exclusive.isRunning() && replicationWaiters.hasWork()) {
+      attempt(replicationWaiters.next(), null);
       return true;
     }
     ParkedOperation parked = parking.poll();
     if (parked != null) {
-      if (alone.isRunning() && aside.takes(parked)) return true;
+      if (exclusive.isRunning() && deferred.takes(parked)) return true;
       if (attempt(parked.operation, parked)) parking.resume(parked.operation);
       return true;
     }
     RegionOperation operation = inbox.poll();
     if (operation == null) return false;
-    if (parking.waitsInLane(operation) || alone.isRunning() && aside.takes(operation)) return true;
+    if (parking.waitsInLane(operation) || exclusive.isRunning() && deferred.takes(operation)) return true;
     attempt(operation, null);
     return true;
   }
@@ -361,7 +361,7 @@ public final class OperationRunner {
     if (operation.isOfClient() && operation.mode() == RegionOperation.Mode.READ) tx.countGets();
     try {
       RequestId request = operation.request();
-      if (request != null && isKnown(request, operation)) return true;
+      if (request != null && once.isKnown(request, operation)) return true;
       if (operation.asOf() != 0) {
         past.read(operation);
         return true;
@@ -372,10 +372,10 @@ public final class OperationRunner {
       }
       operation.run(tx);
       if (tx.waiter() != null && waits(tx.waiter(), operation)) return true;
-      if (tx.holds().acts()) steps++;
+      if (tx.locks().acts()) steps++;
     } catch (NotInMemory cold) {
       // A step of a transaction may not wait until no transaction is under way.
-      boolean stays = tx.holds().acts();
+      boolean stays = tx.locks().acts();
       tx.rollbackOperation();
       ParkedOperation parked = before == null ? new ParkedOperation(operation) : before;
       if (stays) parked.rounds = 0;
@@ -384,7 +384,7 @@ public final class OperationRunner {
     } catch (UnitLocked held) {
       tx.rollbackOperation();
       parking.hold(operation);
-      tx.holds().await(before == null ? new ParkedOperation(operation) : before, loop.nanoTime());
+      tx.locks().await(before == null ? new ParkedOperation(operation) : before, loop.nanoTime());
       return false;
     } catch (KeyOutsideRegion outside) {
       tx.rollbackOperation();
@@ -412,7 +412,7 @@ public final class OperationRunner {
 
   private boolean waits(Waiter waiter, RegionOperation operation) {
     return waiter.copies > 0
-        ? copyWaiters.add(waiter, operation, loop.nanoTime())
+        ? replicationWaiters.add(waiter, operation, loop.nanoTime())
         : waiters.add(waiter, operation, loop.nanoTime());
   }
 
@@ -444,7 +444,7 @@ public final class OperationRunner {
     CommittedChanges.Listener told = changes.listener();
     if (told != null && tx.wrote())
       batches.gate(gate, new AfterCommitTask(List.of(tx.changes(operation.origin(), told))));
-    if (tx.holds().acts()) tx.holds().settle(loop.nanoTime()).forEach(parking::wake);
+    if (tx.locks().acts()) tx.locks().settle(loop.nanoTime()).forEach(parking::wake);
     if (!waiters.isEmpty()) feed(operation);
   }
 
@@ -465,14 +465,12 @@ public final class OperationRunner {
   /** Those whose keys do not lie in the region any more look for them elsewhere. */
   void parted() {
     waiters.sendBack(this::isOutside);
-    copyWaiters.refuse(this::isOutside, bounds.elsewhere(tx.agreed()));
+    replicationWaiters.refuse(this::isOutside, bounds.elsewhere(tx.agreed()));
   }
 
   private boolean isOutside(Waiter waiter) {
     return waiter.keys.stream().anyMatch(key -> !bounds.contains(key.array()));
   }
-
-  // ---- once
 
   /** @param now by the open batch; else by the next one that is written. False: the operation cannot tell what came of it. */
   private boolean note(RequestId request, RegionOperation operation, boolean now) {
@@ -483,42 +481,8 @@ public final class OperationRunner {
       broken(operation, defect);
       return false;
     }
-    operation.forgottenBefore(before -> {
-      if (requests.look(before) instanceof RequestMemory.New) idle.add(before);
-    });
-    if (!now) idle.add(request, outcome);
-    if (now || idle.isFull()) idle.tell(requests, batches);
-    if (!now) return true;
-    requests.pending(request, outcome, batches.open());
-    batches.remembers(outcome);
+    once.note(request, operation, outcome, now);
     return true;
-  }
-
-  /** True when the request was done before, or may have been: then the operation has its outcome, or a gate. */
-  private boolean isKnown(RequestId request, RegionOperation operation) {
-    if (request.again() && idle.hasAnswered()) idle.tell(requests, batches);
-    return switch (requests.look(request)) {
-      case RequestMemory.New _ -> false;
-      case RequestMemory.Forgotten _ -> {
-        outcomes.failed(operation,
-            new RegionFailure.Unknown("sent again so late that nobody knows whether it was done"));
-        yield true;
-      }
-      case RequestMemory.Done done -> {
-        recall(operation, done);
-        yield true;
-      }
-    };
-  }
-
-  private void recall(RegionOperation operation, RequestMemory.Done done) {
-    if (done.outcome() == null) {
-      outcomes.failed(operation,
-          new RegionFailure.Unknown("it was answered before: refused, or with an answer too large to be kept"));
-      return;
-    }
-    operation.recall(done.outcome());
-    batches.gate(done.batch(), operation);
   }
 
   // ---- what leaves the loop
@@ -545,7 +509,7 @@ public final class OperationRunner {
       parking.refuse(parked.operation, new RegionFailure.NotLeader(group.leaderStore()));
       return;
     }
-    if (!tx.holds().await(parked, unit, loop.nanoTime())) parking.wake(parked);
+    if (!tx.locks().await(parked, unit, loop.nanoTime())) parking.wake(parked);
     flush();
   }
 
@@ -572,13 +536,13 @@ public final class OperationRunner {
    */
   private void standAlone(ParkedOperation parked) {
     parking.hold(parked.operation);
-    if (parked.operation.mode() == RegionOperation.Mode.WRITE && heldBack.awaitsLock(parked)) return;
-    if (!tx.holds().isEmpty()) {
-      tx.holds().awaitEmpty(parked, loop.nanoTime());
+    if (parked.operation.mode() == RegionOperation.Mode.WRITE && lockWaiters.awaitsLock(parked)) return;
+    if (!tx.locks().isEmpty()) {
+      tx.locks().awaitEmpty(parked, loop.nanoTime());
       return;
     }
-    heldBack.reopen();
-    alone.stand(parked);
+    lockWaiters.reopen();
+    exclusive.stand(parked);
   }
 
   /** What waits in its lane may run. */
@@ -589,7 +553,7 @@ public final class OperationRunner {
 
   /** All rows are clean, or void: they are read again when somebody asks. */
   void forgetRows() {
-    heldBack.forgetLocks();
+    lockWaiters.forgetLocks();
     parking.forgetRows();
     table.clear();
     index.clear();
@@ -601,19 +565,19 @@ public final class OperationRunner {
 
   /** What these entries did of requests. */
   void requestsApplied(RequestWindow.Entry entry) {
-    if (requests.applied(entry) && !waiters.isEmpty()) waiters.sendBack(this::isNamedTooLongAgo);
+    if (once.applied(entry) && !waiters.isEmpty()) waiters.sendBack(this::isNamedTooLongAgo);
   }
 
   /** Of its name nobody could tell any more whether it was done: it comes again with another one. */
   private boolean isNamedTooLongAgo(Waiter waiter) {
     RequestId name = waiter.operation.request();
-    return name != null && requests.look(name) instanceof RequestMemory.Forgotten;
+    return name != null && once.isForgotten(name);
   }
 
   void applied(long appliedIndex) {
     batches.applied(appliedIndex);
     table.evict();
-    alone.advance();
+    exclusive.advance();
   }
 
   /** True when the engine has everything that was written. */
@@ -621,16 +585,16 @@ public final class OperationRunner {
 
   /** True when all that was run is proposed. */
   public boolean nothingRuns() {
-    return batches.open().isEmpty() && !batches.blocked() && !alone.busy();
+    return batches.open().isEmpty() && !batches.blocked() && !exclusive.busy();
   }
 
   /** True when nothing waits for its commit, and nothing is about to be written. */
   boolean quiet() {
-    return batches.youngestUncommitted() == null && !batches.blocked() && !alone.busy();
+    return batches.youngestUncommitted() == null && !batches.blocked() && !exclusive.busy();
   }
 
   RegionExecutor.Stats stats() {
     return new RegionExecutor.Stats(table.count(), table.sizeBytes(), table.evictions(), batches.unappliedBytes(),
-        inbox.size() + aside.count(), stalls);
+        inbox.size() + deferred.count(), stalls);
   }
 }

@@ -1,7 +1,6 @@
 package io.vertikv.txn.region.execute;
 
 import io.vertikv.placement.tso.TimestampSource;
-import io.vertikv.placement.tso.Timestamps;
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.message.SnapshotMark;
@@ -29,16 +28,12 @@ import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RegionTimings;
 import io.vertikv.txn.region.RegionTraffic;
 import io.vertikv.txn.region.RegionWatcher;
-import io.vertikv.txn.region.apply.AppliedState;
 import io.vertikv.txn.region.apply.DueDivision;
-import io.vertikv.txn.region.apply.DuePartitions;
-import io.vertikv.txn.region.apply.GarbageScan;
 import io.vertikv.txn.region.apply.LoadedRegion;
 import io.vertikv.txn.region.apply.RegionApplier;
 import io.vertikv.txn.region.apply.RegionChange;
 import io.vertikv.txn.region.apply.RegionMachine;
 import io.vertikv.txn.region.apply.SafePoint;
-import io.vertikv.txn.region.lock.LockRecovery;
 import io.vertikv.txn.region.lock.LockTable;
 import io.vertikv.txn.region.once.RequestMemory;
 import io.vertikv.txn.region.split.SplitChild;
@@ -94,17 +89,17 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   private final Parts parts;
   private final Loop loop;
   private final RegionConfig config;
-  private final TimestampSource timestamps;
   private final BiConsumer<ApplyTarget, List<LogEntry>> applies;
   private final RegionBounds bounds;
   private final OperationRunner runner;
   private final TransferFence handover;
   private final SplitFence splitting;
-  private final AppliedReads hereReads;
+  private final AppliedReads appliedReads;
+  private final LeaderActivation activation;
+  private final VersionCollector garbage;
   private final List<Runnable> awaitingService = new ArrayList<>();
   /** Of the apply thread; another one after a snapshot, while nothing is being applied. */
   private volatile RegionApplier applier;
-  private volatile long garbageForgottenBefore;
   private ApplyTarget machine = this;
   private SplitHandler splitHandler = SplitHandler.NONE;
   private RegionWatcher watcher = RegionWatcher.NONE;
@@ -118,17 +113,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   private boolean leading;
   private boolean serving;
   private long leadingTerm;
-  /** The term whose opening entry was applied last. */
-  private long openedTerm;
-  private boolean awaitsTimestamp;
-  private boolean readsHolds;
-  /** As of the opening of this term. */
-  private List<LockTable.Found> held = List.of();
-  private long heldTerm;
-  /** Collections on their way through the apply thread: they write the applied state. */
-  private int collecting;
-  private boolean suspended;
-  private Runnable whenQuiet;
+
   /** Read from the engine and not yet taken. */
   private LoadedRegion replacement;
 
@@ -152,13 +137,14 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
     this.parts = parts;
     this.loop = parts.loop();
     this.config = config;
-    this.timestamps = parts.timestamps();
     this.applies = applies;
     this.bounds = new RegionBounds(parts.region());
     this.runner = new OperationRunner(parts, bounds, config, this::flush, this::loseLeadership);
     this.handover = new TransferFence(loop, runner);
     this.splitting = new SplitFence(loop, runner, bounds, () -> applier.partitions(), this::remindersPerEntry);
-    this.hereReads = runner.hereReads();
+    this.appliedReads = runner.appliedReads();
+    this.activation = new LeaderActivation(parts, () -> leadingTerm, this::activate);
+    this.garbage = new VersionCollector(parts, () -> applier, target -> applies.accept(target, List.of()));
     take(reread());
   }
 
@@ -248,11 +234,11 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
    * A read of what this replica has applied; leader or not, on the region's loop. Fails with {@link RegionFailure.NotLeader}
    * when no leader could be asked: try again, or elsewhere.
    */
-  public void readHere(RegionOperation operation, Freshness freshness) { hereReads.read(operation, freshness); }
+  public void readHere(RegionOperation operation, Freshness freshness) { appliedReads.read(operation, freshness); }
 
   /** The same for an answer that may be so old; 0: not at all, Long.MAX_VALUE: however old, and then nobody is asked. */
   public void readHere(RegionOperation operation, long staleNanosMax) {
-    hereReads.read(operation, staleNanosMax);
+    appliedReads.read(operation, staleNanosMax);
   }
 
   /**
@@ -320,7 +306,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   @Override
   public void applied(List<LogEntry> entries) {
     if (entries.isEmpty()) {
-      collected();
+      garbage.collected();
       return;
     }
     long appliedIndex = entries.getLast().index();
@@ -328,7 +314,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
     applier.takeRequests(appliedIndex, runner::requestsApplied);
     runner.applied(appliedIndex);
     applier.takeChanges(appliedIndex, this::changed);
-    for (LogEntry entry : entries) if (entry.kind() == EntryKind.NO_OP) openedTerm = entry.term();
+    for (LogEntry entry : entries) if (entry.kind() == EntryKind.NO_OP) activation.opened(entry.term());
     activate();
     splitting.applied(appliedIndex);
     advance();
@@ -357,68 +343,22 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
     watcher.leader(group.addresses().storeOf(state.leader()));
   }
 
-  /** R4: the opening entry of this term is applied, so everything committed before is, and nothing else is pending. */
   private void activate() {
-    if (!leading || serving || openedTerm != group.term()) return;
-    if (heldTerm != openedTerm) {
-      if (applier.hasTransactions()) {
-        readHolds();
-        return;
-      }
-      // Read in an earlier reign that ended before it began to serve: whatever that was is over.
-      held = List.of();
-    }
-    long fresh = timestamps.next();
-    if (fresh == 0) {
-      awaitTimestamp();
-      return;
-    }
-    AppliedState state = applier.state();
-    runner.begin(state, fresh, applier.ended());
-    runner.restore(held);
-    held = List.of();
+    if (!leading || serving || !activation.tryBegin(group.term(), applier, runner)) return;
     watcher.begins();
     parts.changes().unsure();
     serving = true;
     List<Runnable> awaiting = List.copyOf(awaitingService);
     awaitingService.clear();
     awaiting.forEach(Runnable::run);
-    LOG.debug("region leader of term {} serves, applied index {}", group.term(), state.index);
+    LOG.debug("region leader of term {} serves, applied index {}", group.term(), appliedIndex());
     flush();
-  }
-
-  /** Everything committed before is in the engine; a worker reads what transactions over several regions hold. */
-  private void readHolds() {
-    if (readsHolds) return;
-    readsHolds = true;
-    long term = openedTerm;
-    DuePartitions partitions = applier.partitions();
-    parts.workers().execute(() -> {
-      List<LockTable.Found> found = LockRecovery.read(parts.engine(), partitions);
-      loop.execute(() -> {
-        readsHolds = false;
-        held = found;
-        heldTerm = term;
-        activate();
-      });
-    });
-  }
-
-  private void awaitTimestamp() {
-    if (awaitsTimestamp) return;
-    awaitsTimestamp = true;
-    long term = leadingTerm;
-    timestamps.whenAvailable(() -> {
-      awaitsTimestamp = false;
-      // One that was asked for in an earlier reign may be older than what was done since; the next tick asks again.
-      if (leadingTerm == term) activate();
-    });
   }
 
   /** R3. */
   private void loseLeadership() {
     serving = false;
-    heldTerm = 0;
+    activation.lost();
     watcher.ends();
     parts.changes().unsure();
     splitting.drop();
@@ -429,13 +369,13 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
 
   /** Before the start, of a replica that holds nothing yet. */
   public void awaitSnapshot() {
-    hereReads.suspend(true);
+    appliedReads.suspend(true);
     group.awaitSnapshot();
   }
 
   /** This replica takes no part any more, and its group is retired: who waits for something here is told to look elsewhere. */
   public void end() {
-    hereReads.suspend(true);
+    appliedReads.suspend(true);
     if (leading) loseLeadership();
     else runner.refuseAll(new RegionFailure.NotLeader(0));
     leading = false;
@@ -448,23 +388,14 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
    * @param quiet runs on the loop once nothing from before is under way either
    */
   public void suspend(Runnable quiet) {
-    suspended = true;
-    hereReads.suspend(true);
-    whenQuiet = quiet;
-    quiet();
-  }
-
-  private void quiet() {
-    if (whenQuiet == null || collecting > 0) return;
-    Runnable told = whenQuiet;
-    whenQuiet = null;
-    loop.execute(told);
+    appliedReads.suspend(true);
+    garbage.suspend(quiet);
   }
 
   /** Nothing has been replaced after all. */
   public void resume() {
-    suspended = false;
-    hereReads.suspend(false);
+    garbage.resume();
+    appliedReads.suspend(false);
   }
 
   /** What {@link #replaced} takes: the state as the engine has it now. On a worker; blocks. */
@@ -484,8 +415,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
       throw new IllegalStateException("the engine's state is not that of " + snapshot);
     }
     replacement = null;
-    // What the snapshot brought of replaced versions is in nobody's memory: work for the collector's scan.
-    garbageForgottenBefore = garbageForgotten() + 1;
+    garbage.replacing();
     take(memory);
     resume();
   }
@@ -524,15 +454,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
 
   /** About once a second: a region that is no longer written gets rid of replaced versions too. */
   public void collectGarbage() {
-    if (suspended || !applier.hasGarbage()) return;
-    applier.clock(Timestamps.of(loop.wallMillis(), 0));
-    collecting++;
-    applies.accept(machine, List.of());
-  }
-
-  private void collected() {
-    collecting--;
-    quiet();
+    garbage.collect(machine);
   }
 
   /**
@@ -541,32 +463,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
    * @param done runs on the loop when that is over, whether it came to the end or not
    */
   public void scanForGarbage(Runnable done) {
-    collecting++;
-    long safePoint = parts.safePoint().at(Timestamps.of(loop.wallMillis(), 0));
-    new GarbageScan(parts.engine(), region().range(), safePoint, parts.workers(), loop, new Scanned(done)).step();
-  }
-
-  private final class Scanned implements GarbageScan.Scanned {
-    private final Runnable done;
-
-    Scanned(Runnable done) { this.done = done; }
-
-    @Override
-    public boolean isOpen() { return !suspended; }
-
-    @Override
-    public void submit(ApplyTarget drops) { applies.accept(drops, List.of()); }
-
-    @Override
-    public void drop(GarbageScan.Found found, EngineBatch batch) { applier.drop(found, batch); }
-
-    @Override
-    public void ended() {
-      // Maybe before its end: another one is to go through the rest.
-      if (suspended) garbageForgottenBefore = garbageForgottenBefore + 1;
-      collected();
-      done.run();
-    }
+    garbage.scan(region().range(), done);
   }
 
   /** About once a second, while memory is tight: a region that nobody uses gives back what it remembers of keys. */
@@ -576,7 +473,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
 
   /** How many replaced versions were forgotten so far, and so are left to a scan. Any thread, a moment's view. */
   public long garbageForgotten() {
-    return garbageForgottenBefore + applier.garbageForgotten();
+    return garbage.forgotten();
   }
 
   /** Figures for metrics; a copy. */

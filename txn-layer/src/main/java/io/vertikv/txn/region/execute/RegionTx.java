@@ -83,7 +83,7 @@ public final class RegionTx implements Tx {
   private final RandomGenerator random;
   private final RegionBounds bounds;
   private final boolean keepsHistory;
-  private final LockTable holds = new LockTable(this::row, this::raiseUniqueId);
+  private final LockTable locks = new LockTable(this::row, this::raiseUniqueId);
   /** From {@link #undoCount} on they hold nothing. */
   private final ArrayList<Undo> undo = new ArrayList<>();
   private int undoCount;
@@ -159,7 +159,7 @@ public final class RegionTx implements Tx {
     waiter = null;
     following = null;
     missing.clear();
-    holds.beginOperation();
+    locks.beginOperation();
   }
 
   /** What the last operation has replaced does not stay in memory until there is a next one. */
@@ -174,7 +174,7 @@ public final class RegionTx implements Tx {
     savepoint = 0;
   }
 
-  public LockTable holds() { return holds; }
+  public LockTable locks() { return locks; }
 
   /** Null: nothing uncommitted was touched. */
   Batch gate() { return gate; }
@@ -191,7 +191,7 @@ public final class RegionTx implements Tx {
 
   void rollbackOperation() {
     rollbackTo(0);
-    holds.undo();
+    locks.undo();
   }
 
   /** True when the operation has left any write. */
@@ -223,9 +223,9 @@ public final class RegionTx implements Tx {
   Runnable changes(Origin origin, CommittedChanges.Listener told) {
     List<byte[]> keys;
     List<KeyRange> ranges;
-    if (holds.acts()) {
-      keys = List.copyOf(holds.taken());
-      ranges = holds.tookAll() ? List.of(range()) : List.of();
+    if (locks.acts()) {
+      keys = List.copyOf(locks.taken());
+      ranges = locks.tookAll() ? List.of(range()) : List.of();
     } else {
       keys = new ArrayList<>();
       eachWritten(row -> keys.add(row.key));
@@ -328,8 +328,8 @@ public final class RegionTx implements Tx {
 
   private KeyState read(byte[] key) {
     KeyState state = row(key);
-    if (holds.isAboutToBeCleared()) holds.passClearer();
-    if (state.lock != null) holds.pass(state, false);
+    if (locks.isAboutToBeCleared()) locks.passClearer();
+    if (state.lock != null) locks.pass(state, false);
     if (!state.known()) fetch(state);
     if (state.batch != null && !state.batch.committed) raiseGate(state.batch);
     return state;
@@ -369,8 +369,8 @@ public final class RegionTx implements Tx {
   private void write(byte[] key, byte[] value) {
     touched++;
     KeyState state = row(key);
-    if (holds.isClosed()) holds.passClosed();
-    if (state.lock != null) holds.pass(state, true);
+    if (locks.isClosed()) locks.passClosed();
+    if (state.lock != null) locks.pass(state, true);
     if (value == null && state.knowledge == Knowledge.NEWEST && state.value == null) return;
     remember(state);
     if (state.batch != batch) {
@@ -451,13 +451,13 @@ public final class RegionTx implements Tx {
   }
 
   @Override
-  public void actFor(Bytes name) { holds.actFor(name); }
+  public void actFor(Bytes name) { locks.actFor(name); }
 
   @Override
-  public Participant participant() { return holds.participate(); }
+  public Participant participant() { return locks.participate(); }
 
   @Override
-  public long close(long since, boolean patient) { return holds.close(since, patient, uniqueId()); }
+  public long close(long since, boolean patient) { return locks.close(since, patient, uniqueId()); }
 
   @Override
   public boolean keepsHistory() { return keepsHistory; }
@@ -472,12 +472,12 @@ public final class RegionTx implements Tx {
   /** Waits until nobody holds the unit who may have been told that it is written. */
   void expectReadable(byte[] unit) {
     KeyState state = row(unit);
-    if (holds.isAboutToBeCleared()) holds.passClearer();
-    if (state.lock != null) holds.pass(state, false);
+    if (locks.isAboutToBeCleared()) locks.passClearer();
+    if (state.lock != null) locks.pass(state, false);
   }
 
   @Override
-  public boolean isHeld(byte[] unit) { return holds.keepsFromChange(unit); }
+  public boolean isHeld(byte[] unit) { return locks.keepsFromChange(unit); }
 
   @Override
   public void await(Waiter place, List<byte[]> keys) {
@@ -513,7 +513,7 @@ public final class RegionTx implements Tx {
   @Override
   public Cursor scan(KeyRange wanted, Direction direction) {
     KeyRange range = bounds.range().intersect(wanted);
-    holds.pass(range);
+    locks.pass(range);
     gateOnEverything();
     List<KeyState> pending = index.in(range);
     List<OverlayCursor.Entry> entries = new ArrayList<>(pending.size());
@@ -603,7 +603,7 @@ public final class RegionTx implements Tx {
 
   @Override
   public long counter(int counter) {
-    holds.passAll();
+    locks.passAll();
     gateOnEverything();
     return counter < counters.length ? counters[counter] : 0;
   }
@@ -617,7 +617,7 @@ public final class RegionTx implements Tx {
 
   @Override
   public SharedSettings settings() {
-    if (holds.isAboutToBeCleared()) holds.passClearer();
+    if (locks.isAboutToBeCleared()) locks.passClearer();
     return settings;
   }
 

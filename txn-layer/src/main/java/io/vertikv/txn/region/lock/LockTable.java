@@ -12,11 +12,9 @@ import io.vertikv.txn.region.lock.UnitLock.Use;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -38,8 +36,6 @@ public final class LockTable implements Participant {
   /** A record with what it says, as read by {@link LockRecovery}. */
   public record Found(byte[] key, TransactionRecord record) {}
 
-  private static final int OVER_MAX = 256;
-
   private final Function<byte[], KeyState> rows;
   /** By their names. */
   private final Map<Bytes, LockHolder> all = new HashMap<>();
@@ -56,13 +52,9 @@ public final class LockTable implements Participant {
   private final List<byte[]> taken = new ArrayList<>(0);
   private boolean tookAll;
   private final LongConsumer uniqueIds;
-  /** Transactions that have let go, the latest: a question of theirs that was sent twice, or still waits here, closes nothing any more. */
-  private final SequencedSet<Bytes> over = new LinkedHashSet<>();
+  private final RegionLock region = new RegionLock();
   private boolean closed;
-  /** Who keeps all others from writing in the region: it has closed it, or is prepared and rests on all of it; null: nobody. */
-  private LockHolder closer;
-  /** A prepared transaction that is about to clear the region, which is the {@link #closer} too: it keeps all others from reading; null: there is none. */
-  private LockHolder clearer;
+
   private long nowNanos;
   /** For whom the operation acts that runs now; null: for nobody. */
   private Bytes actor;
@@ -124,17 +116,17 @@ public final class LockTable implements Participant {
 
   /** For a write, when the region {@link #isClosed}. Steps write what they must: whether they may is decided by prewrites. */
   public void passClosed() {
-    if (!acts()) stopAt(closer);
+    if (!acts()) stopAt(region.closer());
   }
 
-  public boolean isClosed() { return closer != null; }
+  public boolean isClosed() { return region.closer() != null; }
 
   /** For a reading, when the region {@link #isAboutToBeCleared}. */
   public void passClearer() {
-    if (!participates && clearer != actors) stopAt(clearer);
+    if (!participates && region.clearer() != actors) stopAt(region.clearer());
   }
 
-  public boolean isAboutToBeCleared() { return clearer != null; }
+  public boolean isAboutToBeCleared() { return region.clearer() != null; }
 
   public Participant participate() {
     participates = true;
@@ -143,7 +135,7 @@ public final class LockTable implements Participant {
 
   /** For a scan, when anything is held. */
   public void pass(KeyRange range) {
-    if (clearer != null) passClearer();
+    if (isAboutToBeCleared()) passClearer();
     if (alone.isEmpty()) return;
     NavigableMap<byte[], KeyState> part = alone.tailMap(range.start(), true);
     for (KeyState row : part.values()) {
@@ -154,7 +146,7 @@ public final class LockTable implements Participant {
 
   /** For what rests on every key of the region. */
   public void passAll() {
-    if (clearer != null) passClearer();
+    if (isAboutToBeCleared()) passClearer();
     for (KeyState row : alone.values()) pass(row, false);
   }
 
@@ -188,29 +180,28 @@ public final class LockTable implements Participant {
   }
 
   @Override
-  public boolean admits() { return !closed && wantEmpty.isEmpty() && (closer == null || closer == actors); }
+  public boolean admits() { return !closed && wantEmpty.isEmpty() && !region.keepsOut(actors); }
 
   /** @param number for a new closure */
   public long close(long since, boolean patient, long number) {
-    if (closer != null && closer == actors) closer.silentSinceNanos = nowNanos;
+    if (region.isHeldBy(actors)) actors.silentSinceNanos = nowNanos;
     if (since != 0) return since == closedSince() ? since : 0;
     if (closedSince() != 0) return closedSince();
-    if (over.contains(actor)) return 0;
+    if (region.hasLetGo(actor)) return 0;
     // What is prepared may be about to write, and whoever clears the region would take along what is remembered of the others. Until all
     // have ended, no other transaction begins here.
     if (remembered > 0) throw UnitLocked.INSTANCE;
-    if (closer != null && patient) stopAt(closer);
-    if (closer != null) return 0;
+    if (isClosed() && patient) stopAt(region.closer());
+    if (isClosed()) return 0;
     if (actors == null) actors = new LockHolder(actor, null, nowNanos);
     all.put(actor, actors);
-    closer = actors;
-    closer.closedSince = number;
+    region.close(actors, number);
     return number;
   }
 
   /** Of the transaction that the operation acts for; 0: it has not closed the region. */
   public long closedSince() {
-    return closer != null && closer == actors ? closer.closedSince : 0;
+    return region.isHeldBy(actors) ? actors.closedSince : 0;
   }
 
   @Override
@@ -218,18 +209,12 @@ public final class LockTable implements Participant {
 
   /** An operation runs alone, whoever has closed the region; that one will find out. Returns those that may run now. */
   List<ParkedOperation> reopen() {
-    awake.clear();
-    if (closer == null) return awake;
-    awake.addAll(closer.waiters);
-    closer.waiters = new ArrayList<>(0);
-    closer.closedSince = 0;
-    closer = null;
-    return awake;
+    return region.reopen();
   }
 
   /** True when somebody else keeps the unit, or all of the region, from being changed. */
   public boolean keepsFromChange(byte[] unit) {
-    return closer != null && closer != actors || obstacle(List.of(unit)) != null;
+    return region.keepsOut(actors) || obstacle(List.of(unit)) != null;
   }
 
   @Override
@@ -257,8 +242,7 @@ public final class LockTable implements Participant {
     LockHolder hold = new LockHolder(Bytes.of(record), record, nowNanos);
     all.put(hold.name, hold);
     remembered++;
-    if (reach != Reach.UNITS) closer = hold;
-    if (reach == Reach.ALL_ALONE) clearer = hold;
+    region.prepare(hold, reach);
     for (Held unit : units) take(rows.apply(unit.key()), hold, unit.alone() ? Mode.ALONE : Mode.RESTS);
     return hold;
   }
@@ -293,8 +277,7 @@ public final class LockTable implements Participant {
 
   @Override
   public void unlock() {
-    over.add(actor);
-    if (over.size() > OVER_MAX) over.removeFirst();
+    region.letsGo(actor);
     if (actors != null && !actors.isRemembered()) forget();
   }
 
@@ -326,8 +309,7 @@ public final class LockTable implements Participant {
   }
 
   private void free(LockHolder hold) {
-    if (closer == hold) closer = null;
-    if (clearer == hold) clearer = null;
+    region.free(hold);
     if (hold.prepared && --prepared == 0) wakeWantEmpty();
     hold.prepared = false;
     for (KeyState row : hold.rows) {
@@ -407,8 +389,8 @@ public final class LockTable implements Participant {
 
   /** The same for the region as a whole. False: it is open. */
   boolean awaitOpen(ParkedOperation parked, long nowNanos) {
-    if (closer != null) await(parked, closer, nowNanos);
-    return closer != null;
+    if (isClosed()) await(parked, region.closer(), nowNanos);
+    return region.closer() != null;
   }
 
   /** The operation runs once nothing is prepared. Until then no transaction begins here. */

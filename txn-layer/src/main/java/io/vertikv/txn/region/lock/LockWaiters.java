@@ -32,14 +32,14 @@ public final class LockWaiters {
    * @param leaderWaitNanos so long a leader is waited for
    */
   public void refuse(long leaderWaitNanos) {
-    if (tx.holds().isIdle()) return;
+    if (tx.locks().isIdle()) return;
     long nowNanos = loop.nanoTime();
     long lateSinceNanos = nowNanos - PATIENCE * leaderWaitNanos;
     unlock(nowNanos - SILENCE_NANOS_MAX);
-    for (ParkedOperation late : tx.holds().waitingSince(lateSinceNanos, true)) {
+    for (ParkedOperation late : tx.locks().waitingSince(lateSinceNanos, true)) {
       parking.refuse(late.operation, new RegionFailure.LockTimeout());
     }
-    for (ParkedOperation late : tx.holds().waitingSince(lateSinceNanos, false)) {
+    for (ParkedOperation late : tx.locks().waitingSince(lateSinceNanos, false)) {
       parking.refuse(late.operation,
           new RegionFailure.Busy("a transaction over several regions holds the data and does not end"));
     }
@@ -52,19 +52,19 @@ public final class LockWaiters {
 
   /** For what runs alone by its nature. */
   public void reopen() {
-    tx.holds().reopen().forEach(parking::wake);
+    tx.locks().reopen().forEach(parking::wake);
   }
 
   private void unlock(long silentSinceNanos) {
-    tx.holds().unlockSilentSince(silentSinceNanos).forEach(parking::wake);
+    tx.locks().unlockSilentSince(silentSinceNanos).forEach(parking::wake);
   }
 
   /** Of an operation that writes where nobody looks at locks. False: nothing that it names is locked, nor the region closed. */
   public boolean awaitsLock(ParkedOperation parked) {
-    if (tx.holds().awaitOpen(parked, loop.nanoTime())) return true;
+    if (tx.locks().awaitOpen(parked, loop.nanoTime())) return true;
     boolean[] awaits = new boolean[1];
     parked.operation.keys(key -> {
-      if (!awaits[0] && tx.mayHave(key)) awaits[0] = tx.holds().awaitUnlocked(parked, tx.row(key), loop.nanoTime());
+      if (!awaits[0] && tx.mayHave(key)) awaits[0] = tx.locks().awaitUnlocked(parked, tx.row(key), loop.nanoTime());
     });
     return awaits[0];
   }

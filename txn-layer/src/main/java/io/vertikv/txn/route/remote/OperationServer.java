@@ -4,7 +4,6 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
-import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.region.RegionConfig;
@@ -105,8 +104,8 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
     }
     underWay++;
     underWayBytes += bytes;
-    replica.door().submit(new ServedOperation(operation, fromStore, ask, order, bytes, answer));
-    replica.door().flush();
+    replica.gateway().submit(new ServedOperation(operation, fromStore, ask, order, bytes, answer));
+    replica.gateway().flush();
   }
 
   /** Null: it is one of a client's. */
@@ -150,8 +149,7 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
     });
   }
 
-  private final class ServedOperation implements RegionOperation {
-    private final RegionOperation operation;
+  private final class ServedOperation extends RemoteOperation {
     private final Origin origin;
     private final RequestId request;
     private final long attempt;
@@ -161,11 +159,10 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
     private final ForgottenRequests forgotten;
     private final int bytes;
     private final Consumer<byte[]> answer;
-    private byte[] outcome;
 
     ServedOperation(RegionOperation operation, long fromStore, OperationRequest ask, StreamOrder order, int bytes,
         Consumer<byte[]> answer) {
-      this.operation = operation;
+      super(operation);
       this.origin = new Origin(fromStore, ask.lane(), null);
       this.request = ask.request();
       this.attempt = ask.attempt();
@@ -177,34 +174,10 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
     }
 
     @Override
-    public Mode mode() { return operation.mode(); }
-
-    @Override
-    public void keys(Consumer<byte[]> each) { operation.keys(each); }
-
-    @Override
-    public void routingKeys(Consumer<byte[]> each) { operation.routingKeys(each); }
-
-    @Override
-    public boolean mayNeedOtherKeys() { return operation.mayNeedOtherKeys(); }
-
-    @Override
-    public boolean isOfClient() { return operation.isOfClient(); }
-
-    @Override
     public boolean wouldOvertake() { return order.sentBack().has(lane, attempt); }
 
     @Override
-    public void run(Tx tx) {
-      outcome = null;
-      operation.run(tx);
-    }
-
-    @Override
     public RequestId request() { return request; }
-
-    @Override
-    public long asOf() { return operation.asOf(); }
 
     @Override
     public Lane lane() { return lane; }
@@ -212,22 +185,12 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
     @Override
     public Origin origin() { return origin; }
 
-    /** Encoded once, for the log and for the answer. */
-    @Override
-    public byte[] outcome() {
-      if (outcome == null) outcome = operation.outcome();
-      return outcome;
-    }
-
     @Override
     public void forgottenBefore(Consumer<RequestId> each) {
       if (forgotten == null) return;
       forgotten.tell(each);
       if (outcome().length > RegionConfig.OUTCOME_BYTES_MAX) forgotten.add(request);
     }
-
-    @Override
-    public void recall(byte[] before) { outcome = before; }
 
     @Override
     public void completed() {
@@ -256,7 +219,5 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
       tell(answer, told);
     }
 
-    @Override
-    public String toString() { return operation.toString(); }
   }
 }

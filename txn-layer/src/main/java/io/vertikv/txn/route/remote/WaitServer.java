@@ -1,10 +1,10 @@
 package io.vertikv.txn.route.remote;
 
-import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.region.once.RequestId;
+import io.vertikv.txn.region.wait.Waiter;
 import io.vertikv.txn.route.ReplicationOperation;
 import io.vertikv.txn.route.RoutedGateway;
 import java.util.LinkedHashMap;
@@ -35,7 +35,7 @@ final class WaitServer {
     Name name = new Name(ask.stream(), ask.sequence());
     if (ask.withdraws()) {
       ServedWait served = waiting.get(name);
-      if (served != null) served.operation.waiter().withdraw();
+      if (served != null) served.waiter.withdraw();
       answer.accept(WITHDRAWN);
       return;
     }
@@ -47,8 +47,8 @@ final class WaitServer {
     }
     ServedWait served = new ServedWait(fromStore, name, operation, answer);
     waiting.put(name, served);
-    replica.door().submit(served);
-    replica.door().flush();
+    replica.gateway().submit(served);
+    replica.gateway().flush();
   }
 
   /**
@@ -57,51 +57,33 @@ final class WaitServer {
    */
   void sendBack(long store) {
     for (ServedWait each : List.copyOf(waiting.values())) {
-      if (each.store == store) each.operation.waiter().withdraw();
+      if (each.store == store) each.waiter.withdraw();
     }
   }
 
-  private final class ServedWait implements RegionOperation {
+  private final class ServedWait extends RemoteOperation {
     private final long store;
     private final Name name;
-    private final WaitingOperation operation;
+    private final Waiter waiter;
     private final Consumer<byte[]> answer;
-    private byte[] outcome;
 
     ServedWait(long store, Name name, WaitingOperation operation, Consumer<byte[]> answer) {
+      super(operation);
       this.store = store;
       this.name = name;
-      this.operation = operation;
+      this.waiter = operation.waiter();
       this.answer = answer;
     }
 
+    /** Its client has asked to wait: it is not refused because another operation takes long. */
     @Override
-    public Mode mode() { return operation.mode(); }
-
-    @Override
-    public void keys(Consumer<byte[]> each) { operation.keys(each); }
-
-    @Override
-    public void run(Tx tx) {
-      outcome = null;
-      operation.run(tx);
-    }
+    public boolean isOfClient() { return false; }
 
     /** What only reads may be done again. */
     @Override
     public RequestId request() {
       return mode() == Mode.READ ? null : new RequestId(name.stream, name.sequence, false);
     }
-
-    /** Encoded once, for the log and for the answer. */
-    @Override
-    public byte[] outcome() {
-      if (outcome == null) outcome = operation.outcome();
-      return outcome;
-    }
-
-    @Override
-    public void recall(byte[] before) { outcome = before; }
 
     @Override
     public void completed() { end(OperationResponse.done(outcome())); }
@@ -114,7 +96,5 @@ final class WaitServer {
       answer.accept(told);
     }
 
-    @Override
-    public String toString() { return operation.toString(); }
   }
 }
