@@ -132,6 +132,7 @@ public final class RoutedGateway implements RegionGateway {
     return new RegionGateway() {
       @Override
       public void submit(RegionOperation operation) {
+        if (!leadsHere()) followOwnReplica();
         if (leadsHere()) RoutedGateway.this.submit(operation);
         else loop.execute(() -> operation.failed(new RegionFailure.NotLeader(tracker.target())));
       }
@@ -139,6 +140,22 @@ public final class RoutedGateway implements RegionGateway {
       @Override
       public void flush() { RoutedGateway.this.flush(); }
     };
+  }
+
+  /**
+   * A replica that came after the last look tells this gateway nothing, and what is refused here never bounces: without
+   * this, a region that split off or moved here would not be swept until the next start.
+   */
+  private void followOwnReplica() {
+    Replica now = environment.replicas().find(route.region());
+    if (now == null || now.leader().leaderStore() != now.store()) return;
+    tracker.forget();
+    if (state == State.RESTING) {
+      trackLeader(true);
+    } else {
+      turnAway();
+      afterLanding();
+    }
   }
 
   private boolean leadsHere() { return replica != null && tracker.target() == replica.store(); }

@@ -300,6 +300,28 @@ class RegionRouterTest {
     assertEquals(new RegionFailure.NotLeader(0), nowhere.failure);
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void whatIsForTheLeaderOnlyFindsAReplicaThatCameAfterItsRoute(long firstLeader) {
+    long child = cluster.split("m");
+    cluster.lead(child, firstLeader);
+    cluster.away.add(child);
+    cluster.hear("x");
+    assertInstanceOf(RegionFailure.NotLeader.class, sweep(child).failure);
+    cluster.away.remove(child);
+    cluster.lead(child, 1);
+    sweep(child);
+    done(sweep(child));
+  }
+
+  private Note sweep(long region) {
+    Note round = Note.bound(Mode.WRITE, "swept");
+    cluster.router.whereLed(region).submit(round);
+    cluster.router.flush();
+    cluster.time.settle();
+    return round;
+  }
+
   // ---- the order of a connection
 
   private final Lane lane = new Lane();
