@@ -35,6 +35,18 @@ enum Grown {
     };
   }
 
+  /** Reads one element, by its position where the type has positions. */
+  List<String> find(long number) {
+    String word = Long.toString(number);
+    return switch (this) {
+      case KEYS -> List.of("GET", "key:" + word);
+      case LIST -> List.of("LINDEX", BIG, word);
+      case HASH -> List.of("HGET", BIG, word);
+      case SET -> List.of("SISMEMBER", BIG, word);
+      case ZSET -> List.of("ZRANGE", BIG, word, word);
+    };
+  }
+
   List<String> remove(long from, long to) {
     return switch (this) {
       case KEYS -> each(List.of("DEL"), from, to, (command, number) -> command.add("key:" + number));

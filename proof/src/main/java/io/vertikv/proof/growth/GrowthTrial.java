@@ -1,19 +1,16 @@
 package io.vertikv.proof.growth;
 
+import io.vertikv.proof.run.HeavyClient;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.RespWire;
-import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/** Does the same with some elements and with ten times as many, and lets queues go round. */
+/** For one type, on a node of its own: lets a queue go round, and does the same with some elements and with ten times as many. */
 final class GrowthTrial {
   /** @param turns of each queue: an element comes, and one goes */
   record Plan(int elements, int turns) {}
@@ -22,57 +19,57 @@ final class GrowthTrial {
     void run() throws IOException, InterruptedException;
   }
 
+  private interface Part {
+    List<String> command(long from, long to);
+  }
+
   private static final int TIMES = 10;
   private static final int BATCH = 500;
   private static final int IN_QUEUE = 200;
-  private static final int ANSWER_MILLIS = 300_000;
-  private static final int LOOK_MILLIS = 5;
-  private static final int PARTS = 20;
-  private static final Pattern EXPIRED = Pattern.compile("expired_keys:(\\d+)");
+  private static final int PATIENCE_MILLIS = 300_000;
+  private static final int LOOK_MILLIS = 20;
+  private static final int PARTS = 10;
+  private static final int LOOKUPS = 200;
 
-  private final RespWire wire;
-  private final Plan plan;
-  private final PrintWriter out;
+  private final HeavyClient client;
+  private final Grown grown;
+private long expired;
 
-  private GrowthTrial(RespWire wire, Plan plan, PrintWriter out) {
-    this.wire = wire;
-    this.plan = plan;
-    this.out = out;
+  private GrowthTrial(RespWire wire, Grown grown) {
+    this.client = new HeavyClient(wire, why -> HeavyClient.check(false, "refused with " + why));
+    this.grown = grown;
   }
 
-  static void run(Class<?> mainClass, Path folder, Plan plan, PrintWriter out)
-      throws IOException, InterruptedException {
-    try (NodeProcess node = NodeProcess.launch(mainClass, folder.resolve("data"), folder.resolve("node.log"),
-        List.of("--sync", "never")); RespWire wire = RespWire.connect(node.awaitPort(), ANSWER_MILLIS)) {
-      GrowthTrial trial = new GrowthTrial(wire, plan, out);
-      trial.growth();
-      trial.queues();
+  static void run(Class<?> mainClass, Path folder, Plan plan, PrintWriter out) throws IOException, InterruptedException {
+    out.printf(Locale.ROOT, "time for %,d elements over that for %,d; turns a second of a queue, in the first and last tenth of %,d%n", TIMES * plan.elements, plan.elements, plan.turns);
+    out.println("        build    walk  middle  remove  expire     first     last   ratio");
+    for (Grown each : Grown.values()) {
+      try (NodeProcess node = NodeProcess.launch(mainClass, folder.resolve(each.title()), folder.resolve("node.log"), List.of("--sync", "never")); RespWire wire = RespWire.connect(node.awaitPort(), PATIENCE_MILLIS)) {
+        new GrowthTrial(wire, each).report(plan, out);
+        node.kill();
+      }
     }
   }
 
-  private void say(String format, Object... arguments) {
-    out.printf(Locale.ROOT, format + "%n", arguments);
+  /** The first time of each is for the compiler. */
+  private void report(Plan plan, PrintWriter out) throws IOException, InterruptedException {
+    queue(plan.turns / 2);
+    double[] speeds = queue(plan.turns);
+    seconds(plan.elements);
+    double[] less = seconds(plan.elements);
+    double[] more = seconds(TIMES * plan.elements);
+    out.printf("%-5s", grown.title());
+    for (int i = 0; i < less.length; i++) out.printf(Locale.ROOT, "%8.1f", more[i] / less[i]);
+    out.printf(Locale.ROOT, "%10.0f%9.0f%8.2f%n", speeds[0], speeds[PARTS - 1], speeds[PARTS - 1] / speeds[0]);
     out.flush();
   }
 
-  private void growth() throws IOException, InterruptedException {
-    say("time for %,d elements over that for %,d", TIMES * plan.elements, plan.elements);
-    say("%-8s %8s %8s %8s %8s", "", "build", "walk", "remove", "expire");
-    for (Grown each : Grown.values()) {
-      // The first time is for the compiler.
-      seconds(each, plan.elements);
-      double[] less = seconds(each, plan.elements);
-      double[] more = seconds(each, TIMES * plan.elements);
-      say("%-8s %8.1f %8.1f %8.1f %8.1f", each.title(), more[0] / less[0], more[1] / less[1], more[2] / less[2],
-          more[3] / less[3]);
-    }
-  }
-
-  private double[] seconds(Grown grown, int count) throws IOException, InterruptedException {
+  private double[] seconds(int count) throws IOException, InterruptedException {
     double build = timed(() -> inBatches(count, grown::add));
-    double walk = timed(() -> ask(grown.walk()));
+    double walk = timed(() -> client.expect(1, String.join(" ", grown.walk()), grown == Grown.HASH ? 2 * count : count, (at, text) -> !text.isEmpty()));
+    double middle = timed(() -> client.askAll(LOOKUPS, i -> grown.find(count / 2)));
     double remove = timed(() -> inBatches(count, grown::remove));
-    return new double[]{build, walk, remove, expire(grown, count)};
+    return new double[]{build, walk, middle, remove, expire(count)};
   }
 
   private static double timed(Work work) throws IOException, InterruptedException {
@@ -81,81 +78,39 @@ final class GrowthTrial {
     return (System.nanoTime() - began) / 1e9;
   }
 
-  private interface Part {
-    List<String> command(long from, long to);
-  }
-
   private void inBatches(int count, Part part) throws IOException {
-    for (int from = 0; from < count; from += BATCH) ask(part.command(from, Math.min(count, from + BATCH)));
+    for (int from = 0; from < count; from += BATCH) client.ask(part.command(from, Math.min(count, from + BATCH)).toArray(String[]::new));
   }
 
   /** From the moment on when all expire until all are gone. */
-  private double expire(Grown grown, int count) throws IOException, InterruptedException {
-    long before = expired();
-    List<List<String>> commands = new ArrayList<>(BATCH);
-    for (int i = 0; i < count; i++) commands.add(grown.small("small:" + i));
-    askAll(commands);
-    long due = System.currentTimeMillis() + 1_000 + count / 20;
-    commands.clear();
-    for (int i = 0; i < count; i++) commands.add(List.of("PEXPIREAT", "small:" + i, Long.toString(due)));
-    askAll(commands);
-    TimeUnit.MILLISECONDS.sleep(Math.max(0, due - System.currentTimeMillis()));
+  private double expire(int count) throws IOException, InterruptedException {
+    double making = timed(() -> client.askAll(count, i -> grown.small("small:" + i)));
+    long due = System.currentTimeMillis() + 2_000 + (long) (2_000 * making);
+    client.askAll(count, i -> List.of("PEXPIREAT", "small:" + i, Long.toString(due)));
+    HeavyClient.check(System.currentTimeMillis() < due, "the keys were due before all had their time");
+    TimeUnit.MILLISECONDS.sleep(due - System.currentTimeMillis());
     return timed(() -> {
-      while (expired() < before + count) Thread.sleep(LOOK_MILLIS);
+      while (!client.text("INFO", "stats").contains("expired_keys:" + (expired + count) + "\r")) {
+        HeavyClient.check(System.currentTimeMillis() < due + PATIENCE_MILLIS, "expired keys stay");
+        Thread.sleep(LOOK_MILLIS);
+      }
+      expired += count;
     });
   }
 
-  private long expired() throws IOException {
-    Matcher counted = EXPIRED.matcher(ask(List.of("INFO", "stats")).toString());
-    if (!counted.find()) throw new IOException("INFO does not tell how many keys have expired");
-    return Long.parseLong(counted.group(1));
-  }
-
-  private void queues() throws IOException {
-    say("%n%,d turns of a queue with %d elements: turns a second", plan.turns, IN_QUEUE);
-    say("%-8s %10s %10s %8s", "", "first", "last", "ratio");
-    for (Grown each : Grown.values()) {
-      ask(each.add(0, IN_QUEUE));
-      List<Double> speeds = new ArrayList<>();
-      for (int part = 0; part < PARTS; part++) speeds.add(turns(each, part * (plan.turns / PARTS), plan.turns / PARTS));
-      // What comes before is for the compiler.
-      double first = speeds.get(PARTS / 4);
-      say("%-8s %10.0f %10.0f %8.2f", each.title(), first, speeds.getLast(), speeds.getLast() / first);
-      ask(List.of("FLUSHALL"));
+  /** Turns a second, part by part. */
+  private double[] queue(int turns) throws IOException, InterruptedException {
+    inBatches(IN_QUEUE, grown::add);
+    int each = turns / PARTS;
+    double[] speeds = new double[PARTS];
+    for (int part = 0; part < PARTS; part++) {
+      long done = (long) part * each;
+      speeds[part] = each / timed(() -> client.askAll(2 * each, i -> {
+        long eldest = done + i / 2;
+        return i % 2 == 0 ? grown.add(eldest + IN_QUEUE, eldest + IN_QUEUE + 1) : grown.take(eldest);
+      }));
     }
-  }
-
-  private double turns(Grown queue, int done, int count) throws IOException {
-    long began = System.nanoTime();
-    List<List<String>> commands = new ArrayList<>(2 * BATCH);
-    for (int i = done; i < done + count; i++) {
-      commands.add(queue.add(IN_QUEUE + i, IN_QUEUE + i + 1));
-      commands.add(queue.take(i));
-      if (commands.size() < 2 * BATCH) continue;
-      askAll(commands);
-      commands.clear();
-    }
-    askAll(commands);
-    return count / ((System.nanoTime() - began) / 1e9);
-  }
-
-  private void askAll(List<List<String>> commands) throws IOException {
-    for (int from = 0; from < commands.size(); from += BATCH) {
-      List<List<String>> some = commands.subList(from, Math.min(commands.size(), from + BATCH));
-      for (List<String> each : some) wire.write(each);
-      wire.flush();
-      for (int i = 0; i < some.size(); i++) requireNoError(wire.read());
-    }
-  }
-
-  private WireReply ask(List<String> command) throws IOException {
-    wire.write(command);
-    wire.flush();
-    return requireNoError(wire.read());
-  }
-
-  private static WireReply requireNoError(WireReply reply) throws IOException {
-    if (reply instanceof WireReply.Failure(String message)) throw new IOException("the node refuses: " + message);
-    return reply;
+    client.ask("FLUSHALL");
+    return speeds;
   }
 }

@@ -1,7 +1,8 @@
 package io.vertikv.proof.pause;
 
-import static io.vertikv.proof.pause.HeavyClient.check;
+import static io.vertikv.proof.run.HeavyClient.check;
 
+import io.vertikv.proof.run.HeavyClient;
 import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
 import java.util.BitSet;

@@ -1,6 +1,7 @@
 package io.vertikv.proof.pause;
 
 import io.vertikv.proof.crash.Splits;
+import io.vertikv.proof.run.HeavyClient;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.RespWire;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.vertikv.proof.pause;
 
+import io.vertikv.proof.run.HeavyClient;
 import java.io.IOException;
 import java.util.Locale;
 

@@ -45,9 +45,13 @@ public final class TestReplicas {
 
   /** @param retentionMillis how long they keep what was replaced */
   public TestReplicas(Path folder, long retentionMillis) throws IOException {
+this(folder, retentionMillis, RegionConfig.defaults().unappliedBytesMax());
+}
+
+public TestReplicas(Path folder, long retentionMillis, long unappliedBytesMax) throws IOException {
     RegionConfig plain = RegionConfig.defaults();
     config = new RegionConfig(plain.versionCacheBytesMax(), plain.batchBytesMax(), plain.entryBytesMax(),
-        plain.unappliedBytesMax(), plain.runOperationsMax(), plain.loadRoundsMax(), plain.leaderWaitNanos(),
+        unappliedBytesMax, plain.runOperationsMax(), plain.loadRoundsMax(), plain.leaderWaitNanos(),
         retentionMillis, plain.garbageEntriesMax());
     for (long store = 1; store <= COUNT; store++)
       replicas.add(new TestReplica(this, store, folder.resolve("s" + store)));

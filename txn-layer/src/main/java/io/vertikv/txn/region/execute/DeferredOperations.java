@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * While a worker computes what one operation will write, clients go on reading what was before it. What else comes meanwhile, and what is behind that in its
- * lane, waits here until the worker is done. Belongs to the region's loop.
+ * While a worker computes what one operation will write (R8), or too much is unapplied (R10), clients go on reading. What else
+ * comes meanwhile, and what is behind that in its lane, waits here. Belongs to the region's loop.
  */
 final class DeferredOperations {
   private final ArrayDeque<RegionOperation> operations = new ArrayDeque<>();

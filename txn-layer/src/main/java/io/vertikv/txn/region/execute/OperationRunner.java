@@ -254,11 +254,17 @@ public final class OperationRunner {
     }
   }
 
+  /** Nothing at all is run. */
   private boolean stalled() {
-    boolean full = batches.unappliedBytes() > config.unappliedBytesMax();
-    if (full) stalls++;
-    return full || fenced || batches.blocked() || exclusive.busy() && !exclusive.isRunning();
+    // Nobody may see an element before the client that waits for it has taken it.
+    return fenced || batches.blocked() || exclusive.busy() && !exclusive.isRunning() || isFull() && waiters.hasWork();
   }
+
+  /** R10. */
+  private boolean isFull() { return batches.unappliedBytes() > config.unappliedBytesMax(); }
+
+  /** Clients read on; all else waits in {@link #deferred}. */
+  private boolean readsOnly() { return exclusive.isRunning() || isFull(); }
 
   // ---- a turn
 
@@ -269,7 +275,8 @@ public final class OperationRunner {
     endRun();
     parking.load();
     exclusive.advance();
-    boolean more = !inbox.isEmpty() || !parking.isEmpty() || anybodyIsServed();
+    if (isFull()) stalls++;
+boolean more = !inbox.isEmpty() || !parking.isEmpty() || anybodyIsServed();
     if (more && !stalled()) flush();
   }
 
@@ -280,7 +287,7 @@ public final class OperationRunner {
 
   /** Who has waited for something that is there. */
   private boolean anybodyIsServed() {
-    return !exclusive.isRunning() && (waiters.hasWork() || replicationWaiters.hasWork());
+    return !readsOnly() && (waiters.hasWork() || replicationWaiters.hasWork());
   }
 
   private void runInbox() {
@@ -288,7 +295,7 @@ public final class OperationRunner {
     long queuedNanos = inbox.isEmpty() ? 0 : startedNanos - inboxSinceNanos;
     inboxSinceNanos = startedNanos;
     beginRun(startedNanos);
-    if (!exclusive.isRunning()) deferred.giveBack(inbox, parking);
+    if (!readsOnly()) deferred.giveBack(inbox, parking);
     turnBeganAtRows = tx.rows();
     int ran = 0;
     for (; ran < config.runOperationsMax() && active && !turnWasLong() && !stalled(); ran++) {
@@ -326,7 +333,7 @@ public final class OperationRunner {
 
   /** False when there is nothing to run. */
   private boolean runNext() {
-    if (!exclusive.isRunning() && waiters.hasWork()) {
+    if (!readsOnly() && waiters.hasWork()) {
       RegionOperation fed = waiters.next(tx);
       if (fed != null) {
         attempt(fed, null);
@@ -334,21 +341,23 @@ public final class OperationRunner {
         return true;
       }
     }
-    if (!exclusive.isRunning() && replicationWaiters.hasWork()) {
+    if (!readsOnly() && replicationWaiters.hasWork()) {
       attempt(replicationWaiters.next(), null);
       return true;
     }
     ParkedOperation parked = parking.poll();
     if (parked != null) {
-      if (exclusive.isRunning() && deferred.takes(parked)) return true;
+      if (readsOnly() && deferred.takes(parked)) return true;
       if (attempt(parked.operation, parked)) parking.resume(parked.operation);
       return true;
     }
-    RegionOperation operation = inbox.poll();
-    if (operation == null) return false;
-    if (parking.waitsInLane(operation) || exclusive.isRunning() && deferred.takes(operation)) return true;
-    attempt(operation, null);
-    return true;
+    for (RegionOperation operation = inbox.poll(); operation != null; operation = inbox.poll()) {
+      if (parking.waitsInLane(operation)) return true;
+      if (readsOnly() && deferred.takes(operation)) continue;
+      attempt(operation, null);
+      return true;
+    }
+    return false;
   }
 
   /** Runs the operation; false when it has to wait. Before: what it was the last time, or null. */

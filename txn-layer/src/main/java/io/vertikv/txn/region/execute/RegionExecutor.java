@@ -71,7 +71,7 @@ import org.slf4j.LoggerFactory;
  * before them is applied, and hold back what follows until their effects are there ({@link ExclusiveRun}). Only clients who read go on, and
  * see what was before. A transfer of leadership stops the intake as well ({@link TransferFence}).
  * <li>R9: what was read is only told when it is proven that this replica still led afterwards ({@link ReadConfirmation}).
- * <li>R10: unapplied bytes are bounded: above the bound nothing more is run, and the sockets feel it.
+ * <li>R10: unapplied bytes are bounded: above the bound only clients who read go on, and the sockets of the others feel it.
  * </ul>
  *
  * This class is the replica's outside: roles, service, housekeeping. {@link OperationRunner} runs the inbox; batches live in

@@ -11,7 +11,10 @@ import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.TestReplica;
+import io.vertikv.txn.region.TestReplicas;
 import io.vertikv.txn.region.TestStore;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -73,6 +76,31 @@ class BusyRegionTest {
       store.run(after);
       assertEquals("new", after.result);
     }
+  }
+
+  @Test
+  void clientsReadOnWhileWritesWaitForRoom() throws IOException {
+    TestReplicas replicas = new TestReplicas(folder, 0, 2 << 20);
+    TestReplica leader = replicas.leader();
+    leader.run(TestOperation.put("a", "old"));
+    replicas.cutOff(leader);
+    Lane lane = new Lane();
+    TestOperation write = new TestOperation(Mode.WRITE, lane, tx -> {
+      tx.put(TestOperation.bytes("a"), TestOperation.bytes("new"));
+      return "OK";
+    });
+    OfClient sameClient = new OfClient(lane);
+    OfClient other = new OfClient(new Lane());
+    for (int i = 0; i < 4; i++) leader.region.submit(TestOperation.put("large" + i, "x".repeat(1 << 20)));
+    leader.region.submit(write);
+    leader.region.submit(sameClient);
+    leader.run(other);
+    assertEquals("old", other.result);
+    assertEquals(0, write.runs + sameClient.runs);
+
+    replicas.heal();
+    replicas.loop.until(sameClient::isDone);
+    assertEquals("new", sameClient.result);
   }
 
   private static void await(CountDownLatch latch) {

@@ -1,7 +1,5 @@
-package io.vertikv.proof.pause;
+package io.vertikv.proof.run;
 
-import io.vertikv.proof.run.RespWire;
-import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Asks for much, and checks replies without keeping them. Blocking; a wrong reply is an {@link IllegalStateException}. */
-final class HeavyClient implements AutoCloseable {
+public final class HeavyClient implements AutoCloseable {
   private static final int BATCH = 500;
   /** A clear refusal names the setting or the number of bytes. */
   private static final Pattern REFUSAL = Pattern.compile("(ERR|BUSY) .*?(limits\\.[a-z-]+|\\d+ bytes).*");
@@ -21,23 +19,23 @@ final class HeavyClient implements AutoCloseable {
   private final Consumer<String> refused;
 
   /** @param refused hears the code and the limit of each refusal */
-  HeavyClient(RespWire wire, Consumer<String> refused) {
+  public HeavyClient(RespWire wire, Consumer<String> refused) {
     this.wire = wire;
     this.refused = refused;
   }
 
-  static void check(boolean right, String what) {
+  public static void check(boolean right, String what) {
     if (!right) throw new IllegalStateException("wrong: " + what);
   }
 
   /** One that must not be refused. */
-  WireReply ask(String... command) throws IOException {
+  public WireReply ask(String... command) throws IOException {
     return requireDone(wire.ask(command));
   }
 
-  long number(String... command) throws IOException { return ((WireReply.Number) ask(command)).value(); }
+  public long number(String... command) throws IOException { return ((WireReply.Number) ask(command)).value(); }
 
-  String text(String... command) throws IOException { return ((WireReply.Text) ask(command)).value(); }
+  public String text(String... command) throws IOException { return ((WireReply.Text) ask(command)).value(); }
 
   private static WireReply requireDone(WireReply answer) {
     if (answer instanceof WireReply.Failure(String message)) throw new IllegalStateException("refused: " + message);
@@ -45,7 +43,7 @@ final class HeavyClient implements AutoCloseable {
   }
 
   /** So many commands, in pipelines; none may be refused. */
-  void askAll(int count, IntFunction<List<String>> command) throws IOException {
+  public void askAll(int count, IntFunction<List<String>> command) throws IOException {
     for (int from = 0; from < count; from += BATCH) {
       int to = Math.min(count, from + BATCH);
       for (int i = from; i < to; i++) wire.write(command.apply(i));
@@ -55,7 +53,7 @@ final class HeavyClient implements AutoCloseable {
   }
 
   /** So many elements, some hundred with each command. @param begin its first words */
-  void fill(String begin, int count, IntFunction<List<String>> element) throws IOException {
+  public void fill(String begin, int count, IntFunction<List<String>> element) throws IOException {
     for (int from = 0; from < count; from += BATCH) {
       List<String> command = new ArrayList<>(List.of(begin.split(" ")));
       for (int i = from; i < Math.min(count, from + BATCH); i++) command.addAll(element.apply(i));
@@ -63,26 +61,26 @@ final class HeavyClient implements AutoCloseable {
     }
   }
 
-  void send(int times, String words) throws IOException {
+  public void send(int times, String words) throws IOException {
     for (int i = 0; i < times; i++) wire.write(List.of(words.split(" ")));
     wire.flush();
   }
 
   /** Sends a command so often in one pipeline; each reply is a refusal, or so many strings that are right at their positions. */
-  void expect(int times, String words, int strings, BiPredicate<Integer, String> right) throws IOException {
+  public void expect(int times, String words, int strings, BiPredicate<Integer, String> right) throws IOException {
     send(times, words);
     for (int i = 0; i < times; i++) receive(strings, right);
   }
 
   /** In the reply to a block, a refusal may stand for a string. */
-  void receive(int strings, BiPredicate<Integer, String> right) throws IOException {
+  public void receive(int strings, BiPredicate<Integer, String> right) throws IOException {
     int[] seen = {0};
     int refusals = receive(text -> check(right.test(seen[0]++, text), "a string of the reply"));
     check(seen[0] + refusals == strings || seen[0] == 0 && refusals == 1, seen[0] + " strings, not " + strings);
   }
 
   /** Tells the strings of one reply; returns how many refusals are in it. */
-  int receive(Consumer<String> each) throws IOException {
+  public int receive(Consumer<String> each) throws IOException {
     int[] refusals = {0};
     wire.readEach(item -> {
       if (item instanceof WireReply.Text(String text)) each.accept(text);
