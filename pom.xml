@@ -36,7 +36,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
-    <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=4 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dio.netty.allocator.type=pooled --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.management/sun.management=ALL-UNNAMED --add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED</test.jvm>
+    <test.jvm>-Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dio.netty.allocator.type=pooled --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.management/sun.management=ALL-UNNAMED --add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED</test.jvm>
 
     <netty.version>4.2.18.Final</netty.version>
     <vertx.version>5.0.10</vertx.version>
@@ -249,7 +249,10 @@
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings</arg>
+                <!-- Its warnings fail the build too. Off are matters of taste, and what is done here on purpose: ordinals on the
+                     wire, bytes in records, identity, preallocated exceptions, volatiles with one writer. One line: a forked
+                     javac takes no more. picocli reads the fields help and version. -->
+                <arg>-Xplugin:ErrorProne -XepOpt:Unused:exemptNames=help,version -Xep:AddressSelection:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArgumentSelectionDefectChecker:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:BadImport:OFF -Xep:BadInstanceof:OFF -Xep:BoxingComparator:OFF -Xep:ClassInitializationDeadlock:OFF -Xep:DefaultCharset:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:IdentityHashMapUsage:OFF -Xep:ImmutableEnumChecker:OFF -Xep:IncrementInForLoopAndHeader:OFF -Xep:InlineFormatString:OFF -Xep:IntLongMath:OFF -Xep:InvalidInlineTag:OFF -Xep:LongDoubleConversion:OFF -Xep:LongFloatConversion:OFF -Xep:LoopOverCharArray:OFF -Xep:MissingSummary:OFF -Xep:ModifyCollectionInEnhancedForLoop:OFF -Xep:NarrowCalculation:OFF -Xep:NonApiType:OFF -Xep:NonAtomicVolatileUpdate:OFF -Xep:NotJavadoc:OFF -Xep:OperatorPrecedence:OFF -Xep:RedundantControlFlow:OFF -Xep:RefactorSwitch:OFF -Xep:ReferenceEquality:OFF -Xep:ShortCircuitBoolean:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

@@ -66,5 +66,17 @@
   <build>
     <!-- bin/vertikv looks for it. -->
     <finalName>proof</finalName>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Nodes of tests live for seconds, three to a machine: an optimizing compiler would take more than it gives. -->
+          <systemPropertyVariables>
+            <vertikv.node.flags>-XX:TieredStopAtLevel=1</vertikv.node.flags>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
   </build>
 </project>

@@ -23,7 +23,6 @@ final class LeaderReads {
   private record RemoteRead(long peer, long batch) implements ReadContext {}
 
   private final Replica replica;
-  private final ProgressTable table;
   private final ArrayDeque<Round> rounds = new ArrayDeque<>();
   private final AckedIndex acked;
   private List<ReadContext> waiting = new ArrayList<>();
@@ -32,7 +31,6 @@ final class LeaderReads {
 
   LeaderReads(Replica replica, ProgressTable table) {
     this.replica = replica;
-    this.table = table;
     acked = peer -> {
       if (peer == replica.self) return Long.MAX_VALUE;
       Progress progress = table.of(peer);

@@ -105,7 +105,7 @@ class LauncherTest {
   @Test
   void itRunsFromAnyFolderThroughLinksAndPathsWithSpaces() throws Exception {
     environment.put("JAVA_HOME", jdk("good", "25.0.3").toString());
-    Path link = Files.createSymbolicLink(temp.resolve("one link"), root.resolve("bin/vertikv"));
+    Files.createSymbolicLink(temp.resolve("one link"), root.resolve("bin/vertikv"));
     Path linkToLink = Files.createSymbolicLink(temp.resolve("vkv"), Path.of("one link"));
     Path elsewhere = Files.createDirectory(temp.resolve("else where"));
     List<String> command = run(elsewhere, linkToLink, "start", "--data", "my data").command();
@@ -173,6 +173,20 @@ class LauncherTest {
     environment.put("VERTIKV_JAVA_HOME", jdk("complete", "25.0.3", "java", "javac").toString());
     assertEquals("vertikv: the first start from source needs Maven 3.8 or newer: apt install maven\n",
         run(temp, script, "version").err());
+  }
+
+  @Test
+  void aCheckoutHasTheSimulatorAndStartsTheNodeThatShips() throws Exception {
+    Path source = temp.toRealPath().resolve("source");
+    for (String file : List.of("pom.xml", "proof/target/proof.jar", "tools/target/vertikv-1/lib/.built")) {
+      Files.createDirectories(source.resolve(file).getParent());
+      Files.createFile(source.resolve(file));
+    }
+    Path script = Files.copy(root.resolve("bin/vertikv"),
+        Files.createDirectory(source.resolve("bin")).resolve("vertikv"));
+    environment.put("JAVA_HOME", jdk("good", "25.0.3").toString());
+    assertTrue(run(temp, script, "sim").out().endsWith("/proof.jar\nio.vertikv.proof.ProofMain\nsim\n"));
+    assertTrue(run(temp, script, "start").out().endsWith("/lib/*.jar\nio.vertikv.tools.Main\nstart\n"));
   }
 
   private Ended run() throws IOException, InterruptedException {

@@ -88,7 +88,7 @@ public final class OperatorTable {
     RegionEntry region = regions.get(proposal.region());
     if (region == null) return new AddOutcome.NotAdded(Reason.NO_SUCH_REGION);
     RegionEntry target = proposal.wish() instanceof OperatorGoal.MergeInto merge ? regions.get(merge.target()) : null;
-    Reason no = refusal(proposal, region, target, config, now);
+    Reason no = refusal(proposal, target, config, now);
     if (no != null) return new AddOutcome.NotAdded(no);
     return switch (builder.build(proposal.wish(), region)) {
       case BuildOutcome.NotBuilt not -> new AddOutcome.NotAdded(not.reason());
@@ -103,7 +103,7 @@ public final class OperatorTable {
     };
   }
 
-  private Reason refusal(Proposal proposal, RegionEntry region, RegionEntry target, PlacementConfig config, long now) {
+  private Reason refusal(Proposal proposal, RegionEntry target, PlacementConfig config, long now) {
     if (busy(proposal.region())) return Reason.REGION_BUSY;
     if (full(proposal.kind(), config)) return Reason.OPERATOR_LIMIT;
     if (proposal.wish() instanceof OperatorGoal.MergeInto) {

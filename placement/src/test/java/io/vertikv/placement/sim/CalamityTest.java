@@ -58,7 +58,7 @@ class CalamityTest {
             cluster.random.nextInt(3) == 0 ? StoreLife.REMOVING : StoreLife.SERVING));
         default -> {
           if (dead != 0) cluster.revive(dead);
-          dead = dead != 0 || !mayDie(cluster, store) ? 0 : store;
+          dead = dead != 0 || !mayDie(cluster) ? 0 : store;
           if (dead != 0) cluster.kill(store);
         }
       }
@@ -68,7 +68,7 @@ class CalamityTest {
   }
 
   /** Only while no region has a replica that lags or is missing: who dies then is to blame for what is lost. */
-  private static boolean mayDie(SimulatedCluster cluster, long store) {
+  private static boolean mayDie(SimulatedCluster cluster) {
     return cluster.regions().stream().allMatch(region -> region.pending.isEmpty() && !region.region.peers().isJoint()
         && region.region.peers().voters() >= 3);
   }

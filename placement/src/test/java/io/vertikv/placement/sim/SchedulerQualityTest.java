@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Every scheduler against 100 stores and 100,000 regions in virtual time: how even it gets, with how many moves, how long it takes,
- * and that it then comes to rest. The figures of docs/placement.md are what this prints.
+ * and that it then comes to rest. The figures of placement/README.md are what this prints.
  */
 class SchedulerQualityTest {
   private static final int STORES = 100;

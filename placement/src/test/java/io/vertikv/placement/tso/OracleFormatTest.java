@@ -1,6 +1,7 @@
 package io.vertikv.placement.tso;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -34,7 +35,7 @@ class OracleFormatTest {
 
   /** Every shorter text is refused, and one that is longer. */
   private static void refusesOtherLengths(byte[] whole, Function<byte[], ?> decode) {
-    decode.apply(whole);
+    assertDoesNotThrow(() -> decode.apply(whole));
     for (int length = 0; length <= whole.length + 1; length++) {
       byte[] other = Arrays.copyOf(whole, length);
       if (length != whole.length) assertThrows(MalformedBytes.class, () -> decode.apply(other), "length " + length);

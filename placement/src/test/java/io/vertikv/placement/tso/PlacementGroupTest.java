@@ -11,9 +11,9 @@ import io.vertikv.placement.cluster.ClusterWatcher;
 import io.vertikv.placement.cluster.CommandOutcome;
 import io.vertikv.placement.cluster.CommandResult;
 import io.vertikv.placement.cluster.StoreAddresses;
-import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.ids.IdOutcome;
 import io.vertikv.placement.ids.RequestKey;
+import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.log.LogMark;
@@ -185,7 +185,7 @@ class PlacementGroupTest {
     assertEquals(new IdOutcome.NotLeader(2), got.getLast());
   }
 
-  /** testing.md, 1.3, no. 36: leaders are killed, paused and cut off, and clocks jump both ways. */
+  /** Leaders are killed, paused and cut off, and clocks jump both ways. */
   @Test
   void noTimestampIsEverAtOrBelowOneGivenOutBeforeWhateverHappens() {
     long given = 0;

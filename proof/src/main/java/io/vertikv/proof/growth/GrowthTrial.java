@@ -33,18 +33,24 @@ final class GrowthTrial {
 
   private final HeavyClient client;
   private final Grown grown;
-private long expired;
+  private long expired;
 
   private GrowthTrial(RespWire wire, Grown grown) {
     this.client = new HeavyClient(wire, why -> HeavyClient.check(false, "refused with " + why));
     this.grown = grown;
   }
 
-  static void run(Class<?> mainClass, Path folder, Plan plan, PrintWriter out) throws IOException, InterruptedException {
-    out.printf(Locale.ROOT, "time for %,d elements over that for %,d; turns a second of a queue, in the first and last tenth of %,d%n", TIMES * plan.elements, plan.elements, plan.turns);
+  static void run(Class<?> mainClass, Path folder, Plan plan, PrintWriter out)
+      throws IOException, InterruptedException {
+    out.printf(Locale.ROOT,
+        "time for %,d elements over that for %,d; turns a second of a queue, in the first and last tenth of %,d%n",
+        TIMES * plan.elements, plan.elements, plan.turns);
     out.println("        build    walk  middle  remove  expire     first     last   ratio");
     for (Grown each : Grown.values()) {
-      try (NodeProcess node = NodeProcess.launch(mainClass, folder.resolve(each.title()), folder.resolve("node.log"), List.of("--sync", "never")); RespWire wire = RespWire.connect(node.awaitPort(), PATIENCE_MILLIS)) {
+      try (
+          NodeProcess node = NodeProcess.launch(mainClass, folder.resolve(each.title()), folder.resolve("node.log"),
+              List.of("--sync", "never"));
+          RespWire wire = RespWire.connect(node.awaitPort(), PATIENCE_MILLIS)) {
         new GrowthTrial(wire, each).report(plan, out);
         node.kill();
       }
@@ -66,7 +72,8 @@ private long expired;
 
   private double[] seconds(int count) throws IOException, InterruptedException {
     double build = timed(() -> inBatches(count, grown::add));
-    double walk = timed(() -> client.expect(1, String.join(" ", grown.walk()), grown == Grown.HASH ? 2 * count : count, (at, text) -> !text.isEmpty()));
+    double walk = timed(() -> client.expect(1, String.join(" ", grown.walk()), grown == Grown.HASH ? 2 * count : count,
+        (at, text) -> !text.isEmpty()));
     double middle = timed(() -> client.askAll(LOOKUPS, i -> grown.find(count / 2)));
     double remove = timed(() -> inBatches(count, grown::remove));
     return new double[]{build, walk, middle, remove, expire(count)};
@@ -79,7 +86,8 @@ private long expired;
   }
 
   private void inBatches(int count, Part part) throws IOException {
-    for (int from = 0; from < count; from += BATCH) client.ask(part.command(from, Math.min(count, from + BATCH)).toArray(String[]::new));
+    for (int from = 0; from < count; from += BATCH)
+      client.ask(part.command(from, Math.min(count, from + BATCH)).toArray(String[]::new));
   }
 
   /** From the moment on when all expire until all are gone. */

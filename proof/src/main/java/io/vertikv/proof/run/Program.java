@@ -39,7 +39,13 @@ public record Program(String classPath, String mainClass, List<String> flags) {
     }
   }
 
-  private static List<String> ownFlags() { return ManagementFactory.getRuntimeMXBean().getInputArguments(); }
+  /** And those of the system property {@code vertikv.node.flags}, which are for the nodes alone. */
+  private static List<String> ownFlags() {
+    List<String> flags = new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    String more = System.getProperty("vertikv.node.flags");
+    if (more != null) flags.addAll(List.of(more.split(" ")));
+    return flags;
+  }
 
   /** @param javaFlags after its own */
   List<String> command(List<String> javaFlags, List<String> arguments) {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,9 +89,9 @@ class DiskFullTest {
   }
 
   /** Null: it was taken. */
-  private static String refusal(Supplier<?> command) {
+  private static String refusal(Runnable command) {
     try {
-      command.get();
+      command.run();
       return null;
     } catch (JedisDataException refused) {
       return refused.getMessage();

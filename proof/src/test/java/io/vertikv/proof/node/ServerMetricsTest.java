@@ -124,7 +124,7 @@ class ServerMetricsTest {
   /** An alert on a series that no node has never fires. */
   @Test
   void whatTheProposedAlertsLookAtIsThereWithItsLabels() throws IOException {
-    String page = Files.readString(PAGE);
+    String page = Files.readString(PAGE.resolveSibling("operations.md"));
     String alerts = page.substring(page.indexOf("## Worth an alert"));
     SortedSet<String> looked = new TreeSet<>();
     Matcher series = Pattern.compile("vertikv_[a-z0-9_]+(\\{[^}]*})?").matcher(alerts);

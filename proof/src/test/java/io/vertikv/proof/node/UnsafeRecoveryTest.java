@@ -118,9 +118,9 @@ class UnsafeRecoveryTest {
   @Test
   void aNodeThatRunsAndTheDataOfALostStoreAreRefused() throws IOException {
     assertThrows(StartRefused.class, () -> recover(Set.of(1L, 2L), Set.of(), true));
-    try (DataFolder running = DataFolder.open(folder)) {
+    try (DataFolder _ = DataFolder.open(folder)) {
       StartRefused refused = assertThrows(StartRefused.class, () -> recover(Set.of(2L, 3L), Set.of(), true));
-      assertTrue(refused.getMessage().contains("in use"), running + refused.getMessage());
+      assertTrue(refused.getMessage().contains("in use"), refused.getMessage());
     }
     Files.delete(folder.resolve("CLUSTER"));
     assertThrows(StartRefused.class, () -> recover(Set.of(2L, 3L), Set.of(), true));

@@ -1,6 +1,5 @@
 package io.vertikv.resp.admin;
 
-import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.ReplyPromise;
@@ -39,7 +38,7 @@ final class MemoryCommands {
         "MEMORY|DOCTOR", (session, args) -> text(advice(facts.memory())),
         "MEMORY|MALLOC-STATS", (session, args) -> text(kinds(facts.memory())),
         "MEMORY|PURGE", (session, args) -> RespReply.OK,
-        "MEMORY|STATS", (session, args) -> statistics(facts, session, args),
+        "MEMORY|STATS", (session, args) -> statistics(facts, session),
         "MEMORY|HELP", HELP);
   }
 
@@ -59,7 +58,7 @@ final class MemoryCommands {
             memory.resident(), memory.residentPeak());
   }
 
-  private static RespReply statistics(ServerFacts facts, Session session, Args args) {
+  private static RespReply statistics(ServerFacts facts, Session session) {
     ReplyPromise answer = session.later();
     new KeyspaceFigures(session, databases -> answer.reply(statistics(facts.memory(),
         databases.stream().mapToLong(database -> database.keys()).sum(), session.frontEnd())), answer).start();

@@ -56,7 +56,7 @@ final class Interpreter implements AutoCloseable {
     requireLua();
     ScriptMachine machine = machines.take();
     try {
-      program.applyAsInt(machine);
+      int _ = program.applyAsInt(machine);
     } finally {
       machines.giveBack(machine);
     }

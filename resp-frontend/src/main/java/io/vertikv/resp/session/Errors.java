@@ -99,7 +99,7 @@ public final class Errors {
     return text.replace('\r', ' ').replace('\n', ' ');
   }
 
-  /** Section 15 of the architecture: what the client is told when an operation has no outcome. */
+  /** The reply when an operation has no outcome (docs/internals.md, "Failures as the client sees them"). */
   public static String text(RegionFailure failure) {
     return switch (failure) {
       case RegionFailure.NotLeader _ -> "TRYAGAIN The leader of the data has moved. Nothing was done.";

@@ -62,7 +62,7 @@ class LongReplyTest {
 
   private List<RespReply> pairs(int depth) {
     List<RespReply> flat = items(depth);
-    flat.addAll(flat);
+    flat.addAll(List.copyOf(flat));
     return flat;
   }
 

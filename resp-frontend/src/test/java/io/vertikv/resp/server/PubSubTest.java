@@ -1,6 +1,7 @@
 package io.vertikv.resp.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.session.RespConfig;
@@ -77,7 +78,7 @@ class PubSubTest {
     assertEquals("(integer) 1", publisher.ask("PUBLISH", "a", "last"));
     assertTrue(quick.reply().endsWith("\"last\""));
     untilNobodyHears(publisher, "b");
-    assertTrue(slow.untilClosed().length() >= 0);
+    assertFalse(slow.untilClosed().contains("last"));
   }
 
   @Test

@@ -14,7 +14,7 @@ public record RegionLimitsConfig(long pendingBytes, long leaderWaitMillis) {
       "Writes that have run and are not yet committed and applied, for one region; for all together twice as much.",
       "auto: an eighth of the heap, at most 128MiB.");
   static final Setting<Long> LEADER_WAIT = Setting.of("region.leader-wait", SettingType.time(100, 60_000), "5s",
-      "How long a command waits for a leader (then TRYAGAIN), or for a key that is locked (then LOCKTIMEOUT).");
+      "How long a command waits for a leader (then TRYAGAIN), and twice as long for a locked key (LOCKTIMEOUT).");
   static final List<Setting<?>> SETTINGS = List.of(PENDING, LEADER_WAIT);
 
   static RegionLimitsConfig from(SettingValues values) {

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ class EngineBatchTest {
     assertEquals(expected.length() / 2, batch.sizeBytes());
   }
 
-  /** The example of docs/formats.md. */
+  /** The layout of docs/formats.md, "The engine". */
   @Test
   void theExampleInTheDocumentsIsTrue() {
     EngineBatch batch = new EngineBatch().put(Family.META, utf8("k"), utf8("vv")).delete(Family.META, utf8("k"));

@@ -3,6 +3,7 @@ package io.vertikv.tools.bench;
 import io.vertikv.server.node.ExitCode;
 import io.vertikv.tools.bench.keys.BenchKeys;
 import io.vertikv.tools.bench.keys.KeyGenerator;
+import java.io.Console;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +107,8 @@ public final class BenchCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     try {
-      return run(out, new ProgressLine(spec.commandLine().getErr(), quiet, System.console() != null));
+      return run(out, new ProgressLine(spec.commandLine().getErr(), quiet,
+          System.console() instanceof Console console && console.isTerminal()));
     } catch (IllegalArgumentException refused) {
       throw new CommandLine.ParameterException(spec.commandLine(), refused.getMessage(), refused);
     } catch (BenchFailed failure) {

@@ -5,6 +5,6 @@
  * in vain), {@code GatheredTx} (what its code sees), {@code ScannedKeyspace} (what it has seen of the key space as a whole) and {@code RegionLocks} (where others may
  * not write meanwhile), {@code TransactionResolver} (how a transaction ends, whoever ends it), and
  * {@link io.vertikv.txn.coordinate.TransactionCleaner} (those whose coordinator is gone). The regions' half is {@code txn.action}; the
- * protocol is told in docs/transactions.md.
+ * protocol is told in docs/protocol.md.
  */
 package io.vertikv.txn.coordinate;

@@ -231,7 +231,7 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
   public void restore(RaftGroup into, SnapshotMark mark, RestoreListener done) {
     region.suspend(() -> receiver.restore(new SnapshotId(into.id(), mark.last()), outcome -> {
       switch (outcome) {
-        case RestoreOutcome.Restored restored -> all.loop.workers().execute(() -> restored(into, done));
+        case RestoreOutcome.Restored restored -> all.loop.workers().execute(() -> restored(done));
         case RestoreOutcome.Unchanged unchanged -> {
           region.resume();
           done.restored(false);
@@ -241,7 +241,7 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
     }));
   }
 
-  private void restored(RaftGroup into, RestoreListener done) {
+  private void restored(RestoreListener done) {
     LoadedRegion memory = region.reread();
     all.loop.execute(() -> {
       region.replaced(memory);

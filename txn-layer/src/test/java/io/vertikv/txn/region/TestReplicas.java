@@ -45,10 +45,10 @@ public final class TestReplicas {
 
   /** @param retentionMillis how long they keep what was replaced */
   public TestReplicas(Path folder, long retentionMillis) throws IOException {
-this(folder, retentionMillis, RegionConfig.defaults().unappliedBytesMax());
-}
+    this(folder, retentionMillis, RegionConfig.defaults().unappliedBytesMax());
+  }
 
-public TestReplicas(Path folder, long retentionMillis, long unappliedBytesMax) throws IOException {
+  public TestReplicas(Path folder, long retentionMillis, long unappliedBytesMax) throws IOException {
     RegionConfig plain = RegionConfig.defaults();
     config = new RegionConfig(plain.versionCacheBytesMax(), plain.batchBytesMax(), plain.entryBytesMax(),
         unappliedBytesMax, plain.runOperationsMax(), plain.loadRoundsMax(), plain.leaderWaitNanos(),

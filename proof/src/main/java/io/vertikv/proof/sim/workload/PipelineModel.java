@@ -62,8 +62,8 @@ final class PipelineModel {
     List<List<String>> commands = new ArrayList<>();
     if (lengthy && members.isEmpty() && random.nextInt(32) == 0) {
       for (int i = 0; i < LARGE_SET; i++) commands.add(List.of("SADD", key("s"), text(LARGE_SET_MEMBER_BYTES)));
-// Its members become garbage of more bytes than one round collects.
-commands.add(List.of("DEL", key("s")));
+      // Its members become garbage of more bytes than one round collects.
+      commands.add(List.of("DEL", key("s")));
       return commands;
     }
     if (!listed) commands.add(command("RPUSH", key("l"), ELEMENTS));

@@ -60,7 +60,7 @@ class LoadTest {
   @Test
   void aScriptThatRunsTwiceIsNoticed() throws Exception {
     assertNoticed(WorkloadKind.SCRIPTS, atAnAppendingScript((commands, truth) -> {
-      truth.apply(server, commands);
+      var _ = truth.apply(server, commands);
       return truth.apply(server, commands);
     }));
   }
@@ -84,7 +84,7 @@ class LoadTest {
     AtomicInteger transfers = new AtomicInteger();
     assertNoticed(WorkloadKind.BANK, server.opener((commands, truth) -> {
       if (commands.size() != 4 || transfers.incrementAndGet() != WHICH) return truth.apply(server, commands);
-      truth.apply(server, List.of(commands.get(1)));
+      var _ = truth.apply(server, List.of(commands.get(1)));
       return List.of(new WireReply.Text("OK"), new WireReply.Text("QUEUED"), new WireReply.Text("QUEUED"),
           new WireReply.Items(List.of(new WireReply.Number(1), new WireReply.Number(1))));
     }));
@@ -107,7 +107,7 @@ class LoadTest {
           case 0 -> List.of(new WireReply.Failure("TRYAGAIN no leader"));
           case 1 -> List.of(new WireReply.Failure("UNKNOWN not done"));
           case 2 -> {
-            truth.apply(server, commands);
+            var _ = truth.apply(server, commands);
             yield List.of(new WireReply.Failure("UNKNOWN done all the same"));
           }
           default -> truth.apply(server, commands);
@@ -155,8 +155,9 @@ class LoadTest {
   private LoadSession.Opener twice(String command) {
     AtomicInteger asked = new AtomicInteger();
     return server.opener((commands, truth) -> {
-      if (commands.getFirst().getFirst().equals(command) && asked.incrementAndGet() == WHICH)
-        truth.apply(server, commands);
+      if (commands.getFirst().getFirst().equals(command) && asked.incrementAndGet() == WHICH) {
+        var _ = truth.apply(server, commands);
+      }
       return truth.apply(server, commands);
     });
   }

@@ -39,7 +39,7 @@ class QueueLoadTest {
     assertEquals(List.of(), run(server.opener((commands, truth) -> switch (asked.incrementAndGet() % 10) {
       case 0 -> List.of(new WireReply.Failure("TRYAGAIN no leader"));
       case 1 -> {
-        truth.apply(server, commands);
+        var _ = truth.apply(server, commands);
         yield List.of(new WireReply.Failure("UNKNOWN done all the same"));
       }
       default -> truth.apply(server, commands);
@@ -49,7 +49,7 @@ class QueueLoadTest {
   @Test
   void anElementThatIsPushedTwiceIsNoticed() throws Exception {
     assertNoticed("was given twice", atPush((commands, truth) -> {
-      truth.apply(server, commands);
+      var _ = truth.apply(server, commands);
       return truth.apply(server, commands);
     }));
   }

@@ -126,7 +126,7 @@ public final class RedisZset implements ScoredMembers {
   @Override
   public void each(ScoredMember.Visitor visitor) { body.each(visitor); }
 
-  /** As {@code RedisSet#scan}. */
+  /** As {@code RedisSet.scan}. */
   public long scan(long scanned, long count, ScoredMember.Visitor visitor) {
     return body.scan(scanned, count, visitor);
   }

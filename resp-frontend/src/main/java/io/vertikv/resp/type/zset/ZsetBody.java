@@ -29,7 +29,7 @@ sealed interface ZsetBody permits InlineZset, ElementsZset {
   /** In the order of storage. */
   void each(ScoredMember.Visitor visitor);
 
-  /** As {@code Elements#scan}. */
+  /** As {@code Elements.scan}. */
   long scan(long scanned, long count, ScoredMember.Visitor visitor);
 
   List<ScoredMember> distinct(long count, RandomGenerator random);

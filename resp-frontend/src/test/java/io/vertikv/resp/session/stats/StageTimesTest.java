@@ -79,13 +79,12 @@ class StageTimesTest {
   }
 
   private static final class Sink implements Connection {
-    private int sentBytes;
 
     @Override
     public ByteBuf buffer() { return Unpooled.buffer(); }
 
     @Override
-    public void send(ByteBuf bytes) { sentBytes += bytes.readableBytes(); }
+    public void send(ByteBuf bytes) {}
 
     @Override
     public void flush() {}

@@ -15,7 +15,7 @@ import io.vertikv.txn.region.once.RequestWindow;
 
 /**
  * What a replica keeps in memory beside its engine, as the engine has it: taken when the replica is opened, and again when a
- * snapshot has replaced its state ({@code RegionExecutor#replaced}).
+ * snapshot has replaced its state ({@code RegionExecutor.replaced}).
  */
 public final class LoadedRegion {
   private final AppliedState applied;

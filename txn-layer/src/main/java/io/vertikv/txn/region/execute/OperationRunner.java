@@ -264,7 +264,9 @@ public final class OperationRunner {
   private boolean isFull() { return batches.unappliedBytes() > config.unappliedBytesMax(); }
 
   /** Clients read on; all else waits in {@link #deferred}. */
-  private boolean readsOnly() { return exclusive.isRunning() || isFull(); }
+  private boolean readsOnly() {
+    return exclusive.isRunning() || isFull();
+  }
 
   // ---- a turn
 
@@ -276,7 +278,7 @@ public final class OperationRunner {
     parking.load();
     exclusive.advance();
     if (isFull()) stalls++;
-boolean more = !inbox.isEmpty() || !parking.isEmpty() || anybodyIsServed();
+    boolean more = !inbox.isEmpty() || !parking.isEmpty() || anybodyIsServed();
     if (more && !stalled()) flush();
   }
 

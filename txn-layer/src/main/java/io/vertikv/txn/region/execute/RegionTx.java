@@ -48,8 +48,8 @@ public final class RegionTx implements Tx {
   private static final int ROWS_ON_LOOP_MAX = 4096;
   /** A row of a scan counts once more for so many bytes: the block of a list holds a hundred elements. */
   private static final int BYTES_PER_ROW = 256;
-/** The same for a row that is read or written by its key: its bytes are only copied. */
-private static final int BYTES_PER_SINGLE_ROW = 1024;
+  /** The same for a row that is read or written by its key: its bytes are only copied. */
+  private static final int BYTES_PER_SINGLE_ROW = 1024;
 
   private enum Kind { ROW, COUNTER, REMINDER, RANGE, SETTINGS }
 
@@ -326,13 +326,13 @@ private static final int BYTES_PER_SINGLE_ROW = 1024;
   public byte[] get(byte[] key) {
     if (++touched > touchedMax) takeTime();
     byte[] value = read(key).value;
-touched += weight(value);
-return value;
+    touched += weight(value);
+    return value;
   }
 
   private static int weight(byte[] value) { return value == null ? 0 : value.length / BYTES_PER_SINGLE_ROW; }
 
-private KeyState read(byte[] key) {
+  private KeyState read(byte[] key) {
     KeyState state = row(key);
     if (locks.isAboutToBeCleared()) locks.passClearer();
     if (state.lock != null) locks.pass(state, false);
@@ -374,7 +374,7 @@ private KeyState read(byte[] key) {
 
   private void write(byte[] key, byte[] value) {
     touched += 1 + weight(value);
-KeyState state = row(key);
+    KeyState state = row(key);
     if (locks.isClosed()) locks.passClosed();
     if (state.lock != null) locks.pass(state, true);
     if (value == null && state.knowledge == Knowledge.NEWEST && state.value == null) return;

@@ -37,6 +37,6 @@ class QuarantineRecordTest {
     String evidence = QuarantineRecord
         .evidence(new IllegalStateException("outer", new IllegalArgumentException("inner")));
     assertTrue(evidence.startsWith("java.lang.IllegalStateException: outer\n"), evidence);
-    assertTrue(evidence.contains("inner") && evidence.contains("QuarantinedTest"), evidence);
+    assertTrue(evidence.contains("inner") && evidence.contains(getClass().getSimpleName()), evidence);
   }
 }
