@@ -2,6 +2,9 @@ package io.vertikv.proof.sim.fault;
 
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.action.Lock;
+import io.vertikv.txn.action.Prewrite;
+import io.vertikv.txn.action.RegionScan;
 import io.vertikv.txn.region.CommitTimes;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
@@ -15,15 +18,15 @@ import java.util.function.Consumer;
 final class StepSabotage implements RegionOperation {
   enum Fault {
     /** Whatever the region says, the coordinator hears that it is prepared. */
-    ALWAYS_PREPARED("Prewrite", "", null),
+    ALWAYS_PREPARED(Prewrite.class, "", null),
     /** The region remembers the transaction, and lets everybody pass. */
-    NOTHING_HELD("Prewrite", "hold", null),
+    NOTHING_HELD(Prewrite.class, "hold", null),
     /** What others have locked is locked all the same. */
-    NOT_AWAITED("Lock", "awaitUnlocked", null),
+    NOT_AWAITED(Lock.class, "awaitUnlocked", null),
     /** Others may write in a region that is said to be closed. */
-    NEVER_CLOSED("Survey", "close", 1L),
+    NEVER_CLOSED(RegionScan.class, "close", 1L),
     /** What was said to be closed is said to have been so all the time. */
-    CLOSURE_BELIEVED("Prewrite", "isClosedSince", true);
+    CLOSURE_BELIEVED(Prewrite.class, "isClosedSince", true);
 
     private final String step;
     /** What the region does not do; empty: it does all. */
@@ -31,8 +34,8 @@ final class StepSabotage implements RegionOperation {
     /** What it answers instead. */
     private final Object answer;
 
-    Fault(String step, String dropped, Object answer) {
-      this.step = step;
+    Fault(Class<?> step, String dropped, Object answer) {
+      this.step = step.getSimpleName();
       this.dropped = dropped;
       this.answer = answer;
     }

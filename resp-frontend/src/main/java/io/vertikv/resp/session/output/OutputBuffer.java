@@ -15,6 +15,8 @@ import io.vertikv.resp.session.Session;
 public final class OutputBuffer {
   /** Replies of one turn leave in parts of about this size: a buffer that grows further is copied again and again. */
   private static final int PART_BYTES = 64 << 10;
+  /** Of a long reply, before the others of the loop have their turn: short items take a millisecond a part. */
+  private static final int PARTS_AT_ONCE = 4;
 
   private final Session session;
   private final Connection connection;
@@ -63,7 +65,7 @@ public final class OutputBuffer {
   boolean isUnfinished() { return unfinished != null; }
 
   private void goOn() {
-    while (unfinished != null && !full) {
+    for (int parts = 0; parts < PARTS_AT_ONCE && unfinished != null && !full; parts++) {
       if (out == null) out = connection.buffer();
       if (unfinished.writeTo(out, PART_BYTES)) unfinished = null;
       if (out.readableBytes() >= PART_BYTES) sendPart();
@@ -169,7 +171,7 @@ public final class OutputBuffer {
     if (out != null) sendPart();
     connection.flush();
     unflushed = 0;
-    if (full || owed != 0) taken();
+    if (full || owed != 0 || unfinished != null) taken();
   }
 
   /** Encoded and not yet taken by the kernel. */

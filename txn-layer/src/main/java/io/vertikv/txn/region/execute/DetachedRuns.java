@@ -1,6 +1,5 @@
 package io.vertikv.txn.region.execute;
 
-import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.EngineReader;
@@ -24,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -71,12 +71,12 @@ final class DetachedRuns {
   /** A reading operation sees what its region's loop would have shown it now. */
   void read(ParkedOperation parked, RegionTx tx, Read then) {
     NavigableMap<byte[], DetachedTx.PendingRow> pending = new TreeMap<>(Arrays::compareUnsigned);
-    for (KeyState row : index.in(KeyRange.ALL)) {
-      pending.put(row.key, new DetachedTx.PendingRow(row.value, row.version()));
-    }
+    List<Map.Entry<byte[], DetachedTx.PendingRow>> unsorted = new ArrayList<>();
+    index.forEach(row -> unsorted.add(Map.entry(row.key, new DetachedTx.PendingRow(row.value, row.version()))));
+    Runnable sort = () -> unsorted.forEach(row -> pending.put(row.getKey(), row.getValue()));
     Batch seen = tx.youngest();
     Detached detached = detach(tx, pending, tx.locks().unreadable());
-    run(parked, detached, failure -> {
+    run(parked, detached, sort, failure -> {
       if (detached.tx().held() == null) then.done(seen, detached.tx().following(), failure);
       else then.held(detached.tx().held());
     });
@@ -85,7 +85,7 @@ final class DetachedRuns {
   /** A writing operation; nothing is pending, and nothing runs until the callback has installed its effects. Returns what it runs on. */
   DetachedTx write(ParkedOperation parked, RegionTx tx, Write then) {
     Detached detached = detach(tx, new TreeMap<>(Arrays::compareUnsigned), Collections.emptyNavigableMap());
-    run(parked, detached, failure -> then.done(detached.tx(), failure));
+    run(parked, detached, () -> {}, failure -> then.done(detached.tx(), failure));
     return detached.tx();
   }
 
@@ -153,10 +153,12 @@ final class DetachedRuns {
     return new Detached(new DetachedTx(snapshot, pending, unreadable, moment), snapshot);
   }
 
-  private void run(ParkedOperation parked, Detached detached, Consumer<RegionFailure> then) {
+  /** @param first is done on the worker too */
+  private void run(ParkedOperation parked, Detached detached, Runnable first, Consumer<RegionFailure> then) {
     parts.workers().execute(() -> {
       RegionFailure outcome;
       try (EngineSnapshot _ = detached.snapshot()) {
+        first.run();
         outcome = run(parked.operation, detached.tx());
       }
       RegionFailure failure = outcome;

@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * The keys with unapplied writes in order, for scans. Sorting costs as much as the write itself and few writes are ever
@@ -16,6 +17,8 @@ import java.util.TreeMap;
  * bytes: members of sets are keys here, and may be long.
  */
 final class PendingIndex {
+  /** So many rows are sorted in a few milliseconds. */
+  static final int SORTED_AT_ONCE = 4096;
   private static final int CLEAN_AT_LEAST = 4096;
   private static final long CLEAN_BYTES_AT_LEAST = 4 << 20;
 
@@ -59,7 +62,7 @@ final class PendingIndex {
 
   /** The pending rows of a range, in order. */
   List<KeyState> in(KeyRange range) {
-    sortLate();
+    sortLate(range);
     NavigableMap<byte[], KeyState> part = sorted.tailMap(range.start(), true);
     if (!range.unbounded()) {
       if (Arrays.compareUnsigned(range.start(), range.end()) >= 0) return List.of();
@@ -74,15 +77,39 @@ final class PendingIndex {
     return found;
   }
 
-  private void sortLate() {
+  /** True when {@link #in} would keep the loop for long. */
+  boolean hasManyUnsorted(KeyRange range) {
+    if (late.size() <= SORTED_AT_ONCE) return false;
+    int count = 0;
+    for (KeyState state : late)
+      if (state.batch != null && range.contains(state.key) && ++count > SORTED_AT_ONCE) return true;
+    return false;
+  }
+
+  /** All pending rows, in no order. */
+  void forEach(Consumer<KeyState> each) {
+    sorted.values().removeIf(PendingIndex::dropIfClean);
+    sorted.values().forEach(each);
+    for (KeyState state : late) if (state.batch != null) each.accept(state);
+  }
+
+  /** Those of the range, and some of the others, so that many scans do not all go through a long list. */
+  private void sortLate(KeyRange range) {
     if (late.isEmpty()) return;
     boolean doubled = false;
-    for (KeyState state : late) {
+    int seen = 0;
+    int kept = 0;
+    for (int i = 0; i < late.size(); i++) {
+      KeyState state = late.get(i);
       if (dropIfClean(state)) continue;
+      if (++seen > SORTED_AT_ONCE && !range.contains(state.key)) {
+        late.set(kept++, state);
+        continue;
+      }
       sorted.put(state.key, state);
       doubled |= sortedFill.add(state);
     }
-    late.clear();
+    late.subList(kept, late.size()).clear();
     lateFill.restart(late);
     if (!doubled) return;
     sorted.values().removeIf(PendingIndex::dropIfClean);

@@ -520,6 +520,7 @@ public final class RegionTx implements Tx {
   public Cursor scan(KeyRange wanted, Direction direction) {
     KeyRange range = bounds.range().intersect(wanted);
     locks.pass(range);
+    if (scannedMax != Long.MAX_VALUE && index.hasManyUnsorted(range)) takeTime();
     gateOnEverything();
     List<KeyState> pending = index.in(range);
     List<OverlayCursor.Entry> entries = new ArrayList<>(pending.size());

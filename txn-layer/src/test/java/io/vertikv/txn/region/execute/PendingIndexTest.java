@@ -1,10 +1,15 @@
 package io.vertikv.txn.region.execute;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -28,6 +33,22 @@ class PendingIndexTest {
     applied.batch = null;
     assertEquals(List.of(first, second), index.in(KeyRange.ALL));
     assertEquals(List.of(second), index.in(new KeyRange(new byte[]{2}, new byte[0])));
+  }
+
+  @Test
+  void aScanBesideManyRowsLeavesMostUnsortedAndLosesNone() {
+    List<KeyState> all = new ArrayList<>();
+    for (int length = 1; length <= 3 * PendingIndex.SORTED_AT_ONCE; length++) all.add(written(1, length));
+    all.add(written(2, 1));
+    KeyRange beside = new KeyRange(new byte[]{2}, new byte[0]);
+    assertFalse(index.hasManyUnsorted(beside));
+    assertEquals(List.of(all.getLast()), index.in(beside));
+    assertTrue(index.hasManyUnsorted(KeyRange.ALL));
+    Set<KeyState> told = new HashSet<>();
+    index.forEach(told::add);
+    assertEquals(Set.copyOf(all), told);
+    assertEquals(all, index.in(KeyRange.ALL));
+    assertFalse(index.hasManyUnsorted(KeyRange.ALL));
   }
 
   /** Members of sets are parts of keys: a hundred long ones may be all the memory there is. */
