@@ -3,6 +3,7 @@ package io.vertikv.resp.type;
 /** The two hashes that place keys. Both are part of the disk format: they never change. */
 public final class KeyHash {
   public static final int SLOTS = 16384;
+  private static final int STEP = 4;
   private static final int[] CRC16 = crc16Table();
 
   private KeyHash() {}
@@ -19,9 +20,23 @@ public final class KeyHash {
         to = close;
       }
     }
+    return crc16(key, from, to) & SLOTS - 1;
+  }
+
+  /** Four bytes a step: byte by byte, each look-up waits for the one before it. */
+  private static int crc16(byte[] key, int from, int to) {
     int crc = 0;
-    for (int i = from; i < to; i++) crc = (crc << 8 ^ CRC16[(crc >>> 8 ^ key[i]) & 0xFF]) & 0xFFFF;
-    return crc & SLOTS - 1;
+    int at = from;
+    for (; at + STEP <= to; at += STEP) {
+      crc = crcOf(crc >>> 8 ^ key[at], 3) ^ crcOf(crc ^ key[at + 1], 2) ^ crcOf(key[at + 2], 1) ^ crcOf(key[at + 3], 0);
+    }
+    for (; at < to; at++) crc = (crc << 8 ^ crcOf(crc >>> 8 ^ key[at], 0)) & 0xFFFF;
+    return crc;
+  }
+
+  /** Of one byte with so many zero bytes behind it. */
+  private static int crcOf(int lowByte, int zeros) {
+    return CRC16[zeros << 8 | lowByte & 0xFF];
   }
 
   /** MurmurHash3, 32 bit, seed 0: the position of a key in its slot and of an element in its collection. */
@@ -49,9 +64,9 @@ public final class KeyHash {
   }
 
   private static int[] crc16Table() {
-    int[] table = new int[256];
-    for (int i = 0; i < 256; i++) {
-      int crc = i << 8;
+    int[] table = new int[STEP << 8];
+    for (int i = 0; i < table.length; i++) {
+      int crc = i < 256 ? i << 8 : table[i - 256];
       for (int bit = 0; bit < 8; bit++) crc = (crc & 0x8000) != 0 ? crc << 1 ^ 0x1021 : crc << 1;
       table[i] = crc & 0xFFFF;
     }

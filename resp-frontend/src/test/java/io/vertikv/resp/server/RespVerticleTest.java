@@ -1,0 +1,47 @@
+package io.vertikv.resp.server;
+
+import io.vertikv.resp.command.CommandTable;
+import io.vertikv.resp.command.ConnectionCommands;
+import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.command.TransactionCommands;
+import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.session.RespConfig;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.parsetools.RecordParser;
+import io.vertx.junit5.VertxExtension;
+import io.vertx.junit5.VertxTestContext;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The server as a verticle, in a Vert.x of somebody else's. */
+@ExtendWith(VertxExtension.class)
+class RespVerticleTest {
+  @Test
+  void itAnswersOnceDeployedAndItsPortIsClosedOnceUndeployed(Vertx vertx, VertxTestContext test) {
+    RespConfig config = TestServer.config();
+    Databases databases = new Databases(config.databases(), () -> true);
+    CommandTable table = new CommandTable(
+        Stream.concat(ConnectionCommands.TABLE.stream(), TransactionCommands.TABLE.stream()).toList());
+    RespServer server = new RespServer(new FrontEnd(config, table, Map.of(), databases), new MemoryGateway(0)::on);
+    NetClient client = vertx.createNetClient();
+    vertx.deployVerticle(server).onComplete(test.succeeding(id -> {
+      int port = server.port();
+      client.connect(port, "127.0.0.1").compose(RespVerticleTest::ping).expecting("+PONG"::equals)
+          .compose(pong -> vertx.undeploy(id))
+          .onComplete(
+              test.succeeding(gone -> client.connect(port, "127.0.0.1").onComplete(test.failingThenComplete())));
+    }));
+  }
+
+  private static Future<String> ping(NetSocket socket) {
+    Promise<String> reply = Promise.promise();
+    socket.handler(RecordParser.newDelimited("\r\n", line -> reply.complete(line.toString())));
+    return socket.write("PING\r\n").compose(sent -> reply.future()).eventually(socket::close);
+  }
+}
