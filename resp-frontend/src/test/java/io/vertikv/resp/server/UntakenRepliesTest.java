@@ -36,10 +36,12 @@ class UntakenRepliesTest {
   void whoTakesNothingKeepsOthersFromLongRepliesOnly() {
     try (TestServer server = start(8 << 20); Wire other = server.connect()) {
       assertEquals("OK", other.ask("SET", "k", VALUE));
+      // More than the kernel takes of a socket: while it takes shorter ones, the memory is full only now and then.
+      assertEquals("OK", other.ask("SET", "large", "v".repeat(15 << 20)));
       List<Wire> lazy = new ArrayList<>();
       for (int i = 0; i < 10; i++) {
         lazy.add(server.connect());
-        lazy.getLast().send("GET k\r\n".repeat(200));
+        lazy.getLast().send("GET large\r\n".repeat(200));
       }
       while (!other.ask("GET", "k").equals(BUSY)) Thread.onSpinWait();
       assertEquals("OK", other.ask("SET", "small", "1"));
