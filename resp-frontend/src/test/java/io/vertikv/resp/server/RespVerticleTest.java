@@ -33,10 +33,22 @@ class RespVerticleTest {
     vertx.deployVerticle(server).onComplete(test.succeeding(id -> {
       int port = server.port();
       client.connect(port, "127.0.0.1").compose(RespVerticleTest::ping).expecting("+PONG"::equals)
-          .compose(pong -> vertx.undeploy(id))
-          .onComplete(
+          .compose(pong -> vertx.undeploy(id)).compose(undeployed -> released(client, port)).onComplete(
               test.succeeding(gone -> client.connect(port, "127.0.0.1").onComplete(test.failingThenComplete())));
     }));
+  }
+
+  /**
+   * Java closes a registered channel at its selector's next turn. Until then the kernel takes connections, which it resets at
+   * that moment. One that a server has accepted stays open, and the test fails.
+   */
+  private static Future<Void> released(NetClient client, int port) {
+    return client.connect(port, "127.0.0.1").transform(connected -> {
+      if (connected.failed()) return Future.succeededFuture();
+      Promise<Void> reset = Promise.promise();
+      connected.result().exceptionHandler(failure -> reset.tryComplete()).closeHandler(reset::tryComplete);
+      return reset.future();
+    });
   }
 
   private static Future<String> ping(NetSocket socket) {
