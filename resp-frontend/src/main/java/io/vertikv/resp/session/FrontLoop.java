@@ -33,7 +33,6 @@ public final class FrontLoop {
   private static final Logger LOG = LoggerFactory.getLogger(FrontLoop.class);
 
   private static final long SWEEP_MILLIS = 1000;
-  /** The latency log counts whole milliseconds. */
   private static final long NANOS_PER_SECOND = 1_000_000_000L;
   private static final long STUCK_NANOS_MAX = 10 * NANOS_PER_SECOND;
 
@@ -58,6 +57,7 @@ public final class FrontLoop {
   private IntConsumer drained;
   private Loop.Cancellable drainEnd;
   private int cutOff;
+  private long replyRefusalsSeen;
 
   /** For one region. */
   public FrontLoop(FrontEnd frontEnd, Loop loop, RegionGateway gateway) {
@@ -266,7 +266,10 @@ public final class FrontLoop {
   private void sweep() {
     statistics.secondPassed();
     backlog.sweep();
-    if (!frontEnd.replyMemory().hasRoom()) cutOffStuck();
+    // A reply that was given up has left its room again, and would lack it again.
+    long refusals = frontEnd.replyMemory().refusals();
+    if (refusals != replyRefusalsSeen || !frontEnd.replyMemory().hasRoom()) cutOffStuck();
+    replyRefusalsSeen = refusals;
     int idleSeconds = frontEnd.config().idleSeconds();
     if (idleSeconds > 0) {
       long now = loop.nanoTime();

@@ -1,10 +1,12 @@
 package io.vertikv.resp.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.session.RespConfig.Limits;
 import io.vertikv.resp.session.RespConfig.Load;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -50,6 +52,20 @@ class UntakenRepliesTest {
       assertEquals("(integer) " + VALUE_BYTES, other.ask("STRLEN", "k"), "it was not deleted");
       lazy.forEach(Wire::close);
       while (other.ask("GET", "k").equals(BUSY)) Thread.onSpinWait();
+    }
+  }
+
+  @Test
+  void whoTakesNothingIsCutOffAlsoWhereHeLeavesSomeRoom() {
+    try (TestServer server = start(16 << 20); Wire other = server.connect(); Wire lazy = server.connect()) {
+      assertEquals("OK", other.ask("SET", "large", "v".repeat(15 << 20)));
+      for (int i = 0; i < 5; i++) other.ask("RPUSH", "l", VALUE);
+      lazy.send("GET large\r\n");
+      assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
+        while (!other.command("LRANGE", "l", "0", "-1").replyLines().equals(List.of(BUSY))) Thread.onSpinWait();
+        while (other.command("LRANGE", "l", "0", "-1").replyLines().equals(List.of(BUSY))) Thread.onSpinWait();
+      });
+      assertTrue(lazy.untilClosed().length() < 15 << 20);
     }
   }
 

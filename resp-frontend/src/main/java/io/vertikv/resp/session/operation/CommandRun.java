@@ -143,9 +143,10 @@ final class CommandRun implements ReplyMeter {
 
   @Override
   public void grows(long bytes) {
-    madeBytes += bytes;
-    memory.use(bytes);
-    if (!memory.hasRoom()) throw memory.refusalOf(madeBytes);
+    long wanted = madeBytes + bytes;
+    boolean fits = memory.grow(madeBytes, bytes);
+    madeBytes = fits ? wanted : 0;
+    if (!fits) throw memory.refuse(wanted);
   }
 
   /** A key outside of the region sends the operation back. */

@@ -96,7 +96,7 @@ final class KeyspaceWalk {
     bytes += share;
     memory.use(share);
     if (bytes <= ReplyMemory.SHORT_BYTES || memory.hasRoom()) return true;
-    end(RespReply.error(memory.refusalOf(bytes).text()));
+    end(RespReply.error(memory.refuse(bytes).text()));
     return false;
   }
 

@@ -15,6 +15,7 @@ public final class ReplyMemory {
 
   private final LongSupplier bytesMax;
   private final AtomicLong bytes = new AtomicLong();
+  private final AtomicLong refusals = new AtomicLong();
 
   public ReplyMemory(LongSupplier bytesMax) { this.bytesMax = bytesMax; }
 
@@ -28,9 +29,25 @@ public final class ReplyMemory {
     return bytes.get() <= bytesMax.getAsLong();
   }
 
+  /**
+   * For a reply that is being made and has taken so many bytes. False: there is no room for more, and those are given back in the same step. So of
+   * several replies that meet the limit together, the last one has all the room.
+   */
+  public boolean grow(long takenBytes, long moreBytes) {
+    long roomFrom = bytesMax.getAsLong() - moreBytes;
+    return bytes.getAndUpdate(used -> used <= roomFrom ? used + moreBytes : used - takenBytes) <= roomFrom;
+  }
+
   /** For a reply that finds no room: BUSY only where it is of use to ask again. */
-  public CommandError refusalOf(long replyBytes) {
-    return replyBytes > bytesMax.getAsLong() ? Errors.REPLY_EXCEEDS_MEMORY : Errors.REPLIES_OVERLOAD;
+  public CommandError refuse(long replyBytes) {
+    if (replyBytes > bytesMax.getAsLong()) return Errors.REPLY_EXCEEDS_MEMORY;
+    refusals.incrementAndGet();
+    return Errors.REPLIES_OVERLOAD;
+  }
+
+  /** How many replies were given up so far because others were in their way. */
+  public long refusals() {
+    return refusals.get();
   }
 
   public long bytes() { return bytes.get(); }
