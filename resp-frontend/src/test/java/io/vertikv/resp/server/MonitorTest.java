@@ -44,7 +44,7 @@ class MonitorTest {
     client.ask("GET");
     client.ask("CONFIG", "GET", "timeout");
     client.ask("PING");
-    assertShown("[0] \"SELECT\" \"3\"",
+    assertShown("[3] \"SELECT\" \"3\"",
         "[3] \"set\" \"a\\\"\\\\ \\t\\r\\n\\a\\b\" \"\\x00x\\xe9\"", "[3] \"PING\"");
   }
 

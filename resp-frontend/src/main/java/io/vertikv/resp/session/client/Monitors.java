@@ -7,6 +7,7 @@ import io.vertikv.resp.pubsub.Message;
 import io.vertikv.resp.session.BoundCommand;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.handler.ConnectionHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -61,7 +62,9 @@ public final class Monitors {
     }
     if (leftOut > 0) text(time() + " " + leftOut + " commands are not shown: there were too many\r\n");
     leftOut = 0;
-    text(time() + " [" + args.db() + " " + session.peerAddress() + "]");
+    // Redis shows a command when it has run: SELECT with the database that it has chosen.
+    int db = route.name.equals("select") ? ConnectionHandlers.selected(session, args, args.db()) : args.db();
+    text(time() + " [" + db + " " + session.peerAddress() + "]");
     int secretFrom = secretFrom(args);
     for (int i = 0; i < args.count(); i++) {
       lines.writeByte(' ');
