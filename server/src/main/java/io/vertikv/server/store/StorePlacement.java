@@ -185,8 +185,13 @@ final class StorePlacement {
     due.addAll(some);
     host.everySecond(orders -> client.order(orders, ORDER_MILLIS));
     host.overview().ifPresent(repair::everySecond);
-    host.overview().ifPresent(overview -> upgrade.everySecond(overview.record()));
+    upgrade();
     reporter.everySecond();
+  }
+
+  /** The next step towards the newest cluster version, where placement is led. */
+  void upgrade() {
+    host.overview().ifPresent(overview -> upgrade.everySecond(overview.record()));
   }
 
   /** Once a second, or more seldom where there are thousands of regions. */

@@ -53,6 +53,7 @@ import io.vertikv.txn.route.remote.OperationReader;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,6 +83,8 @@ public final class StoreService implements Service {
 
   private final NodeContext context;
   private final StoreMembership member;
+  /** It starts for the first time. */
+  private final boolean isNew;
   private final StoreDisk disk;
   private final ClusterVersion version;
   private final StoreWire wire;
@@ -114,7 +117,8 @@ public final class StoreService implements Service {
   private long collections;
   private long garbageTimer = -1;
 
-  private StoreService(NodeContext context, StoreDisk disk, StoreMembership member) {
+  private StoreService(NodeContext context, StoreDisk disk, StoreMembership member, boolean isNew) {
+    this.isNew = isNew;
     SecureRandom random = new SecureRandom();
     this.context = context;
     this.member = member;
@@ -156,7 +160,9 @@ public final class StoreService implements Service {
 
   /** Opens log and engine: blocks. */
   public static StoreService open(NodeContext context, StoreVolume volume, StoreMembership member) {
-    return new StoreService(context, StoreDisk.open(context, volume, new DamagedStore(context.data(), member)), member);
+    boolean isNew = !Files.exists(context.data().resolve(StoreDisk.ENGINE_FOLDER));
+    return new StoreService(context, StoreDisk.open(context, volume, new DamagedStore(context.data(), member)), member,
+        isNew);
   }
 
   private ClusterAdmin admin(Transport transport) {
@@ -370,13 +376,19 @@ public final class StoreService implements Service {
     Vertx vertx = context.vertx();
     loop.execute(() -> {
       if (member.isAlone()) whenAllServe(running::complete);
-      else running.complete();
+      else if (!isNew) running.complete();
       groups.start();
+      if (!member.isAlone() && isNew) new FirstVersion(loop, version, placement::upgrade).await(() -> met(running));
     });
     secondTimer = vertx.setPeriodic(SECOND_MILLIS, id -> loop.execute(this::everySecond));
     garbageTimer = vertx.setPeriodic(context.config().cleaning().gcIntervalMillis(),
         id -> loop.execute(this::collectGarbage));
     return running.future();
+  }
+
+  private void met(Promise<Void> running) {
+    lookAtChannels();
+    running.complete();
   }
 
   private void whenAllServe(Runnable then) {
