@@ -35,8 +35,12 @@ public abstract class BufferedTx implements Tx {
   /** What the regions agreed on before. */
   protected abstract SharedSettings agreed();
 
-  /** Told before a key is written. */
-  protected abstract void writes(byte[] key);
+  /**
+   * Told before a key is written.
+   *
+   * @param value empty where it is deleted
+   */
+  protected abstract void writes(byte[] key, byte[] value);
 
   /** All keys that were written, in order; a null value: deleted. */
   public final List<OverlayCursor.Entry> written() {
@@ -111,7 +115,7 @@ public abstract class BufferedTx implements Tx {
   public final void delete(byte[] key) { write(key, DELETED); }
 
   private void write(byte[] key, byte[] value) {
-    writes(key);
+    writes(key, value);
     byte[] before = written.put(key, value);
     undo.add(() -> {
       if (before == null) written.remove(key);

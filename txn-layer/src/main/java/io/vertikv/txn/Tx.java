@@ -194,6 +194,15 @@ public interface Tx {
     return false;
   }
 
+  /**
+   * The command keeps so many bytes more in memory, beside what it writes: members that it gathers, parts that it has read. Say it before they pile up.
+   * Where there is no room this throws: let it pass, the whole operation is refused.
+   */
+  default void keep(long bytes) {}
+
+  /** A command has ended, and with it all that it has {@linkplain #keep kept}. */
+  default void dropKept() {}
+
   /** Where what is come upon is counted; one that nobody reads, unless a transaction keeps its own. */
   default AccessCounts tally() {
     return new AccessCounts();

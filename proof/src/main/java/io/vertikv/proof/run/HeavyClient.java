@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 public final class HeavyClient implements AutoCloseable {
   private static final int BATCH = 500;
   /** A clear refusal names the setting or the number of bytes. */
-  private static final Pattern REFUSAL = Pattern.compile("(ERR|BUSY) .*?(limits\\.[a-z-]+|\\d+ bytes).*");
+  private static final Pattern REFUSAL = Pattern
+      .compile("(ERR|BUSY) .*?(limits\\.[a-z-]+|memory\\.work|limit of \\d+|than \\d+ bytes).*");
 
   private final RespWire wire;
   private final Consumer<String> refused;

@@ -9,7 +9,6 @@ import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.KeyHash;
 import io.vertikv.resp.type.KeyScan;
 import io.vertikv.txn.Tx;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -80,7 +79,7 @@ final class ClusterCommands {
     long most = args.integer(3);
     int slot = slot(asked, INVALID_SLOT_OR_COUNT);
     if (most < 0) throw INVALID_SLOT_OR_COUNT;
-    List<RespReply> names = new ArrayList<>();
+    List<RespReply> names = args.replyItems();
     long bytes = 0;
     try (KeyScan keys = KeyScan.slot(tx, args.db(), slot)) {
       while (names.size() < most && keys.next()) {

@@ -21,6 +21,8 @@ final class ScriptBudget {
   /** Its region waits as long, and nobody else may kill it once it has written. */
   static final long NANOS_MAX = 60_000_000_000L;
 
+  private static final long PUBLISHED_BYTES_MAX = 32L << 20;
+  private static final int MESSAGE_BYTES = 128;
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final long LIBRARY_NANOS_MAX = 500_000_000;
 
@@ -28,7 +30,7 @@ final class ScriptBudget {
       "ERR Error registering functions: ERR FUNCTION LOAD timeout");
   private static final CommandError TOO_LONG = new CommandError(
       "ERR The script was ended because it took too long. Nothing was done.");
-  private static final CommandError TOO_LARGE = new CommandError(
+  static final CommandError TOO_LARGE = new CommandError(
       "ERR The script was ended because it needed more memory than a script may have. Nothing was done.");
 
   private final Tx tx;
@@ -37,6 +39,7 @@ final class ScriptBudget {
   private final long startedNanos;
   private final long nanosMax;
   private long ranNanos;
+  private long publishedBytes;
   private final CommandError tooLong;
 
   ScriptBudget(Tx tx, LongSupplier nanoTime) { this(tx, nanoTime, NANOS_MAX, TOO_LONG); }
@@ -75,6 +78,12 @@ final class ScriptBudget {
     if (instructions <= LOOP_INSTRUCTIONS && nanos <= LOOP_NANOS) return;
     tx.takeTime();
     if (instructions > WIDE_INSTRUCTIONS || nanos > WIDE_NANOS) throw tooLong;
+  }
+
+  /** A message waits in the heap for the commit. Throws when there are too many. */
+  void publishes(long bytes) {
+    publishedBytes += MESSAGE_BYTES + bytes;
+    if (publishedBytes > PUBLISHED_BYTES_MAX) throw memoryIsFull();
   }
 
   /** Lua was refused memory. Always throws. */

@@ -63,7 +63,7 @@ final class ScriptCalls {
     EventKind.tellMisses(tx, !command.is(Flag.WRITE));
     RespReply reply;
     try {
-      reply = handler.run(tx, args);
+      reply = handler.run(tx, args.measuredBy(tx::keep));
     } catch (CommandError error) {
       reply = RespReply.error(error.text());
     }

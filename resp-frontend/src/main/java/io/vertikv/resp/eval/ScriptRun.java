@@ -141,10 +141,12 @@ final class ScriptRun implements LuaHost {
     try {
       reply = run(stack);
     } catch (CommandError error) {
+      if (error == ScriptBudget.TOO_LARGE) throw error;
       reply = RespReply.error(error.text());
     }
     if (RespEncoder.lengthUpTo(reply, budget.bytesMax()) > budget.bytesMax()) throw budget.memoryIsFull();
     LuaReplies.push(stack, reply, resp);
+    tx.dropKept();
     if (!(reply instanceof RespReply.Failure)) return 1;
     stack.push(true);
     return 2;
@@ -178,6 +180,7 @@ final class ScriptRun implements LuaHost {
 
   /** When the script's transaction is committed; if it runs again, only what the last run says. */
   private RespReply publish(Args args, ChannelKind kind) {
+    budget.publishes(args.totalBytes());
     Bytes channel = Bytes.of(args.bytes(1));
     frontEnd.events().publish(tx, new Publication(kind, channel, new RespReply.Bulk(args.bytes(2), 0, args.length(2))));
     return RespReply.integer(frontEnd.channels().receivers(kind, channel));
@@ -205,7 +208,10 @@ final class ScriptRun implements LuaHost {
         return null;
       }
     }
-    byte[] buffer = new byte[Math.toIntExact(bytes)];
+    // One string of Lua's may stand there a thousand times.
+    if (bytes > budget.bytesMax()) throw budget.memoryIsFull();
+    tx.keep(bytes);
+    byte[] buffer = new byte[(int) bytes];
     int[] bounds = new int[2 * count];
     for (int i = 0, at = 0; i < count; i++) {
       bounds[2 * i] = at;

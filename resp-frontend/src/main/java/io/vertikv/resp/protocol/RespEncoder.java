@@ -22,6 +22,8 @@ public final class RespEncoder {
   private static final long HEAD_MAX = 40;
   /** {@code $999\r\n} and the line end behind the bytes: there may be millions of them in a reply. */
   private static final long SHORT_BULK_HEAD = 8;
+  /** {@code *2\r\n} */
+  private static final long PAIR_HEAD = 4;
 
   private RespEncoder() {}
 
@@ -158,7 +160,7 @@ public final class RespEncoder {
       case RespReply.BigNumber(String digits) -> digits.length() + HEAD_MAX;
       case RespReply.Array(List<RespReply> items) -> lengthUpTo(items, limit);
       case RespReply.MapOf(List<RespReply> items) -> lengthUpTo(items, limit);
-      case RespReply.Pairs(List<RespReply> items) -> lengthUpTo(items, limit) + items.size() / 2 * HEAD_MAX;
+      case RespReply.Pairs(List<RespReply> items) -> lengthUpTo(items, limit) + items.size() / 2 * PAIR_HEAD;
       case RespReply.SetOf(List<RespReply> items) -> lengthUpTo(items, limit);
       case RespReply.Push(List<RespReply> items) -> lengthUpTo(items, limit);
       case RespReply.Attributed(List<RespReply> items, RespReply about) ->

@@ -19,6 +19,7 @@ public final class ReplyItems extends AbstractList<RespReply> implements RandomA
   private static final int COPIED_BYTES_MAX = 64;
   /** What an item takes beside its bytes, about. */
   private static final int OVERHEAD_BYTES = 8;
+  private static final int OBJECT_BYTES = 16;
   private static final int STEP_BYTES = 16 << 10;
 
   private final ReplyMeter meter;
@@ -60,7 +61,7 @@ public final class ReplyItems extends AbstractList<RespReply> implements RandomA
 
   @Override
   public boolean add(RespReply item) {
-    unsaidBytes += OVERHEAD_BYTES + (item instanceof RespReply.Bulk bulk ? bulk.length() : 0);
+    unsaidBytes += OVERHEAD_BYTES + bytesOf(item);
     if (unsaidBytes >= STEP_BYTES) {
       meter.grows(unsaidBytes);
       unsaidBytes = 0;
@@ -69,6 +70,16 @@ public final class ReplyItems extends AbstractList<RespReply> implements RandomA
     if (pages.isEmpty() || pages.getLast().count == PAGE) pages.add(new Page());
     pages.getLast().add(item);
     return true;
+  }
+
+  private static long bytesOf(RespReply item) {
+    return switch (item) {
+      case RespReply.Bulk bulk -> bulk.length();
+      case RespReply.Array(List<RespReply> items) ->
+        items.stream().mapToLong(each -> 2 * OBJECT_BYTES + bytesOf(each)).sum();
+      case RespReply.Nil _ -> 0;
+      default -> OBJECT_BYTES;
+    };
   }
 
   @Override

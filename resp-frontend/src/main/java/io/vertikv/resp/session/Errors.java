@@ -129,7 +129,8 @@ public final class Errors {
       case RegionFailure.Defect(String message) ->
         "ERR internal error: " + message + ". Nothing was done; please report what the server's log says.";
       case RegionFailure.TooLarge(long bytes, long bytesMax) ->
-        "ERR the command would write " + bytes + " bytes at once, more than the limit of " + bytesMax;
+        "ERR the command would write or hold " + bytes + " bytes at once, more than the limit of " + bytesMax
+            + " (memory.work, or the size of a transaction): nothing was done";
     };
   }
 }

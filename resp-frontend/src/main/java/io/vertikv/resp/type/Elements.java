@@ -39,6 +39,10 @@ public final class Elements {
   /** More would hold up the region. */
   private static final int MOVED_MAX = 2048;
   private static final int MOVED_BYTES_MAX = 256 << 10;
+  /** Its number, and its place in a list. */
+  private static final int DRAWN_BYTES = 12;
+  /** A name keeps the array of its whole key alive, and nobody counts what stands before it. */
+  private static final int SHARED_PREFIX_MAX = 128;
   private static final long MIX = 0x9E37_79B9_7F4A_7C15L;
 
   private final Tx tx;
@@ -201,6 +205,7 @@ public final class Elements {
 
   /** So many different elements, at most {@link #size}. */
   public List<Element> distinct(int count, RandomGenerator random) {
+    tx.keep((long) count * DRAWN_BYTES);
     if (count > size / SEEK_STEPS) return number(RandomIndices.distinct(size, count, random));
     Map<Slice, Element> chosen = LinkedHashMap.newLinkedHashMap(count);
     for (int misses = 0; chosen.size() < count;) {
@@ -214,6 +219,7 @@ public final class Elements {
 
   /** So many elements in any order, any of them any number of times; there must be one. */
   public List<Element> repeated(int count, RandomGenerator random) {
+    tx.keep((long) count * DRAWN_BYTES);
     if (count > size / SEEK_STEPS) {
       List<Element> drawn = number(RandomIndices.repeated(size, count, random));
       RandomIndices.shuffle(drawn, random);
@@ -247,11 +253,16 @@ public final class Elements {
     return tx.scan(RedisKeys.elementsFrom(key, generation, position), Direction.FORWARD);
   }
 
-  private Element element(Cursor cursor) { return new Element(name(cursor), value(cursor)); }
+  private Element element(Cursor cursor) {
+    Element element = new Element(name(cursor), value(cursor));
+    tx.keep(element.name().keptBytes() + element.value().keptBytes());
+    return element;
+  }
 
   private Slice name(Cursor cursor) {
     int at = RedisKeys.subOffset(key);
-    return new Slice(cursor.key(), at, cursor.key().length - at);
+    Slice name = new Slice(cursor.key(), at, cursor.key().length - at);
+    return at <= SHARED_PREFIX_MAX ? name : Slice.of(name.toByteArray());
   }
 
   private Slice value(Cursor cursor) {

@@ -5,10 +5,16 @@ import java.util.Arrays;
 /** A part of an array that nobody changes any more; equal and ordered by its bytes. */
 public record Slice(byte[] array, int offset, int length) implements Comparable<Slice> {
   public static final Slice EMPTY = new Slice(new byte[0], 0, 0);
+  private static final int KEPT_BYTES = 64;
 
   public static Slice of(byte[] bytes) { return new Slice(bytes, 0, bytes.length); }
 
   public byte[] toByteArray() { return Arrays.copyOfRange(array, offset, offset + length); }
+
+  /** What it takes in a list, with an array that may be its own; see {@link io.vertikv.txn.Tx#keep}. */
+  public long keptBytes() {
+    return KEPT_BYTES + length;
+  }
 
   public boolean isLong() { return Numbers.isLong(array, offset, length); }
 

@@ -19,6 +19,20 @@ class ScriptsOfServerTest {
   void whereLuaIs() { assumeTrue(Scripts.missing().isEmpty(), Scripts.missing()); }
 
   @Test
+  void whatAScriptRepeatsCountsEachTime() {
+    String begin = "redis.call('SET', 'repeated', 1) local s, t = string.rep('x', 1e6), {} for i = 1, 1000 do t[i] = s end ";
+    try (TestServer server = TestServer.start(); Wire wire = server.connect()) {
+      for (String end : List.of("redis.pcall('RPUSH', 'q', unpack(t))",
+          "for i = 1, 1000 do redis.pcall('PUBLISH', 'c', s) end")) {
+        assertEquals(
+            "(error) ERR The script was ended because it needed more memory than a script may have. Nothing was done.",
+            wire.ask("EVAL", begin + end, "0"));
+        assertEquals("(integer) 0", wire.ask("EXISTS", "repeated"));
+      }
+    }
+  }
+
+  @Test
   void aPauseOfWritesLetsThosePassThatSayThatTheyOnlyRead() {
     try (TestServer server = TestServer.start();
         Wire admin = server.connect();

@@ -75,7 +75,7 @@ public final class ModuleConfigs {
     return new RegionConfig(node.memory().versionCacheBytes(), defaults.batchBytesMax(), defaults.entryBytesMax(),
         node.region().pendingBytes(), defaults.runOperationsMax(), defaults.loadRoundsMax(),
         TimeUnit.MILLISECONDS.toNanos(node.region().leaderWaitMillis()), node.cleaning().gcRetentionMillis(),
-        defaults.garbageEntriesMax());
+        defaults.garbageEntriesMax()).withWork(node.memory().workBytes());
   }
 
   public static RouteConfig route(NodeConfig node) {

@@ -411,6 +411,7 @@ public final class StoreService implements Service {
   public List<MemoryAccount> memoryAccounts() {
     RegionExecutor.Stats held = gauges.ofLoop().region();
     return List.of(new MemoryAccount("writes", held.unappliedBytes(), context.config().region().pendingBytes()),
+        new MemoryAccount("work", groups.host().work().usedBytes(), context.config().memory().workBytes()),
         new MemoryAccount("cache", held.rowBytes(), context.config().memory().versionCacheBytes()));
   }
 

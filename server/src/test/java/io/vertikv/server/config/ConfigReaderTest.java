@@ -178,10 +178,10 @@ class ConfigReaderTest {
   void autoFollowsTheMachine() {
     NodeConfig large = ConfigReader.read(ConfigSources.NONE, MACHINE).node();
     assertEquals(4, large.server().eventLoops());
-    assertEquals(new MemoryConfig(4 * GIB, 64L << 20, GIB), large.memory());
+    assertEquals(new MemoryConfig(4 * GIB, 64L << 20, GIB, GIB), large.memory());
     NodeConfig small = ConfigReader.read(ConfigSources.NONE, new Machine(1, GIB / 2, GIB / 8)).node();
     assertEquals(1, small.server().eventLoops());
-    assertEquals(new MemoryConfig(GIB / 8, GIB / 32, GIB / 32), small.memory());
+    assertEquals(new MemoryConfig(GIB / 8, GIB / 32, GIB / 32, GIB / 32), small.memory());
   }
 
   @Test

@@ -285,7 +285,7 @@ final class GatheredTx extends BufferedTx {
   }
 
   @Override
-  protected void writes(byte[] key) { touch(units.startOf(key), false).written = true; }
+  protected void writes(byte[] key, byte[] value) { touch(units.startOf(key), false).written = true; }
 
   @Override
   public Version version(byte[] key) {

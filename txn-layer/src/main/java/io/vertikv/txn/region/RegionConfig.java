@@ -16,10 +16,11 @@ import io.vertikv.txn.region.once.RequestLimits;
  * @param garbageEntriesMax replaced versions remembered for removal; beyond, the collector's scan finds them
  * @param requests what is remembered of requests
  * @param remindersPerEntry before a split so many are looked at in one go, and writes wait no longer
+ * @param workBytesMax what running operations of clients gather and write, in all regions of a store together
  */
 public record RegionConfig(long versionCacheBytesMax, int batchBytesMax, int entryBytesMax, long unappliedBytesMax,
     int runOperationsMax, int loadRoundsMax, long leaderWaitNanos, long retentionMillis,
-    int garbageEntriesMax, RequestLimits requests, int remindersPerEntry) {
+    int garbageEntriesMax, RequestLimits requests, int remindersPerEntry, long workBytesMax) {
   /** A longer outcome is not remembered, only that there was one. */
   public static final int OUTCOME_BYTES_MAX = 1 << 10;
 
@@ -27,6 +28,7 @@ public record RegionConfig(long versionCacheBytesMax, int batchBytesMax, int ent
   public static final long HANDOVER_NANOS_MAX = 2_000_000_000L;
 
   private static final int REMINDERS_PER_ENTRY = 2_000;
+  private static final long WORK_BYTES_MAX = 256L << 20;
 
   public static RegionConfig defaults() {
     return new RegionConfig(256L << 20, 1 << 20, 64 << 20, 128L << 20, 4096, 8, 5_000_000_000L, 0,
@@ -36,7 +38,13 @@ public record RegionConfig(long versionCacheBytesMax, int batchBytesMax, int ent
   public RegionConfig(long versionCacheBytesMax, int batchBytesMax, int entryBytesMax, long unappliedBytesMax,
       int runOperationsMax, int loadRoundsMax, long leaderWaitNanos, long retentionMillis, int garbageEntriesMax) {
     this(versionCacheBytesMax, batchBytesMax, entryBytesMax, unappliedBytesMax, runOperationsMax, loadRoundsMax,
-        leaderWaitNanos, retentionMillis, garbageEntriesMax, RequestLimits.DEFAULT, REMINDERS_PER_ENTRY);
+        leaderWaitNanos, retentionMillis, garbageEntriesMax, RequestLimits.DEFAULT, REMINDERS_PER_ENTRY,
+        WORK_BYTES_MAX);
+  }
+
+  public RegionConfig withWork(long bytesMax) {
+    return new RegionConfig(versionCacheBytesMax, batchBytesMax, entryBytesMax, unappliedBytesMax, runOperationsMax,
+        loadRoundsMax, leaderWaitNanos, retentionMillis, garbageEntriesMax, requests, remindersPerEntry, bytesMax);
   }
 
   public RegionConfig {

@@ -27,6 +27,8 @@ import java.util.random.RandomGenerator;
 public final class FaultProfile {
   /** Room for a round of housekeeping, which goes a little beyond a mebibyte. */
   private static final int ENTRY_BYTES_MAX = (1 << 20) + (1 << 16);
+  /** Less than the large set of {@code PipelineModel}. */
+  public static final int WORK_BYTES_MAX = 512 << 10;
   private static final int HEARTBEAT_MILLIS = 20;
   private static final int DRIFT_PERMILLE = 100;
   private static final int IMPATIENT_MILLIS = 500;
@@ -184,7 +186,7 @@ public final class FaultProfile {
         batchBytes + random.nextInt(6_000),
         1 + random.nextInt(8), 1 + random.nextInt(3), random.nextInt(300) * SimScheduler.MILLI,
         random.nextBoolean() ? 0 : 1 + random.nextInt(2_000), 1 + random.nextInt(50), RequestLimits.DEFAULT,
-        1 + random.nextInt(10));
+        1 + random.nextInt(10), WORK_BYTES_MAX);
     for (SimWorkload each : List.of(new Registers(), new Counters(), new Lists(), new Bank())) {
       if (random.nextInt(3) != 0) workloads.add(each);
     }
@@ -237,7 +239,7 @@ public final class FaultProfile {
     RequestLimits limits = random.nextInt(3) == 0 ? RequestLimits.DEFAULT : few(random);
     return new RegionConfig(c.versionCacheBytesMax(), c.batchBytesMax(), c.entryBytesMax(), c.unappliedBytesMax(),
         c.runOperationsMax(), c.loadRoundsMax(), c.leaderWaitNanos() * (patienceMillis > IMPATIENT_MILLIS ? 10 : 1),
-        c.retentionMillis(), c.garbageEntriesMax(), limits, c.remindersPerEntry());
+        c.retentionMillis(), c.garbageEntriesMax(), limits, c.remindersPerEntry(), c.workBytesMax());
   }
 
   private static RequestLimits few(RandomGenerator random) {

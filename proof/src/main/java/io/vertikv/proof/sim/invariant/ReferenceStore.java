@@ -24,6 +24,7 @@ import io.vertikv.txn.region.RegionTimings;
 import io.vertikv.txn.region.apply.SafePoint;
 import io.vertikv.txn.region.execute.CacheBudget;
 import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.execute.WorkBudget;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -59,7 +60,8 @@ public final class ReferenceStore {
       executor = new RegionExecutor(
           new RegionExecutor.Parts(begun, idle, engine, timestamps, Runnable::run, RegionTimings.NONE,
               new SplittableRandom(0), new CacheBudget(config.versionCacheBytesMax()),
-              new SafePoint(config.retentionMillis()), ClusterVersion.newest(), new CommittedChanges()),
+              new WorkBudget(config.workBytesMax()), new SafePoint(config.retentionMillis()), ClusterVersion.newest(),
+              new CommittedChanges()),
           config, (target, entries) -> {});
       base = RegionHost.appliedIndex(engine, region);
       look();

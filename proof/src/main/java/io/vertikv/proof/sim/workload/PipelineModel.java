@@ -3,6 +3,7 @@ package io.vertikv.proof.sim.workload;
 import io.vertikv.proof.chaos.load.RequestOutcome;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.proof.sim.SimViolation;
+import io.vertikv.proof.sim.fault.FaultProfile;
 import io.vertikv.resp.eval.Scripts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ final class PipelineModel {
   /** Of a reply: five long elements. */
   static final int REPLY_BYTES_MAX = 5 * LONG_BYTES + LONG_BYTES / 2;
   private static final WireReply TOO_LONG = new WireReply.Failure("ERR the reply would be too long");
+  private static final String TOO_LARGE = "ERR the command would write or hold";
   /** Its members together are more than one operation may write. */
   private static final int LARGE_SET = 40;
   private static final int LARGE_SET_MEMBER_BYTES = 32 << 10;
@@ -62,6 +64,7 @@ final class PipelineModel {
     List<List<String>> commands = new ArrayList<>();
     if (lengthy && members.isEmpty() && random.nextInt(32) == 0) {
       for (int i = 0; i < LARGE_SET; i++) commands.add(List.of("SADD", key("s"), text(LARGE_SET_MEMBER_BYTES)));
+      commands.add(List.of("SUNIONSTORE", key("s"), key("s")));
       // Its members become garbage of more bytes than one round collects.
       commands.add(List.of("DEL", key("s")));
       return commands;
@@ -148,6 +151,11 @@ final class PipelineModel {
    * @param behind what was sent after the command
    */
   boolean hears(List<String> command, WireReply reply, List<List<String>> behind) {
+    if (reply instanceof WireReply.Failure(String why) && why.startsWith(TOO_LARGE)) {
+      SimViolation.check(command.getFirst().equals("SUNIONSTORE") && copyBytes() > FaultProfile.WORK_BYTES_MAX / 2,
+          "%.300s was answered: %s", command, why);
+      return true;
+    }
     boolean tooLong = reply instanceof WireReply.Failure(String why)
         && why.startsWith(((WireReply.Failure) TOO_LONG).message());
     if (!tooLong && reply instanceof WireReply.Failure(String message)) {
@@ -164,6 +172,11 @@ final class PipelineModel {
         "in a pipeline %.300s was answered: %.300s, with %.300s there, %.300s of before, %.300s in doubt and %.1000s sent behind it",
         command, reply, all(), left, doubtful, behind);
     return true;
+  }
+
+  /** What it takes to gather the set and write it again, roughly. */
+  private long copyBytes() {
+    return 2 * members.stream().mapToLong(String::length).sum();
   }
 
   private boolean isSize(WireReply reply) {
@@ -214,6 +227,9 @@ final class PipelineModel {
       case "DEL" -> new WireReply.Number(keys.stream().filter(this::deletes).count());
       case "SADD" -> new WireReply.Number(members.add(keys.get(1)) ? 1 : 0);
       case "LRANGE" -> texts(queue.stream().limit(Long.parseLong(keys.get(2)) + 1).toList());
+      case "SUNIONSTORE" -> copyBytes() > 2L * FaultProfile.WORK_BYTES_MAX
+          ? new WireReply.Failure(TOO_LARGE)
+          : new WireReply.Number(members.size());
       case "SCARD" -> new WireReply.Number(members.size());
       case "LPOP" -> popped(Integer.parseInt(keys.get(1)));
       case "RPUSH" -> {

@@ -199,7 +199,7 @@ public final class ListCommands {
       else throw CommandError.SYNTAX;
     }
     RedisList list = RedisList.of(tx, args.key(1));
-    List<RespReply> found = new ArrayList<>();
+    List<RespReply> found = args.replyItems();
     long limit = count < 0 ? 1 : count == 0 ? Long.MAX_VALUE : count;
     long[] skip = {Math.abs(rank) - 1};
     list.positions(rank < 0 ? ListEnd.TAIL : ListEnd.HEAD, args.bytes(2), compareMax == 0 ? Long.MAX_VALUE : compareMax,

@@ -15,8 +15,8 @@ import io.vertikv.resp.type.set.RedisSet;
 import io.vertikv.resp.type.set.SetAlgebra;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Union, intersection and difference of sets, answered, counted or stored. */
 public final class SetAlgebraCommands {
@@ -50,25 +50,28 @@ public final class SetAlgebraCommands {
 
   private SetAlgebraCommands() {}
 
-  private static RespReply sdiff(Tx tx, Args args) { return reply(args, SetAlgebra.difference(from(tx, args, 1))); }
-
-  private static RespReply sinter(Tx tx, Args args) {
-    return reply(args, SetAlgebra.intersection(from(tx, args, 1), Long.MAX_VALUE));
+  private interface Combination {
+    void show(Tx tx, List<RedisSet> sets, Consumer<Slice> result);
   }
 
-  private static RespReply sunion(Tx tx, Args args) { return reply(args, SetAlgebra.union(from(tx, args, 1))); }
+  private static final Combination INTERSECTION = (_, sets, result) -> SetAlgebra.intersection(sets, Long.MAX_VALUE,
+      result);
+
+  private static RespReply sdiff(Tx tx, Args args) { return reply(tx, args, SetAlgebra::difference); }
+
+  private static RespReply sinter(Tx tx, Args args) { return reply(tx, args, INTERSECTION); }
+
+  private static RespReply sunion(Tx tx, Args args) { return reply(tx, args, SetAlgebra::union); }
 
   private static RespReply sdiffstore(Tx tx, Args args) {
-    return store(tx, args, SetAlgebra.difference(from(tx, args, 2)), "sdiffstore");
+    return store(tx, args, SetAlgebra::difference, "sdiffstore");
   }
 
   private static RespReply sinterstore(Tx tx, Args args) {
-    return store(tx, args, SetAlgebra.intersection(from(tx, args, 2), Long.MAX_VALUE), "sinterstore");
+    return store(tx, args, INTERSECTION, "sinterstore");
   }
 
-  private static RespReply sunionstore(Tx tx, Args args) {
-    return store(tx, args, SetAlgebra.union(from(tx, args, 2)), "sunionstore");
-  }
+  private static RespReply sunionstore(Tx tx, Args args) { return store(tx, args, SetAlgebra::union, "sunionstore"); }
 
   private static RespReply sintercard(Tx tx, Args args) {
     long keys = args.integer(1, NO_KEYS);
@@ -82,7 +85,7 @@ public final class SetAlgebraCommands {
       if (limit < 0) throw NEGATIVE_LIMIT;
     }
     List<RedisSet> sets = sets(tx, args, 2, end);
-    return RespReply.integer(SetAlgebra.intersection(sets, limit == 0 ? Long.MAX_VALUE : limit).size());
+    return RespReply.integer(SetAlgebra.intersection(sets, limit == 0 ? Long.MAX_VALUE : limit, member -> {}));
   }
 
   private static List<RedisSet> from(Tx tx, Args args, int first) {
@@ -97,11 +100,18 @@ public final class SetAlgebraCommands {
     return sets;
   }
 
-  private static RespReply reply(Args args, Collection<Slice> members) {
-    return RespReply.set(SetCommands.bulks(args, members));
+  private static RespReply reply(Tx tx, Args args, Combination combination) {
+    List<RespReply> members = args.replyItems();
+    combination.show(tx, from(tx, args, 1), member -> members.add(SetCommands.bulk(member)));
+    return RespReply.set(members);
   }
 
-  private static RespReply store(Tx tx, Args args, Collection<Slice> members, String event) {
+  private static RespReply store(Tx tx, Args args, Combination combination, String event) {
+    List<Slice> members = new ArrayList<>();
+    combination.show(tx, from(tx, args, 2), member -> {
+      tx.keep(member.keptBytes());
+      members.add(member);
+    });
     Key destination = args.key(1);
     if (members.isEmpty()) {
       KeyEntry.of(tx, destination).delete();

@@ -65,9 +65,11 @@ public final class SetCommands {
     return RespReply.integer(removed);
   }
 
-  private static RespReply smembers(Tx tx, Args args) {
+  private static RespReply smembers(Tx tx, Args args) { return all(RedisSet.of(tx, args.key(1)), args); }
+
+  private static RespReply all(RedisSet set, Args args) {
     List<RespReply> members = args.replyItems();
-    RedisSet.of(tx, args.key(1)).each((member, value) -> members.add(bulk(member)));
+    set.each((member, value) -> members.add(bulk(member)));
     return RespReply.set(members);
   }
 
@@ -103,11 +105,11 @@ public final class SetCommands {
     RedisSet set = RedisSet.of(tx, args.key(1));
     if (count == 0 || set.size() == 0) return NO_MEMBERS;
     if (count >= set.size()) {
-      List<Slice> all = set.members();
+      RespReply all = all(set, args);
       set.clear();
       EventKind.SET.tell(tx, "spop", args.key(1));
       EventKind.GENERIC.tell(tx, "del", args.key(1));
-      return RespReply.set(bulks(args, all));
+      return all;
     }
     List<Slice> taken = set.distinct(count, tx.random());
     for (Slice member : taken) set.remove(member.toByteArray());
@@ -157,13 +159,13 @@ public final class SetCommands {
     return ScanArgs.reply(next, shown);
   }
 
-  static List<RespReply> bulks(Args args, Collection<Slice> members) {
+  private static List<RespReply> bulks(Args args, Collection<Slice> members) {
     List<RespReply> items = args.replyItems();
     for (Slice member : members) items.add(bulk(member));
     return items;
   }
 
-  private static RespReply bulk(Slice slice) {
+  static RespReply bulk(Slice slice) {
     return new RespReply.Bulk(slice.array(), slice.offset(), slice.length());
   }
 }

@@ -50,14 +50,14 @@ final class SortedSetAlgebraCommands {
   private static CommandSpec answers(String name, Operation operation) {
     return CommandSpec.read(name, -3, Keys.counted(1, 0), (tx, args) -> {
       CombineArgs combined = CombineArgs.of(tx, args, operation, false);
-      return SortedSetCommands.members(args, combine(combined, operation), combined.withScores());
+      return SortedSetCommands.members(args, combine(tx, combined, operation), combined.withScores());
     });
   }
 
   private static CommandSpec stores(String name, Operation operation) {
     String event = name.toLowerCase(Locale.ROOT);
     return CommandSpec.write(name, -4, Keys.counted(2, 1), (tx, args) -> {
-      List<ScoredMember> members = combine(CombineArgs.of(tx, args, operation, true), operation);
+      List<ScoredMember> members = combine(tx, CombineArgs.of(tx, args, operation, true), operation);
       store(tx, args.key(1), members, event);
       return RespReply.integer(members.size());
     }).denyOom();
@@ -72,11 +72,11 @@ final class SortedSetAlgebraCommands {
     }
   }
 
-  private static List<ScoredMember> combine(CombineArgs combined, Operation operation) {
+  private static List<ScoredMember> combine(Tx tx, CombineArgs combined, Operation operation) {
     return switch (operation) {
-      case UNION -> ZsetAlgebra.union(combined.inputs(), combined.aggregate());
-      case INTERSECTION, CARDINALITY -> ZsetAlgebra.intersection(combined.inputs(), combined.aggregate());
-      case DIFFERENCE -> ZsetAlgebra.difference(combined.inputs());
+      case UNION -> ZsetAlgebra.union(tx, combined.inputs(), combined.aggregate());
+      case INTERSECTION, CARDINALITY -> ZsetAlgebra.intersection(tx, combined.inputs(), combined.aggregate());
+      case DIFFERENCE -> ZsetAlgebra.difference(tx, combined.inputs());
     };
   }
 

@@ -166,15 +166,14 @@ public final class SortedSetCommands {
     long count = counted ? Parse.atLeastZero(args, 2, Parse.MUST_BE_POSITIVE) : 1;
     RedisZset zset = RedisZset.of(tx, args.key(1));
     if (zset.size() == 0 || count == 0) return RespReply.EMPTY_ARRAY;
-    List<RespReply> taken = new ArrayList<>();
+    List<RespReply> taken = args.replyItems();
     for (ScoredMember m : take(zset, direction, count)) addPair(taken, m.member(), m.score());
     return counted ? RespReply.pairs(taken) : RespReply.array(taken);
   }
 
   static List<ScoredMember> take(RedisZset zset, Direction direction, long count) {
-    List<ScoredMember> taken = new ArrayList<>();
-    zset.range(0, Math.min(count, zset.size()) - 1, direction, (member, score) -> taken.add(new ScoredMember(member,
-        score)));
+    List<ScoredMember> taken = zset
+        .gather(visitor -> zset.range(0, Math.min(count, zset.size()) - 1, direction, visitor));
     zset.remove(taken);
     zset.save(direction == Direction.FORWARD ? "zpopmin" : "zpopmax");
     return taken;
@@ -186,7 +185,7 @@ public final class SortedSetCommands {
     for (int i = numkeys + 1; i <= numkeys + options.keys(); i++) {
       RedisZset zset = RedisZset.of(tx, args.key(i));
       if (zset.size() == 0) continue;
-      List<RespReply> taken = new ArrayList<>();
+      List<RespReply> taken = args.replyItems();
       for (ScoredMember m : take(zset, options.second() ? Direction.BACKWARD : Direction.FORWARD, options.count())) {
         taken.add(RespReply.array(bulk(m.member()), RespReply.decimal(m.score())));
       }

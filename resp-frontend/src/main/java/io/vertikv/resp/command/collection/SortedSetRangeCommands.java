@@ -15,8 +15,8 @@ import io.vertikv.resp.type.zset.ScoredMember;
 import io.vertikv.resp.type.zset.ZsetRange;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Ranges of sorted sets, by rank, by score and by member: answered, counted, stored, removed. */
 final class SortedSetRangeCommands {
@@ -79,9 +79,9 @@ final class SortedSetRangeCommands {
 
   private static RespReply zrangestore(Tx tx, Args args) {
     ZrangeArgs wanted = ZrangeArgs.of(args, new Shape(2, null, null, true));
-    List<ScoredMember> members = new ArrayList<>();
     EventKind.tellMisses(tx, true);
-    wanted.show(RedisZset.of(tx, args.key(2)), (member, score) -> members.add(new ScoredMember(member, score)));
+    RedisZset source = RedisZset.of(tx, args.key(2));
+    List<ScoredMember> members = source.gather(visitor -> wanted.show(source, visitor));
     EventKind.tellMisses(tx, false);
     SortedSetAlgebraCommands.store(tx, args.key(1), members, "zrangestore");
     return RespReply.integer(members.size());
@@ -95,26 +95,23 @@ final class SortedSetRangeCommands {
     long from = args.integer(2);
     long to = args.integer(3);
     RedisZset zset = RedisZset.of(tx, args.key(1));
-    from = Parse.first(from, zset.size());
-    to = Parse.last(to, zset.size());
-    if (from > to) return RespReply.integer(0);
-    List<ScoredMember> members = new ArrayList<>();
-    zset.range(from, to, Direction.FORWARD, (member, score) -> members.add(new ScoredMember(member, score)));
-    return remove(zset, members, "zremrangebyrank");
+    long first = Parse.first(from, zset.size());
+    long last = Parse.last(to, zset.size());
+    return remove(zset, Math.max(0, last - first + 1), visitor -> zset.range(first, last, Direction.FORWARD, visitor),
+        "zremrangebyrank");
   }
 
   private static RespReply remove(Tx tx, Args args, ZsetRange range, String event) {
     RedisZset zset = RedisZset.of(tx, args.key(1));
-    List<ScoredMember> members = new ArrayList<>();
-    zset.range(range, Direction.FORWARD, 0, -1, (member, score) -> members.add(new ScoredMember(member, score)));
-    return remove(zset, members, event);
+    return remove(zset, zset.count(range), visitor -> zset.range(range, Direction.FORWARD, 0, -1, visitor), event);
   }
 
-  private static RespReply remove(RedisZset zset, List<ScoredMember> members, String event) {
-    if (!members.isEmpty()) {
-      zset.remove(members);
-      zset.save(event);
-    }
-    return RespReply.integer(members.size());
+  /** @param walk shows so many members */
+  private static RespReply remove(RedisZset zset, long count, Consumer<ScoredMember.Visitor> walk, String event) {
+    if (count == 0) return RespReply.integer(0);
+    if (count == zset.size()) zset.clear();
+    else zset.remove(zset.gather(walk));
+    zset.save(event);
+    return RespReply.integer(count);
   }
 }

@@ -15,6 +15,7 @@ import io.vertikv.resp.type.ValueType;
 import io.vertikv.resp.type.list.RedisList;
 import io.vertikv.resp.type.set.RedisSet;
 import io.vertikv.resp.type.zset.RedisZset;
+import io.vertikv.resp.type.zset.ScoredMember;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
@@ -99,7 +100,7 @@ public final class SortCommands {
     boolean backwards = !options.sorts() && options.descending();
     long from = backwards ? size - range.end() : range.start();
     list.range(from, from + range.count() - 1,
-        (array, offset, length) -> elements.add(new Slice(array, offset, length)));
+        (array, offset, length) -> elements.add(kept(tx, new Slice(array, offset, length))));
     return options.sorts() ? options.sort(tx, args, elements) : backwards ? elements.reversed() : elements;
   }
 
@@ -115,11 +116,18 @@ public final class SortCommands {
     RedisZset zset = RedisZset.of(tx, args.key(1));
     SortOptions.Range range = options.sorts() ? new SortOptions.Range(0, zset.size()) : options.range(zset.size());
     expectFewer(range.count());
-    List<Slice> elements = new ArrayList<>();
-    if (range.count() == 0) return elements;
+    if (range.count() == 0) return List.of();
     Direction direction = !options.sorts() && options.descending() ? Direction.BACKWARD : Direction.FORWARD;
-    zset.range(range.start(), range.end() - 1, direction, (member, score) -> elements.add(member));
+    List<Slice> elements = zset.gather(visitor -> zset.range(range.start(), range.end() - 1, direction, visitor))
+        .stream()
+        .map(ScoredMember::member).toList();
     return options.sorts() ? options.sort(tx, args, elements) : elements;
+  }
+
+  /** @param slice null takes its place in a list only */
+  static Slice kept(Tx tx, Slice slice) {
+    tx.keep(slice == null ? Integer.BYTES : slice.keptBytes());
+    return slice;
   }
 
   private static void expectFewer(long elements) {
@@ -137,7 +145,7 @@ public final class SortCommands {
         Slice value = get.lookUp(tx, args, sorted.get(at));
         bytes += value == null ? 1 : value.length() + 1;
         if (bytes > StringCommands.REPLY_BYTES_MAX) throw REPLY_TOO_LONG;
-        values.add(value);
+        values.add(kept(tx, value));
       }
     }
     return values;

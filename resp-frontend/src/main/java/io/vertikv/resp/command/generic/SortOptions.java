@@ -96,7 +96,7 @@ record SortOptions(SortPattern by, boolean descending, boolean alphabetic, long 
     List<Weighed> weighed = new ArrayList<>(elements.size());
     for (Slice element : elements) {
       if (by != null) by.prefetch(tx, args, elements, weighed.size());
-      Slice weight = by == null ? element : by.lookUp(tx, args, element);
+      Slice weight = by == null ? element : SortCommands.kept(tx, by.lookUp(tx, args, element));
       weighed.add(new Weighed(element, alphabetic || weight == null ? 0 : number(weight), weight));
     }
     Comparator<Weighed> order = alphabetic

@@ -127,6 +127,7 @@ final class CommandRun implements ReplyMeter {
       reply = RespReply.error(error.text());
       replyBytes = RespEncoder.lengthUpTo(reply, replyBytesMax);
     } finally {
+      tx.dropKept();
       memory.use(-madeBytes);
       madeBytes = 0;
     }

@@ -19,10 +19,15 @@ import java.util.function.LongPredicate;
  * {@link #save}, called once after the last of them.
  */
 public final class RedisList {
+  /** What the copy of an element takes beside its bytes. */
+  private static final int COPY_BYTES = 24;
+
+  private final Tx tx;
   private final KeyEntry entry;
   private final ListBlocks blocks;
 
   private RedisList(Tx tx, KeyEntry entry, Header header) {
+    this.tx = tx;
     this.entry = entry;
     this.blocks = new ListBlocks(tx, entry, header);
   }
@@ -120,7 +125,9 @@ public final class RedisList {
       while (first > from) {
         ListBlock block = required(walk.next());
         first -= block.count();
-        if (first <= to) found.add(block);
+        if (first > to) continue;
+        tx.keep(block.elements().sizeBytes());
+        found.add(block);
       }
     }
     for (ListBlock block : found.reversed()) {
@@ -141,7 +148,10 @@ public final class RedisList {
     if (kept < size() - kept && !blocks.isInline()) {
       // Fewer to write again than blocks to delete, or nearly: the old blocks become garbage as a whole.
       List<byte[]> elements = new ArrayList<>();
-      range(from, to, (array, offset, length) -> elements.add(Arrays.copyOfRange(array, offset, offset + length)));
+      range(from, to, (array, offset, length) -> {
+        tx.keep(COPY_BYTES + 2L * length);
+        elements.add(Arrays.copyOfRange(array, offset, offset + length));
+      });
       blocks.replaceAll(Packed.of(elements.toArray(byte[][]::new)));
       return;
     }

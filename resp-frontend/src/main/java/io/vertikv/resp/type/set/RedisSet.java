@@ -184,8 +184,11 @@ public final class RedisSet {
   }
 
   public List<Slice> members() {
-    List<Slice> members = new ArrayList<>((int) size());
-    each((name, value) -> members.add(name));
+    List<Slice> members = new ArrayList<>();
+    each((name, value) -> {
+      tx.keep(name.keptBytes());
+      members.add(name);
+    });
     return members;
   }
 

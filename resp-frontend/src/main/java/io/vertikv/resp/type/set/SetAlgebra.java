@@ -1,40 +1,54 @@
 package io.vertikv.resp.type.set;
 
 import io.vertikv.resp.type.Slice;
-import java.util.ArrayList;
+import io.vertikv.txn.Tx;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
-/** Union, intersection and difference of sets. An absent set is an empty one. */
+/** Union, intersection and difference of sets. An absent set is an empty one. Each member of a result is shown once, and kept only where it must be. */
 public final class SetAlgebra {
   /** How far an intersection that has a limit reads ahead. */
   private static final int STRIDE = 64;
+  /** Beside its member, in a hash set. */
+  private static final int ENTRY_BYTES = 48;
 
   private SetAlgebra() {}
 
-  public static Collection<Slice> union(List<RedisSet> sets) {
-    Set<Slice> all = new LinkedHashSet<>();
-    for (RedisSet set : sets) set.each((member, value) -> all.add(member));
-    return all;
+  public static void union(Tx tx, List<RedisSet> sets, Consumer<Slice> result) {
+    List<RedisSet> filled = sets.stream().filter(set -> set.size() > 0).toList();
+    if (filled.isEmpty()) return;
+    Set<Slice> seen = new HashSet<>();
+    for (RedisSet set : filled.subList(0, filled.size() - 1)) set.each((member, value) -> {
+      if (!seen.add(member)) return;
+      tx.keep(ENTRY_BYTES + member.keptBytes());
+      result.accept(member);
+    });
+    filled.getLast().each((member, value) -> {
+      if (!seen.contains(member)) result.accept(member);
+    });
   }
 
-  /** What all of them have, at most {@code limit} members. The smallest is walked, the others are only asked. */
-  public static List<Slice> intersection(List<RedisSet> sets, long limit) {
+  /** What all of them have, at most {@code limit} members; returns their number. The smallest is walked, the others are only asked. */
+  public static long intersection(List<RedisSet> sets, long limit, Consumer<Slice> result) {
     List<RedisSet> ascending = sets.stream().sorted(Comparator.comparingLong(RedisSet::size)).toList();
     RedisSet smallest = ascending.getFirst();
-    List<Slice> common = new ArrayList<>();
-    if (smallest.size() == 0) return common;
+    if (smallest.size() == 0) return 0;
+    long[] common = {0};
     List<RedisSet> others = ascending.subList(1, ascending.size());
     long scanned = 0;
     do {
       scanned = smallest.scan(scanned, STRIDE, (member, value) -> {
-        if (common.size() < limit && inAll(others, member)) common.add(member);
+        if (common[0] >= limit || !inAll(others, member)) return;
+        common[0]++;
+        result.accept(member);
       });
-    } while (scanned != 0 && common.size() < limit);
-    return common;
+    } while (scanned != 0 && common[0] < limit);
+    return common[0];
   }
 
   private static boolean inAll(List<RedisSet> sets, Slice member) {
@@ -47,23 +61,22 @@ public final class SetAlgebra {
    * What only the first has. Either each of its members is looked up in the others, or theirs are all read and taken out
    * of it, whichever touches fewer members.
    */
-  public static Collection<Slice> difference(List<RedisSet> sets) {
+  public static void difference(Tx tx, List<RedisSet> sets, Consumer<Slice> result) {
     RedisSet first = sets.getFirst();
     List<RedisSet> others = sets.subList(1, sets.size());
     long total = 0;
     for (RedisSet set : sets) total += set.size();
     boolean lookUp = first.size() * sets.size() / 2 <= total;
-    return lookUp ? lookedUp(first, others) : takenOut(first, others);
+    if (lookUp) lookedUp(first, others, result);
+    else takenOut(tx, first, others).forEach(result);
   }
 
-  private static Collection<Slice> lookedUp(RedisSet first, List<RedisSet> others) {
+  private static void lookedUp(RedisSet first, List<RedisSet> others, Consumer<Slice> result) {
     // The largest is the likeliest to know a member, and then no other need be asked.
     List<RedisSet> descending = others.stream().sorted(Comparator.comparingLong(RedisSet::size).reversed()).toList();
-    List<Slice> rest = new ArrayList<>();
     first.each((member, value) -> {
-      if (!inAny(descending, member)) rest.add(member);
+      if (!inAny(descending, member)) result.accept(member);
     });
-    return rest;
   }
 
   private static boolean inAny(List<RedisSet> sets, Slice member) {
@@ -72,7 +85,8 @@ public final class SetAlgebra {
     return false;
   }
 
-  private static Collection<Slice> takenOut(RedisSet first, List<RedisSet> others) {
+  private static Collection<Slice> takenOut(Tx tx, RedisSet first, List<RedisSet> others) {
+    tx.keep(ENTRY_BYTES * first.size());
     Set<Slice> rest = new LinkedHashSet<>(first.members());
     for (RedisSet set : others) set.each((member, value) -> rest.remove(member));
     return rest;

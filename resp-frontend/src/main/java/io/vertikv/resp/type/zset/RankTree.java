@@ -33,6 +33,8 @@ import java.util.List;
  */
 public final class RankTree {
   private static final int BLOCK_MIN = 4;
+  /** The objects of a part that was read. */
+  private static final int PART_BYTES = 64;
   private static final byte[] LOWEST = new byte[0];
 
   private final Tx tx;
@@ -217,6 +219,7 @@ public final class RankTree {
   private byte[] record(byte[] at) {
     byte[] record = tx.get(at);
     if (record == null) throw new IllegalStateException("sorted set " + key + " lacks a part of its order");
+    tx.keep(PART_BYTES + at.length + record.length);
     return record;
   }
 

@@ -9,7 +9,9 @@ import io.vertikv.resp.type.Packed;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -86,12 +88,14 @@ public final class RedisZset implements ScoredMembers {
 
   /** Removes members that are there; all of them at once costs no more than one. */
   public void remove(List<ScoredMember> members) {
-    if (members.size() == size()) {
-      body = new InlineZset(Packed.EMPTY);
-      entry.remove();
-      return;
-    }
-    for (ScoredMember m : members) body.remove(m.member().toByteArray(), m.score());
+    if (members.size() == size()) clear();
+    else for (ScoredMember m : members) body.remove(m.member().toByteArray(), m.score());
+  }
+
+  /** Removes all members, in the same time however many there are. */
+  public void clear() {
+    body = new InlineZset(Packed.EMPTY);
+    entry.remove();
   }
 
   /** How many members lie before one that is there with this score. */
@@ -115,6 +119,16 @@ public final class RedisZset implements ScoredMembers {
     if (limit == 0) return;
     ZsetWalk walk = body.walk(range, direction, offset);
     for (long shown = 0; shown < limit && walk.next(); shown++) visitor.member(walk.member(), walk.score());
+  }
+
+  /** The members that a walk over this set shows. Their bytes lie in its blocks, which are counted as they are read. */
+  public List<ScoredMember> gather(Consumer<ScoredMember.Visitor> walk) {
+    List<ScoredMember> members = new ArrayList<>();
+    walk.accept((member, score) -> {
+      tx.keep(ScoredMember.KEPT_BYTES);
+      members.add(new ScoredMember(member, score));
+    });
+    return members;
   }
 
   public long count(ZsetRange range) {

@@ -10,6 +10,9 @@ public record ScoredMember(Slice member, double score) implements Comparable<Sco
     void member(Slice member, double score);
   }
 
+  /** Its own object and that of its member. */
+  static final int KEPT_BYTES = 56;
+
   @Override
   public int compareTo(ScoredMember other) {
     // Not Double.compare: -0 and 0 are equal here.

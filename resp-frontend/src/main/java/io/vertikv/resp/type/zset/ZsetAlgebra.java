@@ -1,6 +1,7 @@
 package io.vertikv.resp.type.zset;
 
 import io.vertikv.resp.type.Slice;
+import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -10,6 +11,10 @@ import java.util.Map;
 
 /** Union, intersection and difference of what has scored members; results in the order of sorted sets. */
 public final class ZsetAlgebra {
+  /** Beside a member: in a list, and in a map as well. */
+  private static final int SCORE_BYTES = 24;
+  private static final int ENTRY_BYTES = 80;
+
   private ZsetAlgebra() {}
 
   /** One of the sets that are combined; its scores count multiplied by the weight. */
@@ -38,10 +43,14 @@ public final class ZsetAlgebra {
     }
   }
 
-  public static List<ScoredMember> union(List<Input> inputs, Aggregate aggregate) {
+  public static List<ScoredMember> union(Tx tx, List<Input> inputs, Aggregate aggregate) {
     Map<Slice, Double> scores = new HashMap<>();
     for (Input input : smallestFirst(inputs)) {
-      input.members.each((member, score) -> scores.merge(member, input.weighed(score), aggregate::of));
+      input.members.each((member, score) -> {
+        int before = scores.size();
+        scores.merge(member, input.weighed(score), aggregate::of);
+        if (scores.size() > before) tx.keep(ENTRY_BYTES + member.keptBytes());
+      });
     }
     List<ScoredMember> union = new ArrayList<>(scores.size());
     scores.forEach((member, score) -> union.add(new ScoredMember(member, score)));
@@ -49,7 +58,7 @@ public final class ZsetAlgebra {
     return union;
   }
 
-  public static List<ScoredMember> intersection(List<Input> inputs, Aggregate aggregate) {
+  public static List<ScoredMember> intersection(Tx tx, List<Input> inputs, Aggregate aggregate) {
     List<Input> ordered = smallestFirst(inputs);
     List<ScoredMember> common = new ArrayList<>();
     ordered.getFirst().members.each((member, score) -> {
@@ -60,6 +69,7 @@ public final class ZsetAlgebra {
         if (Double.isNaN(there)) return;
         total = aggregate.of(total, there * other.weight);
       }
+      tx.keep(SCORE_BYTES + member.keptBytes());
       common.add(new ScoredMember(member, total));
     });
     Collections.sort(common);
@@ -82,13 +92,14 @@ public final class ZsetAlgebra {
   }
 
   /** The members of the first that no other has. */
-  public static List<ScoredMember> difference(List<Input> inputs) {
+  public static List<ScoredMember> difference(Tx tx, List<Input> inputs) {
     List<ScoredMember> left = new ArrayList<>();
     inputs.getFirst().members.each((member, score) -> {
       byte[] name = member.toByteArray();
       for (Input other : inputs.subList(1, inputs.size())) {
         if (!Double.isNaN(other.members.score(name))) return;
       }
+      tx.keep(SCORE_BYTES + member.keptBytes());
       left.add(new ScoredMember(member, score));
     });
     Collections.sort(left);

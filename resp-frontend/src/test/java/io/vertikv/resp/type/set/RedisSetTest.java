@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -194,13 +195,20 @@ class RedisSetTest {
     Set<String> rest = new HashSet<>(models.getFirst());
     models.subList(1, count).forEach(rest::removeAll);
     String replay = "seed " + seed;
-    assertEquals(union, texts(SetAlgebra.union(sets)), replay);
-    assertEquals(common, texts(SetAlgebra.intersection(sets, Long.MAX_VALUE)), replay);
-    assertEquals(common.size(), SetAlgebra.intersection(sets, Long.MAX_VALUE).size(), replay);
-    assertEquals(rest, texts(SetAlgebra.difference(sets)), replay);
-    assertEquals(rest.size(), SetAlgebra.difference(sets).size(), replay);
+    assertEquals(union, shown(result -> SetAlgebra.union(tx, sets, result)), replay);
+    assertEquals(common, shown(result -> SetAlgebra.intersection(sets, Long.MAX_VALUE, result)), replay);
+    assertEquals(common.size(), SetAlgebra.intersection(sets, Long.MAX_VALUE, member -> {}), replay);
+    assertEquals(rest, shown(result -> SetAlgebra.difference(tx, sets, result)), replay);
     int limit = random.nextInt(1, 50);
-    assertEquals(Math.min(limit, common.size()), SetAlgebra.intersection(sets, limit).size(), replay);
+    assertEquals(Math.min(limit, common.size()), shown(result -> SetAlgebra.intersection(sets, limit, result)).size(),
+        replay);
+  }
+
+  private static Set<String> shown(Consumer<Consumer<Slice>> combination) {
+    List<Slice> members = new ArrayList<>();
+    combination.accept(members::add);
+    assertEquals(members.size(), texts(members).size(), "each member once");
+    return texts(members);
   }
 
   private static Set<String> texts(java.util.Collection<Slice> slices) {

@@ -109,7 +109,7 @@ final class DetachedRuns {
             outcomes.add(prepared
                 ? MAY_BE_COMMITTED
                 : run(operation, new DetachedTx(snapshot, new TreeMap<>(Arrays::compareUnsigned),
-                    Collections.emptyNavigableMap(), moment)));
+                    Collections.emptyNavigableMap(), moment, parts.work())));
         }
       } catch (EngineFailure | MalformedBytes unreadable) {
         outcomes.clear();
@@ -150,7 +150,7 @@ final class DetachedRuns {
     SplittableRandom random = new SplittableRandom(parts.random().nextLong());
     DetachedTx.Moment moment = new DetachedTx.Moment(bounds.region(), tx.nowMillis(), tx.uniqueId(), random,
         tx.counters().clone(), tx.agreed(), tx.locks().closedSince());
-    return new Detached(new DetachedTx(snapshot, pending, unreadable, moment), snapshot);
+    return new Detached(new DetachedTx(snapshot, pending, unreadable, moment, parts.work()), snapshot);
   }
 
   /** @param first is done on the worker too */
@@ -184,7 +184,8 @@ final class DetachedRuns {
   /** As on the loop, one command's defect is its own. Null: it has run. */
   private RegionFailure run(RegionOperation operation, Tx tx) {
     try {
-      operation.run(tx);
+      if (tx instanceof DetachedTx counted) counted.memory().run(operation, tx);
+      else operation.run(tx);
       return null;
     } catch (KeyOutsideRegion outside) {
       return new RegionFailure.EpochNotMatch(List.of(), tx.settings());
@@ -192,6 +193,8 @@ final class DetachedRuns {
       return new RegionFailure.OtherSettings(differ.there());
     } catch (UnitLocked held) {
       return MAY_BE_COMMITTED;
+    } catch (WorkMemory.Lacking lacking) {
+      return lacking.failure;
     } catch (EngineFailure damage) {
       return unreadable(damage);
     } catch (RuntimeException defect) {

@@ -13,7 +13,6 @@ import io.vertikv.txn.Version;
 import io.vertikv.txn.action.TransactionRecord.State;
 import io.vertikv.txn.mvcc.MvccCursor;
 import io.vertikv.txn.mvcc.MvccReader;
-import io.vertikv.txn.mvcc.Versioned;
 import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.apply.DueCursor;
 import io.vertikv.txn.region.lock.UnitLocked;
@@ -38,6 +37,7 @@ final class DetachedTx extends BufferedTx {
   private final NavigableMap<byte[], PendingRow> pending;
   private final NavigableMap<byte[], ?> unreadable;
   private final Moment moment;
+  private final WorkMemory memory;
   private long uniqueIds;
   private byte[] held;
   /** Written by the worker, read by the region's loop. */
@@ -46,7 +46,8 @@ final class DetachedTx extends BufferedTx {
 
   /** @param unreadable first keys of units that transactions over several regions hold */
   DetachedTx(EngineReader engine, NavigableMap<byte[], PendingRow> pending, NavigableMap<byte[], ?> unreadable,
-      Moment moment) {
+      Moment moment, WorkBudget work) {
+    this.memory = new WorkMemory(work);
     this.engine = engine;
     this.pending = pending;
     this.unreadable = unreadable;
@@ -105,7 +106,18 @@ final class DetachedTx extends BufferedTx {
   }
 
   @Override
-  protected void writes(byte[] key) { require(key); }
+  protected void writes(byte[] key, byte[] value) {
+    require(key);
+    memory.write(KeyState.sizeBytes(key, value));
+  }
+
+  @Override
+  public void keep(long bytes) { memory.keep(bytes); }
+
+  @Override
+  public void dropKept() { memory.dropKept(); }
+
+  WorkMemory memory() { return memory; }
 
   @Override
   public KeyRange range() { return moment.region().range(); }
@@ -174,8 +186,9 @@ final class DetachedTx extends BufferedTx {
     require(key);
     PendingRow row = pending.get(key);
     if (row != null) return row.version();
-    Versioned newest = MvccReader.newest(engine, key, ReadTier.DISK);
-    return newest::commitTs;
+    // Only the number: WATCH keeps a version for long, and would keep the value with it.
+    long commitTs = MvccReader.newest(engine, key, ReadTier.DISK).commitTs();
+    return () -> commitTs;
   }
 
   @Override

@@ -66,7 +66,7 @@ final class HistoricalTx extends BufferedTx {
   public RandomGenerator random() { return random; }
 
   @Override
-  protected void writes(byte[] key) { throw unknown(); }
+  protected void writes(byte[] key, byte[] value) { throw unknown(); }
 
   @Override
   public long uniqueId() { throw unknown(); }

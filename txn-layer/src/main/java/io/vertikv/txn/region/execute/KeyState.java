@@ -85,5 +85,16 @@ public final class KeyState {
     return ENTRY_BYTES + key.length + (value == null ? 0 : value.length);
   }
 
-  int sizeBytes() { return OVERHEAD_BYTES + key.length + (value == null ? 0 : value.length); }
+  int sizeBytes() { return sizeBytes(key, value); }
+
+  static int sizeBytes(byte[] key, byte[] value) {
+    return OVERHEAD_BYTES + key.length + (value == null ? 0 : value.length);
+  }
+
+  /** What it takes of the heap at worst. */
+  int heapBytes() {
+    return OVERHEAD_BYTES + heapBytes(key) + heapBytes(value);
+  }
+
+  static int heapBytes(byte[] array) { return array == null ? 0 : (int) HeapBytes.ofArray(array.length); }
 }

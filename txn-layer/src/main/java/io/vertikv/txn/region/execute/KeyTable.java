@@ -19,11 +19,15 @@ final class KeyTable {
   private static final int BUCKETS_MAX = 1 << 28;
   private static final int MOVES_PER_INSERT = 4;
   private static final int EVICTION_STEPS = 64;
-  private static final int LONG_STEPS = 2048;
+  /** One large row has to push out thousands of small ones: the hand moves as fast as the table has grown. */
+  private static final int BYTES_PER_STEP = 8;
+  private static final int GROWN_BYTES = 1 << 20;
 
   private static final int TRIM_STEPS = 1 << 12;
 
   private final CacheBudget budget;
+  /** What the table took when it was last asked to evict. */
+  private long lookedAtBytes;
   private final long seed;
   private KeyState[] buckets = new KeyState[BUCKETS_MIN];
   /** While growing: where rows move to, from bucket 0 up to {@link #moved}. */
@@ -73,7 +77,7 @@ final class KeyTable {
     KeyState state = new KeyState(key, hash);
     link(state);
     count++;
-    use(state.sizeBytes());
+    use(state.heapBytes());
     if (larger != null) move(MOVES_PER_INSERT);
     else if (count > buckets.length / 2 && buckets.length < BUCKETS_MAX) larger = new KeyState[buckets.length * 2];
     evict();
@@ -109,7 +113,7 @@ final class KeyTable {
     }
   }
 
-  /** Called with the change of a row's value length, so that the budget holds. */
+  /** Called with the change of what a row's value takes, so that the budget holds. */
   void resized(int deltaBytes) {
     use(deltaBytes);
   }
@@ -124,12 +128,21 @@ final class KeyTable {
    * was just made would go before anybody has written it, and with it what is written then.
    */
   void evict() {
+    long grownBytes = bytes - lookedAtBytes;
+    lookedAtBytes = bytes;
     if (!budget.isOver()) return;
-    int steps = budget.isFarOver() ? LONG_STEPS : EVICTION_STEPS;
-    if (larger != null && steps == LONG_STEPS) move(steps);
+    boolean farOver = budget.isFarOver();
+    int steps = farOver ? Math.clamp(grownBytes / BYTES_PER_STEP, EVICTION_STEPS, Integer.MAX_VALUE) : EVICTION_STEPS;
+    if (larger != null && farOver) move(steps);
     if (larger != null) return;
     int stepsMax = Math.min(steps, buckets.length);
     for (int step = 0; step < stepsMax && budget.isOver(); step++) evictOneBucket();
+    lookedAtBytes = bytes;
+  }
+
+  /** Rows that were made empty have been filled since, and no new row has made room for that. Only between operations. */
+  void evictIfGrown() {
+    if (bytes - lookedAtBytes >= GROWN_BYTES) evict();
   }
 
   /** Nobody uses it any more: it gives back some of what it holds, so that others get it. */
@@ -145,7 +158,7 @@ final class KeyTable {
         if (before == null) buckets[hand] = state.next;
         else before.next = state.next;
         count--;
-        use(-state.sizeBytes());
+        use(-state.heapBytes());
         state.leaves();
         evictions++;
       } else {

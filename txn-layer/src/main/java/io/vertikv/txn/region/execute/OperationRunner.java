@@ -51,6 +51,7 @@ public final class OperationRunner {
   private final Runnable lost;
   private final KeyTable table;
   private final PendingIndex index = new PendingIndex();
+  private final WorkMemory memory;
   private final RegionTx tx;
   private final DetachedRuns detached;
   private final OutcomeNotifier outcomes;
@@ -95,8 +96,9 @@ public final class OperationRunner {
     this.outcomes = parts.outcomes();
     this.reads = new ReadConfirmation(outcomes);
     this.table = new KeyTable(parts.cache(), parts.random().nextLong());
+    this.memory = new WorkMemory(parts.work());
     this.tx = new RegionTx(bounds, table, index, parts.engine(), parts.random(),
-        config.retentionMillis() > 0);
+        config.retentionMillis() > 0, memory);
     this.detached = new DetachedRuns(parts, bounds, index);
     this.batches = new BatchQueue(parts, bounds, config, reads, flush);
     this.once = new Deduplicator(batches, outcomes);
@@ -368,6 +370,7 @@ public final class OperationRunner {
       outcomes.failed(operation, new RegionFailure.NotLeader(0));
       return true;
     }
+    table.evictIfGrown();
     tx.beginOperation(operation.isOfClient());
     if (operation.isOfClient() && operation.mode() == RegionOperation.Mode.READ) tx.countGets();
     try {
@@ -381,7 +384,7 @@ public final class OperationRunner {
         standAlone(before == null ? new ParkedOperation(operation) : before);
         return false;
       }
-      operation.run(tx);
+      memory.run(operation, tx);
       if (tx.waiter() != null && waits(tx.waiter(), operation)) return true;
       if (tx.locks().acts()) steps++;
     } catch (NotInMemory cold) {
@@ -404,6 +407,10 @@ public final class OperationRunner {
     } catch (SharedSettings.Differ differ) {
       tx.rollbackOperation();
       outcomes.failed(operation, new RegionFailure.OtherSettings(differ.there()));
+      return true;
+    } catch (WorkMemory.Lacking lacking) {
+      tx.rollbackOperation();
+      outcomes.failed(operation, lacking.failure);
       return true;
     } catch (EngineFailure damage) {
       tx.rollbackOperation();

@@ -18,6 +18,9 @@ import java.util.Set;
  * there, it is ready to be run again, from its start. Belongs to the region's loop.
  */
 public final class ParkedOperations {
+  /** Each key that is waited for has a row that cannot be evicted. */
+  private static final int KEYS_MAX = 1 << 16;
+
   private final RegionTx tx;
   private final ColdReader cold;
   private final int roundsMax;
@@ -62,11 +65,11 @@ public final class ParkedOperations {
   /**
    * The operation that just ran missed something: it waits for that and for all keys that it names.
    *
-   * @return false when waiting is vain, since a scan missed, or it has missed too often: it has to leave the loop
+   * @return false when waiting is vain, since a scan missed, or it misses too often or too much: it has to leave the loop
    */
   boolean park(ParkedOperation parked) {
     hold(parked.operation);
-    if (tx.missing().isEmpty() || ++parked.rounds > roundsMax) return false;
+    if (tx.missing().isEmpty() || ++parked.rounds > roundsMax || namesTooMany(parked.operation)) return false;
     for (KeyState row : tx.missing()) await(row, parked);
     parked.operation.keys(key -> {
       // Running it again finds out.
@@ -75,6 +78,12 @@ public final class ParkedOperations {
       if (!row.known()) await(row, parked);
     });
     return true;
+  }
+
+  private static boolean namesTooMany(RegionOperation operation) {
+    int[] keys = {0};
+    if (operation.isOfClient()) operation.keys(key -> keys[0]++);
+    return keys[0] > KEYS_MAX;
   }
 
   /** What follows in the operation's lane waits until {@link #resume}. */
@@ -113,7 +122,10 @@ public final class ParkedOperations {
     for (int i = 0; i < rows.size(); i++) {
       KeyState row = rows.get(i);
       loading.remove(row);
-      if (row.knowledge == KeyState.Knowledge.LOADING) tx.fill(row, versions.get(i));
+      if (row.knowledge == KeyState.Knowledge.LOADING) {
+        if (versions.get(i) == null) row.knowledge = KeyState.Knowledge.NONE;
+        else tx.fill(row, versions.get(i));
+      }
       wake(row);
     }
     flush.run();

@@ -123,8 +123,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
    * @param version to be asked before anything is written that older programs do not know
    */
   public record Parts(Region region, Loop loop, Engine engine, TimestampSource timestamps, Executor workers,
-      RegionTimings timings, RandomGenerator random, CacheBudget cache, SafePoint safePoint, ClusterVersion version,
-      CommittedChanges changes) {
+      RegionTimings timings, RandomGenerator random, CacheBudget cache, WorkBudget work, SafePoint safePoint,
+      ClusterVersion version, CommittedChanges changes) {
     OutcomeNotifier outcomes() { return new OutcomeNotifier(loop); }
   }
 

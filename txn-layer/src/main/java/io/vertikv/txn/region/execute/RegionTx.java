@@ -85,6 +85,7 @@ public final class RegionTx implements Tx {
   private final RandomGenerator random;
   private final RegionBounds bounds;
   private final boolean keepsHistory;
+  private final WorkMemory memory;
   private final LockTable locks = new LockTable(this::row, this::raiseUniqueId);
   /** From {@link #undoCount} on they hold nothing. */
   private final ArrayList<Undo> undo = new ArrayList<>();
@@ -123,7 +124,8 @@ public final class RegionTx implements Tx {
 
   /** @param keepsHistory what is replaced can be read for a while */
   RegionTx(RegionBounds bounds, KeyTable table, PendingIndex index, EngineReader engine, RandomGenerator random,
-      boolean keepsHistory) {
+      boolean keepsHistory, WorkMemory memory) {
+    this.memory = memory;
     this.keepsHistory = keepsHistory;
     this.bounds = bounds;
     this.table = table;
@@ -342,10 +344,13 @@ public final class RegionTx implements Tx {
   }
 
   private void fetch(KeyState state) {
+    // What is fetched here stays in the heap; on a worker it does not.
+    if (scanned > scannedMax) takeTime();
     if (state.knowledge == Knowledge.NONE && trials.worthwhile()) {
       try {
         fill(state, MvccReader.newest(engine, state.key, ReadTier.MEMORY));
         trials.hit();
+        scanned += weight(state.value);
         return;
       } catch (NotInMemory cold) {
         trials.miss();
@@ -359,7 +364,7 @@ public final class RegionTx implements Tx {
     state.knowledge = Knowledge.NEWEST;
     state.value = newest.value();
     state.commitTs = newest.commitTs();
-    if (newest.value() != null) table.resized(newest.value().length);
+    if (newest.value() != null) table.resized(KeyState.heapBytes(newest.value()));
   }
 
   private void raiseGate(Batch by) {
@@ -378,14 +383,14 @@ public final class RegionTx implements Tx {
     if (locks.isClosed()) locks.passClosed();
     if (state.lock != null) locks.pass(state, true);
     if (value == null && state.knowledge == Knowledge.NEWEST && state.value == null) return;
-    remember(state);
+    remember(state, value);
     if (state.batch != batch) {
       enter(state);
       batch.states.add(state);
       state.batch = batch;
       index.add(state);
     }
-    table.resized((value == null ? 0 : value.length) - (state.value == null ? 0 : state.value.length));
+    table.resized(KeyState.heapBytes(value) - KeyState.heapBytes(state.value));
     state.value = value;
     state.asOf = asOf;
     raiseGate(batch);
@@ -398,9 +403,10 @@ public final class RegionTx implements Tx {
   }
 
   /** Once since the last savepoint: a block that grows with each of a thousand members would be kept in a thousand versions. */
-  private void remember(KeyState state) {
+  private void remember(KeyState state, byte[] next) {
     int at = state.undoAt;
     if (at >= savepoint && at < undoCount && undo.get(at).state == state) return;
+    memory.write(KeyState.sizeBytes(state.key, next));
     state.undoAt = undoCount;
     Undo u = nextUndo(Kind.ROW);
     u.state = state;
@@ -446,7 +452,7 @@ public final class RegionTx implements Tx {
 
   private void restore(Undo u) {
     KeyState state = u.state;
-    table.resized((u.value == null ? 0 : u.value.length) - (state.value == null ? 0 : state.value.length));
+    table.resized(KeyState.heapBytes(u.value) - KeyState.heapBytes(state.value));
     if (state.batch == batch && u.batch != batch) batch.states.removeLast();
     state.value = u.value;
     state.batch = u.batch;
@@ -509,6 +515,12 @@ public final class RegionTx implements Tx {
     if (following == null) following = new ArrayList<>(1);
     following.add(task);
   }
+
+  @Override
+  public void keep(long bytes) { memory.keep(bytes); }
+
+  @Override
+  public void dropKept() { memory.dropKept(); }
 
   @Override
   public AccessCounts tally() { return tally; }

@@ -31,6 +31,7 @@ import io.vertikv.txn.region.apply.RegionMachine;
 import io.vertikv.txn.region.apply.SafePoint;
 import io.vertikv.txn.region.execute.CacheBudget;
 import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.execute.WorkBudget;
 import io.vertikv.txn.region.split.SplitHandler;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -92,6 +93,7 @@ public final class RegionHost {
 
   final Shared shared;
   private final CacheBudget cache;
+  private final WorkBudget work;
   private final SafePoint safePoint;
   private final CommittedChanges changes = new CommittedChanges();
   private final RegionIndex index = new RegionIndex();
@@ -99,12 +101,18 @@ public final class RegionHost {
   public RegionHost(Shared shared) {
     this.shared = shared;
     this.cache = new CacheBudget(shared.config().versionCacheBytesMax());
+    this.work = new WorkBudget(shared.config().workBytesMax());
     this.safePoint = new SafePoint(shared.config().retentionMillis());
   }
 
   /** Of all regions here. */
   public CacheBudget cache() {
     return cache;
+  }
+
+  /** Of all regions here. */
+  public WorkBudget work() {
+    return work;
   }
 
   /** Of all regions here. */
@@ -203,7 +211,7 @@ public final class RegionHost {
     Loop loop = guard.loop();
     Executor workers = guard.workers(shared.workers());
     RegionExecutor executor = new RegionExecutor(new RegionExecutor.Parts(founded, loop, shared.engine(),
-        place.timestamps(), workers, timings, random, cache, safePoint, shared.version(), changes),
+        place.timestamps(), workers, timings, random, cache, work, safePoint, shared.version(), changes),
         shared.config(), (target, entries) -> apply.submit(target, place.loop(), entries));
     GuardedMachine machine = new GuardedMachine(shared.machine().apply(executor), guard);
     executor.through(machine);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.txn.region.TestOperation;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 class CacheBudgetTest {
@@ -30,6 +31,19 @@ class CacheBudgetTest {
       byte[] key = TestOperation.bytes("key " + i);
       KeyState row = tight.insert(key, tight.hash(key));
       assertSame(row, tight.find(key, tight.hash(key)));
+    }
+  }
+
+  @Test
+  void largeRowsPushOutManySmallOnesAlsoWhileTheTableGrows() {
+    long bytesMax = 48 << 20;
+    CacheBudget large = new CacheBudget(bytesMax);
+    KeyTable table = new KeyTable(large, 7);
+    fill(table, 270_000);
+    for (int i = 0; i < 100; i++) {
+      byte[] key = Arrays.copyOf(TestOperation.bytes("large " + i), 1 << 20);
+      table.insert(key, table.hash(key));
+      assertTrue(large.usedBytes() < 1.5 * bytesMax, large.usedBytes() + " bytes");
     }
   }
 

@@ -1,0 +1,26 @@
+package io.vertikv.proof.pause;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.tools.Main;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class HeldDataTest {
+  private static final int HEAP_MEGABYTES = 375;
+
+  @ParameterizedTest
+  @EnumSource(names = {"GATHERED", "COLD"})
+  @Timeout(200)
+  void aNodeOutlivesCommandsOnMoreDataThanItsHeap(Scenario scenario, @TempDir Path folder)
+      throws IOException, InterruptedException {
+    PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+    assertTrue(new PauseTrial(Main.class, folder, HEAP_MEGABYTES, out).run(scenario), "see above");
+  }
+}

@@ -1,0 +1,78 @@
+package io.vertikv.txn.region.execute;
+
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation;
+
+/**
+ * What one running operation of a client holds of the {@link WorkBudget}. It is counted while it grows: a limit that is checked at the end
+ * comes too late. The whole operation is refused, so that no block and no script is done in part. For the thread that runs the operation.
+ */
+final class WorkMemory {
+  /** Ends the operation. */
+  static final class Lacking extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    final transient RegionFailure failure;
+
+    Lacking(RegionFailure failure) {
+      super(null, null, false, false);
+      this.failure = failure;
+    }
+  }
+
+  /** So much may be held without asking: only a few threads run operations. */
+  private static final long FREE_BYTES = 256 << 10;
+  private static final RegionFailure BUSY = new RegionFailure.Busy(
+      "Other commands fill the memory for running them (memory.work).");
+
+  private final WorkBudget budget;
+  private long heldBytes;
+  /** The part that is not written. */
+  private long keptBytes;
+  private long takenBytes;
+  private long askAtBytes = Long.MAX_VALUE;
+
+  WorkMemory(WorkBudget budget) { this.budget = budget; }
+
+  /**
+   * Steps of transactions and background work have no limit here: they are bounded by themselves, and others wait for them.
+   *
+   * @param tx tells this what it keeps and writes
+   */
+  void run(RegionOperation operation, Tx tx) {
+    heldBytes = 0;
+    keptBytes = 0;
+    if (operation.isOfClient()) askAtBytes = FREE_BYTES;
+    try {
+      operation.run(tx);
+    } finally {
+      if (takenBytes != 0) budget.giveBack(takenBytes);
+      takenBytes = 0;
+      askAtBytes = Long.MAX_VALUE;
+    }
+  }
+
+  void write(long bytes) {
+    heldBytes += HeapBytes.ofArray(bytes);
+    if (heldBytes > askAtBytes) ask();
+  }
+
+  void keep(long bytes) {
+    keptBytes += HeapBytes.ofArray(bytes);
+    write(bytes);
+  }
+
+  void dropKept() {
+    heldBytes -= keptBytes;
+    keptBytes = 0;
+  }
+
+  private void ask() {
+    if (heldBytes > budget.bytesMax()) throw new Lacking(new RegionFailure.TooLarge(heldBytes, budget.bytesMax()));
+    boolean fits = budget.take(takenBytes, heldBytes - takenBytes);
+    takenBytes = fits ? heldBytes : 0;
+    if (!fits) throw new Lacking(BUSY);
+    askAtBytes = heldBytes + FREE_BYTES;
+  }
+}
