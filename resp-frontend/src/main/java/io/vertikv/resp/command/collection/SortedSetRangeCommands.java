@@ -97,7 +97,8 @@ final class SortedSetRangeCommands {
     RedisZset zset = RedisZset.of(tx, args.key(1));
     long first = Parse.first(from, zset.size());
     long last = Parse.last(to, zset.size());
-    return remove(zset, Math.max(0, last - first + 1), visitor -> zset.range(first, last, Direction.FORWARD, visitor),
+    return remove(zset, first > last ? 0 : last - first + 1,
+        visitor -> zset.range(first, last, Direction.FORWARD, visitor),
         "zremrangebyrank");
   }
 
