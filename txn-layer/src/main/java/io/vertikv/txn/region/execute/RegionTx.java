@@ -249,10 +249,11 @@ public final class RegionTx implements Tx {
     return deleted == 0 ? List.of() : List.copyOf(batch.deletedRanges.subList(all - deleted, all));
   }
 
-  /** Of a key that was written a moment ago: whether there is anything now, as far as rows tell. */
-  public boolean exists(byte[] key) {
-    KeyState state = bounds.contains(key) ? table.find(key, table.hash(key)) : null;
-    return state != null && state.known() && state.value != null;
+  /** Of a key that was written lately. False: there is certainly nothing now. Its row may have been evicted while the region waited for room. */
+  public boolean mayExist(byte[] key) {
+    if (!bounds.contains(key)) return false;
+    KeyState state = table.find(key, table.hash(key));
+    return state == null || !state.known() || state.value != null;
   }
 
   /** What is to be done once the operation is committed; null: nothing. */

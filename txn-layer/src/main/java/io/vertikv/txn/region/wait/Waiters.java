@@ -99,7 +99,7 @@ public final class Waiters implements Waiter.Owner {
   public RegionOperation next(RegionTx tx) {
     served = null;
     for (Line line = written.peek(); line != null; line = written.peek()) {
-      Waiter first = tx.exists(line.key.array()) ? line.first() : null;
+      Waiter first = tx.mayExist(line.key.array()) ? line.first() : null;
       if (first != null) {
         served = line;
         leave(first);

@@ -112,6 +112,25 @@ class WaitersTest {
   }
 
   @Test
+  void aWriteServesWhoWaitsAlsoWhenItsRowHasLeftTheCache() throws Exception {
+    store.close();
+    int room = 1 << 10;
+    RegionConfig tight = new RegionConfig(0, room, 1 << 20, room, 64, 8, 1_000_000_000L, 0, 100);
+    store = new TestStore(folder.resolve("tight"), new MemoryEngine((family, key) -> true), tight, Runnable::run);
+    Take waits = Take.from("a");
+    submit(waits);
+    // It fills the room, so nobody runs until it is applied.
+    store.run(new TestOperation(Mode.WRITE, null, tx -> {
+      tx.put(bytes("a"), bytes("x"));
+      tx.put(bytes("b"), new byte[2 * room]);
+      return "OK";
+    }));
+    store.run(put("c", "1"));
+    store.run(put("c", "2"));
+    assertEquals("ax", waits.result);
+  }
+
+  @Test
   void whoHasWaitedElsewhereKeepsHisPlace() throws Exception {
     Take here = Take.from("a");
     submit(here);
