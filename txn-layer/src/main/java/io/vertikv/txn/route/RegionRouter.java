@@ -212,6 +212,8 @@ public final class RegionRouter implements RegionGateway {
   private void place(PendingOperation pending) {
     placement.look(pending);
     if (!order.keeps(pending, placement.alone)) open(pending);
+    // What follows in its lane must not take the short way past it.
+    if (!order.isEmpty()) sole = null;
   }
 
   /** By what {@link Placement#look} has just found. */
@@ -247,6 +249,7 @@ public final class RegionRouter implements RegionGateway {
     if (order.ended(pending)) {
       loop.execute(() -> {
         order.advance(pending.lane());
+        settle();
         flush();
       });
     }

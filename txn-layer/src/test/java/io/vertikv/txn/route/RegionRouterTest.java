@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
@@ -40,6 +41,21 @@ class RegionRouterTest {
     cluster.run(keyless, write("b.1"));
     done(keyless);
     assertEquals(List.of("keyless", "b.1"), cluster.lines());
+  }
+
+  @Test
+  void nothingPassesOneThatWaitsWhenTheOnlyRegionGetsAnotherMember() {
+    Lane lane = new Lane();
+    cluster.book(FIRST, 2).held = true;
+    cluster.run(Note.on(Mode.WRITE, "a.1", lane, 1, false));
+    RegionRoute was = cluster.regionOf("a").route();
+    cluster.cache
+        .put(List.of(new RegionRoute(FIRST, was.range(), new RegionEpoch(was.epoch().version(), 2), 2, was.stores())));
+    cluster.run(Note.on(Mode.WRITE, "a.2*", lane, 1, false), Note.on(Mode.WRITE, "a.3", lane, 1, false));
+    cluster.book(FIRST, 2).held = false;
+    cluster.book(FIRST, 2).flush();
+    cluster.time.pass(100);
+    assertEquals(List.of("a.1", "a.2*", "a.3"), cluster.lines());
   }
 
   @Test
