@@ -100,6 +100,8 @@ public final class RegionTx implements Tx {
   /** Live counters, unapplied batches included. */
   private long[] counters = new long[64];
   private SharedSettings settings = SharedSettings.NONE;
+  /** The batch that has changed them, while that may be uncommitted. */
+  private Batch settledIn;
   private Batch batch;
   private long nowMillis;
   private long lastUniqueId;
@@ -292,7 +294,10 @@ public final class RegionTx implements Tx {
     unappliedEnded.clear();
   }
 
-  void restoreSettings(SharedSettings values) { settings = values; }
+  void restoreSettings(SharedSettings values) {
+    settings = values;
+    settledIn = null;
+  }
 
   /** For an operation that has met nobody who is about to change them. */
   SharedSettings agreed() {
@@ -443,6 +448,7 @@ public final class RegionTx implements Tx {
         case RANGE -> batch.deletedRanges.removeLast();
         case SETTINGS -> {
           settings = u.settings;
+          settledIn = u.batch;
           batch.settings = u.batchSettings;
           batch.settledAsOf = u.settledAsOf;
         }
@@ -638,6 +644,9 @@ public final class RegionTx implements Tx {
   @Override
   public SharedSettings settings() {
     if (locks.isAboutToBeCleared()) locks.passClearer();
+    // R2: a reply may rest on them and on no row.
+    if (settledIn != null && settledIn.committed) settledIn = null;
+    if (settledIn != null) raiseGate(settledIn);
     return settings;
   }
 
@@ -645,6 +654,8 @@ public final class RegionTx implements Tx {
   public void settle(SharedSettings next) {
     Undo u = nextUndo(Kind.SETTINGS);
     u.settings = settings;
+    u.batch = settledIn;
+    settledIn = batch;
     u.batchSettings = batch.settings;
     u.settledAsOf = batch.settledAsOf;
     settings = next;

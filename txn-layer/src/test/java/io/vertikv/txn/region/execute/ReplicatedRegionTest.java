@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.raft.message.AppendAccepted;
 import io.vertikv.raft.message.AppendRequest;
 import io.vertikv.raft.message.HeartbeatReply;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.txn.region.Freshness;
@@ -70,6 +71,24 @@ class ReplicatedRegionTest {
     replicas.cutOff(leader);
     leader.run(read);
     assertEquals("old", read.result);
+  }
+
+  @Test
+  void aReadOfSettingsWaitsForTheirCommit() {
+    replicas.cutOff(leader);
+    leader.submit(new TestOperation(Mode.EXCLUSIVE, null, tx -> {
+      tx.settle(tx.settings().changedTo(Bytes.utf8("new")));
+      return "OK";
+    }));
+    replicas.loop.elapse(5);
+    TestOperation read = new TestOperation(Mode.READ, null, tx -> "number " + tx.settings().number());
+    leader.submit(read);
+    replicas.loop.elapse(5);
+    assertEquals("number 1", read.result, "it has run");
+    assertFalse(read.isDone());
+    replicas.heal();
+    replicas.loop.until(read::isDone);
+    assertNull(read.failure);
   }
 
   @Test
