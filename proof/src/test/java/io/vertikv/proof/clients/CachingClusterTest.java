@@ -18,8 +18,10 @@ import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
@@ -94,8 +96,37 @@ class CachingClusterTest {
   }
 
   private static CacheFrontend<String, String> cache(RedisClient client, ChaosNode node, Map<String, String> to) {
-    return ClientSideCaching.enable(CacheAccessor.forMap(to),
+    return ClientSideCaching.enable(new GuardedCache(to),
         client.connect(RedisURI.create("127.0.0.1", node.redisPort())), TrackingArgs.Builder.enabled());
+  }
+
+  /**
+   * Lettuce stores a reply on the caller's thread, and evicts on its own. An invalidation right behind the reply, as after a split, may come first;
+   * the value would then stay, and no server could know. So a value is stored only if its key was not evicted since the miss.
+   */
+  private static final class GuardedCache implements CacheAccessor<String, String> {
+    private final Map<String, String> values;
+    private final Set<String> loading = new HashSet<>();
+
+    GuardedCache(Map<String, String> values) { this.values = values; }
+
+    @Override
+    public synchronized String get(String key) {
+      String value = values.get(key);
+      if (value == null) loading.add(key);
+      return value;
+    }
+
+    @Override
+    public synchronized void put(String key, String value) {
+      if (loading.remove(key)) values.put(key, value);
+    }
+
+    @Override
+    public synchronized void evict(String key) {
+      loading.remove(key);
+      values.remove(key);
+    }
   }
 
   private static void kill(ChaosNode node) {
