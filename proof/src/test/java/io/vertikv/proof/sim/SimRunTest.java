@@ -43,6 +43,12 @@ class SimRunTest {
     assertTrue(happened.containsAll(HAPPENS), () -> "in all seeds together there was only " + happened);
   }
 
+  /** A deposed leader gives an element to one client, and the next leader to another who has asked later. */
+  @Test
+  void whatADeposedLeaderHasServedIsNotHeldAgainstALaterClient() throws InterruptedException {
+    mustHold(search(876_801_458, 1, SECONDS_MAX));
+  }
+
   /** Other ones in every build; they are printed, and {@code -Dsim.seed=N} takes them back. */
   @Test
   void newSeedsHold() throws InterruptedException {

@@ -55,8 +55,11 @@ public final class ServiceOrder {
     boolean stayed() { return stay.runs > runs; }
   }
 
-  /** @param toldNanos how long the one who was served had waited elsewhere, as he has told it */
-  private record Service(List<Passed> passed, long atNanos, long toldNanos) {
+  /**
+   * @param cameNanos when the one who was served was first run there
+   * @param toldNanos how long he had waited elsewhere, as he has told it
+   */
+  private record Service(List<Passed> passed, long cameNanos, long atNanos, long toldNanos) {
     /** Somebody had certainly waited when this one was asked for. */
     boolean isUnfair(long askedNanos) {
       long doubtNanos = (long) (Math.min(toldNanos, atNanos - askedNanos) * CLOCKS_DIFFER);
@@ -74,7 +77,9 @@ public final class ServiceOrder {
   /** When nobody waits any more. */
   void judge() {
     for (Claim claim : claims) {
-      List<Service> taken = services.getOrDefault(claim.element, List.of());
+      // Who came before the client asked was somebody else, served by a leader that was none any more.
+      List<Service> taken = services.getOrDefault(claim.element, List.of()).stream()
+          .filter(each -> each.cameNanos >= claim.askedNanos).toList();
       boolean unfair = !taken.isEmpty() && taken.stream().allMatch(each -> each.isUnfair(claim.askedNanos));
       SimViolation.check(!unfair, "%s asked at %.3f ms and got %s before somebody who had waited for it by then",
           claim.client, claim.askedNanos / 1e6, claim.element);
@@ -128,6 +133,7 @@ public final class ServiceOrder {
     private final Place place;
     private final WaitingOperation operation;
     private Set<Bytes> awaited = Set.of();
+    private long cameNanos;
     private long sinceNanos;
     private int runs;
 
@@ -139,7 +145,7 @@ public final class ServiceOrder {
     @Override
     public void run(Tx tx) {
       Set<Bytes> missed = new HashSet<>();
-      runs++;
+      if (runs++ == 0) cameNanos = time.nowNanos();
       boolean ran = false;
       try {
         operation.run(hearing(tx, missed));
@@ -163,7 +169,7 @@ public final class ServiceOrder {
       operation.keys(key -> wanted.add(Bytes.of(key)));
       List<Passed> passed = place.staying.stream().filter(other -> other.awaited.containsAll(wanted))
           .map(other -> new Passed(other, other.runs)).toList();
-      Service service = new Service(passed, time.nowNanos(), waiter().waitedNanos());
+      Service service = new Service(passed, cameNanos, time.nowNanos(), waiter().waitedNanos());
       for (String element : elements(outcome()))
         services.computeIfAbsent(element, first -> new ArrayList<>()).add(service);
     }
