@@ -113,8 +113,8 @@ public final class SimFront {
     replicas = new StoreReplicas(store.id(), routes, this::entrance);
     // Others leave nothing behind.
     StoreHousekeeping housekeeping = pipelines
-        ? new StoreHousekeeping(region -> new Door(store.replicas().find(region).hosted()), CLEANING,
-            frontEnd.expired())
+        ? new StoreHousekeeping(region -> BackgroundRound.checked(new Door(store.replicas().find(region).hosted())),
+            CLEANING, frontEnd.expired())
         : null;
     replicas.tell(new Served(frontEnd, housekeeping));
     RouteConfig route = mutation.route(cluster.profile().route());

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * What a connection has to be answered that alone writes in its database: a Redis for a handful of commands, which does them one after the
@@ -37,6 +38,7 @@ final class PipelineModel {
   private static final String TOO_LARGE = "ERR the command would write or hold";
   /** Its members together are more than one operation may write. */
   private static final int LARGE_SET = 40;
+  private static final int LARGE_SET_STEP = 4;
   private static final int LARGE_SET_MEMBER_BYTES = 32 << 10;
 
   private final Map<String, String> strings = new TreeMap<>();
@@ -47,6 +49,7 @@ final class PipelineModel {
   private final Deque<String> queue = new ArrayDeque<>();
   private final Set<String> members = new HashSet<>();
   private final boolean lengthy;
+  private boolean builds;
   private int made;
   private int era;
   private boolean listed;
@@ -58,17 +61,20 @@ final class PipelineModel {
     this.lengthy = lengthy;
   }
 
+  /** It has begun a large set, and has more to ask until that is deleted. */
+  boolean builds() { return builds; }
+
+  /** Its members are garbage of more bytes than one round collects, once it is deleted. */
+  boolean hasLargeSet() {
+    return members.size() >= LARGE_SET;
+  }
+
   // ---- what to ask
 
   List<List<String>> draw(RandomGenerator random) {
+    if (!builds && lengthy && members.isEmpty()) builds = random.nextInt(32) == 0;
+    if (builds) return onLargeSet();
     List<List<String>> commands = new ArrayList<>();
-    if (lengthy && members.isEmpty() && random.nextInt(32) == 0) {
-      for (int i = 0; i < LARGE_SET; i++) commands.add(List.of("SADD", key("s"), text(LARGE_SET_MEMBER_BYTES)));
-      commands.add(List.of("SUNIONSTORE", key("s"), key("s")));
-      // Its members become garbage of more bytes than one round collects.
-      commands.add(List.of("DEL", key("s")));
-      return commands;
-    }
     if (!listed) commands.add(command("RPUSH", key("l"), ELEMENTS));
     for (int i = 2 + random.nextInt(10); i > 0; i--) {
       if (random.nextInt(12) > 0) {
@@ -83,6 +89,14 @@ final class PipelineModel {
     if (queue.size() > 2)
       for (int i = random.nextInt(24); i > 0; i--) commands.add(List.of("LRANGE", key("q"), "0", "4"));
     return commands;
+  }
+
+  /** A few members at a time: of many commands at once most would be refused. */
+  private List<List<String>> onLargeSet() {
+    builds = !hasLargeSet();
+    if (!builds) return List.of(List.of("SUNIONSTORE", key("s"), key("s")), List.of("DEL", key("s")));
+    return Stream.generate(() -> List.of("SADD", key("s"), text(LARGE_SET_MEMBER_BYTES))).limit(LARGE_SET_STEP)
+        .toList();
   }
 
   private List<String> one(RandomGenerator random) {

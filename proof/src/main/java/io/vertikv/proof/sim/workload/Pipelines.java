@@ -22,6 +22,8 @@ public final class Pipelines {
   public static final RespConfig SHORT_REPLIES = shortReplies();
   /** Each has so many databases, behind that of all others; only the first where {@link FlushedDatabases} needs the rest. */
   private static final int DATABASES = 7;
+  /** Garbage is looked for twice a second. */
+  private static final long COLLECTION_NANOS = 1_200 * SimScheduler.MILLI;
   private static final int PIPELINES_PER_END = 8;
   /** One of so many clients sends and asks for much at once. */
   private static final int LENGTHY = 8;
@@ -30,6 +32,8 @@ public final class Pipelines {
   private final RandomGenerator random;
   private final List<Client> clients = new ArrayList<>();
   private boolean stopped;
+  /** Until then a large set may be waiting to be collected. */
+  private long collectedNanos;
 
   Pipelines(SimCluster cluster, RandomGenerator random) {
     this.cluster = cluster;
@@ -49,9 +53,10 @@ public final class Pipelines {
 
   void stop() { stopped = true; }
 
-  /** Nobody waits for a reply. */
+  /** Nobody waits for a reply, and garbage has had its time. */
   boolean idle() {
-    return clients.stream().allMatch(client -> client.open.isEmpty());
+    return cluster.time().nowNanos() >= collectedNanos
+        && clients.stream().allMatch(client -> client.open.isEmpty() && !client.model.builds());
   }
 
   private final class Client implements ClientConnection.Client {
@@ -80,7 +85,7 @@ public final class Pipelines {
     }
 
     private void begin() {
-      if (stopped) return;
+      if (stopped && !model.builds()) return;
       if (connection == null && !connect()) {
         later();
         return;
@@ -144,6 +149,7 @@ public final class Pipelines {
       }
       SimViolation.check(!open.isEmpty(), "a pipeline was answered more than it had asked: %s", reply);
       List<String> command = open.removeFirst();
+      if (model.hasLargeSet()) collectedNanos = cluster.time().nowNanos() + COLLECTION_NANOS;
       // What is done behind one of unknown fate cannot be told either.
       if (!unknown.isEmpty() || !model.hears(command, reply, open)) unknown.add(command);
       if (!open.isEmpty()) return;
