@@ -23,6 +23,11 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
+    <!-- XXH3, for DIGEST. -->
+    <dependency>
+      <groupId>com.dynatrace.hash4j</groupId>
+      <artifactId>hash4j</artifactId>
+    </dependency>
     <!-- Only the native Lua 5.1 in it; io.vertikv.resp.lua binds it. -->
     <dependency>
       <groupId>party.iroiro.luajava</groupId>

@@ -43,7 +43,8 @@ final class Line {
     this.bus = bus;
     this.delivery = BusCodec.delivery().setSendTimeout(options.timeoutMillis());
     this.listening = BusCodec.delivery().setSendTimeout(Math.max(LISTENING_MILLIS, options.timeoutMillis()));
-    this.greeting = options.password().isEmpty() ? List.of() : Command.words("AUTH", options.password());
+    if (!options.user().isEmpty()) greeting = Command.words("AUTH", options.user(), options.password());
+    else greeting = options.password().isEmpty() ? List.of() : Command.words("AUTH", options.password());
     BusCodec.teach(bus);
   }
 

@@ -11,10 +11,15 @@ final class EventBusService implements Service {
   private final ClusterService cluster;
   private final FrontEndService frontEnd;
   private final String address;
+  private final boolean local;
   private BusEndpoint door;
 
-  /** @param store whose number makes the address that only this node listens on */
-  EventBusService(ClusterService cluster, FrontEndService frontEnd, long store) {
+  /**
+   * @param store whose number makes the address that only this node listens on
+   * @param local only this machine reaches the bus
+   */
+  EventBusService(ClusterService cluster, FrontEndService frontEnd, long store, boolean local) {
+    this.local = local;
     this.cluster = cluster;
     this.frontEnd = frontEnd;
     this.address = "vertikv.store." + store;
@@ -25,7 +30,7 @@ final class EventBusService implements Service {
 
   @Override
   public Future<?> start() {
-    door = new BusGateway(address, frontEnd.loops(), new SecureRandom())::listen;
+    door = new BusGateway(address, frontEnd.loops(), local, new SecureRandom())::listen;
     cluster.open(door);
     return Future.succeededFuture();
   }

@@ -9,10 +9,13 @@ import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.command.ServerCommands;
 import io.vertikv.resp.command.TransactionCommands;
 import io.vertikv.resp.eval.Scripts;
+import io.vertikv.resp.server.NetDialer;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.operation.Migration;
 import io.vertikv.resp.type.EventKind;
+import io.vertikv.server.acl.UsersService;
 import io.vertikv.server.metrics.ServerMetrics;
 import io.vertikv.server.metrics.ServerReadings;
 import io.vertikv.server.node.ModuleConfigs;
@@ -23,6 +26,7 @@ import io.vertikv.server.node.StartRefused;
 import io.vertikv.server.store.StoreMembership;
 import io.vertikv.server.store.StoreService;
 import io.vertikv.server.store.StoreVolume;
+import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,20 +53,25 @@ public final class NodeAssembly implements NodeServices {
     StoreMembership member = cluster == null
         ? StoreMembership.alone(context.config().cluster().name())
         : cluster.member();
+    UsersService users = new UsersService(context, member.isAlone());
     StoreService store = StoreService.open(context, volume, member);
     if (cluster != null) cluster.admitThrough(store);
     RespConfig config = ModuleConfigs.resp(context.config());
-    Databases databases = new Databases(config.databases(), store::settles);
+    Databases databases = new Databases(config.databases(), () -> store.supports(Feature.SETTINGS));
     List<CommandSpec> commands = new ArrayList<>(Stream.of(ConnectionCommands.TABLE, TransactionCommands.TABLE,
         DataCommands.TABLE, ServerCommands.table(databases)).flatMap(List::stream).toList());
-    Scripts scripts = new Scripts(store::runsScripts, store::runsFunctions, System::nanoTime);
+    Scripts scripts = new Scripts(() -> store.supports(Feature.SCRIPTS), () -> store.supports(Feature.FUNCTIONS),
+        System::nanoTime);
     // No field holds the logger: this class is there before the log is configured.
     if (!Scripts.missing().isEmpty())
       LoggerFactory.getLogger(NodeAssembly.class).warn("this node runs no scripts: {}", Scripts.missing());
     commands.addAll(scripts.commands());
     Map<String, SessionCommand> code = new HashMap<>(AdminCommands.all(store.facts()));
     code.putAll(scripts.sessionCommands());
+    code.putAll(users.commands());
+    code.put("MIGRATE", Migration.through(new NetDialer(context.vertx())));
     FrontEnd frontEnd = new FrontEnd(config, new CommandTable(commands), code, databases);
+    users.serve(frontEnd.access(), store);
     scripts.serve(frontEnd);
     scripts.follow(store.loop(), store.home());
     scripts.clustered(store.facts().clustered() || config.clusterMode());
@@ -70,8 +79,7 @@ public final class NodeAssembly implements NodeServices {
     frontEnd.reportMemory(store::memoryAccounts);
     store.share(scripts);
     store.spread(frontEnd.channels(), frontEnd.events(), frontEnd.tracking());
-    frontEnd.waitsWhere(store::knowsWaiting);
-    frontEnd.countsCopiesWhere(store::countsCopies);
+    frontEnd.upgradeWith(store::supports);
     frontEnd.events().tellOf(EventKind.parse(context.config().server().keyspaceEvents()));
     frontEnd.busyReplyAfter(context.config().server().busyReplyMillis());
     frontEnd.slowLog().keep(context.config().watch().slowlogLength());
@@ -82,10 +90,12 @@ public final class NodeAssembly implements NodeServices {
             frontEnd.scripts().figures(), frontEnd.memoryAccounts())));
     services.add(new ScriptService(context.vertx(), scripts));
     services.add(store);
+    services.add(users);
     services.add(new RunningScripts(scripts));
     FrontEndService clients = new FrontEndService(context, frontEnd, store);
     services.add(clients);
-    if (context.config().server().eventBus()) services.add(new EventBusService(cluster, clients, member.store()));
+    if (context.config().server().eventBus())
+      services.add(new EventBusService(cluster, clients, member.store(), context.config().listen().onlyThisMachine()));
     return services;
   }
 }

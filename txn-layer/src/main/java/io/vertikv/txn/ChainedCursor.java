@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.function.Function;
 
 /** One scan over several ranges, in their order. */
-final class ChainedCursor implements Cursor {
+public final class ChainedCursor implements Cursor {
   private final Iterator<KeyRange> ranges;
   private final Function<KeyRange, Cursor> scan;
   /** Null: behind the last. */
   private Cursor current;
 
-  ChainedCursor(List<KeyRange> ranges, Function<KeyRange, Cursor> scan) {
+  public ChainedCursor(List<KeyRange> ranges, Function<KeyRange, Cursor> scan) {
     this.ranges = ranges.iterator();
     this.scan = scan;
     turn();

@@ -37,13 +37,16 @@ public final class DifferentialCommand implements Callable<Integer> {
   @Option(names = "--go-on", description = "Go on after a difference, and report each command once.")
   private boolean goesOn;
 
+  @Option(names = "--newer", description = "Only what Redis has learnt since 7.2; --redis must then be a Redis 8.4 or later.")
+  private boolean newer;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     check(minutes > 0, "--minutes = " + minutes + ": must be more than 0");
     check(rounds == null || rounds > 0, "--rounds = " + rounds + ": must be at least 1");
     PrintWriter out = spec.commandLine().getOut();
     DifferentialPlan plan = new DifferentialPlan(seed == null ? new Random().nextInt(Integer.MAX_VALUE) : seed,
-        rounds == null ? Long.MAX_VALUE : rounds, (long) (minutes * 60), address(), goesOn);
+        rounds == null ? Long.MAX_VALUE : rounds, (long) (minutes * 60), address(), goesOn, newer);
     return DifferentialTest.run(plan, out) ? ExitCode.OK : ExitCode.FAILED;
   }
 

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param seconds after which no round begins
  * @param redis a server that may be emptied; otherwise an installed one is started
  * @param goesOn after a difference, too; each command is then reported once
+ * @param newer only what Redis has learnt since 7.2
  */
 public record DifferentialPlan(long seed, long rounds, long seconds, Optional<InetSocketAddress> redis,
-    boolean goesOn) {}
+    boolean goesOn, boolean newer) {}

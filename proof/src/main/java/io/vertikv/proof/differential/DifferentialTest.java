@@ -50,7 +50,7 @@ public final class DifferentialTest {
   }
 
   private boolean run() throws IOException, InterruptedException {
-    Optional<Path> installed = plan.redis().isPresent() ? Optional.empty() : RedisProcess.installed();
+    Optional<Path> installed = plan.redis().isPresent() || plan.newer() ? Optional.empty() : RedisProcess.installed();
     try (RedisProcess redis = installed.isPresent() ? RedisProcess.start(installed.get()) : null) {
       List<Server> lasting = new ArrayList<>();
       if (redis != null) lasting.add(new Server("redis", List.of(redis.address()), true));
@@ -96,7 +96,9 @@ public final class DifferentialTest {
   }
 
   private void play(Match match) {
-    Round round = RoundGenerator.round(seed(), match.hasRedis() ? OURS : OURS_WITHOUT_REDIS, commands);
+    Round round = plan.newer()
+        ? RoundGenerator.newer(seed(), commands)
+        : RoundGenerator.round(seed(), match.hasRedis() ? OURS : OURS_WITHOUT_REDIS, commands);
     Match.Result result = match.play(round, PATIENCE_MILLIS);
     rounds++;
     requests += round.pipelines().stream().mapToLong(each -> each.requests().size()).sum();

@@ -40,6 +40,25 @@ enum KnownDifferences {
           && earlier.stream().anyMatch(each -> each.word(0).equals("SWAPDB") || each.word(0).equals("FUNCTION"));
     }
   },
+  /** Redis notes in a HyperLogLog what PFCOUNT has answered, which commands on bits and ranges can see, and WATCH takes for a change. */
+  CACHED_COUNT {
+    @Override
+    boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
+      return command.matches("BIT.*|.ETBIT|GETRANGE|SUBSTR|LCS|EXEC")
+          && earlier.stream().anyMatch(each -> each.word(0).equals("PFCOUNT"))
+          && earlier.stream().anyMatch(each -> each.word(0).matches("BIT.*|.ETBIT|GETRANGE|SUBSTR|LCS|WATCH")
+              && each.words().stream().anyMatch(word -> word.matches("p[12]|\\{.}p")));
+    }
+  },
+  /** Where it finds fewer keys than it expects, Redis checks no permission for the destination either. PFMERGE of no source even writes it. */
+  UNCHECKED_DESTINATION {
+    @Override
+    boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
+      boolean stores = earlier.stream().anyMatch(each -> each.words().stream().anyMatch(word -> word.matches(STORES)));
+      return stores && (command.equals("ACL") || command.matches(STORES))
+          && other.text().matches(".*o permissions to access .*key");
+    }
+  },
   /** A key that was watched before it was made, and is gone with all others, has left no trace. */
   WATCHED_AND_FLUSHED {
     @Override
@@ -51,6 +70,7 @@ enum KnownDifferences {
     }
   };
 
+  private static final String STORES = "(?i)Z(UNION|INTER|DIFF)STORE|PFMERGE";
   private static final Set<String> FLUSHES = Set.of("FLUSHALL", "FLUSHDB");
 
   /** @param earlier whatever was sent before it in the round, by whomever */

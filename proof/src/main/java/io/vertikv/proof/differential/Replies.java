@@ -44,7 +44,14 @@ final class Replies {
     byte[] bytes = in.readNBytes(length);
     if (bytes.length < length) throw new EOFException("closed within a reply");
     if (in.read() != '\r' || in.read() != '\n') throw new IOException("a text is longer than it said");
-    return new String(bytes, StandardCharsets.ISO_8859_1);
+    return withoutCachedCount(new String(bytes, StandardCharsets.ISO_8859_1));
+  }
+
+  /** Redis notes in a HyperLogLog what PFCOUNT has answered; here a read writes nothing. */
+  private static String withoutCachedCount(String text) {
+    return text.startsWith("HYLL") && text.length() >= 16
+        ? text.substring(0, 8) + "\0".repeat(8) + text.substring(16)
+        : text;
   }
 
   private String line() throws IOException {

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /** When two replies to the same command count as equal. Errors must always be the same. */
 enum ReplyEquivalence {
@@ -33,11 +35,31 @@ enum ReplyEquivalence {
     @Override
     boolean alike(TestCommand request, Value one, Value other) {
       if (one.equals(other)) return true;
+      if (one.isAggregate())
+        return itemsAlike(one, other, i -> alike(request, one.items().get(i), other.items().get(i)));
       if (one.type() != ':' || other.type() != ':') return false;
       long left = Long.parseLong(one.text());
       long right = Long.parseLong(other.text());
-      long perSecond = request.word(0).matches("PEXPIRETIME|(RAW\\.)?PTTL") ? 1_000 : 1;
+      long perSecond = request.word(0).matches("H?PEXPIRETIME|(RAW\\.|H)?PTTL") ? 1_000 : 1;
       return left > 0 && right > 0 && Math.abs(left - right) <= SECONDS_APART_MAX * perSecond;
+    }
+  },
+  /** Moments, and how long ago they were, differ a little; the nodes of a tree are each server's own. */
+  STREAM_STATE {
+    @Override
+    boolean alike(TestCommand request, Value one, Value other) {
+      if (!one.isAggregate()) return one.equals(other);
+      return itemsAlike(one, other, i -> {
+        Value left = one.items().get(i);
+        Value right = other.items().get(i);
+        String name = i == 0 ? "" : one.items().get(i - 1).text();
+        if (left.type() != ':' || right.type() != ':') return alike(request, left, right);
+        boolean isTime = name.matches("idle|inactive") || request.word(0).equals("XPENDING") && i == 2
+            || left.text().length() == MOMENT_DIGITS;
+        long apart = Math.abs(Long.parseLong(left.text()) - Long.parseLong(right.text()));
+        return name.startsWith("radix-tree") || apart == 0
+            || isTime && apart <= SECONDS_APART_MAX * 1_000 && !left.text().equals("-1") && !right.text().equals("-1");
+      });
     }
   },
   /** Every server has its own; only the type must be the same. */
@@ -76,8 +98,15 @@ enum ReplyEquivalence {
   };
 
   private static final long SECONDS_APART_MAX = 60;
+  /** Of Unix time in milliseconds. */
+  private static final int MOMENT_DIGITS = 13;
 
   abstract boolean alike(TestCommand request, Value one, Value other);
+
+  private static boolean itemsAlike(Value one, Value other, IntPredicate alikeAt) {
+    return one.type() == other.type() && one.items().size() == other.items().size()
+        && IntStream.range(0, one.items().size()).allMatch(alikeAt);
+  }
 
   private static Value sorted(Value value, int step) {
     if (!value.isAggregate()) return value;

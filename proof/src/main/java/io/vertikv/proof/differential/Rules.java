@@ -81,6 +81,17 @@ public final class Rules {
         "SCRIPT|FLUSH", "SCRIPT|KILL", "SCRIPT|DEBUG", "FUNCTION|KILL");
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "old replies are allowed, and so differ",
         "CLIENT|STALE-READS");
+    rule(rules, CommandScope.ALL, ReplyEquivalence.TIME_LEFT, "time goes by", "HTTL", "HPTTL", "HEXPIRETIME",
+        "HPEXPIRETIME");
+    rule(rules, CommandScope.ALL, ReplyEquivalence.STREAM_STATE, "time goes by", "XPENDING", "XINFO|STREAM",
+        "XINFO|CONSUMERS");
+    rule(rules, CommandScope.ALL, ReplyEquivalence.FORM, "the texts are the server's own", "XINFO|HELP", "XGROUP|HELP",
+        "ACL|HELP", "MODULE|HELP");
+    rule(rules, CommandScope.ALL, ReplyEquivalence.FORM, "every server has its own", "ACL|GENPASS", "ACL|LOG",
+        "ACL|CAT", "MODULE|LIST");
+    rule(rules, CommandScope.OURS, ReplyEquivalence.EXACT, "the advice that comes with the refusal is the server's own",
+        "ACL|LOAD", "ACL|SAVE");
+    rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "it needs another server", "MIGRATE");
     return Map.copyOf(rules);
   }
 
@@ -101,7 +112,13 @@ public final class Rules {
   }
 
   public static CommandScope part(String name, CommandSpec command) {
-    boolean own = command.doc().group() == CommandSpec.Group.RAW || command.doc().since().equals("VertiKV");
+    boolean own = isNewer(command) || command.doc().group() == CommandSpec.Group.RAW
+        || command.doc().since().equals("VertiKV");
     return own && of(name).part() == CommandScope.ALL ? CommandScope.OURS : of(name).part();
+  }
+
+  /** Redis 7.2 has it not yet. */
+  public static boolean isNewer(CommandSpec command) {
+    return command.doc().since().matches("(7\\.4|8)\\..*");
   }
 }

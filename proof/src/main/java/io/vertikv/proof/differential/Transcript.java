@@ -20,13 +20,15 @@ record Transcript(List<Pipeline> pipelines, List<List<Value>> replies) {
   /** Plays a round on a server that is empty, and then reads everything in it. */
   static Transcript of(Round round, ServerClients contender) throws java.io.IOException {
     Transcript transcript = new Transcript();
+    // Not compared: Redis has missed some rounds.
+    contender.send(new Pipeline(INSPECTOR, List.of(TestCommand.of("ACL", "DELUSER", "u1", "u2", "u3")), 1, false, ""));
     // Redis has not forgotten whether the last number that it read was out of range: see Explained.
     transcript.ask(contender, List.of(TestCommand.of("FLUSHALL"), TestCommand.of("FUNCTION", "FLUSH"),
         TestCommand.of("ZUNION", "1", "none", "WEIGHTS", "1")));
     if (round.ours()) transcript.ask(contender, List.of(TestCommand.of("RAW.DELRANGE", "", "")));
     for (Pipeline each : round.pipelines())
       if (!each.isEmpty()) transcript.add(each, contender.send(each));
-    for (int database = 0; database < DATABASES; database++) transcript.inspect(contender, database);
+    for (int database = 0; database < DATABASES; database++) transcript.inspect(contender, database, round.newer());
     return transcript;
   }
 
@@ -40,7 +42,7 @@ record Transcript(List<Pipeline> pipelines, List<List<Value>> replies) {
     return add(pipeline, contender.send(pipeline));
   }
 
-  private void inspect(ServerClients contender, int database) throws java.io.IOException {
+  private void inspect(ServerClients contender, int database, boolean newer) throws java.io.IOException {
     List<Value> all = ask(contender,
         List.of(TestCommand.of("SELECT", "" + database), TestCommand.of("DBSIZE"), TestCommand.of("KEYS", "*")));
     List<String> keys = all.getLast().items().stream().map(Value::text).sorted().toList();
@@ -54,10 +56,15 @@ record Transcript(List<Pipeline> pipelines, List<List<Value>> replies) {
         case "list" -> TestCommand.of("LRANGE", key, "0", "-1");
         case "set" -> TestCommand.of("SMEMBERS", key);
         case "zset" -> TestCommand.of("ZRANGE", key, "0", "-1", "WITHSCORES");
+        case "stream" -> newer
+            ? TestCommand.of("XRANGE", key, "-", "+")
+            : TestCommand.of("XINFO", "STREAM", key, "FULL", "COUNT", "0");
         default -> TestCommand.of("GET", key);
       });
       requests.add(TestCommand.of("PTTL", key));
-      requests.add(TestCommand.of("OBJECT", "ENCODING", key));
+      if (!newer) requests.add(TestCommand.of("OBJECT", "ENCODING", key));
+      if (newer) requests.add(TestCommand.of("HPEXPIRETIME", key, "FIELDS", "5", "f1", "f2", "f3", "1", "2"));
+      if (newer) requests.add(TestCommand.of("XPENDING", key, "g1", "-", "+", "1000"));
     }
     ask(contender, requests);
   }

@@ -26,7 +26,7 @@ class DifferentialTestTest {
   void oneNodeThreeNodesAndRedisAnswerTheSame(long later) throws IOException, InterruptedException {
     long seed = Long.getLong("differential.seed", SEED) + later;
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-    assertTrue(DifferentialTest.run(new DifferentialPlan(seed, ROUNDS, SECONDS, Optional.empty(), false), out),
+    assertTrue(DifferentialTest.run(new DifferentialPlan(seed, ROUNDS, SECONDS, Optional.empty(), false, false), out),
         "the replies of two servers differ, see above; seed " + seed);
   }
 }

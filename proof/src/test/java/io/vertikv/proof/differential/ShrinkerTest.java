@@ -19,7 +19,7 @@ class ShrinkerTest {
       List<TestCommand> echoes = IntStream.range(0, LENGTH).mapToObj(j -> TestCommand.of("ECHO", number + j)).toList();
       pipelines.add(new Pipeline(0, echoes, 1, false, ""));
     }
-    Round round = new Round(1, false, pipelines);
+    Round round = new Round(1, false, false, pipelines);
     TestCommand first = TestCommand.of("ECHO", "24");
     TestCommand last = TestCommand.of("ECHO", "68");
     Round shortest = Shrinker.shortest(round, each -> requests(each).containsAll(List.of(first, last)));
@@ -33,7 +33,8 @@ class ShrinkerTest {
     Pipeline pipeline = new Pipeline(0, List.of(TestCommand.of("PING"), drawn, forgotten, TestCommand.of("PING")), 1,
         false,
         "");
-    Round shortest = Shrinker.shortest(new Round(1, false, List.of(pipeline)), each -> requests(each).contains(drawn));
+    Round shortest = Shrinker.shortest(new Round(1, false, false, List.of(pipeline)),
+        each -> requests(each).contains(drawn));
     assertEquals(List.of(drawn, forgotten), requests(shortest));
   }
 

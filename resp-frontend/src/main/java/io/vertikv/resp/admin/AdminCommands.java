@@ -22,11 +22,14 @@ public final class AdminCommands {
     all.putAll(MemoryCommands.all(facts));
     all.putAll(ClusterHandlers.all(facts::cluster));
     all.put("DEBUG", DebugCommand::run);
+    all.put("MODULE|LIST", (session, args) -> RespReply.EMPTY_ARRAY);
+    all.put("MODULE|HELP", help("MODULE <subcommand>. Subcommands are:", "LIST",
+        "    List the modules: there are none.", "HELP", "    Print this help."));
     return Map.copyOf(all);
   }
 
   /** What a container's HELP answers. */
-  static SessionCommand help(String... lines) {
+  public static SessionCommand help(String... lines) {
     RespReply reply = RespReply.array(List.of(lines).stream().map(RespReply::simple).toList());
     return (session, args) -> reply;
   }

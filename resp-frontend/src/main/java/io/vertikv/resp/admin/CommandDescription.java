@@ -47,16 +47,8 @@ final class CommandDescription {
     return flags;
   }
 
-  /** Those that follow from the flags, and those that somebody decided. */
   List<String> categories(CommandSpec container, CommandSpec command) {
-    List<String> categories = new ArrayList<>();
-    for (String category : hints.of(name(container, command)).categories()) categories.add("@" + category);
-    if (command.is(Flag.WRITE)) categories.add("@write");
-    if (command.is(Flag.READONLY) && !command.runsScript()) categories.add("@read");
-    if (command.is(Flag.ADMIN)) categories.addAll(List.of("@admin", "@dangerous"));
-    if (command.is(Flag.BLOCKING)) categories.add("@blocking");
-    categories.add(command.is(Flag.FAST) ? "@fast" : "@slow");
-    return categories;
+    return hints.categories(name(container, command), command).stream().map(category -> "@" + category).toList();
   }
 
   RespReply docs(CommandSpec command) {

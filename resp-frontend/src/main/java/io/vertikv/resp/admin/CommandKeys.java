@@ -6,10 +6,10 @@ import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
 
 /** COMMAND GETKEYS and GETKEYSANDFLAGS. */
 final class CommandKeys {
@@ -18,10 +18,6 @@ final class CommandKeys {
   private static final CommandError BAD_ARITY = new CommandError(
       "ERR Invalid number of arguments specified for command");
   private static final CommandError BAD_ARGUMENTS = new CommandError("ERR Invalid arguments specified for command");
-  private static final List<String> READS = List.of("RO", "access");
-  private static final List<String> READS_AND_WRITES = List.of("RW", "access", "update");
-  private static final List<String> OVERWRITES = List.of("OW", "update");
-
   private record Found(byte[] name, List<String> flags) {}
 
   private final CommandHints hints;
@@ -61,17 +57,12 @@ final class CommandKeys {
   }
 
   private List<Found> keys(String name, CommandSpec command, Args args) {
-    Map<Integer, List<String>> flags = new HashMap<>();
-    List<KeySpec> specs = hints.of(name).keySpecs();
-    for (KeySpec spec : specs) {
-      List<String> what = spec.flags().contains("variable_flags") ? variable(name, args) : spec.flags();
-      if (!spec.positions(args, position -> flags.put(position, what)))
-        return keysByAtoi(command, spec, flags.keySet(), args);
-    }
-    List<String> otherwise = specs.isEmpty() ? READS : specs.getLast().flags();
+    Set<Integer> before = new TreeSet<>();
+    for (KeySpec spec : hints.of(name).keySpecs())
+      if (!spec.positions(args, before::add)) return keysByAtoi(command, spec, before, args);
+    IntFunction<List<String>> flags = hints.flagsOfKeys(name, args);
     List<Found> found = new ArrayList<>();
-    command.keys().each(args, position -> found.add(
-        new Found(args.bytes(position), flags.getOrDefault(position, otherwise))));
+    command.keys().each(args, position -> found.add(new Found(args.bytes(position), flags.apply(position))));
     if (found.isEmpty()) throw BAD_ARGUMENTS;
     return found;
   }
@@ -83,15 +74,5 @@ final class CommandKeys {
     if (positions.isEmpty()) throw BAD_ARGUMENTS;
     positions.addAll(before);
     return positions.stream().map(position -> new Found(args.bytes(position), List.of())).toList();
-  }
-
-  /** Where the arguments decide: SET reads with GET, BITFIELD writes with anything but GET. */
-  private static List<String> variable(String name, Args args) {
-    if (name.equals("set")) {
-      for (int i = 3; i < args.count(); i++) if (args.is(i, "GET")) return READS_AND_WRITES;
-      return OVERWRITES;
-    }
-    for (int i = 2; i < args.count(); i++) if (args.is(i, "SET") || args.is(i, "INCRBY")) return READS_AND_WRITES;
-    return READS;
   }
 }

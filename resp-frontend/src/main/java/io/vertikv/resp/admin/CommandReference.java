@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /**
  * Writes {@code docs/redis-commands.md} from the command table. What differs from Redis is not in the table: it stands in
@@ -45,10 +46,17 @@ public final class CommandReference {
         for (CommandSpec sub : command.subcommands()) row(text, command.name() + " " + sub.name(), sub.doc());
       }
     }
+    text.append("\n## Commands of Redis 7.2 that are missing\n\n| commands | why |\n|---|---|\n");
+    for (MissingCommands.Group group : MissingCommands.ALL) {
+      text.append(group.names().stream().map(name -> '`' + name.toUpperCase(Locale.ROOT).replace('|', ' ') + '`')
+          .collect(Collectors.joining(", ", "| ", " | ")))
+          .append(group.reason()).append(" |\n");
+    }
     return text.append('\n').append(differences()).toString();
   }
 
   private static String title(Group group) {
+    if (group == Group.HYPERLOGLOG) return "HyperLogLog";
     String words = group.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     return Character.toUpperCase(words.charAt(0)) + words.substring(1);
   }

@@ -1,13 +1,16 @@
 package io.vertikv.resp.admin;
 
+import io.vertikv.resp.acl.AclCommands;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.type.Glob;
+import io.vertikv.store.version.Feature;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -90,10 +93,17 @@ final class ConfigCommands {
         throw refused(directive, refused.getMessage());
       }
     }
+    if (frontEnd.access().definesDefault() && seen.contains(named(Directives.PASSWORD))
+        && !frontEnd.supports(Feature.USERS))
+      throw Errors.UNKNOWN_TO_SOME;
     for (Directive.Change change : changes) change.apply(frontEnd);
     boolean spreads = frontEnd.events().isShared()
         && seen.stream().anyMatch(directive -> directive.name().equals(Directives.EVENTS));
-    return spreads ? spread(session) : RespReply.OK;
+    boolean ofAll = frontEnd.access().definesDefault()
+        && seen.stream().anyMatch(directive -> directive.name().equals(Directives.PASSWORD));
+    if (!ofAll) return spreads ? spread(session) : RespReply.OK;
+    if (spreads) frontEnd.events().spread(session.loop(), () -> {});
+    return AclCommands.setDefaultPassword(session, frontEnd.config().password());
   }
 
   /** Whoever is told OK need not ask which node leads a key. */

@@ -21,11 +21,14 @@ import java.util.stream.Stream;
 /** Every directive that CONFIG knows, with Redis' names. What Redis has and this server has not is not here. */
 final class Directives {
   private static final long SLOW_LOG_MAX = 1_000_000;
+  private static final long DENIALS_MAX = 10_000;
   private static final String NO_SNAPSHOTS = "Invalid save parameters: there are no snapshots, every write is in the log";
   private static final String LOG_IS_ON = "the log is always on; see the setting sync";
   private static final String NO_SUCH_EVENTS = "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.";
-  /** The only one that holds on all nodes. */
+  /** Holds on all nodes. */
   static final String EVENTS = "notify-keyspace-events";
+  /** Holds on all nodes where the default user is defined. */
+  static final String PASSWORD = "requirepass";
   private static final String NO_LIMIT = "maxmemory must be 0: data lies on disk, caches have limits of their own";
   private static final String NO_EVICTION = "argument(s) must be one of the following: noeviction";
   private static final Map<String, String> FSYNC = Map.of("always", "always", "interval", "everysec", "never", "no");
@@ -63,6 +66,8 @@ final class Directives {
     return List.of(
         fixed("hash-max-listpack-entries", entries), fixed("hash-max-listpack-value", value),
         fixed("hash-max-ziplist-entries", entries), fixed("hash-max-ziplist-value", value),
+        fixed("hll-sparse-max-bytes", "3000"), fixed("stream-node-max-bytes", "4096"),
+        fixed("stream-node-max-entries", "100"),
         // Redis: -1 is 4 KiB a node.
         fixed("list-max-listpack-size", "-1"), fixed("list-max-ziplist-size", "-1"), fixed("list-compress-depth", "0"),
         fixed("set-max-intset-entries", Integer.toString(IntSet.ELEMENTS_MAX)),
@@ -81,8 +86,12 @@ final class Directives {
                 config -> config.withLimits(config.limits().withConnectionsMax(most.intValue())))),
         fixed("port", of(config -> config.port())),
         fixed("proto-max-bulk-len", of(config -> config.limits().bulkBytesMax())),
-        fixed("protected-mode", "no"),
-        text("requirepass", of(RespConfig::password),
+        parsed("protected-mode", frontEnd -> frontEnd.access().isProtected() ? "yes" : "no", (frontEnd, text) -> {
+          if (!text.equalsIgnoreCase("yes") && !text.equalsIgnoreCase("no"))
+            throw new Directive.Refused("argument must be 'yes' or 'no'");
+          return changed -> changed.access().protect(text.equalsIgnoreCase("yes"));
+        }),
+        text(PASSWORD, of(RespConfig::password),
             (frontEnd, password) -> configure(frontEnd, config -> config.withPassword(password))),
         fixed("tcp-backlog", of(config -> config.backlog())),
         number("tcp-keepalive", 0, Integer.MAX_VALUE, frontEnd -> (long) frontEnd.config().keepAliveSeconds(),
@@ -95,6 +104,9 @@ final class Directives {
 
   private static List<Directive> watching() {
     return List.of(
+        fixed("acl-pubsub-default", "resetchannels"),
+        number("acllog-max-len", 0, DENIALS_MAX, frontEnd -> (long) frontEnd.access().denials().entriesMax(),
+            (frontEnd, entries) -> frontEnd.access().denials().keep(entries.intValue())),
         busyReplies("busy-reply-threshold"), busyReplies("lua-time-limit"),
         number("latency-monitor-threshold", 0, Long.MAX_VALUE, frontEnd -> frontEnd.latencyEvents().thresholdMillis(),
             (frontEnd, millis) -> frontEnd.latencyEvents().keepFrom(millis)),

@@ -99,6 +99,8 @@ enum InfoSection {
         .put("io_threaded_reads_processed", 0).put("io_threaded_writes_processed", 0)
         .put("client_output_buffer_limit_disconnections", statistics.outputLimitCloses())
         .put("vertikv_protocol_errors", statistics.protocolErrors());
+    findings.frontEnd().access().denials().counts()
+        .forEach((reason, count) -> lines.put("acl_access_denied_" + reason, count));
   }
 
   private static void commandStats(Findings findings, Lines lines) {

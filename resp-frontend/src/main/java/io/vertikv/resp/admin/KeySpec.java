@@ -35,6 +35,9 @@ record KeySpec(List<String> flags, String beginType, List<String> begin, String 
         words.get(2 + beginWords), find);
   }
 
+  /** The arguments say what is done with the keys. */
+  boolean varies() { return flags.contains("variable_flags"); }
+
   /** Calls back with the positions of the keys; false when the arguments do not make sense. */
   boolean positions(Args args, IntConsumer each) {
     if (!beginType.equals("index")) return true;

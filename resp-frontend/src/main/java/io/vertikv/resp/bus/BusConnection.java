@@ -166,6 +166,9 @@ final class BusConnection implements Connection {
   }
 
   @Override
+  public boolean isLocal() { return home.isLocal(); }
+
+  @Override
   public String peerAddress() { return NO_SOCKET; }
 
   @Override

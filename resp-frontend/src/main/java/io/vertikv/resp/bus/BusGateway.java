@@ -25,12 +25,13 @@ public final class BusGateway {
   /**
    * @param address of this server alone, on all event buses
    * @param loops   that have started
+   * @param local   only this machine reaches the bus
    * @param random  one that nobody can foretell; any thread
    */
-  public BusGateway(String address, List<FrontLoop> loops, RandomGenerator random) {
+  public BusGateway(String address, List<FrontLoop> loops, boolean local, RandomGenerator random) {
     this.address = address;
     this.random = random;
-    for (FrontLoop loop : loops) this.loops.add(new BusLoop(loop, address));
+    for (FrontLoop loop : loops) this.loops.add(new BusLoop(loop, address, local));
   }
 
   /** Begins to listen; the same server may listen on several buses, or several times on one. */

@@ -1,6 +1,7 @@
 package io.vertikv.resp.bus;
 
 import io.vertikv.client.bus.Request;
+import io.vertikv.resp.acl.Login;
 import io.vertikv.resp.session.FrontLoop;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,9 +13,11 @@ final class BusLoop {
 
   private final FrontLoop loop;
   private final String address;
+  private final boolean local;
   private final Map<Long, BusConnection> conversations = new HashMap<>();
 
-  BusLoop(FrontLoop loop, String address) {
+  BusLoop(FrontLoop loop, String address, boolean local) {
+    this.local = local;
     this.loop = loop;
     this.address = address;
   }
@@ -25,6 +28,10 @@ final class BusLoop {
   void received(long name, Request request, BusCaller asker) {
     BusConnection conversation = conversations.get(name);
     if (conversation == null && request.conversation() == Request.NEW) {
+      if (!local && loop.frontEnd().access().turnsStrangersAway()) {
+        asker.refuse(Login.PROTECTED);
+        return;
+      }
       conversation = new BusConnection(this, name);
       if (!conversation.open()) {
         asker.refuse("BUSY The server takes no more clients now. Nothing was done.");
@@ -41,4 +48,7 @@ final class BusLoop {
   FrontLoop loop() { return loop; }
 
   String address() { return address; }
+
+  /** Only this machine reaches the bus. */
+  boolean isLocal() { return local; }
 }

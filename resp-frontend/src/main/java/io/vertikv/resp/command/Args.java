@@ -22,6 +22,7 @@ public final class Args {
   private final int db;
   private final Databases databases;
   private ReplyMeter meter = ReplyMeter.NONE;
+  private Caller caller;
 
   /** Takes ownership of both arrays. */
   public Args(byte[] buffer, int[] bounds, int count, int db) {
@@ -72,7 +73,7 @@ public final class Args {
 
   /** The same arguments for a run: {@link #db} was a number that SELECT chose, now it is the database behind it. */
   public Args boundTo(Databases databases) {
-    return databases.usual() ? this : new Args(buffer, bounds, count, databases.stored(db), databases);
+    return databases.usual() ? this : new Args(buffer, bounds, count, databases.stored(db), databases).by(caller);
   }
 
   /** The same arguments, for a run whose reply is measured. */
@@ -81,6 +82,15 @@ public final class Args {
     return this;
   }
 
+  /** The same arguments, of a script whose user may not do everything; null: he may. */
+  public Args by(Caller caller) {
+    this.caller = caller;
+    return this;
+  }
+
+  /** Null: whatever it calls is allowed. */
+  public Caller caller() { return caller; }
+
   /** Where the items of a reply go that is as long as the data. */
   public List<RespReply> replyItems() {
     return new ReplyItems(meter);
@@ -88,12 +98,20 @@ public final class Args {
 
   /** The same arguments for another database. */
   public Args in(int db) {
-    return db == this.db ? this : new Args(buffer, bounds, count, db, databases);
+    return db == this.db ? this : new Args(buffer, bounds, count, db, databases).by(caller);
   }
 
   /** Another command of the same run: a script's. Takes ownership of both arrays. */
   public Args another(byte[] buffer, int[] bounds, int count, int db) {
     return new Args(buffer, bounds, count, db, databases);
+  }
+
+  /** The same command with other words at its end. */
+  public Args endingWith(List<byte[]> words) {
+    byte[][] all = new byte[count][];
+    int kept = count - words.size();
+    for (int i = 0; i < count; i++) all[i] = i < kept ? bytes(i) : words.get(i - kept);
+    return of(db, all);
   }
 
   /** The same arguments in an array of their own, where this one holds much else. */

@@ -27,8 +27,8 @@ public record Argument(String name, Type type, String token, boolean optional, b
           "end", "offset", "cursor", "numlocal", "numreplicas", "timeout", "rank", "len", "min-match-len", "limit",
           "db",
           "destination-db", "increment", "decrement", "bit", "frequency", "ttl", "client-id", "protover", "version",
-          "num-matches", "slot"),
-      Type.DOUBLE, List.of("score", "weight", "min", "max"),
+          "num-matches", "slot", "min-idle-time"),
+      Type.DOUBLE, List.of("score", "weight", "min", "max", "longitude", "latitude", "radius", "width", "height"),
       Type.UNIX_TIME, List.of("unix-time-seconds", "unix-time-milliseconds"),
       Type.PATTERN, List.of("pattern"));
 

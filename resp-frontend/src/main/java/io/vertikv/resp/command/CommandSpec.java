@@ -2,11 +2,12 @@ package io.vertikv.resp.command;
 
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.ValueType;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * One line of the command table: the only source for arity, flags, key positions, categories, documentation and metrics.
@@ -40,7 +41,7 @@ public final class CommandSpec {
 
   /** The groups of the command reference; they also give the ACL category of data commands. */
   public enum Group {
-    GENERIC, STRING, LIST, SET, SORTED_SET, HASH, BITMAP, RAW, TRANSACTIONS, SCRIPTING, PUBSUB, CONNECTION, SERVER, CLUSTER
+    GENERIC, STRING, LIST, SET, SORTED_SET, HASH, STREAM, GEO, HYPERLOGLOG, BITMAP, RAW, TRANSACTIONS, SCRIPTING, PUBSUB, CONNECTION, SERVER, CLUSTER
   }
 
   private final String name;
@@ -53,19 +54,10 @@ public final class CommandSpec {
   private final List<CommandSpec> subcommands;
   private final Wait wait;
   private final BeforeSend departure;
+  private final Need need;
 
-  /**
-   * How a command waits that finds nothing.
-   *
-   * @param type    of the values that it wants
-   * @param keys    where it wants one
-   * @param timeout the position of the argument that says for how long; negative: counted from the end
-   */
-  public record Wait(ValueType type, Keys keys, int timeout) {
-    public long timeoutMillis(Args args) {
-      return Timeout.millis(args, timeout < 0 ? args.count() + timeout : timeout);
-    }
-  }
+  /** What all nodes must understand before the command runs anywhere, if its arguments are such. */
+  public record Need(Feature feature, Predicate<Args> when) {}
 
   /** What COMMAND DOCS and the generated pages say. {@code since} and {@code complexity} as in the command reference. */
   public record Doc(Group group, String since, String complexity, String summary, List<Argument> arguments) {
@@ -73,7 +65,7 @@ public final class CommandSpec {
   }
 
   private CommandSpec(String name, int arity, Set<Flag> flags, Keys keys, Handler handler, Doc doc, boolean exclusive,
-      List<CommandSpec> subcommands, Wait wait, BeforeSend departure) {
+      List<CommandSpec> subcommands, Wait wait, BeforeSend departure, Need need) {
     this.name = name;
     this.arity = arity;
     this.flags = flags;
@@ -84,40 +76,48 @@ public final class CommandSpec {
     this.subcommands = subcommands;
     this.wait = wait;
     this.departure = departure;
+    this.need = need;
   }
 
   /** A data command that never writes. Name in upper case; arity as in Redis: negative means at least. */
   public static CommandSpec read(String name, int arity, Keys keys, Handler handler) {
     return new CommandSpec(name, arity, EnumSet.of(Flag.READONLY), keys, handler, Doc.NONE, false, List.of(), null,
-        null);
+        null, null);
   }
 
   /** A data command that may write. */
   public static CommandSpec write(String name, int arity, Keys keys, Handler handler) {
-    return new CommandSpec(name, arity, EnumSet.of(Flag.WRITE), keys, handler, Doc.NONE, false, List.of(), null, null);
+    return new CommandSpec(name, arity, EnumSet.of(Flag.WRITE), keys, handler, Doc.NONE, false, List.of(), null, null,
+        null);
   }
 
   /** A command that the connection answers by itself; its handler is found by name in the session layer. */
   public static CommandSpec session(String name, int arity) {
     return new CommandSpec(name, arity, EnumSet.noneOf(Flag.class), Keys.NONE, null, Doc.NONE, false, List.of(), null,
-        null);
+        null, null);
   }
 
   /** The same for one whose arguments name keys, as WATCH does. */
   public static CommandSpec session(String name, int arity, Keys keys) {
-    return new CommandSpec(name, arity, EnumSet.noneOf(Flag.class), keys, null, Doc.NONE, false, List.of(), null, null);
+    return new CommandSpec(name, arity, EnumSet.noneOf(Flag.class), keys, null, Doc.NONE, false, List.of(), null, null,
+        null);
+  }
+
+  /** The subcommand HELP of a container of data commands. */
+  public static CommandSpec help(RespReply text) {
+    return read("HELP", 2, Keys.NONE, (tx, args) -> text).without(Flag.READONLY).with(Flag.LOADING, Flag.STALE);
   }
 
   public CommandSpec with(Flag... more) {
     EnumSet<Flag> all = flags.isEmpty() ? EnumSet.noneOf(Flag.class) : EnumSet.copyOf(flags);
     all.addAll(List.of(more));
-    return new CommandSpec(name, arity, all, keys, handler, doc, exclusive, subcommands, wait, departure);
+    return new CommandSpec(name, arity, all, keys, handler, doc, exclusive, subcommands, wait, departure, need);
   }
 
   public CommandSpec without(Flag flag) {
     EnumSet<Flag> left = EnumSet.copyOf(flags);
     left.remove(flag);
-    return new CommandSpec(name, arity, left, keys, handler, doc, exclusive, subcommands, wait, departure);
+    return new CommandSpec(name, arity, left, keys, handler, doc, exclusive, subcommands, wait, departure, need);
   }
 
   public CommandSpec fast() { return with(Flag.FAST); }
@@ -127,34 +127,45 @@ public final class CommandSpec {
   public CommandSpec doc(Group group, String since, String complexity, String summary) {
     return new CommandSpec(name, arity, flags, keys, handler,
         new Doc(group, since, complexity, summary, doc.arguments()),
-        exclusive, subcommands, wait, departure);
+        exclusive, subcommands, wait, departure, need);
   }
 
   /** What may follow the name, see {@link Syntax}. */
   public CommandSpec syntax(String text) {
     Doc told = new Doc(doc.group(), doc.since(), doc.complexity(), doc.summary(), Syntax.parse(text));
-    return new CommandSpec(name, arity, flags, keys, handler, told, exclusive, subcommands, wait, departure);
+    return new CommandSpec(name, arity, flags, keys, handler, told, exclusive, subcommands, wait, departure, need);
   }
 
   /** Runs alone in its region, and in a block makes the block run alone: FLUSHALL, SWAPDB. */
   public CommandSpec alone() {
-    return new CommandSpec(name, arity, flags, keys, handler, doc, true, subcommands, wait, departure);
+    return new CommandSpec(name, arity, flags, keys, handler, doc, true, subcommands, wait, departure, need);
   }
 
   /** What it would answer with nothing is what it answers in a block; elsewhere it waits. */
   public CommandSpec waiting(Wait how) {
-    return new CommandSpec(name, arity, flags, keys, handler, doc, exclusive, subcommands, how, departure)
+    return new CommandSpec(name, arity, flags, keys, handler, doc, exclusive, subcommands, how, departure, need)
         .with(Flag.BLOCKING);
   }
 
   public CommandSpec departing(BeforeSend departure) {
-    return new CommandSpec(name, arity, flags, keys, handler, doc, exclusive, subcommands, wait, departure);
+    return new CommandSpec(name, arity, flags, keys, handler, doc, exclusive, subcommands, wait, departure, need);
+  }
+
+  public CommandSpec needing(Feature feature, Predicate<Args> when) {
+    return new CommandSpec(name, arity, flags, keys, handler, doc, exclusive,
+        subcommands.stream().map(each -> each.needing(feature, when)).toList(), wait, departure,
+        new Need(feature, when));
+  }
+
+  /** The lines of several tables, all new with one feature. */
+  public static List<CommandSpec> needing(Feature feature, List<List<CommandSpec>> tables) {
+    return tables.stream().flatMap(List::stream).map(each -> each.needing(feature, args -> true)).toList();
   }
 
   /** A container whose second argument names a subcommand. */
   public CommandSpec containing(List<CommandSpec> subcommands) {
-    return new CommandSpec(name, arity, flags, keys, handler, doc, exclusive, List.copyOf(subcommands), wait,
-        departure);
+    return new CommandSpec(name, arity, flags, keys, handler, doc, exclusive, List.copyOf(subcommands), wait, departure,
+        need);
   }
 
   public String name() { return name; }
@@ -193,4 +204,12 @@ public final class CommandSpec {
 
   /** Null: it never waits. */
   public Wait waits() { return wait; }
+
+  /** Null: every node knows it. */
+  public Need need() { return need; }
+
+  /** False: a node of the cluster would not understand it, or what it leaves. */
+  public boolean isUnderstood(Predicate<Feature> supported, Args args) {
+    return need == null || supported.test(need.feature) || !need.when.test(args);
+  }
 }

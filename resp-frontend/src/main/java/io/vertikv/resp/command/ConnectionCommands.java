@@ -28,6 +28,9 @@ public final class ConnectionCommands {
       client("LIST", -2, "2.4.0", "O(N) where N is the number of client connections", "Lists open connections.")
           .syntax("[TYPE <NORMAL | MASTER | REPLICA | PUBSUB>] [ID client-id...]")
           .with(Flag.ADMIN),
+      client("MAINT_NOTIFICATIONS", -3, "VertiKV", "O(1)",
+          "Accepts the wish to be told of maintenance. Nothing is ever told: no client has to move.")
+          .syntax("<ON [MOVING-ENDPOINT-TYPE type] | OFF>"),
       client("NO-EVICT", 3, "7.0.0", "O(1)", "Sets the client eviction mode of the connection.").syntax("<ON | OFF>")
           .with(Flag.ADMIN),
       client("NO-TOUCH", 3, "7.2.0", "O(1)",

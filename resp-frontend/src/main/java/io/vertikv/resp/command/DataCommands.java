@@ -1,6 +1,8 @@
 package io.vertikv.resp.command;
 
 import io.vertikv.resp.command.collection.BlockingCommands;
+import io.vertikv.resp.command.collection.ExpiringFieldCommands;
+import io.vertikv.resp.command.collection.GeoCommands;
 import io.vertikv.resp.command.collection.HashCommands;
 import io.vertikv.resp.command.collection.ListCommands;
 import io.vertikv.resp.command.collection.SetAlgebraCommands;
@@ -13,9 +15,12 @@ import io.vertikv.resp.command.generic.KeyMoveCommands;
 import io.vertikv.resp.command.generic.KeyspaceCommands;
 import io.vertikv.resp.command.generic.ObjectCommand;
 import io.vertikv.resp.command.generic.SortCommands;
+import io.vertikv.resp.command.stream.StreamCommands;
 import io.vertikv.resp.command.string.BitfieldCommands;
 import io.vertikv.resp.command.string.BitmapCommands;
+import io.vertikv.resp.command.string.ConditionalStringCommands;
 import io.vertikv.resp.command.string.CounterCommands;
+import io.vertikv.resp.command.string.HyperLogLogCommands;
 import io.vertikv.resp.command.string.LcsCommand;
 import io.vertikv.resp.command.string.StringCommands;
 import io.vertikv.resp.command.string.StringPartCommands;
@@ -28,9 +33,11 @@ public final class DataCommands {
       .of(GenericCommands.TABLE, ExpireCommands.TABLE, KeyMoveCommands.TABLE,
           KeyspaceCommands.TABLE, ObjectCommand.TABLE, DumpCommands.TABLE, SortCommands.TABLE, StringCommands.TABLE,
           StringPartCommands.TABLE,
-          CounterCommands.TABLE, LcsCommand.TABLE, BitmapCommands.TABLE, BitfieldCommands.TABLE, HashCommands.TABLE,
+          ConditionalStringCommands.TABLE, CounterCommands.TABLE, LcsCommand.TABLE, BitmapCommands.TABLE,
+          BitfieldCommands.TABLE, HashCommands.TABLE, ExpiringFieldCommands.TABLE,
           ListCommands.TABLE, BlockingCommands.TABLE, SetCommands.TABLE, SetAlgebraCommands.TABLE,
-          SortedSetCommands.TABLE, RawCommands.TABLE,
+          SortedSetCommands.TABLE, StreamCommands.TABLE, GeoCommands.TABLE, HyperLogLogCommands.TABLE,
+          RawCommands.TABLE,
           RawRangeCommands.TABLE)
       .flatMap(List::stream)
       .toList();

@@ -39,7 +39,7 @@ public enum ExpireTime {
     return any(tx, args, at, command);
   }
 
-  private static CommandError invalid(String command) {
+  public static CommandError invalid(String command) {
     return new CommandError("ERR invalid expire time in '" + command + "' command");
   }
 }

@@ -10,8 +10,9 @@ import java.util.List;
  * What SCAN, HSCAN, SSCAN and ZSCAN have in common: a cursor, how much to look at, and what to show of it.
  *
  * @param type the name of the only type to show, null for any; SCAN has it
+ * @param values false: HSCAN shows only the fields
  */
-public record ScanArgs(long count, Glob pattern, String type) {
+public record ScanArgs(long count, Glob pattern, String type, boolean values) {
   private static final CommandError INVALID_CURSOR = new CommandError("ERR invalid cursor");
   private static final RespReply END = RespReply.bulk("0");
   /** The answer for a key that is not there. */
@@ -36,15 +37,21 @@ public record ScanArgs(long count, Glob pattern, String type) {
 
   /** MATCH and COUNT from this position on. */
   public static ScanArgs of(Args args, int from) {
-    return of(args, from, false);
+    return of(args, from, false, false);
+  }
+
+  /** MATCH, COUNT and NOVALUES from this position on. */
+  public static ScanArgs ofFields(Args args, int from) {
+    return of(args, from, false, true);
   }
 
   /** MATCH, COUNT and TYPE from this position on. */
   public static ScanArgs ofKeys(Args args, int from) {
-    return of(args, from, true);
+    return of(args, from, true, false);
   }
 
-  private static ScanArgs of(Args args, int from, boolean ofKeys) {
+  private static ScanArgs of(Args args, int from, boolean ofKeys, boolean ofFields) {
+    boolean values = true;
     long count = COUNT;
     Glob pattern = ALL;
     String type = null;
@@ -57,11 +64,14 @@ public record ScanArgs(long count, Glob pattern, String type) {
         pattern = Glob.of(args.bytes(i + 1));
       } else if (more && ofKeys && args.is(i, "TYPE")) {
         type = args.text(i + 1);
+      } else if (ofFields && args.is(i, "NOVALUES")) {
+        values = false;
+        i--;
       } else {
         throw CommandError.SYNTAX;
       }
     }
-    return new ScanArgs(count, pattern, type);
+    return new ScanArgs(count, pattern, type, values);
   }
 
   public boolean shows(Slice name) {

@@ -3,8 +3,10 @@ package io.vertikv.resp.command;
 import static io.vertikv.resp.command.CommandSpec.Group.GENERIC;
 import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
 
+import io.vertikv.resp.acl.AclCommands;
 import io.vertikv.resp.command.CommandSpec.Flag;
 import io.vertikv.resp.command.generic.MemoryUsage;
+import io.vertikv.resp.session.operation.Migration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -63,6 +65,8 @@ public final class ServerCommands {
       shown("RESET", 2).doc(SERVER, "2.2.12", "O(N) with N entries", "Empties the slow log."));
 
   private static final List<CommandSpec> OWN = List.of(
+      AclCommands.COMMAND,
+      Migration.COMMAND,
       CommandSpec.session("COMMAND", -1).with(Flag.LOADING, Flag.STALE).containing(COMMAND)
           .doc(SERVER, "2.8.13", "O(N) with N commands", "Tells about all commands."),
       CommandSpec.session("CONFIG", -2).containing(CONFIG)
@@ -80,6 +84,11 @@ public final class ServerCommands {
           .doc(SERVER, "5.0.0", "O(1)", "Draws a picture and tells the version."),
       CommandSpec.session("MEMORY", -2).containing(MEMORY)
           .doc(SERVER, "4.0.0", "Depends on subcommand.", "Commands on memory."),
+      CommandSpec.session("MODULE", -2)
+          .containing(List.of(open("HELP", 2).doc(SERVER, "5.0.0", "O(1)", "Lists the subcommands."),
+              CommandSpec.session("LIST", 2).with(Flag.ADMIN, Flag.NOSCRIPT).doc(SERVER, "4.0.0", "O(1)",
+                  "Always empty: there are no modules.")))
+          .doc(SERVER, "4.0.0", "Depends on subcommand.", "Commands on modules."),
       CommandSpec.session("ROLE", 1).with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST)
           .doc(SERVER, "2.8.12", "O(1)", "Tells the role in Redis' replication: always master."),
       admin("SHUTDOWN", -1).syntax("[NOSAVE | SAVE] [NOW] [FORCE] [ABORT]").with(Flag.NO_MULTI, Flag.ALLOW_BUSY)

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  */
 public final class Syntax {
   private static final Pattern WORDS = Pattern.compile("\\.\\.\\.|[\\[\\]<>()|]|(?:(?!\\.\\.\\.)[^\\[\\]<>()| ])+");
-  private static final Pattern TOKEN = Pattern.compile("[A-Z][A-Z-]*");
+  private static final Pattern TOKEN = Pattern.compile("[A-Z][A-Z0-9-]*|[*$=~]");
 
   private final String text;
   private final List<String> words = new ArrayList<>();

@@ -7,6 +7,7 @@ import io.vertikv.resp.type.Numbers;
 /** How long a command may wait, as it is told in seconds with fractions (timeout.c, getTimeoutFromObjectOrReply). */
 public final class Timeout {
   private static final CommandError NO_NUMBER = new CommandError("ERR timeout is not a float or out of range");
+  private static final CommandError NO_INTEGER = new CommandError("ERR timeout is not an integer or out of range");
   private static final CommandError NEGATIVE = new CommandError("ERR timeout is negative");
   private static final CommandError TOO_LONG = new CommandError("ERR timeout is out of range");
   /** So that the end, in milliseconds since 1970, is a number too. */
@@ -22,6 +23,14 @@ public final class Timeout {
     if (millis >= MILLIS_MAX) throw TOO_LONG;
     if (millis < 0) throw NEGATIVE;
     return (long) millis;
+  }
+
+  /** Of one that is told in whole milliseconds; 0: for ever. */
+  public static long wholeMillis(Args args, int at) {
+    long millis = args.integer(at, NO_INTEGER);
+    if (millis < 0) throw NEGATIVE;
+    if (millis >= MILLIS_MAX) throw TOO_LONG;
+    return millis;
   }
 
   /** Redis reads it as a long double, which has more room at both ends. */

@@ -38,8 +38,16 @@ final class LuaReplies {
         else pushItems(stack, flat, resp);
       }
       case RespReply.Pairs(List<RespReply> flat) -> {
-        if (resp == 3) pushPairs(stack, flat);
+        if (resp == 3) pushPairs(stack, flat, resp);
         else pushItems(stack, flat, resp);
+      }
+      case RespReply.Rows(List<RespReply> flat) -> {
+        if (resp == 3) pushMap(stack, flat);
+        else pushPairs(stack, flat, resp);
+      }
+      case RespReply.Digits(String text) -> {
+        if (resp == 3) pushNumber(stack, Double.parseDouble(text));
+        else stack.push(text);
       }
       case RespReply.SetOf(List<RespReply> items) -> {
         if (resp == 3) pushSet(stack, items);
@@ -96,11 +104,11 @@ final class LuaReplies {
     if (!stack.reserve(8)) throw TOO_DEEP;
   }
 
-  private static void pushPairs(LuaStack stack, List<RespReply> flat) {
+  private static void pushPairs(LuaStack stack, List<RespReply> flat, int resp) {
     requireRoom(stack);
     stack.pushTable(flat.size() / 2, 0);
     for (int i = 0; i < flat.size(); i += 2) {
-      pushItems(stack, flat.subList(i, i + 2), 3);
+      pushItems(stack, flat.subList(i, i + 2), resp);
       stack.setItem(i / 2 + 1);
     }
   }

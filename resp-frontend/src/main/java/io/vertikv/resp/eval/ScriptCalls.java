@@ -30,14 +30,17 @@ final class ScriptCalls {
   ScriptCalls(CommandTable table) { this.table = table; }
 
   /** @throws CommandError there is none, or the script may not call it */
-  CommandSpec find(Args args, boolean readOnly) {
+  CommandSpec find(Args args) {
     CommandSpec command = lookUp(args);
     if (command == null) throw UNKNOWN;
     if (!command.accepts(args.count())) throw ARITY;
     if (command.is(Flag.NOSCRIPT)) throw NOT_ALLOWED;
-    // Redis takes what is published for a write.
-    if (readOnly && (command.is(Flag.WRITE) || command.doc().group() == Group.PUBSUB)) throw READ_ONLY;
     return command;
+  }
+
+  /** @throws CommandError it is a write; Redis takes what is published for one */
+  static void refuseWrite(CommandSpec command) {
+    if (command.is(Flag.WRITE) || command.doc().group() == Group.PUBSUB) throw READ_ONLY;
   }
 
   /** Null: there is none. */
@@ -52,6 +55,8 @@ final class ScriptCalls {
   RespReply run(CommandSpec command, Tx tx, Args args) {
     CommandSpec.Handler handler = command.handler() != null ? command.handler() : containing(args);
     if (handler == null) throw NOT_ALLOWED;
+    if (command.waits() != null && command.waits().isOptional() && command.waits().isAsked(args))
+      throw new CommandError("ERR " + args.text(0) + " command is not allowed with BLOCK option from scripts");
     if (command.exclusive()) throw ALONE;
     if (WHOLE_KEYSPACE.contains(command.name())) {
       // A key outside of the region sends the script to where it sees all.

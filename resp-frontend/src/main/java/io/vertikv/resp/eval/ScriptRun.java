@@ -1,5 +1,6 @@
 package io.vertikv.resp.eval;
 
+import io.vertikv.resp.acl.User;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Flag;
@@ -11,6 +12,7 @@ import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.Publication;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.type.Numbers;
 import io.vertikv.store.bytes.Bytes;
@@ -42,6 +44,8 @@ final class ScriptRun implements LuaHost {
   private final Tx tx;
   private final Args script;
   private final boolean readOnly;
+  /** Null: he may do everything. */
+  private final User user;
   private final Interpreter.Program program;
   private final Interpreter interpreter;
   private final IntSupplier line;
@@ -66,6 +70,7 @@ final class ScriptRun implements LuaHost {
     this.script = script;
     readOnly = program.readOnly();
     db = script.db();
+    user = script.caller() == null ? null : frontEnd.access().userOf(script.caller());
     functions.seed(tx.random().nextInt());
   }
 
@@ -118,8 +123,10 @@ final class ScriptRun implements LuaHost {
       case 15 -> {
         Args args = arguments(stack);
         CommandSpec command = args == null ? null : calls.lookUp(args);
-        stack.push(command != null && command.accepts(args.count()));
-        yield 1;
+        boolean known = command != null && command.accepts(args.count());
+        stack.push(known);
+        stack.push(known && (user == null || frontEnd.access().allows(user, args)));
+        yield 2;
       }
       case 16 -> throw budget.memoryIsFull();
       default -> throw new IllegalStateException("redis.lua asks for what there is not: " + stack.number(1));
@@ -156,7 +163,10 @@ final class ScriptRun implements LuaHost {
     if (stack.count() == 1) throw NO_ARGUMENTS;
     Args args = arguments(stack);
     if (args == null) throw ODD_ARGUMENTS;
-    CommandSpec command = calls.find(args, readOnly);
+    CommandSpec command = calls.find(args);
+    if (user != null) frontEnd.access().checkCall(user, script.caller(), args, tx.nowMillis());
+    if (readOnly) ScriptCalls.refuseWrite(command);
+    if (!frontEnd.isUnderstood(command, args)) throw Errors.UNKNOWN_TO_SOME;
     if (command.is(Flag.DENYOOM) && frontEnd.roomLacking() != null) throw noRoom(frontEnd.roomLacking());
     if (command.is(Flag.WRITE)) {
       wrote = true;

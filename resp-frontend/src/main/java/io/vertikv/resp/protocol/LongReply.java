@@ -58,6 +58,8 @@ public final class LongReply {
       case RespReply.MapOf(List<RespReply> all) -> open('*', all.size(), all, false, out);
       case RespReply.Pairs(List<RespReply> all) when version == 3 -> open('*', all.size() / 2, all, true, out);
       case RespReply.Pairs(List<RespReply> all) -> open('*', all.size(), all, false, out);
+      case RespReply.Rows(List<RespReply> all) ->
+        open(version == 3 ? '%' : '*', all.size() / 2, all, version == 2, out);
       default -> RespEncoder.write(next, version, out);
     }
   }

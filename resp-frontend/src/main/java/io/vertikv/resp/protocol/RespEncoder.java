@@ -42,10 +42,18 @@ public final class RespEncoder {
       case RespReply.MapOf(List<RespReply> flat) ->
         items(version == 3 ? '%' : '*', version == 3 ? flat.size() / 2 : flat.size(),
             flat, version, out);
-      case RespReply.Pairs(List<RespReply> flat) -> pairs(flat, version, out);
+      case RespReply.Pairs(List<RespReply> flat) -> {
+        if (version == 3) pairs(flat, version, out);
+        else items('*', flat.size(), flat, version, out);
+      }
+      case RespReply.Rows(List<RespReply> flat) -> {
+        if (version == 3) items('%', flat.size() / 2, flat, version, out);
+        else pairs(flat, version, out);
+      }
       case RespReply.SetOf(List<RespReply> items) -> items(version == 3 ? '~' : '*', items.size(), items, version, out);
       case RespReply.Push(List<RespReply> items) -> items(version == 3 ? '>' : '*', items.size(), items, version, out);
-      case RespReply.Decimal(double value) -> decimal(value, version, out);
+      case RespReply.Decimal(double value) -> decimal(Numbers.text(value), version, out);
+      case RespReply.Digits(String text) -> decimal(text, version, out);
       case RespReply.Bool(boolean value) -> {
         if (version == 3) line('#', value ? "t" : "f", out);
         else head(':', value ? 1 : 0, out);
@@ -85,16 +93,11 @@ public final class RespEncoder {
   }
 
   private static void pairs(List<RespReply> flat, int version, ByteBuf out) {
-    if (version == 2) {
-      items('*', flat.size(), flat, version, out);
-      return;
-    }
     head('*', flat.size() / 2, out);
     for (int i = 0; i < flat.size(); i += 2) items('*', 2, flat.subList(i, i + 2), version, out);
   }
 
-  private static void decimal(double value, int version, ByteBuf out) {
-    String text = Numbers.text(value);
+  private static void decimal(String text, int version, ByteBuf out) {
     if (version == 3) line(',', text, out);
     else bulk(text, out);
   }
@@ -161,6 +164,8 @@ public final class RespEncoder {
       case RespReply.Array(List<RespReply> items) -> lengthUpTo(items, limit);
       case RespReply.MapOf(List<RespReply> items) -> lengthUpTo(items, limit);
       case RespReply.Pairs(List<RespReply> items) -> lengthUpTo(items, limit) + items.size() / 2 * PAIR_HEAD;
+      case RespReply.Rows(List<RespReply> items) -> lengthUpTo(items, limit) + items.size() / 2 * PAIR_HEAD;
+      case RespReply.Digits(String text) -> text.length() + HEAD_MAX;
       case RespReply.SetOf(List<RespReply> items) -> lengthUpTo(items, limit);
       case RespReply.Push(List<RespReply> items) -> lengthUpTo(items, limit);
       case RespReply.Attributed(List<RespReply> items, RespReply about) ->

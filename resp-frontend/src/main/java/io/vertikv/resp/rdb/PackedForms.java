@@ -55,7 +55,7 @@ final class PackedForms {
     };
   }
 
-  private static int lengthOfLength(int length) {
+  static int lengthOfLength(int length) {
     if (length <= 127) return 1;
     if (length < 16_383) return 2;
     if (length < 2_097_151) return 3;

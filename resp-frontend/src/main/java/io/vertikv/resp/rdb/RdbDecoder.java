@@ -6,6 +6,7 @@ import io.vertikv.resp.type.Numbers;
 import io.vertikv.resp.type.Slice;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -34,6 +35,9 @@ final class RdbDecoder {
   private static final int STREAM_2 = 19;
   private static final int SET_LISTPACK = 20;
   private static final int STREAM_3 = 21;
+  private static final int HASH_WITH_TIMES = 24;
+  private static final int HASH_LISTPACK_WITH_TIMES = 25;
+  private static final int STREAM_4 = 26;
 
   private static final int CONTAINER_PLAIN = 1;
   private static final int CONTAINER_PACKED = 2;
@@ -54,6 +58,12 @@ final class RdbDecoder {
     return value;
   }
 
+  static boolean isStream(int type) {
+    return type == STREAM || type == STREAM_2 || type == STREAM_3 || type == STREAM_4;
+  }
+
+  static boolean hasFieldTimes(int type) { return type == HASH_WITH_TIMES || type == HASH_LISTPACK_WITH_TIMES; }
+
   private RdbValue value(int type) {
     return switch (type) {
       case STRING -> new RdbValue.Text(string());
@@ -72,7 +82,12 @@ final class RdbDecoder {
       case HASH_ZIPMAP -> hash(PackedForms.zipmap(string()));
       case HASH_ZIPLIST -> hash(PackedForms.ziplist(string()));
       case HASH_LISTPACK -> hash(PackedForms.listpack(string()));
-      case STREAM, STREAM_2, STREAM_3 -> throw new BadPayload(Kind.UNSUPPORTED, "streams");
+      case HASH_WITH_TIMES -> hashWithTimes();
+      case HASH_LISTPACK_WITH_TIMES -> packedHashWithTimes();
+      case STREAM -> stream(RdbStreamDecoder.Form.FIRST);
+      case STREAM_2 -> stream(RdbStreamDecoder.Form.WITH_COUNTS);
+      case STREAM_3 -> stream(RdbStreamDecoder.Form.WITH_ACTIVITY);
+      case STREAM_4 -> stream(RdbStreamDecoder.Form.WITH_PRODUCERS);
       case MODULE, MODULE_2 -> throw new BadPayload(Kind.UNSUPPORTED, "module types");
       default -> throw BadPayload.content("type " + type);
     };
@@ -97,9 +112,16 @@ final class RdbDecoder {
     return 8;
   }
 
-  private long length() {
+  long length() {
+    long length = number();
+    if (length < 0) throw BadPayload.content("not a length");
+    return length;
+  }
+
+  /** Written as a length; all 64 bits count. */
+  long number() {
     Length length = lengthOrSpecial();
-    if (length.special() || length.value() < 0) throw BadPayload.content("not a length");
+    if (length.special()) throw BadPayload.content("not a length");
     return length.value();
   }
 
@@ -127,7 +149,7 @@ final class RdbDecoder {
     return Lzf.unpack(in.raw(packed), (int) unpacked);
   }
 
-  private long allocated(long bytes) {
+  long allocated(long bytes) {
     if (bytes > budget) throw new BadPayload(Kind.TOO_LARGE, "the value is too large");
     budget -= bytes;
     return bytes;
@@ -156,6 +178,44 @@ final class RdbDecoder {
       else throw BadPayload.content("container " + container);
     }
     return elements;
+  }
+
+  private RdbValue stream(RdbStreamDecoder.Form form) {
+    return new RdbValue.StreamOf(new RdbStreamDecoder(this, in, form).read());
+  }
+
+  /** The least time, then each field behind how much later it dies, plus one; 0: never. */
+  private RdbValue hashWithTimes() {
+    long least = in.i64();
+    List<byte[]> flat = new ArrayList<>();
+    List<Long> times = new ArrayList<>();
+    for (long left = length(); left > 0; left--) {
+      long later = length();
+      times.add(later == 0 ? 0 : least + later - 1);
+      Collections.addAll(flat, string(), string());
+    }
+    return expiringHash(flat, times);
+  }
+
+  /** The least time, then field, value, time. */
+  private RdbValue packedHashWithTimes() {
+    in.i64();
+    List<byte[]> items = PackedForms.listpack(string());
+    List<byte[]> flat = new ArrayList<>();
+    List<Long> times = new ArrayList<>();
+    for (int i = 0; i < items.size(); i += 3) {
+      if (i + 2 >= items.size() || !Numbers.isLong(items.get(i + 2)))
+        throw BadPayload.content("a field without a time");
+      flat.addAll(items.subList(i, i + 2));
+      times.add(Slice.of(items.get(i + 2)).toLong());
+    }
+    return expiringHash(flat, times);
+  }
+
+  private static RdbValue expiringHash(List<byte[]> flat, List<Long> times) {
+    if (times.stream().anyMatch(millis -> millis < 0)) throw BadPayload.content("a time before 1970");
+    expectDifferent(flat, 2);
+    return new RdbValue.ExpiringHash(flat, times);
   }
 
   @FunctionalInterface

@@ -1,16 +1,19 @@
 package io.vertikv.resp.rdb;
 
 import io.vertikv.resp.type.Numbers;
+import io.vertikv.resp.type.stream.StreamValue;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 
-/** Writes the plain form of a value: every Redis since 4.0 reads it, and packs it again as it likes. */
+/** Writes the plain form of a value: a Redis packs it again as it likes. */
 final class RdbEncoder {
   private static final int STRING = 0;
   private static final int LIST = 1;
   private static final int SET = 2;
   private static final int HASH = 4;
   private static final int ZSET = 5;
+  private static final int STREAM = 21;
+  private static final int HASH_WITH_TIMES = 24;
   /** Longest text that may be an integer of 32 bits. */
   private static final int INTEGER_CHARS_MAX = 11;
 
@@ -29,6 +32,11 @@ final class RdbEncoder {
       case RdbValue.SetOf(List<byte[]> members) -> encoder.strings(SET, members, 1);
       case RdbValue.Hash(List<byte[]> flat) -> encoder.strings(HASH, flat, 2);
       case RdbValue.SortedSet(List<RdbValue.Scored> members) -> encoder.sortedSet(members);
+      case RdbValue.ExpiringHash(List<byte[]> flat, List<Long> times) -> encoder.hash(flat, times);
+      case RdbValue.StreamOf(StreamValue stream) -> {
+        encoder.out.write(STREAM);
+        new RdbStreamEncoder(encoder).write(stream);
+      }
     }
     return encoder.out.toByteArray();
   }
@@ -58,20 +66,37 @@ final class RdbEncoder {
     }
   }
 
-  /** Six bits, fourteen, or thirty-two behind a byte that says so. */
-  private void length(int length) {
-    if (length < 1 << 6) {
-      out.write(length);
-    } else if (length < 1 << 14) {
-      out.write(0x40 | length >> 8);
-      out.write(length);
-    } else {
-      out.write(0x80);
-      for (int shift = 24; shift >= 0; shift -= 8) out.write(length >> shift);
+  private void hash(List<byte[]> flat, List<Long> times) {
+    long least = times.stream().filter(millis -> millis != 0).min(Long::compare).orElseThrow();
+    out.write(HASH_WITH_TIMES);
+    millis(least);
+    length(times.size());
+    for (int i = 0; i < times.size(); i++) {
+      length(times.get(i) == 0 ? 0 : times.get(i) - least + 1);
+      string(flat.get(2 * i));
+      string(flat.get(2 * i + 1));
     }
   }
 
-  private void string(byte[] bytes) {
+  /** Unsigned: six bits, fourteen, or thirty-two or all behind a byte that says so. */
+  void length(long length) {
+    if (length >>> 6 == 0) {
+      out.write((int) length);
+    } else if (length >>> 14 == 0) {
+      out.write(0x40 | (int) length >> 8);
+      out.write((int) length);
+    } else {
+      boolean wide = length >>> 32 != 0;
+      out.write(wide ? 0x81 : 0x80);
+      for (int shift = wide ? 56 : 24; shift >= 0; shift -= 8) out.write((int) (length >> shift));
+    }
+  }
+
+  void millis(long millis) { littleEndian(millis, 8); }
+
+  void raw(byte[] bytes) { out.writeBytes(bytes); }
+
+  void string(byte[] bytes) {
     if (bytes.length <= INTEGER_CHARS_MAX && Numbers.isLong(bytes)) {
       long number = Numbers.toLong(bytes, 0, bytes.length);
       if (number == (int) number) {

@@ -16,7 +16,7 @@ public final class RdbFunctions {
   private RdbFunctions() {}
 
   public static byte[] encode(List<byte[]> libraries) {
-    return RdbPayload.framed(RdbEncoder.marked(LIBRARY, libraries), RdbPayload.VERSION_READ_MAX);
+    return RdbPayload.framed(RdbEncoder.marked(LIBRARY, libraries), RdbPayload.VERSION_OF_7_2);
   }
 
   /**

@@ -13,14 +13,26 @@ import java.util.Arrays;
 public final class RdbPayload {
   /** Redis 7.0's; the forms that are written are older. */
   static final int VERSION_WRITTEN = 10;
-  /** Redis 7.2's. */
-  static final int VERSION_READ_MAX = 11;
+  /** Redis 7.2's, for streams. */
+  static final int VERSION_OF_7_2 = 11;
+  /** Redis 7.4's, for fields that expire. */
+  private static final int VERSION_OF_FIELD_TIMES = 12;
+  /** Redis 8.6's. */
+  static final int VERSION_READ_MAX = 13;
   private static final int FOOTER = 10;
 
   private RdbPayload() {}
 
   public static byte[] encode(RdbValue value) {
-    return framed(RdbEncoder.encode(value), VERSION_WRITTEN);
+    int version = value instanceof RdbValue.StreamOf
+        ? VERSION_OF_7_2
+        : value instanceof RdbValue.ExpiringHash ? VERSION_OF_FIELD_TIMES : VERSION_WRITTEN;
+    return framed(RdbEncoder.encode(value), version);
+  }
+
+  /** By a payload's first byte: it holds a stream, or fields that expire. */
+  public static boolean isOfNewerType(byte first) {
+    return RdbDecoder.isStream(first) || RdbDecoder.hasFieldTimes(first);
   }
 
   static byte[] framed(byte[] body, int version) {

@@ -1,5 +1,6 @@
 package io.vertikv.resp.rdb;
 
+import io.vertikv.resp.type.stream.StreamValue;
 import java.util.List;
 
 /** A value outside of the keyspace. Lists are never empty; members, fields and pairs are all different. */
@@ -15,6 +16,11 @@ public sealed interface RdbValue {
 
   /** Field, value, field, value. */
   record Hash(List<byte[]> flat) implements RdbValue {}
+
+  /** The same with a time to die for each field; 0: never. */
+  record ExpiringHash(List<byte[]> flat, List<Long> expireAtMillis) implements RdbValue {}
+
+  record StreamOf(StreamValue stream) implements RdbValue {}
 
   record Scored(byte[] member, double score) {}
 }

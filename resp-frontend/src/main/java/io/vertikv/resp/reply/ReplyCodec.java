@@ -18,6 +18,7 @@ import java.util.List;
  *       11 array, 12 map, 13 pairs, 14 set, 15 push     count varint | reply*
  *       16 verbatim   format sized | text sized
  *       17 attributed count varint | reply* | reply     18 after  push | reply
+ *       19 rows       count varint | reply*             20 digits text sized
  * sized: length varint | bytes; texts in UTF-8
  * </pre>
  *
@@ -45,6 +46,8 @@ public final class ReplyCodec {
   private static final int VERBATIM = 16;
   private static final int ATTRIBUTED = 17;
   private static final int AFTER = 18;
+  private static final int ROWS = 19;
+  private static final int DIGITS = 20;
 
   private ReplyCodec() {}
 
@@ -65,6 +68,8 @@ public final class ReplyCodec {
       case RespReply.Array(List<RespReply> items) -> all(items, out.u8(ARRAY), depth);
       case RespReply.MapOf(List<RespReply> flat) -> all(flat, out.u8(MAP), depth);
       case RespReply.Pairs(List<RespReply> flat) -> all(flat, out.u8(PAIRS), depth);
+      case RespReply.Rows(List<RespReply> flat) -> all(flat, out.u8(ROWS), depth);
+      case RespReply.Digits(String text) -> text(out.u8(DIGITS), text);
       case RespReply.SetOf(List<RespReply> items) -> all(items, out.u8(SET), depth);
       case RespReply.Push(List<RespReply> items) -> all(items, out.u8(PUSH), depth);
       case RespReply.Verbatim(String format, byte[] text) -> text(out.u8(VERBATIM), format).sized(text);
@@ -111,6 +116,8 @@ public final class ReplyCodec {
       case ARRAY -> RespReply.array(all(in, depth));
       case MAP -> new RespReply.MapOf(all(in, depth));
       case PAIRS -> new RespReply.Pairs(all(in, depth));
+      case ROWS -> new RespReply.Rows(all(in, depth));
+      case DIGITS -> new RespReply.Digits(text(in));
       case SET -> new RespReply.SetOf(all(in, depth));
       case PUSH -> new RespReply.Push(all(in, depth));
       case VERBATIM -> new RespReply.Verbatim(text(in), in.sized());

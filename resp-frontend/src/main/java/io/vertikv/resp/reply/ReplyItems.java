@@ -75,11 +75,19 @@ public final class ReplyItems extends AbstractList<RespReply> implements RandomA
   private static long bytesOf(RespReply item) {
     return switch (item) {
       case RespReply.Bulk bulk -> bulk.length();
-      case RespReply.Array(List<RespReply> items) ->
-        items.stream().mapToLong(each -> 2 * OBJECT_BYTES + bytesOf(each)).sum();
+      case RespReply.Array(List<RespReply> items) -> bytesOf(items);
+      case RespReply.MapOf(List<RespReply> flat) -> bytesOf(flat);
       case RespReply.Nil _ -> 0;
       default -> OBJECT_BYTES;
     };
+  }
+
+  private static long bytesOf(List<RespReply> items) {
+    // Those have told of themselves.
+    if (items instanceof ReplyItems) return OBJECT_BYTES;
+    long bytes = 0;
+    for (int i = 0; i < items.size(); i++) bytes += 2 * OBJECT_BYTES + bytesOf(items.get(i));
+    return bytes;
   }
 
   @Override

@@ -33,11 +33,17 @@ public sealed interface RespReply {
   /** Pairs, flat, that are no map: RESP3 writes an array of arrays of two, RESP2 a flat array. */
   record Pairs(List<RespReply> flat) implements RespReply {}
 
+  /** Pairs, flat, that RESP3 writes as a map and RESP2 as an array of arrays of two: XREAD. */
+  record Rows(List<RespReply> flat) implements RespReply {}
+
   /** RESP2 writes an array. */
   record SetOf(List<RespReply> items) implements RespReply {}
 
   /** RESP2 writes a bulk string. */
   record Decimal(double value) implements RespReply {}
+
+  /** A {@link Decimal} with just these digits: a coordinate. */
+  record Digits(String text) implements RespReply {}
 
   /** RESP2 writes 1 or 0. */
   record Bool(boolean value) implements RespReply {}

@@ -71,7 +71,7 @@ public final class Housekeeping {
     this.expired = expired;
     this.expiry = new Job<>("expiry", pace.expiryMillis, pace.expiredPerRound,
         new Kind<>(ExpirySweep::find, ExpirySweep::nextMillis, ExpirySweep::settle,
-            (reminder, each) -> each.accept(reminder.headerKey())));
+            Reminder::keys));
     this.collection = new Job<>("collection", COLLECTION_MILLIS, PARTS_PER_ROUND,
         new Kind<>(GarbageCollection::find, tx -> Long.MAX_VALUE, GarbageCollection::delete, (part, each) -> {}));
   }

@@ -159,6 +159,11 @@ final class RespChannel extends ChannelInboundHandlerAdapter implements Connecti
   public void close() { context.close(); }
 
   @Override
+  public boolean isLocal() {
+    return context.channel().remoteAddress() instanceof InetSocketAddress peer && peer.getAddress().isLoopbackAddress();
+  }
+
+  @Override
   public String peerAddress() {
     if (peerAddress == null) peerAddress = text(context.channel().remoteAddress());
     return peerAddress;

@@ -22,6 +22,9 @@ public interface BlockedCommand {
   /** It waits no longer: it is answered as soon as that is certain. */
   void release(Release how);
 
+  /** Its user's rules have changed: one that they no longer allow ends with an error. */
+  default void checkAgain() {}
+
   /** The connection is over. */
   void leave();
 }

@@ -37,7 +37,7 @@ public final class BoundCommand {
   /** As Redis names it in errors and statistics: {@code client|kill}. */
   public final String name;
   /** Its place in statistics; subcommands have their own. */
-  final int index;
+  public final int index;
   /** Null for a data command. */
   final SessionCommand session;
   /** Null for a session command. */
@@ -46,7 +46,7 @@ public final class BoundCommand {
   public final List<BoundCommand> subcommands;
   /** May add data: refused while there is no room for it. */
   public final boolean grows;
-  final boolean openToStrangers;
+  public final boolean openToStrangers;
   final boolean refusedInBlock;
   final boolean neverQueued;
   final boolean whileListening;
@@ -59,9 +59,11 @@ public final class BoundCommand {
   /** Changes what all regions agree on. */
   public final boolean settles;
   public final boolean onSlot;
-  final boolean onRange;
+  public final boolean onRange;
+  /** May read keys that it does not name, by patterns. */
+  public final boolean sorts;
   final boolean skipsSlowLog;
-  /** Waits when it finds nothing. */
+  /** May wait when it finds nothing. */
   public final boolean blocks;
   /** Nobody who watches is shown it. */
   public final boolean isAdministrative;
@@ -90,6 +92,7 @@ public final class BoundCommand {
     settles = swaps || onLibraries;
     onSlot = ON_SLOT.contains(name.toUpperCase(Locale.ROOT));
     onRange = ON_RANGE.contains(name);
+    sorts = name.equals("SORT") || name.equals("SORT_RO");
     blocks = command.waits() != null;
     departure = command.departure();
     skipsSlowLog = command.is(Flag.SKIP_SLOWLOG);

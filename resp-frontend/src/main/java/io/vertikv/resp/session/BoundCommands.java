@@ -3,21 +3,25 @@ package io.vertikv.resp.session;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
+import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** The command table joined with the code of the session commands. Immutable. */
 public final class BoundCommands {
   private final CommandTable table;
+  private final Predicate<Feature> supported;
   /** In the table's order. */
   private final BoundCommand[] routes;
   /** Subcommands included, by their index. */
   private final List<BoundCommand> all = new ArrayList<>();
 
-  BoundCommands(CommandTable table, Map<String, SessionCommand> sessionCommands) {
+  BoundCommands(CommandTable table, Map<String, SessionCommand> sessionCommands, Predicate<Feature> supported) {
     this.table = table;
+    this.supported = supported;
     Map<String, SessionCommand> unused = new HashMap<>(sessionCommands);
     routes = table.all().stream().map(command -> container(command, sessionCommands, unused))
         .toArray(BoundCommand[]::new);
@@ -47,9 +51,19 @@ public final class BoundCommands {
   private BoundCommand route(CommandSpec command, String name, SessionCommand session, CommandSpec.Handler handler,
       List<BoundCommand> subcommands) {
     if (session == null && handler == null) throw new IllegalArgumentException("nothing runs the command " + name);
-    BoundCommand route = new BoundCommand(command, name, all.size(), session, handler, List.copyOf(subcommands));
+    BoundCommand route = new BoundCommand(command, name, all.size(), session, guarded(command, handler),
+        List.copyOf(subcommands));
     all.add(route);
     return route;
+  }
+
+  /** An older node sends what it does not know to be new, such as a stream to be restored. */
+  private CommandSpec.Handler guarded(CommandSpec command, CommandSpec.Handler handler) {
+    if (handler == null || command.need() == null) return handler;
+    return (tx, args) -> {
+      if (!command.isUnderstood(supported, args)) throw Errors.UNKNOWN_TO_SOME;
+      return handler.run(tx, args);
+    };
   }
 
   /** Null when there is no such command; for a container, itself. */

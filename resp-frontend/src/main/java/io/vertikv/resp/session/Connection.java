@@ -29,6 +29,9 @@ public interface Connection {
     return true;
   }
 
+  /** False: the client may be on another machine. */
+  default boolean isLocal() { return true; }
+
   /** As {@code 127.0.0.1:4242}. */
   String peerAddress();
 

@@ -2,6 +2,7 @@ package io.vertikv.resp.session;
 
 import static io.vertikv.resp.session.operation.DataOperation.COMMAND_BYTES;
 
+import io.vertikv.resp.acl.Login;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
@@ -11,6 +12,7 @@ import io.vertikv.resp.session.operation.DataOperation;
 import io.vertikv.resp.session.operation.ExecOperation;
 import io.vertikv.resp.session.output.SessionReply;
 import io.vertikv.resp.session.stats.LoopStatistics;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.RegionOperation.Mode;
 
 /**
@@ -31,6 +33,8 @@ final class Dispatcher {
   }
 
   void dispatch(Session session, Args args) {
+    Login login = session.login();
+    if (!login.follow()) return;
     BoundCommand route = routes.find(args);
     if (route == null) {
       refuseUnknown(session, args);
@@ -44,10 +48,11 @@ final class Dispatcher {
       }
     }
     session.client().lastCommand(route.name);
-    if (!route.command.accepts(args.count())) {
-      refuse(session, route, Errors.arity(route.name));
-    } else if (!session.state().authenticated() && !route.openToStrangers) {
-      refuse(session, route, Errors.NO_AUTH);
+    CommandError refusal = route.command.accepts(args.count())
+        ? refusal(session, login, route, args)
+        : Errors.arity(route.name);
+    if (refusal != null) {
+      refuse(session, route, refusal);
     } else if (frontEnd.roomLacking() != null && grows(session, route)) {
       refuse(session, route, Errors.noRoom(frontEnd.roomLacking()));
     } else if (route.departure != null && route.departure.obstacle() != null) {
@@ -63,22 +68,30 @@ final class Dispatcher {
     }
   }
 
+  /** Null: the connection's user may. */
+  private static CommandError refusal(Session session, Login login, BoundCommand route, Args args) {
+    if (login.isAuthenticated()) return login.refusal(route, args, session.state().block() != null);
+    return !login.isKnown() ? Login.LOADING : route.openToStrangers ? null : Errors.NO_AUTH;
+  }
+
   /** Behind all checks; also where a command goes on after a pause. */
   void admitted(Session session, BoundCommand route, Args args) {
     MultiBlock block = session.state().block();
-    if (route.blocks && !frontEnd.knowsWaiting()) refuse(session, route, Errors.UNKNOWN_TO_SOME);
-    else if (block != null && !route.neverQueued) queue(session, block, route, args);
-    else
-      if (session.state().transaction() != null && route.handler != null) inTransaction(session, route, args);
-      else
-        if (route.blocks)
-          session.enqueue(new BlockingOperation(session, route, args), args.totalBytes() + COMMAND_BYTES).begin();
-        else
-          if (route.handler != null)
-            frontLoop
-                .submit(session.enqueue(new DataOperation(session, route, args), args.totalBytes() + COMMAND_BYTES));
-          else
-            answer(session, route, args);
+    boolean waits = route.blocks && route.command.waits().isAsked(args);
+    if (waits && !frontEnd.supports(Feature.WAITING_OPERATIONS) || !frontEnd.isUnderstood(route.command, args)) {
+      refuse(session, route, Errors.UNKNOWN_TO_SOME);
+    } else if (block != null && !route.neverQueued) {
+      queue(session, block, route, args);
+    } else if (route.handler == null) {
+      answer(session, route, args);
+    } else if (session.state().transaction() != null) {
+      inTransaction(session, route, args);
+    } else if (waits) {
+      session.enqueue(new BlockingOperation(session, route, args), args.totalBytes() + COMMAND_BYTES).begin();
+    } else {
+      frontLoop.submit(session.enqueue(new DataOperation(session, route, session.login().sign(route, args)),
+          args.totalBytes() + COMMAND_BYTES));
+    }
   }
 
   private void inTransaction(Session session, BoundCommand route, Args args) {
@@ -90,7 +103,8 @@ final class Dispatcher {
         if (session.state().transaction().bytes() > frontEnd.config().limits().blockBytesMax())
           refuse(session, route, Errors.TRANSACTION_TOO_LARGE);
         else
-          session.submit(session.enqueue(new DataOperation(session, route, args), args.totalBytes() + COMMAND_BYTES));
+          session.submit(session.enqueue(new DataOperation(session, route, session.login().sign(route, args)),
+              args.totalBytes() + COMMAND_BYTES));
   }
 
   private void queue(Session session, MultiBlock block, BoundCommand route, Args args) {

@@ -65,6 +65,13 @@ public final class Errors {
         + shown(args, 0, ECHO_MAX).toUpperCase(Locale.ROOT) + " HELP.");
   }
 
+  /** Of a subcommand that there is. */
+  public static CommandError subcommandSyntax(Args args) {
+    return new CommandError(
+        "ERR unknown subcommand or wrong number of arguments for '" + shown(args, 1, ECHO_MAX) + "'. Try "
+            + shown(args, 0, ECHO_MAX).toUpperCase(Locale.ROOT) + " HELP.");
+  }
+
   public static CommandError arity(String name) {
     return new CommandError("ERR wrong number of arguments for '" + name.toLowerCase(Locale.ROOT) + "' command");
   }

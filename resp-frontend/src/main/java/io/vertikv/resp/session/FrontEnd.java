@@ -1,5 +1,9 @@
 package io.vertikv.resp.session;
 
+import io.vertikv.resp.acl.Access;
+import io.vertikv.resp.acl.CommandCatalog;
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.command.DatabaseMap;
 import io.vertikv.resp.command.Databases;
@@ -24,6 +28,7 @@ import io.vertikv.resp.session.stats.StageTimes;
 import io.vertikv.resp.session.stats.Statistics;
 import io.vertikv.resp.tracking.Tracking;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.Lane;
@@ -36,8 +41,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
@@ -52,6 +57,7 @@ public final class FrontEnd {
   private final AtomicReference<RespConfig> config;
   private final CommandTable table;
   private final BoundCommands routes;
+  private final Access access;
   private final Databases databases;
   private final Databases storedDatabases;
   private final ClientRegistry clients = new ClientRegistry();
@@ -62,8 +68,7 @@ public final class FrontEnd {
   private final SlowLog slowLog = new SlowLog();
   private final LatencyEvents latencyEvents = new LatencyEvents();
   private final LongAdder sweptKeys = new LongAdder();
-  private BooleanSupplier waits = () -> true;
-  private BooleanSupplier counts = () -> true;
+  private Predicate<Feature> supported = feature -> true;
   private volatile ScriptReport scripts = ScriptReport.NONE;
   /** As in Redis. */
   private volatile long busyReplyMillis = 5_000;
@@ -100,14 +105,24 @@ public final class FrontEnd {
     all.putAll(TransactionHandlers.all());
     all.putAll(PubSubHandlers.all());
     all.putAll(PubSubQueries.all());
-    routes = new BoundCommands(table, all);
+    routes = new BoundCommands(table, all, this::supports);
+    access = new Access(new CommandCatalog(routes), config.password(), this::usersChanged);
   }
+
+  private void usersChanged() {
+    for (FrontLoop each : clients.loops()) each.loop().execute(each::followUsers);
+  }
+
+  /** Who the users are, and what they may do. */
+  public Access access() { return access; }
 
   public RespConfig config() { return config.get(); }
 
   /** CONFIG SET: replaces the configuration; what was read before a command began stays for that command. */
   public void configure(UnaryOperator<RespConfig> change) {
-    config.updateAndGet(change);
+    String before = config().password();
+    String after = config.updateAndGet(change).password();
+    if (!after.equals(before)) access.password(after);
   }
 
   /** From here on commands that may add data are refused while the disk lacks room for them. */
@@ -115,19 +130,17 @@ public final class FrontEnd {
     this.diskRoom = diskRoom;
   }
 
-  /** From here on commands wait only where this says that all nodes know how. */
-  public void waitsWhere(BooleanSupplier allKnow) {
-    waits = allKnow;
+  /** Before the start: what is new is used only where this says that all nodes understand it. */
+  public void upgradeWith(Predicate<Feature> supported) {
+    this.supported = supported;
   }
 
-  boolean knowsWaiting() { return waits.getAsBoolean(); }
+  public boolean supports(Feature feature) { return supported.test(feature); }
 
-  /** From here on WAIT waits only where this says that all nodes can be asked for copies. */
-  public void countsCopiesWhere(BooleanSupplier allKnow) {
-    counts = allKnow;
+  /** False: a node of the cluster would not understand the command, or what it leaves. */
+  public boolean isUnderstood(CommandSpec command, Args args) {
+    return command.isUnderstood(supported, args);
   }
-
-  public boolean countsCopies() { return counts.getAsBoolean(); }
 
   public ScriptReport scripts() { return scripts; }
 

@@ -123,6 +123,7 @@ public final class FrontLoop {
     }
     Session session = new Session(frontEnd.clients().nextId(), this, connection);
     sessions.put(session.id(), session);
+    session.login().begin();
     return session;
   }
 
@@ -250,6 +251,11 @@ public final class FrontLoop {
     List<Session> waiting = paused;
     paused = new ArrayList<>();
     for (Session session : waiting) session.retryPaused();
+  }
+
+  /** The users have changed: also those who say nothing have to follow. */
+  void followUsers() {
+    for (Session session : List.copyOf(sessions.values())) if (!session.isClosing()) session.login().follow();
   }
 
   /** Long replies fill the memory for them: whoever takes nothing of his keeps others from theirs. */

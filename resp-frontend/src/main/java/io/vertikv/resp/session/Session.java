@@ -1,6 +1,7 @@
 package io.vertikv.resp.session;
 
 import io.netty.buffer.ByteBuf;
+import io.vertikv.resp.acl.Login;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.reply.CommandError;
@@ -34,6 +35,7 @@ public final class Session {
   private final SessionState state = new SessionState();
   private final ReplyWriter delivery;
   private final FlowControl intake;
+  private final Login login;
 
   private boolean closing;
   /** The connection is gone; what it had brought may still be run. */
@@ -55,7 +57,7 @@ public final class Session {
     client = new Client(frontLoop.loop().nanoTime());
     delivery = new ReplyWriter(this, new OutputBuffer(this, connection, limits.outputBytesHigh()));
     intake = new FlowControl(this, connection, delivery, limits);
-    authenticated(config.password().isEmpty());
+    login = new Login(this, frontLoop.frontEnd().access());
   }
 
   // What the connection says.
@@ -348,6 +350,12 @@ public final class Session {
     else delivery.toSend();
   }
 
+  /** Says why it is not served, and closes. */
+  public void turnAway(RespReply why) {
+    reply(why);
+    closeAfterReplies();
+  }
+
   /** The same from a session command whose own reply is not to be sent. */
   public void closeWithoutReply() {
     delivery.wish().turnOff();
@@ -437,10 +445,10 @@ public final class Session {
 
   public void speak(int protocol) { state.speak(protocol); }
 
-  public void authenticated(boolean authenticated) {
-    state.authenticated(authenticated);
-    intake.decoder().trust(authenticated);
-  }
+  public Login login() { return login; }
+
+  /** Its client is on this machine. */
+  public boolean isLocal() { return connection.isLocal(); }
 
   public String name() { return client.name(); }
 

@@ -10,7 +10,7 @@ import io.vertikv.txn.region.OpenTransaction;
 public final class SessionState {
   private int db;
   private byte protocol = 2;
-  private boolean authenticated;
+
   private MultiBlock block;
   /** Null outside of BEGIN. */
   private OpenTransaction transaction;
@@ -40,10 +40,6 @@ public final class SessionState {
   public byte protocol() { return protocol; }
 
   void speak(int protocol) { this.protocol = (byte) protocol; }
-
-  public boolean authenticated() { return authenticated; }
-
-  void authenticated(boolean authenticated) { this.authenticated = authenticated; }
 
   /** Null outside of MULTI. */
   public MultiBlock block() { return block; }

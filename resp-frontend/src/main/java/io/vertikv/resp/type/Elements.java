@@ -48,28 +48,25 @@ public final class Elements {
   private final Tx tx;
   private final Key key;
   private long generation;
-  /** Where in an element's record the value begins. */
-  private final int valueAt;
   private long size;
   private boolean resized;
   private boolean worn;
 
-  private Elements(Tx tx, Key key, long generation, long size, int valueAt) {
+  private Elements(Tx tx, Key key, long generation, long size) {
     this.tx = tx;
     this.key = key;
     this.generation = generation;
     this.size = size;
-    this.valueAt = valueAt;
   }
 
   /** Those that a header of this key tells of. */
-  public static Elements of(Tx tx, Key key, Header header, int valueAt) {
-    return new Elements(tx, key, header.generation(), header.size(), valueAt);
+  public static Elements of(Tx tx, Key key, Header header) {
+    return new Elements(tx, key, header.generation(), header.size());
   }
 
   /** None yet, under a generation that nothing was ever written to. */
-  public static Elements fresh(Tx tx, Key key, int valueAt) {
-    return new Elements(tx, key, tx.uniqueId(), 0, valueAt);
+  public static Elements fresh(Tx tx, Key key) {
+    return new Elements(tx, key, tx.uniqueId(), 0);
   }
 
   public long size() { return size; }
@@ -90,13 +87,13 @@ public final class Elements {
     return tx.get(RedisKeys.element(key, generation, name));
   }
 
-  /** True when it is new. */
-  boolean put(byte[] name, byte[] record) {
-    byte[] element = RedisKeys.element(key, generation, name);
-    boolean added = tx.get(element) == null;
+  /** Where its record lies. */
+  byte[] keyOf(byte[] name) { return RedisKeys.element(key, generation, name); }
+
+  /** For an owner that has looked at the record that was there. */
+  void put(byte[] element, byte[] record, boolean added) {
     tx.put(element, record);
     if (added) resize(1);
-    return added;
   }
 
   /** Adds an element without a value; false when it is there already. */
@@ -146,7 +143,12 @@ public final class Elements {
       }
     }
     generation = tx.uniqueId();
-    for (OverlayCursor.Entry each : living) tx.put(RedisKeys.moved(each.key(), key, key, generation), each.value());
+    for (OverlayCursor.Entry each : living) {
+      byte[] moved = RedisKeys.moved(each.key(), key, key, generation);
+      tx.put(moved, each.value());
+      // Members of sets have no value.
+      if (each.value().length > 0) FieldRecord.moved(tx, each.value(), each.key(), moved);
+    }
   }
 
   /** Puts another record in the place of an element's that is known to be there. */
@@ -265,7 +267,5 @@ public final class Elements {
     return at <= SHARED_PREFIX_MAX ? name : Slice.of(name.toByteArray());
   }
 
-  private Slice value(Cursor cursor) {
-    return new Slice(cursor.value(), valueAt, cursor.value().length - valueAt);
-  }
+  private static Slice value(Cursor cursor) { return Slice.of(cursor.value()); }
 }

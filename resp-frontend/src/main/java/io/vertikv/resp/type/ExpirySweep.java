@@ -6,7 +6,7 @@ import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Tx;
 
 /**
- * Removes keys whose time has come and that nobody asked for since, in the background: one operation finds reminders that
+ * Removes keys and fields of hashes whose time has come and that nobody asked for since, in the background: one operation finds reminders that
  * are due, another settles them, looking at each key anew. Correctness does not depend on it, an expired key is invisible
  * anyway; space and DBSIZE's cost do.
  */
@@ -18,7 +18,7 @@ public final class ExpirySweep {
     try (Cursor due = found.behind() == null ? Reminder.expiring(tx) : found.behind().expiringBehind(tx)) {
       while (!found.isFull() && due.next()) {
         Reminder reminder = Reminder.of(due);
-        found.add(reminder, reminder.headerKey().length);
+        found.add(reminder, reminder.key().length);
       }
     }
   }
@@ -42,16 +42,24 @@ public final class ExpirySweep {
     found.reach(found.behind());
     for (Reminder reminder : found.items()) {
       if (SweepBatch.isEnough(writtenBytes)) return all;
-      if (tx.isHeld(reminder.headerKey())) all = false;
-      else if (reminder.isStale(tx)) tx.remind(reminder.headerKey(), reminder.dueMillis(), 0);
+      if (tx.isHeld(reminder.header())) all = false;
+      else if (reminder.isStale(tx)) tx.remind(reminder.key(), reminder.dueMillis(), 0);
       else if (reminder.isOfExpired(tx)) {
         // Where history is kept, what is removed is written there.
-        if (tx.keepsHistory()) writtenBytes += tx.get(reminder.headerKey()).length;
-        remove(tx, reminder.headerKey());
+        if (tx.keepsHistory()) writtenBytes += tx.get(reminder.key()).length;
+        if (reminder.isOfField()) removeField(tx, reminder.key());
+        else remove(tx, reminder.key());
       }
       if (all) found.reach(reminder);
     }
     return all && found.isFull();
+  }
+
+  private static void removeField(Tx tx, byte[] element) {
+    Key key = RedisKeys.keyOf(element);
+    RedisHash hash = RedisHash.of(tx, key);
+    hash.erase(RedisKeys.subOf(key, element));
+    hash.save("hexpired");
   }
 
   private static void remove(Tx tx, byte[] headerKey) {

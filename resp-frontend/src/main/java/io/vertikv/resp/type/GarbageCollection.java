@@ -5,6 +5,7 @@ import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Removes the parts of values that were deleted or replaced as a whole, in the background: one operation finds a bounded
@@ -26,14 +27,25 @@ public final class GarbageCollection {
     tx.remind(RedisKeys.garbage(key, generation), 0, DUE_MILLIS);
   }
 
-  /** Keys to delete: parts first, a task only behind all of its parts. Reads only, until it has found enough. */
+  /** The same for a range of elements that nothing names any more, or ever will, while their generation lives on. */
+  public static void leave(Tx tx, KeyRange elements) {
+    tx.remind(RedisKeys.garbage(elements), 0, DUE_MILLIS);
+  }
+
+  /** Keys to delete: parts first, the task of a generation only behind all of its parts. Reads only, until it has found enough. */
   public static void find(Tx tx, SweepBatch<byte[]> found) {
     byte[] behind = found.behind();
-    byte[] begun = behind == null ? new byte[0] : RedisKeys.garbageOf(behind);
+    byte[] begun = behind == null ? new byte[0] : RedisKeys.isGarbage(behind) ? behind : RedisKeys.garbageOf(behind);
     try (Cursor tasks = tx.due(DUE_MILLIS, begun, DUE_MILLIS)) {
       while (!found.isFull() && tasks.next()) {
         byte[] task = tasks.key();
         if (Arrays.equals(task, behind)) continue;
+        KeyRange range = RedisKeys.rangeOf(task);
+        if (range != null) {
+          collect(tx, range, found);
+          found.add(task, task.length);
+          continue;
+        }
         Key key = RedisKeys.keyOf(task);
         long generation = RedisKeys.generationOf(task);
         KeyRange left = Arrays.equals(task, begun) ? new KeyRange(behind, task) : KeyRange.ALL;
@@ -53,8 +65,18 @@ public final class GarbageCollection {
       if (RedisKeys.isGarbage(key)) tx.remind(key, DUE_MILLIS, 0);
       else tx.delete(key);
     }
+    if (found.isFull()) leaveRest(tx, found.items());
     found.reach(found.items().getLast());
     return found.isFull();
+  }
+
+  /** A range that was begun goes on as a new task: how far it has come says nothing of its generation, which may be garbage as well by then. */
+  private static void leaveRest(Tx tx, List<byte[]> items) {
+    KeyRange range = items.size() > 1 && RedisKeys.isGarbage(items.getLast())
+        ? RedisKeys.rangeOf(items.getLast())
+        : null;
+    byte[] last = range == null ? null : items.get(items.size() - 2);
+    if (last != null && range.contains(last)) leave(tx, new KeyRange(last, range.end()));
   }
 
   /**

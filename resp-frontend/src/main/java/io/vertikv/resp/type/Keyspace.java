@@ -19,7 +19,7 @@ public final class Keyspace {
     if (alone && tx.counter(KeyEntry.expiresCounter(db)) == 0) return size;
     try (Cursor due = Reminder.expiring(tx)) {
       for (int looked = 0; looked < EXPIRED_MAX && due.next(); looked++) {
-        if (RawKeys.isRaw(due.key())) continue;
+        if (RawKeys.isRaw(due.key()) || !RedisKeys.isHeader(due.key())) continue;
         Key key = RedisKeys.keyOf(due.key());
         if (key.db() == db && Reminder.of(due).isOfExpired(tx)) size--;
       }

@@ -138,6 +138,9 @@ public final class Packed {
     return new Packed(writer.buffer(), 0, writer.length());
   }
 
+  /** A copy of the whole body. */
+  public byte[] toByteArray() { return Arrays.copyOfRange(bytes, start, end); }
+
   public Header header(ValueType type, long expireAtMillis) {
     return Header.of(type, Encoding.INLINE, expireAtMillis, bytes, start, end - start);
   }

@@ -4,6 +4,8 @@ import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -11,13 +13,13 @@ import java.util.random.RandomGenerator;
  * larger one has a key per field. It converts once, when it outgrows the limits, and never back. Changes become visible
  * in the header with {@link #save}.
  *
- * <pre>
- * a field's record in ELEMENTS: flags u8 = 0 | value       (bit 0 is kept for a time to die, u64, behind the flags)
- * </pre>
+ * <p>Only the large layout has room for a field's time to die ({@link FieldRecord}). A field whose time is over is absent at once, and counts for
+ * {@link #size} until {@link ExpirySweep} has removed it, as in Redis.
  */
 public final class RedisHash {
+  /** Of a field that is not there, as its time to die. */
+  public static final long ABSENT = -1;
   private static final int PAIR = 2;
-  private static final int FLAGS = 1;
 
   private final Tx tx;
   private final KeyEntry entry;
@@ -32,7 +34,7 @@ public final class RedisHash {
     Header header = entry.header();
     if (header == null) packed = Packed.EMPTY;
     else if (header.encoding() == Encoding.INLINE) packed = Packed.of(header);
-    else elements = Elements.of(tx, entry.key(), header, FLAGS);
+    else elements = Elements.of(tx, entry.key(), header);
   }
 
   /** An absent hash is an empty one. */
@@ -47,14 +49,28 @@ public final class RedisHash {
   public Slice get(byte[] field) {
     if (elements != null) {
       byte[] record = elements.get(field);
-      return record == null ? null : new Slice(record, FLAGS, record.length - FLAGS);
+      return isAlive(record) ? FieldRecord.value(record) : null;
     }
     int at = packed.find(field, PAIR);
     return at < 0 ? null : packed.slice(packed.next(at));
   }
 
   public boolean has(byte[] field) {
-    return elements != null ? elements.get(field) != null : packed.find(field, PAIR) >= 0;
+    return elements != null ? isAlive(elements.get(field)) : packed.find(field, PAIR) >= 0;
+  }
+
+  private boolean isAlive(byte[] record) { return FieldRecord.isAlive(record, tx.nowMillis()); }
+
+  /** 0: never; {@link #ABSENT}. */
+  public long expireAtMillis(byte[] field) {
+    if (elements == null) return has(field) ? 0 : ABSENT;
+    byte[] record = elements.get(field);
+    return isAlive(record) ? FieldRecord.expireAtMillis(record) : ABSENT;
+  }
+
+  /** Gives a field that is there another time to die; 0: never. */
+  public void expire(byte[] field, long expireAtMillis) {
+    put(field, get(field).toByteArray(), expireAtMillis);
   }
 
   /** Converts at once when so many more fields will outgrow the header anyway. */
@@ -62,19 +78,34 @@ public final class RedisHash {
     if (elements == null && fields > Packed.ELEMENTS_MAX) spread();
   }
 
-  /** True when the field is new. */
+  /** True when the field is new. It lives for ever. */
   public boolean put(byte[] field, byte[] value) {
+    return put(field, value, 0);
+  }
+
+  /** The same, and its time to die stays. */
+  public boolean update(byte[] field, byte[] value) {
+    return put(field, value, elements == null ? 0 : Math.max(0, expireAtMillis(field)));
+  }
+
+  /** @param expireAtMillis 0: never */
+  public boolean put(byte[] field, byte[] value, long expireAtMillis) {
     changed = true;
     if (elements == null) {
       int at = packed.find(field, PAIR);
-      Packed next = packedWith(at, field, value);
+      Packed next = expireAtMillis == 0 ? packedWith(at, field, value) : null;
       if (next != null) {
         packed = next;
         return at < 0;
       }
       spread();
     }
-    return elements.put(field, record(value, 0, value.length));
+    byte[] key = elements.keyOf(field);
+    byte[] before = tx.get(key);
+    elements.put(key, FieldRecord.of(Slice.of(value), expireAtMillis), before == null);
+    if (FieldRecord.expireAtMillis(before) != expireAtMillis)
+      tx.remind(key, FieldRecord.expireAtMillis(before), expireAtMillis);
+    return !isAlive(before);
   }
 
   /** Null when it would not fit. */
@@ -88,31 +119,30 @@ public final class RedisHash {
 
   private void spread() {
     changed = true;
-    elements = Elements.fresh(tx, entry.key(), FLAGS);
+    elements = Elements.fresh(tx, entry.key());
     for (int at = packed.first(); at < packed.end(); at = packed.skip(at, PAIR)) {
-      Slice value = packed.slice(packed.next(at));
-      elements.append(packed.get(at), record(value.array(), value.offset(), value.length()));
+      elements.append(packed.get(at), FieldRecord.of(packed.slice(packed.next(at)), 0));
     }
     packed = null;
   }
 
-  private static byte[] record(byte[] value, int offset, int length) {
-    byte[] record = new byte[FLAGS + length];
-    System.arraycopy(value, offset, record, FLAGS, length);
-    return record;
+  /** False: it was not there. */
+  public boolean remove(byte[] field) {
+    if (elements != null) return has(field) && erase(field);
+    int at = packed.find(field, PAIR);
+    if (at < 0) return false;
+    packed = packed.splice(at, PAIR);
+    changed = true;
+    return true;
   }
 
-  public boolean remove(byte[] field) {
-    boolean removed;
-    if (elements != null) {
-      removed = elements.remove(field);
-    } else {
-      int at = packed.find(field, PAIR);
-      removed = at >= 0;
-      if (removed) packed = packed.splice(at, PAIR);
-    }
-    changed |= removed;
-    return removed;
+  /** Removes a field of a large hash that is stored, alive or not. */
+  boolean erase(byte[] field) {
+    byte[] key = elements.keyOf(field);
+    long dueMillis = FieldRecord.expireAtMillis(tx.get(key));
+    if (dueMillis != 0) tx.remind(key, dueMillis, 0);
+    changed = true;
+    return elements.remove(field);
   }
 
   /** {@link #save}, and tells that the command has changed it, by the name that Redis gives to that. */
@@ -140,7 +170,7 @@ public final class RedisHash {
 
   public void each(Element.Visitor visitor) {
     if (elements != null) {
-      elements.each(visitor);
+      elements.each(living(visitor));
       return;
     }
     for (int at = packed.first(); at < packed.end(); at = packed.skip(at, PAIR)) {
@@ -148,31 +178,67 @@ public final class RedisHash {
     }
   }
 
+  /** With the time to die of each; 0: never. */
+  public void eachWithTime(ObjLongConsumer<Element> visitor) {
+    if (elements == null) each((name, value) -> visitor.accept(new Element(name, value), 0));
+    else elements.each((name, record) -> {
+      if (isAlive(record.array()))
+        visitor.accept(new Element(name, FieldRecord.value(record.array())),
+            FieldRecord.expireAtMillis(record.array()));
+    });
+  }
+
   /** As {@link Elements#scan}; a small hash is shown at once. */
   public long scan(long scanned, long count, Element.Visitor visitor) {
-    if (elements != null) return elements.scan(scanned, count, visitor);
+    if (elements != null) return elements.scan(scanned, count, living(visitor));
     each(visitor);
     return 0;
   }
 
-  /** A random field; there must be one. */
+  private Element.Visitor living(Element.Visitor visitor) {
+    return (name, record) -> {
+      if (isAlive(record.array())) visitor.element(name, FieldRecord.value(record.array()));
+    };
+  }
+
+  /** A random field; null: there is none. */
   public Element any(RandomGenerator random) {
-    return elements != null ? elements.any(random) : number(random.nextLong(size()));
+    if (elements == null) return size() == 0 ? null : number(random.nextLong(size()));
+    List<Element> drawn = fields(List.of(elements.any(random)), living -> RandomIndices.repeated(living, 1, random));
+    return drawn.isEmpty() ? null : drawn.getFirst();
   }
 
   /** So many different fields, or all when there are fewer. */
   public List<Element> distinct(long count, RandomGenerator random) {
     int wanted = Math.toIntExact(Math.min(count, size()));
-    if (elements != null) return elements.distinct(wanted, random);
-    return numbers(RandomIndices.distinct(size(), wanted, random));
+    if (elements == null) return numbers(RandomIndices.distinct(size(), wanted, random));
+    return fields(elements.distinct(wanted, random),
+        living -> RandomIndices.distinct(living, Math.min(wanted, living), random));
   }
 
-  /** So many fields, any of them any number of times; there must be one. */
+  /** So many fields, any of them any number of times; {@link #size} must not be 0. */
   public List<Element> repeated(int count, RandomGenerator random) {
-    if (elements != null) return elements.repeated(count, random);
-    List<Element> drawn = numbers(RandomIndices.repeated(size(), count, random));
+    List<Element> drawn = elements == null
+        ? numbers(RandomIndices.repeated(size(), count, random))
+        : fields(elements.repeated(count, random), living -> RandomIndices.repeated(living, count, random));
     RandomIndices.shuffle(drawn, random);
     return drawn;
+  }
+
+  /** The fields of records that were drawn. Where one has expired, chance chooses anew among all that live. */
+  private List<Element> fields(List<Element> records, IntFunction<long[]> choice) {
+    List<Element> fields = new ArrayList<>(records.size());
+    for (Element each : records)
+      living((name, value) -> fields.add(new Element(name, value))).element(each.name(), each.value());
+    if (fields.size() == records.size()) return fields;
+    List<Element> living = new ArrayList<>();
+    each((name, value) -> {
+      tx.keep(name.keptBytes() + value.keptBytes());
+      living.add(new Element(name, value));
+    });
+    fields.clear();
+    if (!living.isEmpty()) for (long index : choice.apply(living.size())) fields.add(living.get((int) index));
+    return fields;
   }
 
   private List<Element> numbers(long[] numbers) {

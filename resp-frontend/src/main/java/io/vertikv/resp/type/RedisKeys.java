@@ -13,9 +13,11 @@ import java.util.Arrays;
  * d | db u16 | slot u16 | position u32 | esc(key) | 00                                         header
  * d | db u16 | slot u16 | position u32 | esc(key) | 01 | generation u64 | position u32 | sub   hash field, set or zset member
  * d | db u16 | slot u16 | position u32 | esc(key) | 01 | generation u64 | index u64            list block, string segment
+ * d | db u16 | slot u16 | position u32 | esc(key) | 01 | generation u64 | ...                  part of a stream, see its package
  * d | db u16 | slot u16 | position u32 | esc(key) | 02 | generation u64 | place               zset score block
  * d | db u16 | slot u16 | position u32 | esc(key) | 03 | generation u64 | level u8 | part u8 | place  zset rank node
  * d | db u16 | slot u16 | position u32 | esc(key) | 04 | generation u64                        garbage task: only reminded of
+ * d | db u16 | slot u16 | position u32 | esc(key) | 04 | generation u64 | from sized | until   the same for a range of its elements
  * d | db u16 | slot u16 | position u32 | esc(key) | 05 | name                                  record of a transaction over several regions
  * m | name                                                                                     the keyspace's own records
  * </pre>
@@ -166,7 +168,26 @@ public final class RedisKeys {
     return bytes;
   }
 
-  /** The garbage task that a part belongs to; of a task, the same. */
+  /** Names the garbage in a range whose ends both lie among the elements of one generation. */
+  static byte[] garbage(KeyRange elements) {
+    byte[] whole = garbageOf(elements.start());
+    return new ByteWriter().raw(whole)
+        .sized(Arrays.copyOfRange(elements.start(), whole.length, elements.start().length))
+        .raw(elements.end(), whole.length, elements.end().length - whole.length).toByteArray();
+  }
+
+  /** The range that a garbage task names; null: it names a whole generation. */
+  static KeyRange rangeOf(byte[] garbage) {
+    int length = OrderedBytes.endOf(garbage, FIXED) + 1 + GENERATION;
+    if (garbage.length == length) return null;
+    byte[] elements = Arrays.copyOf(garbage, length);
+    elements[length - 1 - GENERATION] = ELEMENT;
+    ByteReader ends = new ByteReader(garbage, length, garbage.length - length);
+    return new KeyRange(new ByteWriter().raw(elements).raw(ends.sized()).toByteArray(),
+        new ByteWriter().raw(elements).raw(ends.rest()).toByteArray());
+  }
+
+  /** The garbage task of the generation that a part belongs to. */
   static byte[] garbageOf(byte[] part) {
     int prefix = OrderedBytes.endOf(part, FIXED);
     byte[] bytes = Arrays.copyOf(part, prefix + 1 + GENERATION);
@@ -183,11 +204,13 @@ public final class RedisKeys {
   }
 
   static boolean isGarbage(byte[] bytes) {
-    int prefix = bytes.length - 1 - GENERATION;
-    return prefix > FIXED && bytes[prefix] == GARBAGE && OrderedBytes.endOf(bytes, FIXED) == prefix;
+    return bytes[0] == DATA && bytes[OrderedBytes.endOf(bytes, FIXED)] == GARBAGE;
   }
 
-  static long generationOf(byte[] garbage) { return new ByteReader(garbage, garbage.length - 8, 8).u64(); }
+  /** Of a part, or a garbage task. */
+  static long generationOf(byte[] part) {
+    return new ByteReader(part, OrderedBytes.endOf(part, FIXED) + 1, GENERATION).u64();
+  }
 
   /** The key that a header, an element or a garbage task belongs to. */
   public static Key keyOf(byte[] bytes) {
@@ -250,6 +273,11 @@ public final class RedisKeys {
   /** All libraries of functions are in this record. */
   public static byte[] libraries() {
     return header(OWN_DATABASE, "libraries".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
+  }
+
+  /** All users are in this record. */
+  public static byte[] users() {
+    return header(OWN_DATABASE, "users".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
   }
 
   /** Everything of one database. */

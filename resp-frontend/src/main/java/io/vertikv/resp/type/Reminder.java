@@ -1,12 +1,18 @@
 package io.vertikv.resp.type;
 
+import io.vertikv.resp.type.raw.RawKeys;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Tx;
 import java.util.Arrays;
+import java.util.function.Consumer;
 
-/** An entry of the index of due times, which may have outlived what it was made for. */
-public record Reminder(byte[] headerKey, long dueMillis) {
+/**
+ * An entry of the index of due times, which may have outlived what it was made for.
+ *
+ * @param key of a header, a raw key or a hash's field
+ */
+public record Reminder(byte[] key, long dueMillis) {
   /** Reminders of keys whose time has come, earliest first; see {@link GarbageCollection} for the others. */
   static Cursor expiring(Tx tx) {
     return tx.due(Tx.DUE_MILLIS_MIN, tx.nowMillis() - 1);
@@ -14,7 +20,7 @@ public record Reminder(byte[] headerKey, long dueMillis) {
 
   /** Those of {@link #expiring} that come behind this one. */
   Cursor expiringBehind(Tx tx) {
-    return tx.due(dueMillis, Arrays.copyOf(headerKey, headerKey.length + 1), tx.nowMillis() - 1);
+    return tx.due(dueMillis, Arrays.copyOf(key, key.length + 1), tx.nowMillis() - 1);
   }
 
   /** Reminders of keys whose time is yet to come, earliest first. */
@@ -24,13 +30,31 @@ public record Reminder(byte[] headerKey, long dueMillis) {
 
   static Reminder of(Cursor due) { return new Reminder(due.key(), new ByteReader(due.value()).u64()); }
 
-  /** True when the key is gone or dies at another time, for which it has another reminder. */
-  boolean isStale(Tx tx) {
-    byte[] stored = tx.get(headerKey);
-    return stored == null || Header.decode(stored).expireAtMillis() != dueMillis;
+  boolean isOfField() { return !RawKeys.isRaw(key) && !RedisKeys.isHeader(key); }
+
+  /** Of the Redis key or raw key that it belongs to. */
+  byte[] header() {
+    return isOfField() ? RedisUnits.INSTANCE.startOf(key) : key;
   }
 
-  /** True when it stands for a key that is still stored and has expired. */
+  /** All that is read to settle it. */
+  public void keys(Consumer<byte[]> each) {
+    each.accept(key);
+    if (isOfField()) each.accept(header());
+  }
+
+  /** True when what it stands for is gone or dies at another time, for which it has another reminder. */
+  boolean isStale(Tx tx) {
+    byte[] stored = tx.get(header());
+    if (stored == null) return true;
+    Header header = Header.decode(stored);
+    if (!isOfField()) return header.expireAtMillis() != dueMillis;
+    return header.expiredAt(tx.nowMillis()) || !header.encoding().hasParts()
+        || header.generation() != RedisKeys.generationOf(key)
+        || FieldRecord.expireAtMillis(tx.get(key)) != dueMillis;
+  }
+
+  /** True when it stands for something that is still stored and has expired. */
   boolean isOfExpired(Tx tx) {
     return dueMillis < tx.nowMillis() && !isStale(tx);
   }

@@ -1,6 +1,8 @@
 package io.vertikv.resp.type;
 
 import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.type.stream.RedisStream;
+import io.vertikv.resp.type.stream.StreamValue;
 import io.vertikv.resp.type.string.RedisString;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
@@ -24,11 +26,25 @@ public final class ValueCopy {
       target.write(header);
       return;
     }
+    if (header.type() == ValueType.STREAM) {
+      stream(tx, source, target);
+      return;
+    }
     long generation = tx.uniqueId();
     long bytes = parts(tx, RedisKeys.elements(source.key(), header.generation()), source, target.key(), generation, 0);
     bytes = parts(tx, RedisKeys.scores(source.key(), header.generation()), source, target.key(), generation, bytes);
     parts(tx, RedisKeys.ranks(source.key(), header.generation()), source, target.key(), generation, bytes);
     target.write(Header.ofParts(header, generation, header.size(), header.own().rest()));
+  }
+
+  /** By its content: what was trimmed off may still lie among its parts. */
+  private static void stream(Tx tx, KeyEntry source, KeyEntry target) {
+    long[] bytes = {0};
+    StreamValue.of(tx, RedisStream.find(tx, source), more -> {
+      bytes[0] += more;
+      if (bytes[0] > RedisString.WHOLE_BYTES_MAX) throw TOO_LARGE;
+    }).writeTo(tx, target);
+    target.write(target.header().expiringAt(source.expireAtMillis()));
   }
 
   private static long parts(Tx tx, KeyRange range, KeyEntry source, Key target, long generation, long before) {
@@ -39,6 +55,7 @@ public final class ValueCopy {
         bytes += part.length + cursor.value().length;
         if (bytes > RedisString.WHOLE_BYTES_MAX) throw TOO_LARGE;
         tx.put(part, cursor.value());
+        if (source.header().type() == ValueType.HASH) FieldRecord.moved(tx, cursor.value(), null, part);
       }
     }
     return bytes;

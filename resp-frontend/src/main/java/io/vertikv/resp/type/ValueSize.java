@@ -1,6 +1,7 @@
 package io.vertikv.resp.type;
 
 import io.vertikv.resp.type.list.ListBlock;
+import io.vertikv.resp.type.stream.RedisStream;
 import io.vertikv.resp.type.string.Segments;
 import io.vertikv.resp.type.zset.RankTree;
 import io.vertikv.store.bytes.KeyRange;
@@ -35,7 +36,7 @@ public final class ValueSize {
       case HASH, SET, ZSET -> header.size();
       case STRING -> (header.size() + Segments.BYTES - 1) / Segments.BYTES;
       case LIST -> Math.max(ONE, header.size() / ListBlock.ELEMENTS_MAX);
-      case STREAM -> ONE;
+      case STREAM -> RedisStream.blocks(header.size());
     };
   }
 

@@ -107,8 +107,9 @@ end
 
 function redis.acl_check_cmd(...)
   if select('#', ...) == 0 then fail('Please specify at least one argument for this redis lib call') end
-  if not host(ALLOWED, ...) then fail('Invalid command passed to redis.acl_check_cmd()') end
-  return true
+  local known, allowed = host(ALLOWED, ...)
+  if not known then fail('Invalid command passed to redis.acl_check_cmd()') end
+  return allowed
 end
 
 function redis.replicate_commands() return true end

@@ -24,7 +24,7 @@ final class BusServer implements AutoCloseable {
   BusServer(Vertx vertx, RespConfig config, int loops) {
     this.vertx = vertx;
     server = TestServer.start(config, 0, loops);
-    new BusGateway("vertikv.test", server.loops(), new SecureRandom()).listen(vertx.eventBus());
+    new BusGateway("vertikv.test", server.loops(), true, new SecureRandom()).listen(vertx.eventBus());
   }
 
   static BusServer start(Vertx vertx) { return new BusServer(vertx, TestServer.config()); }

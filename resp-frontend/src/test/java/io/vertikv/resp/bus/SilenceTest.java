@@ -72,7 +72,7 @@ class SilenceTest {
         started.complete();
       });
       await(started.future());
-      new BusGateway("vertikv.test", List.of(frontLoop), new SecureRandom()).listen(vertx.eventBus());
+      new BusGateway("vertikv.test", List.of(frontLoop), true, new SecureRandom()).listen(vertx.eventBus());
 
       VertikvClient client = VertikvClient.create(vertx);
       Transaction open = await(client.transactions().begin(TransactionMode.OPTIMISTIC));

@@ -15,7 +15,9 @@ public class DataScriptsTest {
   public static final CommandTable COMMANDS = new CommandTable(DataCommands.TABLE);
 
   static Stream<Path> sessions() {
-    return Stream.of("string", "bitmap", "generic", "sort", "hash", "set", "list", "zset", "dump", "raw")
+    return Stream
+        .of("string", "bitmap", "generic", "sort", "hash", "set", "list", "zset", "dump", "raw", "stream", "geo",
+            "hyperloglog")
         .flatMap(DataScriptsTest::family);
   }
 

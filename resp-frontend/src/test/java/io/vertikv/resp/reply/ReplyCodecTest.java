@@ -35,6 +35,8 @@ class ReplyCodecTest {
       Map.entry("10037478740176", new RespReply.Verbatim("txt", new byte[]{'v'})),
       Map.entry("1102050a06",
           new RespReply.Attributed(List.of(RespReply.NIL, new RespReply.Bool(true)), RespReply.NIL_ARRAY)),
+      Map.entry("13020506", new RespReply.Rows(List.of(RespReply.NIL, RespReply.NIL_ARRAY))),
+      Map.entry("1403312e30", new RespReply.Digits("1.0")),
       Map.entry("120f0104017005", new RespReply.After(PUSH, RespReply.NIL)));
 
   private static byte[] bytes(RespReply reply) {

@@ -37,7 +37,8 @@ import java.util.List;
  * > OBJECT FREQ key
  * ...                                anything
  * [ours]                             before a command: only on VertiKV;   [redis]: only on a real Redis
- * [7.2]                              before a command: only where the server is, or claims to be, Redis 7.2 or later
+ * [7.2]                              before a command: only on VertiKV, and on Redis 7.2 or later
+ * [8.4 from here]                    the same for all commands that follow
  * </pre>
  *
  * With {@code -Drewrite=true} the expected lines are replaced by what the target answers, for review. Each script starts on
@@ -47,9 +48,10 @@ public final class SessionScript {
   /** A command, or that a client hears something. */
   private static final List<String> WAITS = List.of("waits");
 
+  private static final String FROM_HERE = " from here]";
   private static final String SAID = "\\d*> .*|\\d*<";
 
-  /** A command of the script and the reply that is expected. @param ours only of VertiKV */
+  /** A command of the script and the reply that is expected. @param ours Redis 7.2 has it not */
   public record Exchange(int client, boolean ours, List<byte[]> command, List<String> reply) {
     public String word(int i) { return new String(command.get(i), StandardCharsets.ISO_8859_1); }
   }
@@ -71,15 +73,17 @@ public final class SessionScript {
     List<String> rewritten = new ArrayList<>();
     target.send(1, List.of("FLUSHALL".getBytes(StandardCharsets.UTF_8)));
     String guard = "";
+    String lasting = "";
     for (int i = 0; i < lines.size();) {
       String line = lines.get(i);
       rewritten.add(line);
-      if (line.matches("\\[(ours|redis|7\\.2)]")) guard = line;
+      if (line.endsWith(FROM_HERE)) lasting = line.replace(FROM_HERE, "]");
+      else if (line.matches("\\[(ours|redis|\\d\\.\\d)]")) guard = line;
       if (!line.matches(SAID)) {
         i++;
         continue;
       }
-      Step step = step(i, guard);
+      Step step = step(i, guard.isEmpty() ? lasting : guard);
       guard = "";
       i += 1 + step.expected().size();
       List<String> actual = applies(step, target) ? actual(step, target) : null;
@@ -100,7 +104,8 @@ public final class SessionScript {
     for (int i = 0; i < lines.size(); i++) {
       if (!lines.get(i).matches("\\d*> .*")) continue;
       Step step = step(i, "");
-      boolean ours = i > 0 && lines.get(i - 1).equals("[ours]");
+      boolean ours = i > 0 && lines.get(i - 1).equals("[ours]")
+          || lines.subList(0, i).stream().anyMatch(line -> line.endsWith(FROM_HERE));
       all.add(new Exchange(step.client(), ours, step.command(), step.expected()));
     }
     return all;
@@ -118,8 +123,9 @@ public final class SessionScript {
     return switch (step.guard()) {
       case "[ours]" -> target.ours();
       case "[redis]" -> !target.ours();
-      case "[7.2]" -> target.redisVersion() >= 702;
-      default -> true;
+      case "" -> true;
+      default ->
+        target.ours() || target.redisVersion() >= 100 * (step.guard().charAt(1) - '0') + step.guard().charAt(3) - '0';
     };
   }
 

@@ -57,8 +57,13 @@ public final class TableTarget implements ScriptTarget {
     CommandSpec command = table.find(args);
     if (command == null)
       return RespReply.error("ERR unknown command '" + args.text(0) + "', with args beginning with: ");
+    String name = command.name().toLowerCase(Locale.ROOT);
+    for (CommandSpec sub : command.subcommands()) {
+      if (args.count() < 2 || !args.is(1, sub.name())) continue;
+      name += "|" + sub.name().toLowerCase(Locale.ROOT);
+      command = sub;
+    }
     if (!command.accepts(args.count())) {
-      String name = command.name().toLowerCase(Locale.ROOT);
       return RespReply.error("ERR wrong number of arguments for '" + name + "' command");
     }
     int savepoint = tx.savepoint();

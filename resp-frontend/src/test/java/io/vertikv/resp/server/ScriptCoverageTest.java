@@ -33,15 +33,17 @@ class ScriptCoverageTest {
   private static final String WRONG_TYPE = "(error) WRONGTYPE";
   private static final Set<Group> TYPED = EnumSet.of(Group.STRING, Group.BITMAP, Group.LIST, Group.SET,
       Group.SORTED_SET,
-      Group.HASH);
-  /** These never look at what a key holds, or take what is of another type for nothing; LCS has an error of its own. */
-  private static final Set<String> ANY_TYPE = Set.of("LCS", "SETNX", "SETEX", "PSETEX", "MGET", "MSET", "MSETNX");
+      Group.HASH, Group.STREAM, Group.GEO, Group.HYPERLOGLOG);
+  /** These never look at what a key holds, or take what is of another type for nothing; LCS and DELEX have errors of their own. */
+  private static final Set<String> ANY_TYPE = Set.of("LCS", "SETNX", "SETEX", "PSETEX", "MGET", "MSET", "MSETNX",
+      "MSETEX", "DELEX", "XGROUP|HELP", "XINFO|HELP");
   /**
-   * The server ends; nothing can be rewritten; nothing was slow: see {@code AdminCommandsTest}. No script runs. Every server has an id of its
+   * The server ends; nothing can be rewritten; nothing was slow: see {@code AdminCommandsTest}. No script runs. There is no file of users: see {@code UsersTest}. Every server has an id of its
    * own: see {@code ClusterHandlersTest}.
    */
   private static final Set<String> NEVER_ANSWERED = Set.of("SHUTDOWN", "CONFIG|REWRITE", "LATENCY|GRAPH",
-      "CLUSTER|REPLICAS", "CLUSTER|SLAVES", "CLUSTER|COUNT-FAILURE-REPORTS", "SCRIPT|KILL", "FUNCTION|KILL");
+      "CLUSTER|REPLICAS", "CLUSTER|SLAVES", "CLUSTER|COUNT-FAILURE-REPORTS", "SCRIPT|KILL", "FUNCTION|KILL", "ACL|LOAD",
+      "ACL|SAVE");
   /** All their arguments are taken as they are; what could be wrong is said by other errors than of the syntax. */
   private static final Set<Argument.Type> FREE = EnumSet.of(Argument.Type.KEY, Argument.Type.STRING,
       Argument.Type.PATTERN);

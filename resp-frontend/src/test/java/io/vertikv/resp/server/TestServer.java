@@ -1,5 +1,7 @@
 package io.vertikv.resp.server;
 
+import io.vertikv.resp.acl.AclCommands;
+import io.vertikv.resp.acl.SharedUsers;
 import io.vertikv.resp.admin.AdminCommands;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.command.Args;
@@ -19,11 +21,13 @@ import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.operation.Migration;
 import io.vertikv.resp.type.Encoding;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.Numbers;
 import io.vertikv.resp.type.ValueType;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
@@ -31,6 +35,7 @@ import io.vertx.core.VertxOptions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -63,16 +68,21 @@ public final class TestServer implements AutoCloseable {
     if (!sleeping) session.compute("DEBUG", (name, debug) -> (client, args) -> debug(debug, client, args));
     scripts = new Scripts(() -> true, () -> true, System::nanoTime);
     session.putAll(scripts.sessionCommands());
+    vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(loops));
+    session.putAll(AclCommands.all(null, new Random(seed)));
+    session.put("MIGRATE", Migration.through(new NetDialer(vertx)));
     frontEnd = new FrontEnd(config, table(databases, List.of(HALFWAY), scripts), session, databases);
     scripts.serve(frontEnd);
     frontEnd.tracking().follow(region.changes());
-    vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(loops));
     await(vertx.deployVerticle(() -> {
       RespServer server = new RespServer(frontEnd, region::on);
       servers.add(server);
       return server;
     }, new DeploymentOptions().setInstances(loops)).toCompletionStage().toCompletableFuture());
-    frontEnd.events().leaveFrom(servers.getFirst().frontLoop().loop());
+    Loop home = servers.getFirst().frontLoop().loop();
+    frontEnd.events().leaveFrom(home);
+    new SharedUsers(frontEnd.access(), home, region.on(home), null, (table, written) -> written.run(),
+        SharedUsers.none());
   }
 
   public static TestServer start(RespConfig config, long seed, int loops) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ElementsTest {
   private final MemoryTx tx = new MemoryTx();
   private final Key key = new Key(3, bytes("large"));
-  private final Elements elements = Elements.fresh(tx, key, 0);
+  private final Elements elements = Elements.fresh(tx, key);
 
   static LongStream seeds() { return LongStream.rangeClosed(1, 20); }
 

@@ -103,7 +103,7 @@ class ExpirySweepTest {
     assertEquals(all.subList(3, 6), find(6, all.get(2)).items(), "though all are due at the same time");
 
     SweepBatch<Reminder> round = find(4, null);
-    tx.hold(all.get(2).headerKey());
+    tx.hold(all.get(2).key());
     ExpirySweep.settle(tx, round);
     assertEquals(List.of(all.get(2), all.get(4), all.get(5)), find(6, round.reached()).items());
   }

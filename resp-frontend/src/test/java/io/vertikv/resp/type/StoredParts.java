@@ -18,9 +18,13 @@ public final class StoredParts {
     for (byte[] key : tx.reminders().keySet()) if (RedisKeys.isGarbage(key)) tasks.add(key);
     for (byte[] task : tasks) {
       Key key = RedisKeys.keyOf(task);
-      tx.deleteRange(RedisKeys.elements(key, RedisKeys.generationOf(task)));
-      tx.deleteRange(RedisKeys.scores(key, RedisKeys.generationOf(task)));
-      tx.deleteRange(RedisKeys.ranks(key, RedisKeys.generationOf(task)));
+      if (RedisKeys.rangeOf(task) != null) {
+        tx.deleteRange(RedisKeys.rangeOf(task));
+      } else {
+        tx.deleteRange(RedisKeys.elements(key, RedisKeys.generationOf(task)));
+        tx.deleteRange(RedisKeys.scores(key, RedisKeys.generationOf(task)));
+        tx.deleteRange(RedisKeys.ranks(key, RedisKeys.generationOf(task)));
+      }
       tx.remind(task, GarbageCollection.DUE_MILLIS, 0);
     }
   }

@@ -17,11 +17,16 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +45,10 @@ public final class AdminServer implements Service {
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
   private static final int HEADER_BYTES_MAX = 16 << 10;
   private static final int IDLE_SECONDS = 60;
+  /** Probes and scrapers have no password. */
+  private static final Set<String> OPEN = Set.of("/healthz", "/readyz", "/metrics");
+  private static final Pattern BASIC = Pattern
+      .compile("(?i:basic) +((?:[A-Za-z0-9+/]{4})*+(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?)");
   private static final String CLUSTER = "/cluster";
   private static final List<String> ACTIONS = Stream.of(ClusterAdmin.Action.values()).map(ClusterAdmin.Action::word)
       .toList();
@@ -100,14 +109,36 @@ public final class AdminServer implements Service {
     boolean read = request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD;
     boolean placement = request.path() != null && request.path().startsWith(PlacementPages.PATH);
     boolean change = request.method() == HttpMethod.POST && (placement || request.path().startsWith(CLUSTER + "/"));
-    if (!read && !change) send(request, new Page(405, TEXT, "only GET and HEAD\n"));
-    else
-      if (placement)
-        placement(request, change).onSuccess(page -> send(request, page))
-            .onFailure(failure -> send(request, failed(request, failure)));
-      else
-        (change ? changed(request) : page(request.path())).onSuccess(page -> send(request, page))
-            .onFailure(failure -> send(request, failed(request, failure)));
+    Page refusal = !read && !change ? new Page(405, TEXT, "only GET and HEAD\n") : refusal(request, change);
+    if (refusal != null) {
+      send(request, refusal);
+      return;
+    }
+    Future<Page> page = placement ? placement(request, change) : change ? changed(request) : page(request.path());
+    page.onComplete(made -> send(request, made), failure -> send(request, failed(request, failure)));
+  }
+
+  /** Null: it may be answered. */
+  private Page refusal(HttpServerRequest request, boolean change) {
+    if (request.path() != null && OPEN.contains(request.path())) return null;
+    String credentials = credentials(request.getHeader("authorization"));
+    int colon = credentials.indexOf(':');
+    byte[] name = colon < 0 ? null : credentials.substring(0, colon).getBytes(StandardCharsets.ISO_8859_1);
+    byte[] password = credentials.substring(colon + 1).getBytes(StandardCharsets.ISO_8859_1);
+    return switch (door.admit(name, password, change, String.valueOf(request.remoteAddress()))) {
+      case ALLOWED -> null;
+      case NOT_YET -> new Page(503, TEXT, "the store has not started\n");
+      case UNKNOWN_USER ->
+        new Page(401, TEXT, "a user and his password are needed: ctl --user NAME, with VERTIKV_CTL_PASSWORD\n");
+      case NOT_ALLOWED ->
+        new Page(403, TEXT, "this needs a user who may run CONFIG " + (change ? "SET" : "GET") + "\n");
+    };
+  }
+
+  /** Of HTTP's basic scheme, a char for each byte; empty: there are none. */
+  private static String credentials(String header) {
+    Matcher basic = BASIC.matcher(header == null ? "" : header);
+    return basic.matches() ? new String(Base64.getDecoder().decode(basic.group(1)), StandardCharsets.ISO_8859_1) : "";
   }
 
   private Future<Page> placement(HttpServerRequest request, boolean change) {
@@ -152,6 +183,7 @@ public final class AdminServer implements Service {
     HttpServerResponse response = request.response();
     if (response.closed()) return;
     response.setStatusCode(page.status()).putHeader("content-type", page.type());
+    if (page.status() == 401) response.putHeader("www-authenticate", "Basic realm=\"VertiKV\", charset=\"UTF-8\"");
     if (page.status() == 405) response.putHeader("allow", "GET, HEAD");
     response.end(page.body());
   }

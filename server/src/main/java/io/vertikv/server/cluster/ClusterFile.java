@@ -1,20 +1,17 @@
 package io.vertikv.server.cluster;
 
+import io.vertikv.server.node.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /** The file CLUSTER in the data folder. Written aside, synced and renamed, so that a crash leaves the old or the new one. */
 final class ClusterFile {
   static final String NAME = "CLUSTER";
-  static final String DRAFT = "CLUSTER.new";
+  static final String DRAFT = NAME + AtomicFiles.DRAFT;
   /** A file for 64 founders and some thousand stores is far below this. */
   private static final long BYTES_MAX = 1 << 20;
 
@@ -39,17 +36,7 @@ final class ClusterFile {
   /** Returns when it is on disk. Blocks. */
   void write(ClusterRecord record) {
     try {
-      Path draft = folder.resolve(DRAFT);
-      try (FileChannel file = FileChannel.open(draft, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
-          StandardOpenOption.TRUNCATE_EXISTING)) {
-        ByteBuffer text = StandardCharsets.UTF_8.encode(ClusterRecordText.write(record));
-        while (text.hasRemaining()) file.write(text);
-        file.force(true);
-      }
-      Files.move(draft, folder.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
-      try (FileChannel entries = FileChannel.open(folder, StandardOpenOption.READ)) {
-        entries.force(true);
-      }
+      AtomicFiles.replace(folder.resolve(NAME), ClusterRecordText.write(record).getBytes(StandardCharsets.UTF_8));
     } catch (IOException failed) {
       throw new UncheckedIOException("the file " + NAME + " in " + folder + " could not be written", failed);
     }

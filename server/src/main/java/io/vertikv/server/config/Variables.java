@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
  * variables for every service in the namespace: a service named "vertikv" makes VERTIKV_PORT=tcp://10.0.0.1:6379 and a
  * dozen more, which nobody wrote and which must not keep a node from starting.
  */
-final class Variables {
+public final class Variables {
+  /** The password of the user that {@code ctl --user} names. A command line would show it to every account. */
+  public static final String CTL_PASSWORD = "VERTIKV_CTL_PASSWORD";
+
   static final Set<String> LAUNCHER = Set.of("VERTIKV_JAVA_HOME", "VERTIKV_JAVA_OPTS", "VERTIKV_MEMORY", "VERTIKV_HEAP",
       "VERTIKV_GC", "VERTIKV_AOT", "VERTIKV_DRY_RUN", "VERTIKV_CONFIG");
   private static final Pattern SERVICE_LINK_NAME = Pattern
@@ -20,6 +23,7 @@ final class Variables {
 
   static boolean mayBeSetting(String variable, String text) {
     return variable.startsWith(Setting.ENVIRONMENT_PREFIX) && !LAUNCHER.contains(variable)
+        && !variable.equals(CTL_PASSWORD)
         && !SERVICE_LINK_NAME.matcher(variable).matches() && !SERVICE_LINK_VALUE.matcher(text).matches();
   }
 }

@@ -28,8 +28,11 @@ final class Banner {
   static List<String> warnings(NodeConfig config, OptionalLong openFiles) {
     List<String> warnings = new ArrayList<>();
     String bind = config.listen().bind();
-    if (!config.listen().onlyThisMachine() && config.server().requirepass().isEmpty())
-      warnings.add(bind + " can be reached from other machines and no password is set: see server.requirepass");
+    if (!config.listen().onlyThisMachine() && config.server().requirepass().isEmpty() && config.acl().file().isEmpty())
+      warnings.add(bind + " can be reached from other machines and no password is set: see server.requirepass"
+          + (config.acl().protectedMode()
+              ? ". Their clients are refused unless the default user has one (acl.protected-mode)"
+              : ""));
     int connections = config.limits().connections();
     if (openFiles.isPresent() && openFiles.getAsLong() < connections + OpenFiles.OWN)
       warnings.add("limits.connections = "

@@ -40,7 +40,7 @@ public record StoreMembership(String cluster, StoreIdentity identity, SortedSet<
 
   public long store() { return identity.store(); }
 
-  boolean isAlone() { return identity.cluster() == NO_CLUSTER; }
+  public boolean isAlone() { return identity.cluster() == NO_CLUSTER; }
 
   /** Another store each time, of those that are known then. */
   StoreRotation others() {

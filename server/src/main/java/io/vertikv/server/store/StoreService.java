@@ -3,6 +3,8 @@ package io.vertikv.server.store;
 import io.vertikv.placement.ids.IdOutcome;
 import io.vertikv.placement.ids.RequestKey;
 import io.vertikv.placement.tso.TimestampRequest;
+import io.vertikv.resp.acl.Access;
+import io.vertikv.resp.acl.SharedUsers;
 import io.vertikv.resp.admin.ServerFacts;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.eval.SharedScripts;
@@ -111,6 +113,7 @@ public final class StoreService implements Service {
   private SharedSetting eventSetting;
   private SharedScripts scripts;
   private ClusterTracking tracking;
+  private SharedUsers users;
   private long secondTimer = -1;
   private boolean slotsMoved;
   private long seconds;
@@ -244,7 +247,15 @@ public final class StoreService implements Service {
     groups.dispatcher().place(RequestKind.SCRIPTS, scripts);
   }
 
+  /** Before the start: the users are the same at all stores. @param kept what the copy holds */
+  public SharedUsers share(Access access, SharedUsers.Copy copy, byte[] kept) {
+    users = new SharedUsers(access, loop, home, member.isAlone() ? null : wire.transport(loop), copy, kept);
+    groups.dispatcher().place(RequestKind.USERS, users);
+    return users;
+  }
+
   private void lookAtChannels() {
+    if (users != null) users.look(version.supports(Feature.USERS) ? others() : List.of());
     if (channels == null) return;
     channels.look(version.supports(Feature.PUBSUB) ? others() : List.of());
     eventSetting.look(version.supports(Feature.KEYSPACE_EVENTS) ? others() : List.of());
@@ -255,29 +266,9 @@ public final class StoreService implements Service {
   /** Where the regions are, as far as this process knows. */
   public RouteCache routes() { return routes; }
 
-  /** Everybody in the cluster knows of settings. */
-  public boolean settles() {
-    return version.supports(Feature.SETTINGS);
-  }
-
-  /** Everybody in the cluster lets clients wait. */
-  public boolean knowsWaiting() {
-    return version.supports(Feature.WAITING_OPERATIONS);
-  }
-
-  /** Every leader can be asked for copies. */
-  public boolean countsCopies() {
-    return version.supports(Feature.COPIES);
-  }
-
-  /** Every leader can be sent a script. */
-  public boolean runsScripts() {
-    return version.supports(Feature.SCRIPTS);
-  }
-
-  /** Every leader knows functions. */
-  public boolean runsFunctions() {
-    return version.supports(Feature.FUNCTIONS);
+  /** Every node of the cluster understands it. */
+  public boolean supports(Feature feature) {
+    return version.supports(feature);
   }
 
   public boolean isAlone() { return member.isAlone(); }
@@ -369,6 +360,7 @@ public final class StoreService implements Service {
     eventSetting.connected(store);
     scripts.connected(store);
     tracking.connected(store);
+    users.connected(store);
   }
 
   private Future<Void> run() {

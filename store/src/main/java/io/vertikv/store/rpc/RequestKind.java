@@ -18,7 +18,9 @@ public enum RequestKind {
   /** Keys that were changed, for clients who cache them. */
   TRACKING(15),
   /** Whether all that a store has acknowledged is on its disk. */
-  SYNCED(16);
+  SYNCED(16),
+  /** Who the users are. */
+  USERS(17);
 
   private final int code;
 

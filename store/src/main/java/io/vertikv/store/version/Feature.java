@@ -30,7 +30,17 @@ public enum Feature {
   /** Stores tell each other which keys were changed, for clients who cache them. */
   CLIENT_TRACKING(2),
   /** Leaders tell on how many stores the data of their regions is, and keep the question until there are enough; stores sync when they are asked to. */
-  COPIES(3);
+  COPIES(3),
+  /** Streams are among the data, and their commands travel and wait. */
+  STREAMS(4),
+  /** Fields of hashes have times to die, and reminders of their own. */
+  EXPIRING_FIELDS(4),
+  /** Leaders run the commands on places and on HyperLogLogs, DELEX, DIGEST, MSETEX and RESTORE-ASKING. */
+  GEO_AND_SKETCHES(4),
+  /** A transaction over several regions reads large values in pages. */
+  PAGED_READS(4),
+  /** Users are among the data, stores tell each other of changes, and scripts travel with their user's rules. */
+  USERS(4);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -7,7 +7,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 
 /** The admin port of a node. Blocks. */
 final class AdminClient {
@@ -18,11 +20,18 @@ final class AdminClient {
   private static final long PAUSE_MILLIS = 200;
 
   private final String address;
+  /** Null: none is sent. */
+  private final String authorization;
   private final HttpClient http = HttpClient.newBuilder().connectTimeout(PATIENCE).build();
 
-  /** @param address host:port, or https://host:port, which the authorities of the JVM's trust store vouch for */
-  AdminClient(String address) {
+  /**
+   * @param address host:port, or https://host:port, which the authorities of the JVM's trust store vouch for
+   * @param user    null: nobody in particular
+   */
+  AdminClient(String address, String user, String password) {
     this.address = address;
+    byte[] credentials = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
+    authorization = user == null ? null : "Basic " + Base64.getEncoder().encodeToString(credentials);
   }
 
   JsonObject status() throws InterruptedException {
@@ -53,8 +62,10 @@ final class AdminClient {
 
   private HttpRequest.Builder request(String path) {
     try {
-      return HttpRequest.newBuilder(URI.create((address.startsWith("https://") ? "" : "http://") + address + path))
+      HttpRequest.Builder request = HttpRequest
+          .newBuilder(URI.create((address.startsWith("https://") ? "" : "http://") + address + path))
           .timeout(PATIENCE);
+      return authorization == null ? request : request.header("authorization", authorization);
     } catch (IllegalArgumentException malformed) {
       throw new CtlFailed("--admin must be host:port, not " + address);
     }

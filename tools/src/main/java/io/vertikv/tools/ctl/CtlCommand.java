@@ -1,5 +1,6 @@
 package io.vertikv.tools.ctl;
 
+import io.vertikv.server.config.Variables;
 import io.vertikv.server.node.ExitCode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -23,6 +24,10 @@ public final class CtlCommand implements Callable<Integer> {
   private CommandSpec spec;
   @Option(names = {"--admin", "--endpoint"}, defaultValue = "127.0.0.1:9379", paramLabel = "HOST:PORT", scope = CommandLine.ScopeType.INHERIT, description = "Admin port of any node, by default ${DEFAULT-VALUE}.")
   private String admin;
+  @Option(names = "--user", paramLabel = "NAME", scope = CommandLine.ScopeType.INHERIT, description = "An ACL user. His password is taken from "
+      + Variables.CTL_PASSWORD + ".")
+  private String user;
+
   @Option(names = "--seconds", defaultValue = "300", scope = CommandLine.ScopeType.INHERIT, description = "How long to wait for a change, by default ${DEFAULT-VALUE}. The change may be asked for again later.")
   private long seconds;
   @Option(names = "--json", scope = CommandLine.ScopeType.INHERIT, description = "Print JSON instead of tables.")
@@ -70,7 +75,7 @@ public final class CtlCommand implements Callable<Integer> {
 
   int run(Work work) throws InterruptedException {
     try {
-      work.with(new AdminClient(admin));
+      work.with(client());
       out().flush();
       return ExitCode.OK;
     } catch (CtlFailed failure) {
@@ -78,6 +83,13 @@ public final class CtlCommand implements Callable<Integer> {
       spec.commandLine().getErr().println("vertikv: " + failure.getMessage());
       return ExitCode.FAILED;
     }
+  }
+
+  /** The password is no option: every account sees the arguments of a process. */
+  private AdminClient client() {
+    String password = System.getenv(Variables.CTL_PASSWORD);
+    return new AdminClient(admin, user == null && password != null ? "default" : user,
+        password == null ? "" : password);
   }
 
   long seconds() { return seconds; }

@@ -23,6 +23,8 @@ public abstract sealed class Action permits ReadUnits, RegionScan, Lock, Transac
   static final int REGION_SCAN = 6;
   /** A prewrite whose record has a {@link RegionWideChange}. */
   static final int PREWRITE_CLEARING = 7;
+  /** A reading that wants pages. */
+  static final int READ_PAGES = 8;
 
   /** False: it only reads. */
   public abstract boolean writes();
@@ -54,7 +56,8 @@ public abstract sealed class Action permits ReadUnits, RegionScan, Lock, Transac
   public static Action read(ByteReader in, KeyUnits units) {
     int kind = in.u8();
     return switch (kind) {
-      case READ_UNITS -> ReadUnits.readFrom(in);
+      case READ_UNITS -> ReadUnits.readFrom(in, false);
+      case READ_PAGES -> ReadUnits.readFrom(in, true);
       case PREWRITE -> Prewrite.readFrom(in, false);
       case DECISION -> Decision.readFrom(in);
       case LOCK -> Lock.readFrom(in);

@@ -15,12 +15,13 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Reads units, each with its version: its first key only, or all of it. All units are read at one moment of the region.
+ * Reads units, each with its version: its first key only, a page of its other rows, or all of it. All units are read at one moment of the region.
  *
  * <pre>
  * body:    transaction, 16 bytes | as of, timestamp u64, 0: now | count varint | (unit sized | end sized)*      end: of the unit; empty: its first key only
  * outcome: clock ms u64 | unique id u64 | too large u8 | per unit: flags u8 | commit_ts u64 | [value sized] | [count varint | (key sized | value sized)*]
- * flags: 1 there is a first key, 2 all of the unit follows
+ * flags: 1 there is a first key, 2 rows follow
+ * with pages: each unit of the body is followed by from sized | bytes varint, and its rows by until sized
  * </pre>
  */
 public final class ReadUnits extends Action {
@@ -29,13 +30,19 @@ public final class ReadUnits extends Action {
 
   private static final byte[] NO_END = new byte[0];
   private static final int PRESENT = 1;
-  private static final int WHOLE = 2;
+  private static final int ROWS = 2;
 
-  /** @param end where the unit ends, when all of it is wanted; empty: only its first key is */
-  public record Wanted(byte[] unit, byte[] end) {
-    public static Wanted first(byte[] unit) { return new Wanted(unit, NO_END); }
+  /**
+   * @param end   where the unit ends, when rows are wanted; empty: only its first key is
+   * @param from  where the rows begin
+   * @param bytes with the row that exceeds them the page ends; 0: all of the unit is wanted
+   */
+  public record Wanted(byte[] unit, byte[] end, byte[] from, int bytes) {
+    public static Wanted first(byte[] unit) { return whole(unit, NO_END); }
 
-    boolean whole() { return end.length > 0; }
+    public static Wanted whole(byte[] unit, byte[] end) { return new Wanted(unit, end, unit, 0); }
+
+    boolean hasRows() { return end.length > 0; }
   }
 
   public record Row(byte[] key, byte[] value) {}
@@ -43,9 +50,9 @@ public final class ReadUnits extends Action {
   /**
    * @param value   under the unit's first key; null: there is none
    * @param version certain once the reading has its outcome
-   * @param rows    all others, in order; null: they were not wanted
+   * @param rows    all others in {@code covered}, in order; null: they were not wanted
    */
-  public record Seen(byte[] unit, byte[] value, Version version, List<Row> rows) {}
+  public record Seen(byte[] unit, byte[] value, Version version, List<Row> rows, KeyRange covered) {}
 
   private final TransactionId reader;
   private final long asOf;
@@ -87,7 +94,8 @@ public final class ReadUnits extends Action {
     tx.actFor(reader.name());
     for (Wanted unit : wanted) {
       byte[] value = tx.get(unit.unit());
-      List<Row> rows = unit.whole() ? rows(tx, unit, BYTES_MAX - bytes) : null;
+      List<Row> rows = unit.hasRows() ? new ArrayList<>() : null;
+      byte[] until = rows == null ? NO_END : read(tx, unit, unit.bytes() > 0 ? unit.bytes() : BYTES_MAX - bytes, rows);
       if (value != null) bytes += value.length;
       if (rows != null) for (Row row : rows) bytes += row.key().length + row.value().length;
       if (bytes > BYTES_MAX) {
@@ -95,7 +103,7 @@ public final class ReadUnits extends Action {
         found.clear();
         break;
       }
-      found.add(new Seen(unit.unit(), value, tx.version(unit.unit()), rows));
+      found.add(new Seen(unit.unit(), value, tx.version(unit.unit()), rows, new KeyRange(unit.from(), until)));
     }
     seen = found;
     clockMillis = tx.nowMillis();
@@ -103,20 +111,22 @@ public final class ReadUnits extends Action {
     uniqueId = asOf == 0 ? tx.uniqueId() : 0;
   }
 
-  /** Goes one row beyond what there is room for. */
-  private static List<Row> rows(Tx tx, Wanted unit, long bytesMax) {
-    List<Row> rows = new ArrayList<>();
+  /** Goes one row beyond what there is room for; returns the first key that was not read. */
+  private static byte[] read(Tx tx, Wanted unit, long bytesMax, List<Row> rows) {
     long bytes = 0;
-    try (Cursor cursor = tx.scan(new KeyRange(unit.unit(), unit.end()), Direction.FORWARD)) {
-      while (bytes <= bytesMax && cursor.next()) {
+    try (Cursor cursor = tx.scan(new KeyRange(unit.from(), unit.end()), Direction.FORWARD)) {
+      while (cursor.next()) {
+        if (bytes > bytesMax) return cursor.key();
         Row row = new Row(cursor.key(), cursor.value());
         if (rows.isEmpty() && Arrays.equals(row.key(), unit.unit())) continue;
         rows.add(row);
         bytes += row.key().length + row.value().length;
       }
     }
-    return rows;
+    return unit.end();
   }
+
+  private boolean hasPages() { return wanted.stream().anyMatch(unit -> unit.bytes() > 0); }
 
   public List<Seen> seen() { return seen; }
 
@@ -133,29 +143,38 @@ public final class ReadUnits extends Action {
 
   @Override
   public void writeTo(ByteWriter out) {
-    out.u8(READ_UNITS).raw(reader.toByteArray()).u64(asOf).varint(wanted.size());
-    for (Wanted unit : wanted) out.sized(unit.unit()).sized(unit.end());
+    boolean pages = hasPages();
+    out.u8(pages ? READ_PAGES : READ_UNITS).raw(reader.toByteArray()).u64(asOf).varint(wanted.size());
+    for (Wanted unit : wanted) {
+      out.sized(unit.unit()).sized(unit.end());
+      if (pages) out.sized(unit.from()).varint(unit.bytes());
+    }
   }
 
-  static ReadUnits readFrom(ByteReader in) {
+  static ReadUnits readFrom(ByteReader in, boolean pages) {
     TransactionId reader = TransactionId.read(in);
     long asOf = in.u64();
     int count = ActionCodec.count(in);
     List<Wanted> wanted = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) wanted.add(new Wanted(in.sized(), in.sized()));
+    for (int i = 0; i < count; i++)
+      wanted.add(pages
+          ? new Wanted(in.sized(), in.sized(), in.sized(), (int) in.varint())
+          : Wanted.whole(in.sized(), in.sized()));
     return new ReadUnits(reader, asOf, wanted);
   }
 
   @Override
   public void writeOutcome(ByteWriter out) {
+    boolean pages = hasPages();
     out.u64(clockMillis).u64(uniqueId).u8(tooLarge ? 1 : 0);
     for (Seen unit : seen) {
-      out.u8((unit.value() == null ? 0 : PRESENT) | (unit.rows() == null ? 0 : WHOLE));
+      out.u8((unit.value() == null ? 0 : PRESENT) | (unit.rows() == null ? 0 : ROWS));
       out.u64(unit.version().commitTs());
       if (unit.value() != null) out.sized(unit.value());
       if (unit.rows() == null) continue;
       out.varint(unit.rows().size());
       for (Row row : unit.rows()) out.sized(row.key()).sized(row.value());
+      if (pages) out.sized(unit.covered().end());
     }
   }
 
@@ -166,20 +185,22 @@ public final class ReadUnits extends Action {
     tooLarge = in.u8() != 0;
     seen = new ArrayList<>();
     if (tooLarge) return;
-    for (Wanted unit : wanted) seen.add(seen(unit.unit(), in));
+    boolean pages = hasPages();
+    for (Wanted unit : wanted) seen.add(seen(unit, pages, in));
   }
 
-  private static Seen seen(byte[] unit, ByteReader in) {
+  private static Seen seen(Wanted unit, boolean pages, ByteReader in) {
     int flags = in.u8();
-    if (flags > (PRESENT | WHOLE)) throw new MalformedBytes("unknown flags " + flags);
+    if (flags > (PRESENT | ROWS)) throw new MalformedBytes("unknown flags " + flags);
     long commitTs = in.u64();
     byte[] value = (flags & PRESENT) == 0 ? null : in.sized();
     List<Row> rows = null;
-    if ((flags & WHOLE) != 0) {
+    if ((flags & ROWS) != 0) {
       int count = ActionCodec.count(in);
       rows = new ArrayList<>(count);
       for (int i = 0; i < count; i++) rows.add(new Row(in.sized(), in.sized()));
     }
-    return new Seen(unit, value, () -> commitTs, rows);
+    byte[] until = rows != null && pages ? in.sized() : unit.end();
+    return new Seen(unit.unit(), value, () -> commitTs, rows, new KeyRange(unit.from(), until));
   }
 }

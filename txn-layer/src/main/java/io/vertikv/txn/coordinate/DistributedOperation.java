@@ -160,7 +160,7 @@ final class DistributedOperation {
     try {
       operation.run(tx);
     } catch (NotInMemory missing) {
-      if (tx.missing() == null) read(tx.wanted(), same -> run());
+      if (tx.missing() == null) read(tx.wanted(), this::runOn);
       else regionScan(tx.missing());
       return;
     } catch (SpansUnits impossible) {
@@ -194,9 +194,14 @@ final class DistributedOperation {
   private void prove(Collection<GatheredTx.Unit> touched) {
     read(touched.stream().map(unit -> ReadUnits.Wanted.first(unit.start)).toList(), same -> {
       if (same) over(null);
-      else if (++failures < LOSSES_MAX) run();
-      else again(new RegionFailure.Unavailable("its keys change all the time"));
+      else runOn(false);
     });
+  }
+
+  /** A value that is read in pages and changes between them would be read for ever. */
+  private void runOn(boolean same) {
+    if (same || ++failures < LOSSES_MAX) run();
+    else again(new RegionFailure.Unavailable("its keys change all the time"));
   }
 
   // ---- writing

@@ -5,6 +5,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.txn.BufferedTx;
+import io.vertikv.txn.ChainedCursor;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.OverlayCursor;
@@ -21,9 +22,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
@@ -57,8 +56,8 @@ final class GatheredTx extends BufferedTx {
     /** Under the first key; null: there is none. */
     byte[] value;
     long commitTs;
-    /** The others; null: not read. */
-    NavigableMap<byte[], byte[]> rows;
+    /** The others; null: none was read. */
+    private UnitRows rows;
     /** Which reading has brought it; those of one reading are of one moment. */
     ReadUnits reading;
     /** By the last run. */
@@ -81,13 +80,17 @@ final class GatheredTx extends BufferedTx {
   /** Null: the operations must not go through regions. */
   private ScannedKeyspace overview;
   private final Map<Bytes, Unit> known = new LinkedHashMap<>();
-  private final Map<Bytes, Boolean> wanted = new LinkedHashMap<>();
+  /** By unit. */
+  private final Map<Bytes, ReadUnits.Wanted> wanted = new LinkedHashMap<>();
   private final long seed;
+  /** All regions answer with pages. */
+  private final boolean paged;
   private RandomGenerator random;
   private long nowMillis;
   private long uniqueIdsFrom;
   private long uniqueIds;
   private long readBytes;
+  private long largestBytes;
   /** Of the state that is read; 0: the newest. */
   private long asOf;
   /** It may delete ranges: all regions understand that. */
@@ -95,7 +98,8 @@ final class GatheredTx extends BufferedTx {
   private final BitSet resetCounters = new BitSet();
 
   /** @param nowMillis by the clock here; those of the regions may be ahead */
-  GatheredTx(KeyUnits units, SharedSettings settings, long nowMillis, long seed) {
+  GatheredTx(KeyUnits units, SharedSettings settings, long nowMillis, long seed, boolean paged) {
+    this.paged = paged;
     this.units = units;
     this.settings = settings;
     this.nowMillis = nowMillis;
@@ -148,7 +152,7 @@ final class GatheredTx extends BufferedTx {
   /** The unit's first key is going to be read. */
   void want(byte[] key) {
     Bytes unit = Bytes.of(units.startOf(key));
-    if (!known.containsKey(unit)) wanted.putIfAbsent(unit, false);
+    if (!known.containsKey(unit)) wanted.putIfAbsent(unit, ReadUnits.Wanted.first(unit.array()));
   }
 
   @Override
@@ -159,15 +163,12 @@ final class GatheredTx extends BufferedTx {
 
   /** The unit's first key is going to be read, whether it is known or not. */
   void wantAgain(byte[] key) {
-    wanted.putIfAbsent(Bytes.of(units.startOf(key)), false);
+    wanted.computeIfAbsent(Bytes.of(units.startOf(key)), unit -> ReadUnits.Wanted.first(unit.array()));
   }
 
   /** What has to be read before the operation can run on; asked for once. */
   List<ReadUnits.Wanted> wanted() {
-    List<ReadUnits.Wanted> all = new ArrayList<>(wanted.size());
-    wanted.forEach((unit, whole) -> all.add(whole
-        ? new ReadUnits.Wanted(unit.array(), units.endOf(unit.array()))
-        : ReadUnits.Wanted.first(unit.array())));
+    List<ReadUnits.Wanted> all = List.copyOf(wanted.values());
     wanted.clear();
     return all;
   }
@@ -185,7 +186,10 @@ final class GatheredTx extends BufferedTx {
       unit.value = seen.value();
       unit.commitTs = seen.version().commitTs();
       unit.reading = reading;
-      if (seen.rows() != null) unit.rows = rows(seen.rows());
+      if (seen.rows() == null) continue;
+      if (unit.rows == null) unit.rows = new UnitRows();
+      unit.rows.learn(seen.covered(), seen.rows());
+      largestBytes = Math.max(largestBytes, unit.rows.bytes());
     }
     nowMillis = Math.max(nowMillis, reading.clockMillis());
     uniqueIdsFrom = Math.max(uniqueIdsFrom, reading.uniqueId());
@@ -212,11 +216,8 @@ final class GatheredTx extends BufferedTx {
     return readBytes + written;
   }
 
-  private static NavigableMap<byte[], byte[]> rows(List<ReadUnits.Row> read) {
-    NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
-    for (ReadUnits.Row row : read) rows.put(row.key(), row.value());
-    return rows;
-  }
+  /** What was read of the unit of which most was. */
+  long largestBytes() { return largestBytes; }
 
   /** The operation begins from its start. */
   void begin() {
@@ -251,21 +252,33 @@ final class GatheredTx extends BufferedTx {
     return uniqueIds == 0 ? 0 : uniqueIdsFrom + uniqueIds;
   }
 
-  private Unit touch(byte[] start, boolean whole) {
+  private Unit touch(byte[] start) {
     Unit unit = known.get(Bytes.of(start));
-    if (unit == null || whole && unit.rows == null) {
-      wanted.merge(Bytes.of(start), whole, Boolean::logicalOr);
+    if (unit == null) {
+      want(start);
       throw NotInMemory.INSTANCE;
     }
     unit.touched = true;
     return unit;
   }
 
+  /** The unit's rows, of which this key is known: whether there is one, and what it holds. */
+  private UnitRows rowsAt(byte[] start, byte[] key) {
+    Unit unit = known.get(Bytes.of(start));
+    UnitRows rows = unit == null || unit.rows == null ? new UnitRows() : unit.rows;
+    if (Arrays.equals(rows.knownUntil(key), key)) {
+      byte[] end = units.endOf(start);
+      wanted.put(Bytes.of(start), paged ? rows.next(start, end, key) : ReadUnits.Wanted.whole(start, end));
+      throw NotInMemory.INSTANCE;
+    }
+    unit.touched = true;
+    return rows;
+  }
+
   @Override
   protected byte[] stored(byte[] key) {
     byte[] start = units.startOf(key);
-    if (Arrays.equals(start, key)) return touch(start, false).value;
-    return touch(start, true).rows.get(key);
+    return Arrays.equals(start, key) ? touch(start).value : rowsAt(start, key).rows().get(key);
   }
 
   @Override
@@ -274,8 +287,18 @@ final class GatheredTx extends BufferedTx {
     byte[] start = units.startOf(range.start());
     KeyRange unit = new KeyRange(start, units.endOf(start));
     if (!unit.contains(range)) return walk(range, direction);
+    UnitRows rows = rowsAt(start, range.start());
+    KeyRange known = range.intersect(new KeyRange(range.start(), rows.knownUntil(range.start())));
+    if (known.equals(range)) return cursor(rows, range, direction);
+    KeyRange rest = new KeyRange(known.end(), range.end());
+    // Whoever gets as far as the rest misses it.
+    return new ChainedCursor(direction == Direction.FORWARD ? List.of(known, rest) : List.of(rest, known),
+        piece -> piece == known ? cursor(rows, known, direction) : storedIn(rest, direction));
+  }
+
+  private static Cursor cursor(UnitRows rows, KeyRange range, Direction direction) {
     List<OverlayCursor.Entry> entries = new ArrayList<>();
-    part(touch(start, true).rows, range).forEach((key, value) -> entries.add(new OverlayCursor.Entry(key, value)));
+    part(rows.rows(), range).forEach((key, value) -> entries.add(new OverlayCursor.Entry(key, value)));
     return new OverlayCursor(direction == Direction.FORWARD ? entries : entries.reversed(), NOTHING, direction);
   }
 
@@ -285,11 +308,11 @@ final class GatheredTx extends BufferedTx {
   }
 
   @Override
-  protected void writes(byte[] key, byte[] value) { touch(units.startOf(key), false).written = true; }
+  protected void writes(byte[] key, byte[] value) { touch(units.startOf(key)).written = true; }
 
   @Override
   public Version version(byte[] key) {
-    long commitTs = touch(units.startOf(key), false).commitTs;
+    long commitTs = touch(units.startOf(key)).commitTs;
     return () -> commitTs;
   }
 

@@ -45,6 +45,8 @@ final class ReadPhase {
     if (failure != null) refusal = failure;
     else if (reading.tooLarge()) refusal = new RegionFailure.TooLarge(ReadUnits.BYTES_MAX + 1, ReadUnits.BYTES_MAX);
     else same &= tx.learn(reading);
+    if (tx.largestBytes() > ReadUnits.BYTES_MAX)
+      refusal = new RegionFailure.TooLarge(tx.largestBytes(), ReadUnits.BYTES_MAX);
     if (--open > 0) return;
     if (refusal == null) told.gathered(same);
     else

@@ -28,7 +28,7 @@ public final class ReplicationOperation implements WaitingOperation, PortableOpe
   private final byte[] key;
   private final int wanted;
   private final Consumer<RegionFailure> end;
-  private final Waiter waiter = new Waiter(0, 0);
+  private final Waiter waiter = new Waiter();
   private Set<Long> stores = Set.of();
   private byte[] rangeEnd = KeyRange.ALL.end();
 
@@ -82,7 +82,7 @@ public final class ReplicationOperation implements WaitingOperation, PortableOpe
   /** One that does not wait may run at one leader after the other, and each has a log of its own. */
   @Override
   public void run(Tx tx) {
-    stores = tx.copies(wanted == 0 ? new Waiter(0, 0) : waiter, key, wanted);
+    stores = tx.copies(wanted == 0 ? new Waiter() : waiter, key, wanted);
     rangeEnd = tx.range().end();
   }
 

@@ -1,5 +1,6 @@
 package io.vertikv.proof.chaos.load;
 
+import io.vertikv.proof.check.online.OnlineWorkload;
 import io.vertikv.proof.run.WireReply.Failure;
 import io.vertikv.proof.run.WireReply.Items;
 import java.util.List;
@@ -63,6 +64,13 @@ public sealed interface RequestOutcome {
     String code = code(message);
     if (REFUSALS.contains(code) || REFUSING_TEXTS.stream().anyMatch(message::startsWith)) return new Refused(message);
     return code.equals(UNKNOWN) ? new Unknown(message) : new Strange(message);
+  }
+
+  /** Passes the reply on to who has asked, as an answer or as a failure. */
+  static void tell(OnlineWorkload.Question question, io.vertikv.proof.run.WireReply reply) {
+    RequestOutcome fate = reply instanceof Failure(String message) ? ofError(message) : null;
+    if (fate instanceof Refused || fate instanceof Unknown) question.failed().accept(fate instanceof Unknown);
+    else question.answered().accept(reply);
   }
 
   private static String code(String message) { return message.split(" ", 2)[0]; }

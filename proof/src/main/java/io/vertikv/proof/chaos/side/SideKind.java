@@ -2,13 +2,17 @@ package io.vertikv.proof.chaos.side;
 
 import io.vertikv.proof.chaos.load.Endpoints;
 import io.vertikv.proof.chaos.load.LoadPlan;
+import io.vertikv.proof.check.online.StreamWorkload;
+import io.vertikv.proof.check.online.UserWorkload;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiFunction;
 
 /** What is done beside the {@linkplain WorkloadKind workloads}, by name. */
 public enum SideKind {
-  QUEUES(QueueLoad::start), CACHES(CacheLoad::start);
+  QUEUES(QueueLoad::start), CACHES(CacheLoad::start), STREAMS(
+      (nodes, plan) -> OnlineLoad.start(nodes, plan, StreamWorkload::new)), USERS(
+          (nodes, plan) -> OnlineLoad.start(nodes, plan, UserWorkload::new));
 
   public static final List<SideKind> ALL = List.of(values());
 

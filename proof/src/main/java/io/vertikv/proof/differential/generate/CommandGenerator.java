@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * Draws a command with its arguments from what the command table says of its syntax: options are there or not, in any order
@@ -18,16 +19,25 @@ final class CommandGenerator {
   private static final double SPOILED = 0.05;
   private static final int FEW = 4;
   private static final int MANY = 200;
+  /** Enough to make a HyperLogLog dense. */
+  private static final int SKETCHED = 2_000;
+
+  private static final Set<String> NEWER_OPTIONS = Set.of("IFEQ", "IFNE", "IFDEQ", "IFDNE", "NOVALUES", "KEEPREF",
+      "DELREF", "ACKED");
+  private static final Set<String> COUNTS = Set.of("numkeys", "numfields", "numids");
 
   private final Random random;
+  private final boolean newer;
   private final WordGenerator words;
   private String name = "";
   /** How many keys were announced; 0: none were. */
   private int announced;
 
-  CommandGenerator(Random random) {
+  /** @param newer also options that Redis has learnt since 7.2 */
+  CommandGenerator(Random random, boolean newer) {
     this.random = random;
-    this.words = new WordGenerator(random);
+    this.newer = newer;
+    this.words = new WordGenerator(random, newer);
   }
 
   WordGenerator words() { return words; }
@@ -40,8 +50,8 @@ final class CommandGenerator {
     announced = 0;
     words.begin(line.command());
     sequence(line.command().doc().arguments(), drawn);
-    // One that waits could be spoiled so that it waits for ever.
-    if (words.chance(SPOILED) && line.command().waits() == null) spoil(drawn, own);
+    // One that waits could be spoiled so that it waits for ever, and one on users so that it names another user.
+    if (words.chance(SPOILED) && line.command().waits() == null && !name.startsWith("ACL|")) spoil(drawn, own);
     TestCommand request = TestCommand.of(drawn);
     boolean plain = drawn.stream().allMatch(word -> word.matches("[!-~]+"));
     return plain && words.chance(0.05) ? request.as(TestCommand.Form.INLINE) : request;
@@ -81,27 +91,36 @@ final class CommandGenerator {
   }
 
   private void one(Argument argument, List<String> into) {
+    if (!newer && NEWER_OPTIONS.contains(argument.token())) return;
     int times = argument.multiple() ? times(argument) : 1;
     for (int i = 0; i < times; i++) {
       if (!argument.token().isEmpty() && (i == 0 || argument.repeatsToken())) into.add(cased(argument.token()));
       switch (argument.type()) {
         case PURE_TOKEN -> {}
-        case ONEOF -> one(words.oneOf(argument.arguments()), into);
+        case ONEOF -> one(choice(argument.arguments()), into);
         case BLOCK -> sequence(argument.arguments(), into);
         case STRING, INTEGER, DOUBLE, KEY, PATTERN, UNIX_TIME -> value(argument, into);
       }
     }
   }
 
+  /** Never XADD's *, which takes an id from each server's own clock. */
+  private Argument choice(List<Argument> all) {
+    return words.oneOf(all.stream().filter(each -> !each.token().equals("*")).toList());
+  }
+
   private void value(Argument argument, List<String> into) {
     String word = words.word(name, argument);
-    if (argument.name().equals("numkeys")) announced = Integer.parseInt(word);
+    if (COUNTS.contains(argument.name())) announced = Integer.parseInt(word);
     into.add(word);
   }
 
   private int times(Argument argument) {
-    boolean counted = argument.name().equals("weight") || argument.type() == Argument.Type.KEY;
+    if (name.startsWith("XREAD") && announced == 0) announced = words.chance(0.7) ? 1 : 2; // as many ids as keys
+    boolean counted = argument.name().matches("weight|id|field") || argument.type() == Argument.Type.KEY
+        || argument.type() == Argument.Type.BLOCK;
     if (announced > 0 && counted) return announced;
+    if (name.equals("PFADD") && words.chance(0.1)) return 1 + random.nextInt(SKETCHED);
     boolean many = argument.type() != Argument.Type.KEY && !argument.repeatsToken() && words.chance(0.02);
     return 1 + random.nextInt(many ? MANY : FEW);
   }

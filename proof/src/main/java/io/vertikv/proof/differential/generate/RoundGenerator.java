@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Draws what the clients of a round send. The same seed draws the same. */
 public final class RoundGenerator {
@@ -31,6 +32,7 @@ public final class RoundGenerator {
   private static final String FLAT = "flat";
   private static final double FLUSHING = 0.2;
   private static final double RARELY = 0.08;
+  private static final double THEMED = 0.5;
   private static final List<String> NO_COMMANDS = List.of("*x\r\n", "*1\r\n+GET\r\n", "*1\r\n$-5\r\n",
       "*2147483648\r\n", "GET \"s1\r\n", "*1\r\n$x\r\n");
 
@@ -42,15 +44,23 @@ public final class RoundGenerator {
   /** Several regions refuse blocks that empty databases, and then take no part any more. */
   private final boolean flushes;
   private final List<CommandLine> lines;
+  private final boolean onlyNewer;
+  private final Theme theme;
+  private final List<CommandLine> ofTheme;
 
-  private RoundGenerator(long seed, double oursShare, CommandLines all) {
+  private RoundGenerator(long seed, double oursShare, boolean onlyNewer, CommandLines all) {
     this.seed = seed;
     random = new Random(seed * 0x9E3779B97F4A7C15L); // neighbours begin alike otherwise
-    commands = new CommandGenerator(random);
+    ours = random.nextDouble() < oursShare;
+    commands = new CommandGenerator(random, ours || onlyNewer);
     words = commands.words();
-    ours = words.chance(oursShare);
     flushes = words.chance(FLUSHING);
-    lines = all.all().stream().filter(line -> takesPart(line, ours)).toList();
+    this.onlyNewer = onlyNewer;
+    List<Theme> themes = Stream.of(Theme.values()).filter(each -> each != Theme.NEWER || ours).toList();
+    theme = onlyNewer ? Theme.NEWER : words.chance(THEMED) ? words.oneOf(themes) : Theme.ANYTHING;
+    lines = all.all().stream().filter(line -> takesPart(line, ours) || onlyNewer && Rules.isNewer(line.command()))
+        .toList();
+    ofTheme = lines.stream().filter(theme::concerns).toList();
   }
 
   private static boolean takesPart(CommandLine line, boolean ours) {
@@ -63,7 +73,12 @@ public final class RoundGenerator {
 
   /** @param ours how many rounds have commands that Redis has not */
   public static Round round(long seed, double ours, CommandLines commands) {
-    return new RoundGenerator(seed, ours, commands).draw();
+    return new RoundGenerator(seed, ours, false, commands).draw();
+  }
+
+  /** Only what Redis has learnt since 7.2, and what meets it: for a Redis 8, which answers many older commands otherwise. */
+  public static Round newer(long seed, CommandLines commands) {
+    return new RoundGenerator(seed, 0, true, commands).draw();
   }
 
   private Round draw() {
@@ -71,19 +86,34 @@ public final class RoundGenerator {
     List<Pipeline> pipelines = new ArrayList<>();
     for (int client = 0; client < clients; client++)
       if (random.nextBoolean()) pipelines.add(pipeline(client, List.of(TestCommand.of("HELLO", "3"))));
-    int count = 2 + random.nextInt(PIPELINES_MAX);
+    if (theme == Theme.STREAMS || theme == Theme.NEWER)
+      pipelines.add(pipeline(0, List.of(TestCommand.of("XGROUP", "CREATE", "x1", "g1", "0", "MKSTREAM"))));
+    if (theme == Theme.USERS) for (int client = 0; client < clients; client++) logIn(client, pipelines);
+    int count = 2 + random.nextInt(theme == Theme.ANYTHING ? PIPELINES_MAX : 2 * PIPELINES_MAX);
     for (int i = 0; i < count; i++) pipelines.add(pipeline(random.nextInt(clients)));
-    return new Round(seed, ours, pipelines);
+    return new Round(seed, ours, onlyNewer, pipelines);
+  }
+
+  /** AUTH stands alone: behind other commands Redis does not say that it refuses. */
+  private void logIn(int client, List<Pipeline> into) {
+    if (client >= UserWords.CLIENTS.size()) return;
+    String user = UserWords.CLIENTS.get(client);
+    List<String> rules = new ArrayList<>(
+        List.of("ACL", "SETUSER", user, "on", ">" + UserWords.PASSWORD, words.oneOf("+@all", "+@all", "+@write")));
+    for (int more = words.number(6); more > 0; more--) rules.add(UserWords.permission(words));
+    into.add(pipeline(client, List.of(TestCommand.of(rules))));
+    into.add(pipeline(client, List.of(TestCommand.of("AUTH", user, words.chance(0.9) ? UserWords.PASSWORD : "wrong"))));
   }
 
   private Pipeline pipeline(int client) {
     if (words.chance(0.04)) return pipeline(client, List.of(walk()));
     List<TestCommand> requests = new ArrayList<>();
-    if (words.chance(0.02)) requests.add(commands.draw(line("HELLO")));
+    if (!onlyNewer && words.chance(0.02)) requests.add(commands.draw(line("HELLO")));
     int length = 1 + random.nextInt(words.chance(0.1) ? LONG : SHORT);
     while (requests.size() < length) some(requests);
     if (words.chance(0.06) && requests.stream().noneMatch(this::waits)) return ending(client, requests);
-    if (words.chance(0.03)) requests.add(last());
+    // Redis 8 says nothing of a broken request behind others.
+    if (!onlyNewer && words.chance(0.03)) requests.add(last());
     return pipeline(client, requests);
   }
 
@@ -115,6 +145,9 @@ public final class RoundGenerator {
   private void some(List<TestCommand> into) {
     if (words.chance(0.04)) {
       block(into);
+    } else if (theme == Theme.USERS && words.chance(0.2)) {
+      into.add(TestCommand
+          .of(Stream.concat(Stream.of("ACL", "DRYRUN", UserWords.name(words)), command().words().stream()).toList()));
     } else if (words.chance(0.04)) {
       drawn(into);
     } else if (words.chance(0.03)) {
@@ -216,8 +249,11 @@ public final class RoundGenerator {
 
   private TestCommand command() {
     while (true) {
-      CommandLine line = words.oneOf(lines);
-      boolean seldom = RARE.contains(line.name()) || ASIDE.contains(line.command().doc().group());
+      boolean themed = theme != Theme.ANYTHING && (onlyNewer || words.chance(theme == Theme.USERS ? 0.15 : 0.9));
+      CommandLine line = words.oneOf(themed ? ofTheme : lines);
+      if (themed && theme == Theme.STREAMS && words.chance(0.4)) line = line(words.oneOf("XADD", "XADD", "XREADGROUP"));
+      if (themed && theme == Theme.PLACES && words.chance(0.2)) line = line("GEOADD");
+      boolean seldom = !themed && (RARE.contains(line.name()) || ASIDE.contains(line.command().doc().group()));
       if (seldom && !words.chance(RARELY)) continue;
       // Reads alone would find nothing.
       if (!line.command().is(CommandSpec.Flag.DENYOOM) && words.chance(0.4)) continue;

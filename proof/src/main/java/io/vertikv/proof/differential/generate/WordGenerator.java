@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * commands meet each other's work; a key's first letter says what it mostly holds.
  */
 final class WordGenerator {
-  private static final String TYPES = "shltz";
+  private static final String TYPES = "shltzxgp";
   private static final List<String> PLACES = List.of("%s1", "%s2", "{a}%s", "{b}%s");
   /** What SORT looks up for the elements 1, 2 and 3. */
   private static final List<String> LOOKED_UP = List.of("w_1", "w_2", "w_3", "h1", "h2");
@@ -54,12 +54,15 @@ final class WordGenerator {
       entry("end", WordGenerator::index), entry("offset", draw -> draw.between(-1, 40)),
       entry("bit", draw -> draw.oneOf("0", "1", "1", "2")),
       entry("min", WordGenerator::scoreBound), entry("max", WordGenerator::scoreBound),
-      entry("cursor", draw -> draw.oneOf("0", "0", "0", "x", "-1")),
+      entry("cursor", draw -> draw.oneOf("0", "0", "0", "x", draw.newer ? "0" : "-1")),
       entry("pattern", draw -> draw.oneOf("*", "*", "*1", "{a}*", "[sh]?", "[^s]*", "w_*", "\\*", "", "f[1-2]")),
       entry("type", draw -> draw.oneOf("string", "hash", "list", "set", "zset", "stream", "thing")),
       entry("db", WordGenerator::database), entry("destination-db", WordGenerator::database),
       entry("index1", WordGenerator::database), entry("index2", WordGenerator::database),
-      entry("operation", draw -> draw.oneOf("AND", "OR", "XOR", "not", "NOR")),
+      entry("operation",
+          draw -> draw.newer && draw.chance(0.5)
+              ? draw.oneOf("DIFF", "DIFF1", "ANDOR", "one")
+              : draw.oneOf("AND", "OR", "XOR", "not", "NOR")),
       entry("encoding", draw -> draw.oneOf("u8", "i8", "u1", "i16", "u63", "i64", "u64", "i0", "x")),
       entry("seconds", draw -> draw.duration(1_000)), entry("milliseconds", draw -> draw.duration(1_000_000)),
       entry("ttl", draw -> draw.oneOf("0", "0", "-1", "x", "987654321", "123456789")),
@@ -91,11 +94,43 @@ final class WordGenerator {
       entry("function-code", draw -> draw.chance(0.05) ? draw.nonsense() : ScriptGenerator.library(draw)),
       entry("library-name", draw -> draw.oneOf("l1", "l2", "l3", "nothing")),
       entry("library-name-pattern", draw -> draw.oneOf("*", "l1", "L?", "")),
+      entry("group", draw -> draw.oneOf("g1", "g1", "g1", "g1", "g2")),
+      entry("consumer", draw -> draw.oneOf("c1", "c1", "c2", "c3")),
+      entry("id", draw -> draw.streams.id()), entry("lastid", draw -> draw.streams.id()),
+      entry("last-id", draw -> draw.streams.newId()),
+      entry("max-deleted-id", draw -> draw.streams.id()), entry("threshold", draw -> draw.streams.threshold()),
+      entry("entries-added", draw -> draw.between(-1, 30)), entry("entries-read", draw -> draw.between(-2, 12)),
+      entry("min-idle-time", draw -> draw.streams.idleMillis()),
+      entry("ms", draw -> draw.oneOf("0", "3000000", "-1", "x")),
+      entry("longitude", GeoWords::longitude), entry("latitude", GeoWords::latitude), entry("radius", GeoWords::length),
+      entry("width", GeoWords::length), entry("height", GeoWords::length), entry("member1", WordGenerator::element),
+      entry("member2", WordGenerator::element), entry("sourcekey", WordGenerator::key),
+      entry("numfields", draw -> draw.seldom(List.of("0"), draw.between(1, 3))),
+      entry("numids", draw -> draw.seldom(List.of("0"), draw.between(1, 3))),
+      entry("digest", draw -> draw.oneOf("78af5f94892f3950", "78AF5F94892F3950", "0000000000000000", "abc")),
+      entry("rule", UserWords::rule), entry("bits", draw -> draw.oneOf("8", "0", "4097", "x")),
       entry("sha1", draw -> draw.oneOf("x", "e0e1f9fabfc9d4800c877a703b823ac0578ff8db")));
 
   /** Where a name means something else than usual. */
   private static final Map<String, Function<WordGenerator, String>> SPECIAL = Map.ofEntries(
       entry("SELECT index", WordGenerator::database),
+      entry("XADD id", draw -> draw.streams.newId()),
+      entry("XREADGROUP id", draw -> draw.chance(0.7) ? ">" : draw.streams.id()),
+      entry("XREAD id", draw -> draw.chance(0.1) ? draw.newer ? "+" : "$" : draw.streams.id()),
+      entry("XREAD milliseconds", draw -> draw.between(1, 3)),
+      entry("XREADGROUP milliseconds", draw -> draw.between(1, 3)),
+      entry("XRANGE start", draw -> draw.streams.border("-")), entry("XRANGE end", draw -> draw.streams.border("+")),
+      entry("XREVRANGE start", draw -> draw.streams.border("-")),
+      entry("XREVRANGE end", draw -> draw.streams.border("+")),
+      entry("XPENDING start", draw -> draw.streams.border("-")),
+      entry("XPENDING end", draw -> draw.streams.border("+")),
+      entry("XAUTOCLAIM start", draw -> draw.streams.border("-")),
+      entry("XCLAIM unix-time-milliseconds", draw -> draw.oneOf("1000", "4000000000000", "-1", "x")),
+      entry("PFADD element", draw -> "e" + draw.number(draw.chance(0.3) ? 10 : 100_000)),
+      entry("ACL|SETUSER username", UserWords::name), entry("ACL|GETUSER username", UserWords::name),
+      entry("ACL|DRYRUN username", UserWords::name), entry("ACL|DELUSER username", _ -> UserWords.IDLE),
+      entry("MSETEX unix-time-seconds", draw -> draw.comingMoment(1)),
+      entry("MSETEX unix-time-milliseconds", draw -> draw.comingMoment(1_000)),
       // Keys may be left out.
       entry("EVAL numkeys", draw -> draw.oneOf("0", "0", "0", "1")),
       entry("EVAL_RO numkeys", draw -> draw.oneOf("0", "0", "0", "1")),
@@ -127,9 +162,15 @@ final class WordGenerator {
       entry("ZREMRANGEBYLEX min", WordGenerator::nameBound), entry("ZREMRANGEBYLEX max", WordGenerator::nameBound));
 
   private final Random random;
+  private final boolean newer;
+  private final StreamWords streams = new StreamWords(this);
   private CommandSpec.Group group = CommandSpec.Group.GENERIC;
 
-  WordGenerator(Random random) { this.random = random; }
+  /** @param newer also what Redis has learnt since 7.2 */
+  WordGenerator(Random random, boolean newer) {
+    this.random = random;
+    this.newer = newer;
+  }
 
   /** Whose arguments are drawn from now on. */
   void begin(CommandSpec command) {
@@ -165,9 +206,13 @@ final class WordGenerator {
       case LIST -> 'l';
       case SET -> 't';
       case SORTED_SET -> 'z';
+      case STREAM -> 'x';
+      case GEO -> 'g';
+      case HYPERLOGLOG -> 'p';
       case GENERIC, RAW, TRANSACTIONS, SCRIPTING, PUBSUB, CONNECTION, SERVER, CLUSTER -> '?';
     };
     if (type == '?' || chance(0.08)) return anyKey();
+    if (type == 'x' && chance(0.6)) return "x1"; // most of what is done to a stream needs something done before
     return type == 's' && chance(0.2) ? oneOf(LOOKED_UP) : oneOf(PLACES).formatted(type);
   }
 

@@ -92,6 +92,8 @@ public final class FaultProfile {
   private final boolean tells;
   private final boolean caches;
   private final boolean deposes;
+  private final boolean streams;
+  private final boolean users;
 
   /** What some mutations need to show themselves within a bearable number of seeds. */
   public enum Need {
@@ -114,6 +116,10 @@ public final class FaultProfile {
     EVENTS,
     /** Clients that wait for elements of lists. */
     QUEUES,
+    /** Consumers of streams. */
+    STREAMS,
+    /** Somebody who changes users. */
+    USERS,
     /** Clients that cache, and leaders that change all the time. */
     CACHES,
     /** A placement group. */
@@ -171,7 +177,7 @@ public final class FaultProfile {
     int usual = storm ? 40_000 : cuts ? 500 : random.nextInt(6) == 0 ? 60_000 : random.nextBoolean() ? 500 : 8_000;
     delayMicros = placement.present()
         ? Math.min(usual, DELAY_TO_ORACLE_MICROS_MAX)
-        : need == Need.PREDICATES || need == Need.QUEUES || restless
+        : need == Need.PREDICATES || need == Need.QUEUES || need == Need.STREAMS || need == Need.USERS || restless
             ? Math.min(usual, DELAY_WITH_PREDICATES_MICROS_MAX)
             : usual;
     raft = new RaftConfig(electionMillis, HEARTBEAT_MILLIS, DRIFT_PERMILLE,
@@ -229,6 +235,8 @@ public final class FaultProfile {
     tells = queues || need == Need.EVENTS;
     boolean odd = need == Need.NOTHING && entrance == Entrance.ANY && regionsMax % 2 == 1;
     caches = front && quick && !pipelines && odd || need == Need.CACHES;
+    streams = front && quick && (odd && regionsMax % 4 == 1 || need == Need.STREAMS);
+    users = front && quick && (odd && regionsMax % 4 == 3 || need == Need.USERS);
   }
 
   /**
@@ -270,6 +278,12 @@ public final class FaultProfile {
   public boolean queues() {
     return queues;
   }
+
+  /** Some clients add entries to streams, and read them as a group. */
+  public boolean streams() { return streams; }
+
+  /** Somebody changes a user, and others log in as him. */
+  public boolean users() { return users; }
 
   /** Stores tell what happens to keys. */
   public boolean tells() {

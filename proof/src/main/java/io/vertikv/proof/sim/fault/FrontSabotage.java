@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim.fault;
 
 import io.vertikv.proof.sim.SimScheduler;
+import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.bytes.ByteReader;
@@ -11,11 +12,14 @@ import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.route.remote.OperationReader;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Ports of the router that do something wrong; see {@link Mutation}. */
 final class FrontSabotage {
@@ -59,6 +63,17 @@ final class FrontSabotage {
       return first;
     };
     return CommandSpec.write("EVAL", command.arity(), command.keys(), handler).departing(command.departure());
+  }
+
+  /** XREADGROUP as if with NOACK. */
+  static CommandSpec withoutPendingEntries(CommandSpec command) {
+    if (!command.name().equals("XREADGROUP")) return command;
+    CommandSpec.Handler handler = (tx, args) -> {
+      List<byte[]> words = new ArrayList<>(IntStream.range(0, args.count()).mapToObj(args::bytes).toList());
+      words.add(1, "NOACK".getBytes(StandardCharsets.US_ASCII));
+      return command.handler().run(tx, Args.of(args.db(), words.toArray(byte[][]::new)));
+    };
+    return CommandSpec.write("XREADGROUP", command.arity(), command.keys(), handler).waiting(command.waits());
   }
 
   /** The answers of a store go to whoever has waited longest for one of it, although some overtake others. */

@@ -459,6 +459,28 @@ public enum Mutation {
     @Override
     public FaultProfile.Need needs() { return FaultProfile.Need.UPGRADES; }
   },
+  /** What a consumer is given does not become pending: it is lost with a lost answer. */
+  DELIVERIES_NOT_PENDING {
+    @Override
+    public CommandSpec command(CommandSpec command) { return FrontSabotage.withoutPendingEntries(command); }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.STREAMS; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+  },
+  /** A node's copy of the users is written once, and never again. */
+  COPY_OF_USERS_KEPT {
+    @Override
+    public boolean keepsFirstUsers() { return true; }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.USERS; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+  },
   /** A restart forgets up to where requests were forgotten. */
   FLOORS_FORGOTTEN {
     @Override
@@ -563,4 +585,6 @@ public enum Mutation {
   public boolean asksNoVersion() { return false; }
 
   public boolean ignoresDamage() { return false; }
+
+  public boolean keepsFirstUsers() { return false; }
 }

@@ -86,7 +86,7 @@ public final class PlacementProfile {
   }
 
   /** A store dies for good, and others take its place. */
-  boolean losesAStore() {
+  public boolean losesAStore() {
     return present && losesAStore;
   }
 

@@ -7,6 +7,7 @@ import io.vertikv.proof.sim.SimTrace;
 import io.vertikv.proof.sim.fault.Mutation;
 import io.vertikv.proof.sim.workload.Pipelines;
 import io.vertikv.proof.sim.workload.ServiceOrder;
+import io.vertikv.resp.acl.AclCommands;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.command.ConnectionCommands;
@@ -20,6 +21,7 @@ import io.vertikv.resp.pubsub.ClusterChannels;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.RespConfig;
+import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.operation.SessionOperationReader;
 import io.vertikv.resp.tracking.ClusterTracking;
 import io.vertikv.resp.type.RedisUnits;
@@ -51,7 +53,9 @@ import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteLookup;
 import io.vertikv.txn.route.remote.OperationDispatcher;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
@@ -79,6 +83,8 @@ public final class SimFront {
   private final ClusterChannels channels;
   /** Null: nobody caches. */
   private final ClusterTracking tracking;
+  /** Null: nobody changes users. */
+  private final SimUsers users;
   private final RegionRouter router;
   private final TransactionCleaner keeper;
   private final List<SimConnection> connections = new ArrayList<>();
@@ -103,10 +109,9 @@ public final class SimFront {
     Scripts functions = SimScripts.functions();
     Databases databases = new Databases(DATABASES, () -> version.supports(Feature.SETTINGS));
     FrontEnd frontEnd = new FrontEnd(pipelines ? Pipelines.SHORT_REPLIES : RespConfig.defaults(),
-        commands(databases, version, functions, mutation), SimScripts.code(functions), databases);
+        commands(databases, version, functions, mutation), code(functions, random), databases);
     frontEnd.regionFollowed();
-    frontEnd.waitsWhere(() -> version.supports(Feature.WAITING_OPERATIONS));
-    frontEnd.countsCopiesWhere(() -> version.supports(Feature.COPIES));
+    frontEnd.upgradeWith(version::supports);
     frontEnd.askForRoom(() -> store.diskFull() ? "The disk of this node is full." : null);
     RouteCache routes = new RouteCache();
     frontEnd.lookAt(routes);
@@ -138,6 +143,12 @@ public final class SimFront {
     keeper = new TransactionCleaner(coordinator);
     tracking = cluster.profile().caches() ? track(frontEnd, cluster, dispatcher) : null;
     channels = cluster.broadcasts() ? spread(frontEnd, cluster, dispatcher) : null;
+    users = cluster.profile().users()
+        ? new SimUsers(store, cluster, loop, frontEnd.access(), router, transport, random)
+        : null;
+    if (users != null)
+      dispatcher.place(RequestKind.USERS,
+          programs.earlier(store.id()) ? SimPrograms.strange(store.id()) : users.handler(store));
     frontLoop = new FrontLoop(frontEnd, loop, waits.door(router));
     if (cluster.profile().tells()) cluster.toldKeys().listen(frontEnd, store.loop(), loop);
     loop.execute(frontLoop::start);
@@ -160,14 +171,20 @@ public final class SimFront {
     return tracks;
   }
 
+  private static Map<String, SessionCommand> code(Scripts functions, RandomGenerator random) {
+    Map<String, SessionCommand> code = new HashMap<>(SimScripts.code(functions));
+    code.putAll(AclCommands.all(null, random));
+    return code;
+  }
+
   private static CommandTable commands(Databases databases, ClusterVersion version, Scripts functions,
       Mutation mutation) {
-    Stream<CommandSpec> swap = ServerCommands.table(databases).stream()
-        .filter(command -> command.name().equals("SWAPDB"));
+    Stream<CommandSpec> ofServer = ServerCommands.table(databases).stream()
+        .filter(command -> command.name().matches("SWAPDB|ACL"));
     Stream<CommandSpec> others = Stream.of(ConnectionCommands.TABLE, TransactionCommands.TABLE, DataCommands.TABLE)
-        .flatMap(List::stream);
+        .flatMap(List::stream).map(mutation::command);
     return new CommandTable(
-        Stream.of(others, swap, SimScripts.commands(version, functions, mutation).stream()).flatMap(lines -> lines)
+        Stream.of(others, ofServer, SimScripts.commands(version, functions, mutation).stream()).flatMap(lines -> lines)
             .toList());
   }
 
@@ -250,6 +267,7 @@ public final class SimFront {
     replicas.look();
     if (channels != null)
       channels.look(programs.version(store.id()).supports(Feature.PUBSUB) ? others : List.of());
+    if (users != null) users.look(programs.version(store.id()).supports(Feature.USERS) ? others : List.of());
     if (tracking != null)
       tracking.look(programs.version(store.id()).supports(Feature.CLIENT_TRACKING) ? others : List.of());
     for (SimReplica replica : store.replicas().all()) {

@@ -5,6 +5,7 @@ import io.vertikv.proof.doubles.log.SimLogDevice;
 import io.vertikv.proof.sim.SimCluster;
 import io.vertikv.proof.sim.SimScheduler;
 import io.vertikv.proof.sim.SimViolation;
+import io.vertikv.resp.acl.SharedUsers;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -24,6 +25,7 @@ public final class SimNode {
   private DamagedBit damaged;
   private boolean refuses;
   private boolean lost;
+  private byte[] users = SharedUsers.none();
 
   private record DamagedBit(long segment, long bit) {}
 
@@ -57,6 +59,11 @@ public final class SimNode {
   public void diskFull(boolean full) {
     diskFull = full;
   }
+
+  /** Its copy of the users. */
+  byte[] users() { return users; }
+
+  void keepUsers(byte[] table) { users = table; }
 
   public boolean up() { return store != null; }
 

@@ -6,6 +6,8 @@ import io.vertikv.proof.chaos.load.Workload;
 import io.vertikv.proof.chaos.load.WorkloadKind;
 import io.vertikv.proof.check.HistoryRecorder;
 import io.vertikv.proof.check.Verdict;
+import io.vertikv.proof.check.online.StreamWorkload;
+import io.vertikv.proof.check.online.UserWorkload;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.proof.sim.SimCluster;
 import io.vertikv.proof.sim.SimScheduler;
@@ -20,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -52,6 +55,7 @@ public final class RespClients implements SimTraffic {
   private final Pipelines pipelines;
   private final Queues queues;
   private final KeySetters setters;
+  private final List<OnlineClients> online = new ArrayList<>();
   private boolean stopped;
   private boolean audited;
   private long acknowledged;
@@ -72,6 +76,13 @@ public final class RespClients implements SimTraffic {
     pipelines = new Pipelines(cluster, random);
     queues = new Queues(cluster, random);
     setters = new KeySetters(cluster, random);
+    Consumer<String> violation = what -> {
+      throw new SimViolation(what);
+    };
+    // A store that is lost with an earlier program holds the cluster's version back for ever.
+    if (cluster.programs().present() && profile.placement().losesAStore()) return;
+    if (profile.streams()) online.add(new OnlineClients(cluster, random, new StreamWorkload(violation)));
+    if (profile.users()) online.add(new OnlineClients(cluster, random, new UserWorkload(violation)));
   }
 
   private static Course course(Workload workload) { return new Course(workload, HistoryRecorder.ofOneThread()); }
@@ -91,6 +102,7 @@ public final class RespClients implements SimTraffic {
     pipelines.stop();
     queues.stop();
     setters.stop();
+    online.forEach(OnlineClients::stop);
     auditWhenIdle();
   }
 
@@ -106,7 +118,9 @@ public final class RespClients implements SimTraffic {
   }
 
   @Override
-  public boolean idle() { return audited && pipelines.idle() && queues.idle(); }
+  public boolean idle() {
+    return audited && pipelines.idle() && queues.idle() && online.stream().allMatch(OnlineClients::idle);
+  }
 
   @Override
   public Verdict judge(EngineReader replica) {

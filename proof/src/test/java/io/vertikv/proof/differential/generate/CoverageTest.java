@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Holds the differential test against the command table: a command that comes later is drawn, or said to be left out. */
 class CoverageTest {
-  private static final int ROUNDS = 600;
+  private static final int ROUNDS = 2_000;
   /** Drawn by hand, with what they need around them. */
   private final CommandLines commands = new CommandLines();
 

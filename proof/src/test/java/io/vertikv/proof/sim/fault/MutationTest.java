@@ -47,6 +47,8 @@ class MutationTest {
                          EVENTS_BEFORE_COMMIT, 4
                          YOUNGEST_SERVED_FIRST, 2
                          LIBRARIES_KEPT, 2
+                         DELIVERIES_NOT_PENDING, 2
+                         COPY_OF_USERS_KEPT, 6
                          SCRIPT_RUN_TWICE, 16
                          CACHES_NOT_WARNED_OF_NEW_LEADERS, 25
                          SNAPSHOT_WITHOUT_REQUESTS, 6

@@ -5,9 +5,9 @@ import static io.vertikv.resp.command.CommandSpec.Group.SORTED_SET;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandSpec.Wait;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.Timeout;
+import io.vertikv.resp.command.Wait;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.resp.type.list.ListEnd;
@@ -18,15 +18,12 @@ import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import java.util.List;
 
-/**
- * Commands that wait when they find nothing. Their handlers never do: they answer with a null then, which is what a block answers; the session lets
- * them wait, by what {@link Wait} says.
- */
+/** Pops that wait when they find nothing, as {@link Wait} says. */
 public final class BlockingCommands {
   private static final Keys ALL = Keys.range(1, -2, 1);
-  private static final Wait FOR_LISTS = new Wait(ValueType.LIST, ALL, -1);
-  private static final Wait FOR_SOURCE = new Wait(ValueType.LIST, Keys.at(1), -1);
-  private static final Wait FOR_SORTED_SETS = new Wait(ValueType.ZSET, ALL, -1);
+  private static final Wait FOR_LISTS = new Wait.ForValue(ValueType.LIST, ALL, -1);
+  private static final Wait FOR_SOURCE = new Wait.ForValue(ValueType.LIST, Keys.at(1), -1);
+  private static final Wait FOR_SORTED_SETS = new Wait.ForValue(ValueType.ZSET, ALL, -1);
   private static final Keys COUNTED = Keys.counted(2, 0);
 
   public static final List<CommandSpec> TABLE = List.of(
@@ -47,7 +44,7 @@ public final class BlockingCommands {
           .doc(LIST, "2.2.0", "O(1)",
               "Takes the last element of one list and puts it before the first of another; waits for one."),
       CommandSpec.write("BLMPOP", -5, COUNTED, BlockingCommands::popLists)
-          .waiting(new Wait(ValueType.LIST, COUNTED, 1))
+          .waiting(new Wait.ForValue(ValueType.LIST, COUNTED, 1))
           .syntax("timeout:double numkeys key... <LEFT | RIGHT> [COUNT count]")
           .doc(LIST, "7.0.0", "O(N+M) with N keys and M elements taken",
               "Takes elements from the first list that is not empty; waits for one."),
@@ -59,7 +56,8 @@ public final class BlockingCommands {
           .waiting(FOR_SORTED_SETS).fast().syntax("key... timeout:double")
           .doc(SORTED_SET, "5.0.0", "O(K+log N) with K keys and N members.",
               "Takes the member with the highest score of the first sorted set that is not empty; waits for one."),
-      CommandSpec.write("BZMPOP", -5, COUNTED, BlockingCommands::popZsets).waiting(new Wait(ValueType.ZSET, COUNTED, 1))
+      CommandSpec.write("BZMPOP", -5, COUNTED, BlockingCommands::popZsets)
+          .waiting(new Wait.ForValue(ValueType.ZSET, COUNTED, 1))
           .syntax("timeout:double numkeys key... <MIN | MAX> [COUNT count]")
           .doc(SORTED_SET, "7.0.0", "O(K+M*log N) with K keys, N members and M of them taken.",
               "Takes the lowest or highest members of the first sorted set that is not empty; waits for one."));

@@ -55,7 +55,8 @@ public final class HashCommands {
       CommandSpec.write("HINCRBYFLOAT", 4, Keys.at(1), HashCommands::hincrbyfloat).syntax("key field increment:double")
           .denyOom().fast()
           .doc(HASH, "2.6.0", "O(1)", "Adds to the decimal number that a field is set to; an absent one counts as 0."),
-      CommandSpec.read("HSCAN", -3, Keys.at(1), HashCommands::hscan).syntax("key cursor [MATCH pattern] [COUNT count]")
+      CommandSpec.read("HSCAN", -3, Keys.at(1), HashCommands::hscan)
+          .syntax("key cursor [MATCH pattern] [COUNT count] [NOVALUES]")
           .doc(HASH, "2.8.0", PER_SCAN, "Walks over a hash in steps, a cursor from call to call."),
       CommandSpec.read("HRANDFIELD", -2, Keys.at(1), HashCommands::hrandfield).syntax("key [count [WITHVALUES]]")
           .doc(HASH, "6.2.0", "O(N) with N fields returned.", "Returns random fields of a hash."));
@@ -143,7 +144,7 @@ public final class HashCommands {
     long before = value == null ? 0 : value.toLong();
     long after = before + increment;
     if ((before ^ after) < 0 && (increment ^ after) < 0) throw OVERFLOW;
-    hash.put(field, Numbers.text(after));
+    hash.update(field, Numbers.text(after));
     hash.save("hincrby");
     return RespReply.integer(after);
   }
@@ -163,7 +164,7 @@ public final class HashCommands {
     }
     if (!sum.isFinite()) throw INFINITE;
     byte[] text = sum.text();
-    hash.put(field, text);
+    hash.update(field, text);
     hash.save("hincrbyfloat");
     return RespReply.bulk(text);
   }
@@ -172,18 +173,20 @@ public final class HashCommands {
     long cursor = ScanArgs.cursor(args, 2);
     RedisHash hash = RedisHash.of(tx, args.key(1));
     if (hash.size() == 0) return ScanArgs.NOTHING;
-    ScanArgs scan = ScanArgs.of(args, 3);
+    ScanArgs scan = ScanArgs.ofFields(args, 3);
     List<RespReply> shown = args.replyItems();
     long next = hash.scan(cursor, scan.count(), (field, value) -> {
-      if (scan.shows(field)) addPair(shown, field, value);
+      if (!scan.shows(field)) return;
+      shown.add(bulk(field));
+      if (scan.values()) shown.add(bulk(value));
     });
     return ScanArgs.reply(next, shown);
   }
 
   private static RespReply hrandfield(Tx tx, Args args) {
     if (args.count() == 2) {
-      RedisHash hash = RedisHash.of(tx, args.key(1));
-      return hash.size() == 0 ? RespReply.NIL : bulk(hash.any(tx.random()).name());
+      Element any = RedisHash.of(tx, args.key(1)).any(tx.random());
+      return any == null ? RespReply.NIL : bulk(any.name());
     }
     RandomCount count = RandomCount.of(args, 2);
     boolean withValues = args.count() == 4 && args.is(3, "WITHVALUES");
@@ -209,7 +212,7 @@ public final class HashCommands {
     items.add(bulk(value));
   }
 
-  private static RespReply bulk(Slice slice) {
+  static RespReply bulk(Slice slice) {
     return slice == null ? RespReply.NIL : new RespReply.Bulk(slice.array(), slice.offset(), slice.length());
   }
 }

@@ -75,7 +75,7 @@ public final class SortedSetCommands {
 
   private SortedSetCommands() {}
 
-  private static RespReply zadd(Tx tx, Args args) {
+  static RespReply zadd(Tx tx, Args args) {
     ScoreUpdate update = ScoreUpdate.of(args);
     // All scores are read before anything is changed.
     double[] scores = new double[(args.count() - update.firstPair()) / 2];

@@ -19,9 +19,12 @@ import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.resp.type.list.RedisList;
 import io.vertikv.resp.type.set.RedisSet;
+import io.vertikv.resp.type.stream.RedisStream;
+import io.vertikv.resp.type.stream.StreamValue;
 import io.vertikv.resp.type.string.RedisString;
 import io.vertikv.resp.type.zset.RedisZset;
 import io.vertikv.resp.type.zset.ScoredMember;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,17 +48,26 @@ public final class DumpCommands {
   public static final List<CommandSpec> TABLE = List.of(
       CommandSpec.read("DUMP", 2, Keys.at(1), DumpCommands::dump).syntax("key")
           .doc(GENERIC, "2.6.0", "O(N) with N elements", "Returns a value in the format of Redis' RDB files."),
-      CommandSpec.write("RESTORE", -4, Keys.at(1), DumpCommands::restore)
-          .syntax("key ttl serialized-value [REPLACE] [ABSTTL] [IDLETIME seconds] [FREQ frequency]").denyOom()
-          .doc(GENERIC, "2.6.0", "O(N) with N elements", "Makes a key of what DUMP returned, here or at a Redis."));
+      restoring("RESTORE")
+          .needing(Feature.STREAMS, args -> args.length(3) > 0 && RdbPayload.isOfNewerType(args.byteAt(3, 0)))
+          .doc(GENERIC, "2.6.0", "O(N) with N elements", "Makes a key of what DUMP returned, here or at a Redis."),
+      restoring("RESTORE-ASKING").with(CommandSpec.Flag.ASKING).needing(Feature.GEO_AND_SKETCHES, args -> true)
+          .doc(CommandSpec.Group.SERVER, "3.0.0", "O(N) with N elements",
+              "RESTORE, as the MIGRATE of a Redis Cluster sends it."));
 
   private DumpCommands() {}
+
+  private static CommandSpec restoring(String name) {
+    return CommandSpec.write(name, -4, Keys.at(1), DumpCommands::restore)
+        .syntax("key ttl serialized-value [REPLACE] [ABSTTL] [IDLETIME seconds] [FREQ frequency]").denyOom();
+  }
 
   private static RespReply dump(Tx tx, Args args) {
     KeyEntry entry = KeyEntry.of(tx, args.key(1));
     if (!entry.exists()) return RespReply.NIL;
     if (entry.header().bytes().length > QUICK_BYTES_MAX) tx.takeTime();
-    return RespReply.bulk(RdbPayload.encode(read(tx, entry.key(), entry.header().type())));
+    RdbValue value = read(tx, entry.key(), entry.header().type());
+    return value == null ? RespReply.NIL : RespReply.bulk(RdbPayload.encode(value));
   }
 
   /** Elements as they are read, as long as they fit into one reply. */
@@ -64,9 +76,13 @@ public final class DumpCommands {
     private long bytes;
 
     void add(byte[] array, int offset, int length) {
-      bytes += length;
-      if (bytes > RedisString.WHOLE_BYTES_MAX) throw TOO_LARGE;
+      weigh(length);
       elements.add(Arrays.copyOfRange(array, offset, offset + length));
+    }
+
+    void weigh(long more) {
+      bytes += more;
+      if (bytes > RedisString.WHOLE_BYTES_MAX) throw TOO_LARGE;
     }
 
     void add(Slice slice) { add(slice.array(), slice.offset(), slice.length()); }
@@ -85,16 +101,24 @@ public final class DumpCommands {
         RedisSet.of(tx, key).each((name, value) -> found.add(name));
         yield new RdbValue.SetOf(found.elements);
       }
-      case HASH -> {
-        RedisHash.of(tx, key).each((name, value) -> {
-          found.add(name);
-          found.add(value);
-        });
-        yield new RdbValue.Hash(found.elements);
-      }
+      case HASH -> hash(RedisHash.of(tx, key), found);
       case ZSET -> sortedSet(tx, key, found);
-      case STREAM -> throw new IllegalStateException("a stream has no commands yet");
+      case STREAM -> new RdbValue.StreamOf(StreamValue.of(tx, RedisStream.find(tx, key), found::weigh));
     };
+  }
+
+  /** Null: all of its fields have expired. */
+  private static RdbValue hash(RedisHash hash, Collected found) {
+    List<Long> times = new ArrayList<>();
+    hash.eachWithTime((field, expireAtMillis) -> {
+      found.add(field.name());
+      found.add(field.value());
+      times.add(expireAtMillis);
+    });
+    if (times.isEmpty()) return null;
+    return times.stream().allMatch(millis -> millis == 0)
+        ? new RdbValue.Hash(found.elements)
+        : new RdbValue.ExpiringHash(found.elements, times);
   }
 
   private static RdbValue sortedSet(Tx tx, Key key, Collected found) {
@@ -149,10 +173,8 @@ public final class DumpCommands {
     }
     entry.remove();
     write(tx, entry.key(), value);
-    if (expireAtMillis != 0) {
-      KeyEntry restored = KeyEntry.of(tx, entry.key());
-      restored.write(restored.header().expiringAt(expireAtMillis));
-    }
+    KeyEntry restored = KeyEntry.of(tx, entry.key());
+    if (expireAtMillis != 0 && restored.exists()) restored.write(restored.header().expiringAt(expireAtMillis));
     EventKind.GENERIC.tell(tx, "restore", entry.key());
     return RespReply.OK;
   }
@@ -178,6 +200,14 @@ public final class DumpCommands {
         RedisSet.replace(tx, key, members.stream().map(Slice::of).toList());
       case RdbValue.SortedSet(List<Scored> members) -> RedisZset.replace(tx, key,
           members.stream().map(m -> new ScoredMember(Slice.of(m.member()), m.score())).toList());
+      case RdbValue.StreamOf(StreamValue stream) -> stream.writeTo(tx, KeyEntry.of(tx, key));
+      case RdbValue.ExpiringHash(List<byte[]> flat, List<Long> times) -> {
+        RedisHash hash = RedisHash.of(tx, key);
+        for (int i = 0; i < times.size(); i++)
+          if (times.get(i) == 0 || times.get(i) > tx.nowMillis())
+            hash.put(flat.get(2 * i), flat.get(2 * i + 1), times.get(i));
+        hash.save();
+      }
       case RdbValue.Hash(List<byte[]> flat) -> {
         RedisHash hash = RedisHash.of(tx, key);
         hash.expect(flat.size() / 2);

@@ -173,4 +173,9 @@ public final class SortCommands {
     }
     return RespReply.integer(elements.length);
   }
+
+  /** BY or GET, whichever names keys by the elements first; null: neither does. */
+  public static String patternOption(Args args) {
+    return SortOptions.patternOption(args);
+  }
 }

@@ -58,14 +58,18 @@ record SortOptions(SortPattern by, boolean descending, boolean alphabetic, long 
     return found;
   }
 
-  /** True when BY or GET names keys by the elements; the options need not be valid. */
-  static boolean looksUp(Args args) {
+  static boolean looksUp(Args args) { return patternOption(args) != null; }
+
+  /** BY or GET, whichever names keys by the elements first; null: neither does. The options need not be valid. */
+  static String patternOption(Args args) {
     for (int i = 2; i + 1 < args.count(); i++) {
       if (args.is(i, "LIMIT")) i += 2;
       else if (args.is(i, "STORE")) i++;
-      else if ((args.is(i, "BY") || args.is(i, "GET")) && !SortPattern.of(args, ++i).isConstant()) return true;
+      else
+        if ((args.is(i, "BY") || args.is(i, "GET")) && !SortPattern.of(args, ++i).isConstant())
+          return args.is(i - 1, "BY") ? "BY" : "GET";
     }
-    return false;
+    return null;
   }
 
   /** False when BY is a constant: the elements keep the order that they have. */

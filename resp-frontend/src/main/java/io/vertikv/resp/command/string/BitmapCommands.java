@@ -112,6 +112,8 @@ public final class BitmapCommands {
     for (BitOperation known : BitOperation.values()) if (args.is(1, known.name())) operation = known;
     if (operation == null) throw CommandError.SYNTAX;
     if (operation == BitOperation.NOT && args.count() != 4) throw ONE_SOURCE;
+    if (operation.contrasts() && args.count() < 5)
+      throw new CommandError("ERR BITOP " + operation + " must be called with at least two source keys.");
     List<RedisString> sources = new ArrayList<>(args.count() - 3);
     EventKind.tellMisses(tx, true);
     for (int i = 3; i < args.count(); i++) sources.add(RedisString.of(tx, args.key(i)));

@@ -3,6 +3,7 @@ package io.vertikv.resp.command.string;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.ExpireTime;
 import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.txn.Tx;
 
 /** What may follow SET's value and GETEX's key. Two that contradict each other are a syntax error. */
@@ -14,17 +15,20 @@ final class SetOptions {
   private boolean get;
   private ExpireTime time;
   private int timeAt;
+  private StringCondition condition;
+  private int expectedAt;
 
   private SetOptions() {}
 
-  /** NX | XX, GET, KEEPTTL | EX | PX | EXAT | PXAT. */
+  /** NX | XX | IFEQ and its kin, GET, KEEPTTL | EX | PX | EXAT | PXAT. */
   static SetOptions of(Args args, int from) {
     SetOptions options = new SetOptions();
     for (int i = from; i < args.count(); i++) {
-      if (args.is(i, "NX") && !options.onlyIfPresent) options.onlyIfAbsent = true;
-      else if (args.is(i, "XX") && !options.onlyIfAbsent) options.onlyIfPresent = true;
+      if (args.is(i, "NX") && !options.onlyIfPresent && options.condition == null) options.onlyIfAbsent = true;
+      else if (args.is(i, "XX") && !options.onlyIfAbsent && options.condition == null) options.onlyIfPresent = true;
       else if (args.is(i, "GET")) options.get = true;
       else if (args.is(i, "KEEPTTL") && options.time == null) options.keepTtl = true;
+      else if (StringCondition.option(args, i) != null) i = options.condition(args, i);
       else i = options.time(args, i);
     }
     return options;
@@ -40,6 +44,15 @@ final class SetOptions {
     return options;
   }
 
+  private int condition(Args args, int i) {
+    StringCondition given = StringCondition.option(args, i);
+    if (i + 1 == args.count() || onlyIfAbsent || onlyIfPresent || condition != null && condition != given)
+      throw CommandError.SYNTAX;
+    condition = given;
+    expectedAt = i + 1;
+    return i + 1;
+  }
+
   private int time(Args args, int i) {
     ExpireTime given = ExpireTime.option(args, i);
     boolean fits = given != null && i + 1 < args.count() && !keepTtl && !persist && (time == null || time == given);
@@ -49,9 +62,13 @@ final class SetOptions {
     return i + 1;
   }
 
-  boolean onlyIfAbsent() { return onlyIfAbsent; }
+  /** By NX and XX. */
+  boolean allows(KeyEntry entry) { return entry.exists() ? !onlyIfAbsent : !onlyIfPresent; }
 
-  boolean onlyIfPresent() { return onlyIfPresent; }
+  /** Null: none. */
+  StringCondition condition() { return condition; }
+
+  int expectedAt() { return expectedAt; }
 
   boolean keepTtl() { return keepTtl; }
 

@@ -29,7 +29,8 @@ public final class StringCommands {
       CommandSpec.read("GET", 2, Keys.at(1), StringCommands::get).syntax("key").fast()
           .doc(STRING, "1.0.0", "O(1)", "Returns the string of a key."),
       CommandSpec.write("SET", -3, Keys.at(1), StringCommands::set).syntax(
-          "key value [NX | XX] [GET] [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | KEEPTTL]")
+          "key value [NX | XX | " + StringCondition.SYNTAX
+              + "] [GET] [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | KEEPTTL]")
           .denyOom()
           .doc(STRING, "1.0.0", "O(1)",
               "Sets a key's string, whatever it held, perhaps with conditions and a time to die."),
@@ -82,9 +83,10 @@ public final class StringCommands {
       old = value(RedisString.of(tx, entry));
       if (!entry.exists()) EventKind.MISS.tell(tx, "keymiss", entry.key());
     }
-    if (options.onlyIfAbsent() && entry.exists() || options.onlyIfPresent() && !entry.exists()) {
+    StringCondition condition = options.condition();
+    if (!options.allows(entry)
+        || condition != null && !condition.holds(RedisString.of(tx, entry.key()), args, options.expectedAt()))
       return old != null ? old : RespReply.NIL;
-    }
     put(tx, entry, args, 2, options.keepTtl() ? entry.expireAtMillis() : expireAt);
     if (options.hasTime()) tellExpiry(tx, entry);
     return old != null ? old : RespReply.OK;
@@ -172,7 +174,7 @@ public final class StringCommands {
   }
 
   /** One whose time is over has died already. */
-  private static void tellExpiry(Tx tx, KeyEntry entry) {
+  static void tellExpiry(Tx tx, KeyEntry entry) {
     EventKind.GENERIC.tell(tx, "expire", entry.key());
     if (!entry.exists()) EventKind.EXPIRED.tell(tx, "expired", entry.key());
   }

@@ -29,7 +29,8 @@ public final class ClientInfo {
         + session.delivery().outstanding() + " omem=" + unsent + " tot-mem=" + (SESSION_BYTES + held + queued + unsent)
         + " events=" + (session.intake().isReading() ? "r" : "") + (unsent > 0 ? "w" : "") + " cmd="
         + client.lastCommand()
-        + " user=default redir=" + redirect(session.state().tracking()) + " resp=" + session.protocol() + " lib-name="
+        + " user=" + session.login().user().shownName() + " redir=" + redirect(session.state().tracking()) + " resp="
+        + session.protocol() + " lib-name="
         + client.libraryName() + " lib-ver="
         + client.libraryVersion();
   }

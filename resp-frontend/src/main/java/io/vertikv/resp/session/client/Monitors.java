@@ -3,6 +3,7 @@ package io.vertikv.resp.session.client;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Secrets;
 import io.vertikv.resp.pubsub.Message;
 import io.vertikv.resp.session.BoundCommand;
 import io.vertikv.resp.session.FrontLoop;
@@ -65,7 +66,7 @@ public final class Monitors {
     // Redis shows a command when it has run: SELECT with the database that it has chosen.
     int db = route.name.equals("select") ? ConnectionHandlers.selected(session, args, args.db()) : args.db();
     text(time() + " [" + db + " " + session.peerAddress() + "]");
-    int secretFrom = secretFrom(args);
+    int secretFrom = Secrets.from(args);
     for (int i = 0; i < args.count(); i++) {
       lines.writeByte(' ');
       if (i >= secretFrom) text("\"(redacted)\"");
@@ -80,14 +81,6 @@ public final class Monitors {
   }
 
   private void text(String text) { lines.writeCharSequence(text, StandardCharsets.UTF_8); }
-
-  /** From this argument on they are names of users and passwords. */
-  private static int secretFrom(Args args) {
-    if (args.is(0, "AUTH")) return 1;
-    if (!args.is(0, "HELLO")) return args.count();
-    for (int i = 2; i < args.count(); i++) if (args.is(i, "AUTH")) return i + 1;
-    return args.count();
-  }
 
   /** As C writes texts, whatever the bytes are. */
   private void quote(Args args, int argument) {

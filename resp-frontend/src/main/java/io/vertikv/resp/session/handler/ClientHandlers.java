@@ -47,6 +47,7 @@ public final class ClientHandlers {
         Map.entry("CLIENT|SETINFO", ClientHandlers::setInfo),
         Map.entry("CLIENT|KILL", ClientHandlers::kill),
         Map.entry("CLIENT|REPLY", ClientHandlers::reply),
+        Map.entry("CLIENT|MAINT_NOTIFICATIONS", ClientHandlers::maintenance),
         Map.entry("CLIENT|NO-EVICT", ClientHandlers::noEvict),
         Map.entry("CLIENT|NO-TOUCH", ClientHandlers::noTouch),
         Map.entry("CLIENT|STALE-READS", ClientHandlers::staleReads),
@@ -132,7 +133,7 @@ public final class ClientHandlers {
 
   private static RespReply kill(Session session, Args args) {
     boolean oldForm = args.count() == 3;
-    ClientFilter filter = oldForm ? ClientFilter.ofAddress(args.text(2)) : ClientFilter.parse(args);
+    ClientFilter filter = oldForm ? ClientFilter.ofAddress(args.text(2)) : ClientFilter.parse(args, session.login());
     ReplyPromise answer = session.later();
     session.frontEnd().clients().ask(session.loop(), each -> killed(each, filter, session), killed -> {
       if (!oldForm) answer.reply(RespReply.integer(killed.size()));
@@ -154,6 +155,13 @@ public final class ClientHandlers {
     else if (args.is(2, "OFF")) session.delivery().wish().turnOff();
     else if (args.is(2, "SKIP")) session.delivery().wish().skipNext();
     else throw CommandError.SYNTAX;
+    return RespReply.OK;
+  }
+
+  /** None is ever due: regions move without their clients, and a node keeps its address. */
+  private static RespReply maintenance(Session session, Args args) {
+    boolean typed = on(args) && args.count() == 5 && args.is(3, "MOVING-ENDPOINT-TYPE");
+    if (args.count() != 3 && !typed) throw CommandError.SYNTAX;
     return RespReply.OK;
   }
 
@@ -184,14 +192,9 @@ public final class ClientHandlers {
     throw CommandError.SYNTAX;
   }
 
-  private static CommandError tooMany(Args args) {
-    return new CommandError("ERR unknown subcommand or wrong number of arguments for '" + Errors.shown(args, 1, 128)
-        + "'. Try CLIENT HELP.");
-  }
-
   private static RespReply pause(Session session, Args args) {
     boolean writesOnly = false;
-    if (args.count() > 4) throw tooMany(args);
+    if (args.count() > 4) throw Errors.subcommandSyntax(args);
     if (args.count() == 4) {
       writesOnly = args.is(3, "WRITE");
       if (!writesOnly && !args.is(3, "ALL")) throw new CommandError("ERR CLIENT PAUSE mode must be WRITE or ALL");
@@ -211,7 +214,7 @@ public final class ClientHandlers {
   /** Answers when it is certain that the client got nothing else. */
   private static RespReply unblock(Session session, Args args) {
     boolean error = args.count() == 4 && args.is(3, "ERROR");
-    if (args.count() > 4) throw tooMany(args);
+    if (args.count() > 4) throw Errors.subcommandSyntax(args);
     if (args.count() == 4 && !error && !args.is(3, "TIMEOUT"))
       throw new CommandError("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
     long id = args.integer(2);

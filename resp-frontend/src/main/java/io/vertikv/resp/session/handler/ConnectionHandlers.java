@@ -6,8 +6,6 @@ import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
 
@@ -15,15 +13,12 @@ import java.util.Map;
 public final class ConnectionHandlers {
   /** What libraries switch their features by; see also INFO. */
   private static final String REDIS_VERSION = "7.2.4";
-  private static final String USER = "default";
 
   private static final RespReply PONG = RespReply.simple("PONG");
   private static final RespReply WAS_RESET = RespReply.simple("RESET");
   private static final CommandError NO_PASSWORD_SET = new CommandError(
       "ERR AUTH <password> called without any password configured for the default user. "
           + "Are you sure your configuration is correct?");
-  private static final CommandError WRONG_PASSWORD = new CommandError(
-      "WRONGPASS invalid username-password pair or user is disabled.");
   private static final CommandError BAD_VERSION = new CommandError(
       "ERR Protocol version is not an integer or out of range");
   private static final CommandError NO_PROTOCOL = new CommandError("NOPROTO unsupported protocol version");
@@ -103,33 +98,15 @@ public final class ConnectionHandlers {
     session.speak(2);
     session.delivery().wish().turnOn();
     session.client().reset();
-    session.authenticated(session.frontEnd().config().password().isEmpty());
+    session.login().reset();
     return session.dropTransaction(WAS_RESET);
   }
 
   private static RespReply auth(Session session, Args args) {
     if (args.count() > 3) throw CommandError.SYNTAX;
-    if (args.count() == 2 && session.frontEnd().config().password().isEmpty()) throw NO_PASSWORD_SET;
-    authenticate(session, args.count() == 2 ? USER : args.text(1), args.bytes(args.count() - 1));
+    if (args.count() == 2 && !session.login().defaultHasPassword()) throw NO_PASSWORD_SET;
+    session.login().authenticate(args.count() == 2 ? null : args.bytes(1), args.bytes(args.count() - 1));
     return RespReply.OK;
-  }
-
-  /** There is one user, and without a password configured any password will do. */
-  private static void authenticate(Session session, String user, byte[] password) {
-    String wanted = session.frontEnd().config().password();
-    boolean right = wanted.isEmpty() || MessageDigest.isEqual(digest(wanted.getBytes(StandardCharsets.UTF_8)),
-        digest(password));
-    if (!user.equals(USER) || !right) throw WRONG_PASSWORD;
-    session.authenticated(true);
-  }
-
-  /** Digests are of one length, so that comparing them does not tell the password's. */
-  private static byte[] digest(byte[] password) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(password);
-    } catch (java.security.NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java platform has SHA-256", impossible);
-    }
   }
 
   private static RespReply hello(Session session, Args args) {
@@ -149,8 +126,8 @@ public final class ConnectionHandlers {
         throw new CommandError("ERR Syntax error in HELLO option '" + Errors.shown(args, i, 128) + "'");
       }
     }
-    if (credentialsAt > 0) authenticate(session, args.text(credentialsAt), args.bytes(credentialsAt + 1));
-    if (!session.state().authenticated()) throw HELLO_NEEDS_AUTH;
+    if (credentialsAt > 0) session.login().authenticate(args.bytes(credentialsAt), args.bytes(credentialsAt + 1));
+    if (!session.login().isAuthenticated()) throw HELLO_NEEDS_AUTH;
     if (nameAt > 0) session.client().name(args.text(nameAt));
     session.speak((int) version);
     return greeting(session);

@@ -7,6 +7,7 @@ import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.operation.BlockingOperation;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.ReplicationWaitHandle;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -65,7 +66,8 @@ public final class ReplicaWait implements BlockedCommand {
    * @param timeoutMillis 0: for ever
    */
   public static RespReply of(Session session, Requirement wish, long timeoutMillis) {
-    boolean waits = !session.isInExec() && session.state().transaction() == null && session.frontEnd().countsCopies();
+    boolean waits = !session.isInExec() && session.state().transaction() == null
+        && session.frontEnd().supports(Feature.COPIES);
     if (wish.stores <= wish.certain || !waits) return wish.reply.apply(wish.certain);
     new ReplicaWait(session, wish).begin(timeoutMillis);
     return SessionCommand.LATER;

@@ -1,6 +1,8 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.command.Wait;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.BlockedCommand;
@@ -37,7 +39,8 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
   private static final long AGAIN_MILLIS = 100;
   public static final long TIMER_MILLIS_MAX = 86_400_000;
 
-  private final Args args;
+  private final Wait wait;
+  private Args args;
   private final long sinceNanos;
   private CommandRun run;
   /** It counts as one that waits. */
@@ -47,17 +50,24 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
   private long timeoutMillis;
   private Loop.Cancellable timer;
   private Release release;
+  /** What it is answered when it is released with an error. */
+  private CommandError error = UNBLOCKED;
   /** CLIENT UNBLOCK hears whether it was in time. */
   private Consumer<Boolean> unblocker;
   /** Where it stays; several where its keys lie in several regions. */
   private final List<WaitOperation> stays = new ArrayList<>(1);
   private boolean spreads;
+  /** One of several regions has said that there is something. */
+  private boolean signalled;
+  /** Of a relative wait, as its first run has found them; see {@link Wait#lastWords}. */
+  private List<byte[]> lastWords = List.of();
   /** Under this name it may have been served; null: it was not. */
   private RequestId doubted;
   private boolean over;
 
   public BlockingOperation(Session session, BoundCommand route, Args args) {
     super(session, route, false);
+    this.wait = route.command.waits();
     this.args = args;
     this.run = new CommandRun(route, args, session.frontEnd().replyMemory());
     this.sinceNanos = session.loop().nanoTime();
@@ -68,7 +78,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
     boolean alone = !session.hasEarlier();
     session.blocks(this);
     // Its time may be over by now: then it must not be sent where nobody would withdraw it.
-    if (alone && isTimed() && release == null) stay(WaitRun.WHOLE, 0);
+    if (alone && !wait.isOptional() && isTimed() && release == null) stay(WaitRun.WHOLE, 0);
     else session.frontLoop().submit(this);
   }
 
@@ -77,7 +87,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
     try {
       block();
       return true;
-    } catch (CommandError error) {
+    } catch (CommandError malformed) {
       return false;
     }
   }
@@ -88,7 +98,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
   // It looks.
 
   @Override
-  public Mode mode() { return Mode.WRITE; }
+  public Mode mode() { return route.mode; }
 
   @Override
   public void keys(Consumer<byte[]> each) { run.keys(session.frontEnd().databases(), each); }
@@ -96,25 +106,36 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
   @Override
   public void run(Tx tx) {
     began();
-    run.run(tx, session.frontEnd().databasesFor(tx), session.frontEnd().events(),
-        session.frontEnd().config().limits().outputBytesMax());
+    Databases databases = session.frontEnd().databasesFor(tx);
+    run.run(tx, databases, session.frontEnd().events(), session.frontEnd().config().limits().outputBytesMax());
+    if (wait.isRelative(args)) lastWords = run.lastWords(tx, databases);
     ended();
     run.took(ranNanos());
   }
 
   @Override
-  public void writeTo(ByteWriter out) { run.writeTo(OperationCodec.begin(OperationCodec.COMMAND, out)); }
+  public void writeTo(ByteWriter out) {
+    run.writeTo(OperationCodec.begin(wait.isRelative(args) ? OperationCodec.FIRST_LOOK : OperationCodec.COMMAND, out));
+  }
 
   @Override
-  public byte[] outcome() { return OperationCodec.outcome(run::writeOutcome); }
+  public byte[] outcome() {
+    return wait.isRelative(args) ? OperationCodec.outcome(run, lastWords) : OperationCodec.outcome(run::writeOutcome);
+  }
 
   @Override
-  void recalled(ByteReader outcome) { run.readOutcome(outcome); }
+  void recalled(ByteReader outcome) {
+    run.readOutcome(outcome);
+    if (wait.isRelative(args)) lastWords = OperationCodec.all(outcome, ByteReader::sized);
+  }
 
   @Override
   public void completed() {
     doubted = null;
-    boolean otherType = waits && run.reply() instanceof RespReply.Failure(String text)
+    if (run.foundNothing() && wait.isRelative(args)) args = args.endingWith(lastWords);
+    // To wait on beside a key that has something would be to look for ever.
+    boolean otherType = waits && !signalled && !wait.endsWithKey()
+        && run.reply() instanceof RespReply.Failure(String text)
         && text.equals(CommandError.WRONG_TYPE.text());
     if (over) return;
     if (!run.foundNothing() && !otherType) finish(run);
@@ -166,19 +187,20 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
   // It stays.
 
   private void block() {
-    timeoutMillis = route.command.waits().timeoutMillis(args);
+    timeoutMillis = wait.timeoutMillis(args);
     blocked = true;
     lightens();
     session.frontEnd().clients().blocked(1);
-    session.frontEnd().clients().waitedKeys().add(args, route.command.waits().keys(), timeoutMillis > 0);
+    session.frontEnd().clients().waitedKeys().add(args, wait.keys(), timeoutMillis > 0);
     if (timeoutMillis > 0) tick();
   }
 
   private void stay() {
     waits = true;
+    signalled = false;
     if (!blocked) block();
     if (release != null) let();
-    else if (spreads) route.command.waits().keys().each(args, this::stay);
+    else if (spreads) wait.keys().each(args, this::stay);
     else stay(WaitRun.WHOLE);
   }
 
@@ -200,6 +222,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
     if (over || !stays.remove(stay)) return;
     boolean served = !stay.command().foundNothing();
     if (spreads) {
+      signalled = served;
       withdrawAll();
       lookAgain();
     } else if (served) {
@@ -222,6 +245,8 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
     } else if (why instanceof RegionFailure.SeveralRegions) {
       spreads = true;
       stay();
+    } else if (why instanceof RegionFailure.Unknown && route.mode == Mode.READ) {
+      lookAgain();
     } else if (why instanceof RegionFailure.Unknown && stay.sent().name() != null) {
       doubted = stay.sent().name();
       look();
@@ -266,6 +291,14 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
   }
 
   @Override
+  public void checkAgain() {
+    CommandError refusal = over || release != null ? null : session.login().refusal(route, args, false);
+    if (refusal == null) return;
+    error = refusal;
+    release(Release.ERROR);
+  }
+
+  @Override
   public void leave() {
     if (over) return;
     release(Release.GONE);
@@ -280,7 +313,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
         end(RespReply.NIL_ARRAY);
       }
       case ERROR -> {
-        RespReply reply = RespReply.error(UNBLOCKED.text());
+        RespReply reply = RespReply.error(error.text());
         run.countFailure(session, reply);
         end(reply);
       }
@@ -310,7 +343,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
     if (timer != null) timer.cancel();
     if (blocked) {
       session.frontEnd().clients().blocked(-1);
-      session.frontEnd().clients().waitedKeys().remove(args, route.command.waits().keys(), timeoutMillis > 0);
+      session.frontEnd().clients().waitedKeys().remove(args, wait.keys(), timeoutMillis > 0);
     }
     if (unblocker != null) unblocker.accept(release != null);
   }

@@ -21,6 +21,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.AccessCounts;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -181,6 +182,11 @@ final class CommandRun implements ReplyMeter {
     return reply instanceof RespReply.Nil;
   }
 
+  /** After a run of a command whose wait is relative; none where it has found something. */
+  List<byte[]> lastWords(Tx tx, Databases databases) {
+    return foundNothing() ? route.command.waits().lastWords(tx, args.boundTo(databases)) : List.of();
+  }
+
   /** It was refused since other replies fill the memory, here or where it ran. */
   boolean foundNoRoom() {
     return reply instanceof RespReply.Failure(String text) && text.equals(Errors.REPLIES_OVERLOAD.text());
@@ -212,7 +218,7 @@ final class CommandRun implements ReplyMeter {
   }
 
   void writeTo(ByteWriter out) {
-    OperationCodec.write(route.departure == null ? args : route.departure.forAnotherNode(args), out);
+    OperationCodec.write(route.departure == null ? args : route.departure.forAnotherNode(args).by(args.caller()), out);
   }
 
   void writeOutcome(ByteWriter out) {

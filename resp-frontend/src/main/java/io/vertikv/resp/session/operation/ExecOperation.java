@@ -1,7 +1,7 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Args;
 import io.vertikv.resp.protocol.RespEncoder;
+import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.BoundCommand;
 import io.vertikv.resp.session.Errors;
@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * EXEC: the whole block as one operation. Its data commands run together ({@link BlockRun}). Session commands of the block run
@@ -47,23 +48,29 @@ public final class ExecOperation extends DataReply {
     super(session, route, false);
     this.watched = watched;
     bytes = block.bytes();
-    commands = inTheirDatabases(block.commands(), session);
-    onData = commands.stream().filter(queued -> queued.route().handler != null).toList();
+    outcomes = new RespReply[block.commands().size()];
+    commands = prepared(block.commands());
+    onData = IntStream.range(0, outcomes.length).filter(this::isOnData).mapToObj(commands::get).toList();
     run = new BlockRun(session.frontEnd(), session.loop(), watched, onData);
-    outcomes = new RespReply[commands.size()];
+
     replyBytesLeft = session.frontEnd().config().limits().outputBytesMax();
   }
 
-  private static List<Queued> inTheirDatabases(List<Queued> commands, Session session) {
-    List<Queued> placed = new ArrayList<>(commands.size());
+  /** Each in its database. One that the user may not run any more has its outcome. */
+  private List<Queued> prepared(List<Queued> queued) {
+    List<Queued> placed = new ArrayList<>(queued.size());
     int db = session.db();
-    for (Queued queued : commands) {
-      Args args = queued.args();
-      placed.add(new Queued(queued.route(), args.in(db)));
-      if (queued.route().name.equals("select")) db = ConnectionHandlers.selected(session, args, db);
+    for (Queued each : queued) {
+      CommandError refusal = session.login().refusalInBlock(each.route(), each.args());
+      if (refusal != null) outcomes[placed.size()] = RespReply.error(refusal.text());
+      placed.add(new Queued(each.route(), session.login().sign(each.route(), each.args().in(db))));
+      if (refusal == null && each.route().name.equals("select"))
+        db = ConnectionHandlers.selected(session, each.args(), db);
     }
     return placed;
   }
+
+  private boolean isOnData(int at) { return commands.get(at).route().handler != null && outcomes[at] == null; }
 
   private boolean hasSession() { return onData.size() < commands.size(); }
 
@@ -132,7 +139,7 @@ public final class ExecOperation extends DataReply {
     int at = 0;
     for (CommandRun command : run.commands()) {
       command.count(session);
-      while (commands.get(at).route().handler == null) at++;
+      while (!isOnData(at)) at++;
       outcomes[at++] = command.reply();
       if (hasSession()) replyBytesLeft = BlockRun.left(replyBytesLeft, lengthOf(command.reply()));
     }

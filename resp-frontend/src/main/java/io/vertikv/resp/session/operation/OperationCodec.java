@@ -1,6 +1,7 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Caller;
 import io.vertikv.resp.session.BoundCommand;
 import io.vertikv.resp.session.BoundCommands;
 import io.vertikv.resp.session.Errors;
@@ -11,6 +12,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.bytes.Span;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -28,7 +30,8 @@ import java.util.function.Function;
  *       4 share     from sized | command
  *       5 share     from sized | database varint ({@link ShareRun}) | command, whose db is the stored one
  *       6 wait      waited nanos varint | position of the key that it only tells of varint, 0: runs the command | command ({@link WaitRun})
- * command: db varint | count varint | argument sized*
+ *       7 first look  command, of a relative wait; its outcome is followed by count varint | word sized*
+ * command: db varint | [0 | client sized | user sized] | count varint | argument sized*      with a {@link Caller}
  * watched: key | stored db varint | commit_ts u64 | flags u8: 1 existed, 2 had expired, 4 since varint follows
  * key:     db varint | name sized
  * </pre>
@@ -40,6 +43,7 @@ final class OperationCodec {
   static final int SHARE = 4;
   static final int STORED_SHARE = 5;
   static final int WAIT = 6;
+  static final int FIRST_LOOK = 7;
 
   private static final int VERSION = 1;
   private static final int EXISTED = 1;
@@ -63,6 +67,15 @@ final class OperationCodec {
     return out.toByteArray();
   }
 
+  /** Of a first look. */
+  static byte[] outcome(CommandRun run, List<byte[]> lastWords) {
+    return outcome(out -> {
+      run.writeOutcome(out);
+      out.varint(lastWords.size());
+      lastWords.forEach(out::sized);
+    });
+  }
+
   /** Outcomes have the same version, since both belong to one operation. */
   static ByteReader outcome(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
@@ -77,7 +90,10 @@ final class OperationCodec {
 
   /** @param args not bound to what is stored */
   static void write(Args args, ByteWriter out) {
-    out.varint(args.db()).varint(args.count());
+    out.varint(args.db());
+    if (args.caller() != null)
+      out.u8(0).sized(args.caller().client().getBytes(StandardCharsets.UTF_8)).sized(args.caller().encoded());
+    out.varint(args.count());
     for (int i = 0; i < args.count(); i++) {
       out.varint(args.length(i)).raw(args.buffer(), args.offset(i), args.length(i));
     }
@@ -87,6 +103,8 @@ final class OperationCodec {
   static Queued command(ByteReader in, BoundCommands routes) {
     int db = number(in);
     int count = count(in);
+    Caller caller = count > 0 ? null : new Caller(new String(in.sized(), StandardCharsets.UTF_8), in.sized());
+    if (caller != null) count = count(in);
     if (count == 0) throw new MalformedBytes("a command without a name");
     int[] bounds = new int[2 * count];
     Span span = new Span();
@@ -95,7 +113,7 @@ final class OperationCodec {
       bounds[2 * i] = span.at();
       bounds[2 * i + 1] = span.at() + span.length();
     }
-    Args args = new Args(span.bytes(), bounds, count, db);
+    Args args = new Args(span.bytes(), bounds, count, db).by(caller);
     return new Queued(route(args, routes), args);
   }
 

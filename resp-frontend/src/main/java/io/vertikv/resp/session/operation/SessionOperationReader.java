@@ -13,6 +13,7 @@ import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.region.wait.Waiter;
 import io.vertikv.txn.route.remote.OperationReader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -38,6 +39,7 @@ public final class SessionOperationReader implements OperationReader {
       case OperationCodec.SHARE -> share(in, false);
       case OperationCodec.STORED_SHARE -> share(in, true);
       case OperationCodec.WAIT -> wait(in);
+      case OperationCodec.FIRST_LOOK -> firstLook(in);
       default -> throw new MalformedBytes("an operation of unknown kind " + kind);
     };
     in.expectEnd();
@@ -53,9 +55,16 @@ public final class SessionOperationReader implements OperationReader {
 
   private Queued queued(ByteReader in) { return OperationCodec.command(in, frontEnd.routes()); }
 
-  private RegionOperation command(ByteReader in) {
+  private RemoteCommand command(ByteReader in) {
     Queued queued = queued(in);
     return new RemoteCommand(frontEnd, loop, new CommandRun(queued.route(), queued.args(), frontEnd.replyMemory()));
+  }
+
+  private RegionOperation firstLook(ByteReader in) {
+    RemoteCommand command = command(in);
+    if (!command.run().route().blocks)
+      throw new MalformedBytes("not a command that waits: " + command.run().route().name);
+    return new RemoteFirstLook(command, new ArrayList<>());
   }
 
   private RegionOperation wait(ByteReader in) {
@@ -133,6 +142,33 @@ public final class SessionOperationReader implements OperationReader {
 
     @Override
     public String toString() { return run.route().name + " of another node"; }
+  }
+
+  private record RemoteFirstLook(RemoteCommand command, List<byte[]> lastWords) implements Remote {
+    @Override
+    public boolean grows() { return command.grows(); }
+
+    @Override
+    public Mode mode() { return command.mode(); }
+
+    @Override
+    public void keys(Consumer<byte[]> each) { command.keys(each); }
+
+    @Override
+    public boolean mayNeedOtherKeys() { return false; }
+
+    @Override
+    public void run(Tx tx) {
+      command.run(tx);
+      lastWords.clear();
+      lastWords.addAll(command.run().lastWords(tx, command.frontEnd().databasesFor(tx)));
+    }
+
+    @Override
+    public byte[] outcome() { return OperationCodec.outcome(command.run(), lastWords); }
+
+    @Override
+    public String toString() { return command.toString(); }
   }
 
   private record RemoteWait(FrontEnd frontEnd, Loop loop, WaitRun run) implements Remote, WaitingOperation {

@@ -3,10 +3,9 @@ package io.vertikv.resp.session.operation;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.command.Wait;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.KeyEntry;
-import io.vertikv.resp.type.ValueType;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.wait.Waiter;
@@ -15,10 +14,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A blocking command at the leader where it waits. It is run when one of the keys that it wants has a value of the right type, and else waits on: a key
- * that has become something else is as good as none (blocked.c, handleClientsBlockedOnKey).
+ * A blocking command at the leader where it waits. It is run when one of its keys is {@linkplain Wait#isReady ready}, and else waits on.
  *
- * <p>Where its keys lie in several regions, it only says that one key has a value, and the command is run from the front end.
+ * <p>Where its keys lie in several regions, it only says that one key is ready, and the command is run from the front end.
  */
 final class WaitRun {
   static final int WHOLE = 0;
@@ -26,6 +24,7 @@ final class WaitRun {
   private final CommandRun run;
   /** {@link #WHOLE}: the command; else the position of the key that it tells of. */
   private final int only;
+  private final Wait wait;
   private final long waitedNanos;
   private final Waiter place;
   /** It was never run: then a key of another type is an error. */
@@ -37,7 +36,8 @@ final class WaitRun {
     this.only = only;
     this.waitedNanos = waitedNanos;
     this.fresh = waitedNanos == 0;
-    this.place = new Waiter(run.route().command.waits().type().code(), waitedNanos);
+    this.wait = run.route().command.waits();
+    this.place = new Waiter(wait.kind(run.args()), wait.endsWithKey(), waitedNanos);
   }
 
   CommandRun command() { return run; }
@@ -52,7 +52,7 @@ final class WaitRun {
 
   void run(Tx tx, Databases databases, KeyspaceEvents events, long replyBytesMax) {
     Args bound = run.args().boundTo(databases);
-    Keys wanted = only == WHOLE ? run.route().command.waits().keys() : Keys.at(only);
+    Keys wanted = only == WHOLE ? wait.keys() : Keys.at(only);
     if (fresh || only == WHOLE && isThere(tx, bound, wanted)) run.run(tx, databases, events, replyBytesMax);
     else run.says(only != WHOLE && isThere(tx, bound, wanted) ? RespReply.OK : RespReply.NIL_ARRAY);
     if (!run.foundNothing()) return;
@@ -63,12 +63,8 @@ final class WaitRun {
   }
 
   private boolean isThere(Tx tx, Args bound, Keys wanted) {
-    ValueType type = run.route().command.waits().type();
     boolean[] any = new boolean[1];
-    wanted.each(bound, i -> {
-      KeyEntry entry = KeyEntry.of(tx, bound.key(i));
-      any[0] |= entry.exists() && entry.header().type() == type;
-    });
+    wanted.each(bound, i -> any[0] |= wait.isReady(tx, bound, i));
     return any[0];
   }
 

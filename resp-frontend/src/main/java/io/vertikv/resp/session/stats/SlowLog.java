@@ -1,6 +1,7 @@
 package io.vertikv.resp.session.stats;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Secrets;
 import io.vertikv.resp.session.Session;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -51,7 +52,8 @@ public final class SlowLog {
   private static List<byte[]> shown(Args args) {
     List<byte[]> shown = new ArrayList<>();
     int kept = args.count() > ARGUMENTS_MAX ? ARGUMENTS_MAX - 1 : args.count();
-    for (int i = 0; i < kept; i++) shown.add(shown(args, i));
+    int secretFrom = Secrets.from(args);
+    for (int i = 0; i < kept; i++) shown.add(i < secretFrom ? shown(args, i) : text("(redacted)"));
     if (kept < args.count()) shown.add(text("... (" + (args.count() - kept) + " more arguments)"));
     return shown;
   }

@@ -50,7 +50,7 @@ public final class RedisSet {
     switch (header.encoding()) {
       case INTSET -> integers = IntSet.of(header);
       case INLINE -> packed = Packed.of(header);
-      case ELEMENTS -> elements = Elements.of(tx, entry.key(), header, 0);
+      case ELEMENTS -> elements = Elements.of(tx, entry.key(), header);
       case PLAIN, SEGMENTS -> throw new IllegalStateException("set " + entry.key() + " is " + header.encoding());
     }
   }
@@ -131,7 +131,7 @@ public final class RedisSet {
 
   private void spread() {
     changed = true;
-    Elements spread = Elements.fresh(tx, entry.key(), 0);
+    Elements spread = Elements.fresh(tx, entry.key());
     each((name, value) -> spread.append(name.toByteArray(), Elements.NO_VALUE));
     elements = spread;
     packed = null;

@@ -12,7 +12,20 @@ import java.util.TreeMap;
  * any source really stores, so sparse bitmaps of any length stay cheap; what is stored of it is bounded as any write.
  */
 public enum BitOperation {
-  AND, OR, XOR, NOT;
+  AND, OR, XOR, NOT,
+  /** The bits of the first source that no other has. */
+  DIFF,
+  /** Those of the others that the first has not. */
+  DIFF1,
+  /** Those of the first that another has too. */
+  ANDOR,
+  /** Those that exactly one source has. */
+  ONE;
+
+  /** It sets the first source against the others, so there must be some. */
+  public boolean contrasts() {
+    return this == DIFF || this == DIFF1 || this == ANDOR;
+  }
 
   /** Replaces the destination by the result; removes it when the result is empty. Returns the result's length. */
   public long store(Tx tx, Key destination, List<RedisString> sources) {
@@ -37,23 +50,38 @@ public enum BitOperation {
   }
 
   private TreeMap<Long, byte[]> combined(List<RedisString> sources) {
-    TreeMap<Long, byte[]> result = new TreeMap<>();
-    for (int i = 0; i < sources.size(); i++)
-      result = i == 0 ? copy(sources.getFirst()) : combine(result, sources.get(i));
+    if (this == ONE) return single(sources);
+    if (contrasts()) return combine(OR.combined(sources.subList(1, sources.size())), sources.getFirst());
+    TreeMap<Long, byte[]> result = OR.combine(new TreeMap<>(), sources.getFirst());
+    for (RedisString source : sources.subList(1, sources.size())) result = combine(result, source);
     return result;
   }
 
-  private static TreeMap<Long, byte[]> copy(RedisString source) {
-    return XOR.combine(new TreeMap<>(), source);
+  private static TreeMap<Long, byte[]> single(List<RedisString> sources) {
+    TreeMap<Long, byte[]> once = new TreeMap<>();
+    TreeMap<Long, byte[]> ever = new TreeMap<>();
+    for (RedisString source : sources) source.visit(0, source.length(), (position, array, offset, length) -> {
+      pieces(position, offset, length, (number, from, at, count) -> {
+        byte[] single = segment(once, number);
+        byte[] seen = segment(ever, number);
+        for (int i = 0; i < count; i++) {
+          single[from + i] = (byte) (single[from + i] & ~array[at + i] | array[at + i] & ~seen[from + i]);
+          seen[from + i] |= array[at + i];
+        }
+      });
+      return true;
+    });
+    return once;
   }
 
   private TreeMap<Long, byte[]> combine(TreeMap<Long, byte[]> result, RedisString source) {
-    // AND keeps nothing of what this source does not store; OR and XOR keep what is there.
-    TreeMap<Long, byte[]> next = this == AND ? new TreeMap<>() : result;
+    // Where this source stores nothing, some operations keep what is there and the others nothing.
+    TreeMap<Long, byte[]> next = of((byte) 1, (byte) 0) == 0 ? new TreeMap<>() : result;
+    boolean needsOld = of((byte) 0, (byte) 1) == 0;
     source.visit(0, source.length(), (position, array, offset, length) -> {
       pieces(position, offset, length, (number, from, at, count) -> {
         byte[] old = result.get(number);
-        if (this == AND && old == null) return;
+        if (needsOld && old == null) return;
         byte[] into = segment(next, number);
         for (int i = 0; i < count; i++) into[from + i] = of(old == null ? 0 : old[from + i], array[at + i]);
       });
@@ -62,12 +90,15 @@ public enum BitOperation {
     return next;
   }
 
-  private byte of(byte one, byte other) {
+  /** @param others where it {@link #contrasts}, the bits of all but the first source, which comes last */
+  private byte of(byte others, byte source) {
     return (byte) switch (this) {
-      case AND -> one & other;
-      case OR -> one | other;
-      case XOR -> one ^ other;
-      case NOT -> ~one;
+      case AND, ANDOR -> others & source;
+      case OR -> others | source;
+      case XOR -> others ^ source;
+      case DIFF -> ~others & source;
+      case DIFF1 -> others & ~source;
+      case NOT, ONE -> throw new IllegalStateException(this + " is not done in pairs");
     };
   }
 

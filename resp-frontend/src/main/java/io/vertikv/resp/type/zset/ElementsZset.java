@@ -47,12 +47,12 @@ final class ElementsZset implements ZsetBody {
     ByteReader own = header.own();
     int height = own.u8();
     own.expectEnd();
-    return new ElementsZset(tx, key, Elements.of(tx, key, header, 0), height);
+    return new ElementsZset(tx, key, Elements.of(tx, key, header), height);
   }
 
   /** A copy of a body that has become too large for its header. */
   static ElementsZset copyOf(Tx tx, Key key, ZsetBody other) {
-    ElementsZset copy = new ElementsZset(tx, key, Elements.fresh(tx, key, 0), 0);
+    ElementsZset copy = new ElementsZset(tx, key, Elements.fresh(tx, key), 0);
     copy.order = RankTree.fresh(tx, key, copy.elements.generation());
     other.each((member, score) -> copy.put(member.toByteArray(), Double.NaN, score));
     return copy;

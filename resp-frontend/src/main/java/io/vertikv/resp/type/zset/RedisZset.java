@@ -115,6 +115,13 @@ public final class RedisZset implements ScoredMembers {
     show(range, direction, offset, limit < 0 ? Long.MAX_VALUE : limit, visitor);
   }
 
+  /** Shows the members of a range, lowest first, as long as the visitor says true; false: it has said otherwise. */
+  public boolean rangeWhile(ZsetRange range, ScoredMember.Filter visitor) {
+    ZsetWalk walk = range.isEmpty() || size() == 0 ? ZsetWalk.NONE : body.walk(range, Direction.FORWARD, 0);
+    while (walk.next()) if (!visitor.test(walk.member(), walk.score())) return false;
+    return true;
+  }
+
   private void show(ZsetRange range, Direction direction, long offset, long limit, ScoredMember.Visitor visitor) {
     if (limit == 0) return;
     ZsetWalk walk = body.walk(range, direction, offset);

@@ -10,6 +10,11 @@ public record ScoredMember(Slice member, double score) implements Comparable<Sco
     void member(Slice member, double score);
   }
 
+  @FunctionalInterface
+  public interface Filter {
+    boolean test(Slice member, double score);
+  }
+
   /** Its own object and that of its member. */
   static final int KEPT_BYTES = 56;
 

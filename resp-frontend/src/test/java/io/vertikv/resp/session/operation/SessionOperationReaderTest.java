@@ -69,6 +69,7 @@ class SessionOperationReaderTest {
     commands.addAll(TransactionCommands.TABLE);
     commands.addAll(DataCommands.TABLE);
     commands.addAll(ServerCommands.table(databases));
+    commands.removeIf(command -> command.name().matches("ACL|MIGRATE"));
     return new FrontEnd(RespConfig.defaults(), new CommandTable(commands),
         Map.copyOf(AdminCommands.all(new TestFacts(new CompletableFuture<>()))), databases);
   }

@@ -178,7 +178,7 @@ class RedisStringTest {
           case AND -> result[i] & other;
           case OR -> result[i] | other;
           case XOR -> result[i] ^ other;
-          case NOT -> throw new AssertionError();
+          case NOT, DIFF, DIFF1, ANDOR, ONE -> throw new AssertionError();
         };
       }
     }

@@ -12,7 +12,8 @@ import java.util.List;
  * {@link #withdraw} was called or because its keys are not to be waited for here any more. So whoever gets nothing and has not withdrawn it looks again.
  */
 public final class Waiter {
-  final int kind;
+  final Object kind;
+  final boolean endsWithKey;
   private final long waitedNanos;
   /** What follows belongs to the region's loop. Null until it has come. */
   private Owner home;
@@ -35,13 +36,18 @@ public final class Waiter {
   }
 
   /**
-   * @param kind what it wants to find in them, 0 to 31: who finds nothing in a key speaks for all of the same kind
+   * @param kind what it wants to find in them: who finds nothing in a key speaks for all whose kinds are equal
+   * @param endsWithKey it is run when a key is deleted, too
    * @param waitedNanos so long it has waited elsewhere: those who have waited longest are served first
    */
-  public Waiter(int kind, long waitedNanos) {
+  public Waiter(Object kind, boolean endsWithKey, long waitedNanos) {
     this.kind = kind;
+    this.endsWithKey = endsWithKey;
     this.waitedNanos = waitedNanos;
   }
+
+  /** One that waits for copies. */
+  public Waiter() { this(Waiter.class, false, 0); }
 
   /** How long it had waited when it was made. */
   public long waitedNanos() {

@@ -35,17 +35,37 @@ public final class Waiters implements Waiter.Owner {
 
   private static final class Line {
     final Bytes key;
-    final TreeSet<Waiter> waiting = new TreeSet<>(ARRIVAL);
+    final Map<Object, TreeSet<Waiter>> byKind = new HashMap<>(2);
+    /** The first of each kind that has not found nothing since the key was written last. */
+    final TreeSet<Waiter> hopeful = new TreeSet<>(ARRIVAL);
     /** It is among those that were written. */
     boolean written;
-    /** Kinds that have found nothing since the key was written last, as bits. */
-    int disappointed;
+    /** So many are to run when the key is deleted. */
+    int ending;
 
     Line(Bytes key) { this.key = key; }
 
-    Waiter first() {
-      for (Waiter each : waiting) if ((disappointed & 1 << each.kind) == 0) return each;
-      return null;
+    void add(Waiter waiter) {
+      if (byKind.computeIfAbsent(waiter.kind, kind -> new TreeSet<>(ARRIVAL)).add(waiter) && waiter.endsWithKey)
+        ending++;
+    }
+
+    void remove(Waiter waiter) {
+      TreeSet<Waiter> alike = byKind.get(waiter.kind);
+      if (alike == null || !alike.remove(waiter)) return;
+      if (waiter.endsWithKey) ending--;
+      if (hopeful.remove(waiter) && !alike.isEmpty()) hopeful.add(alike.first());
+      if (alike.isEmpty()) byKind.remove(waiter.kind);
+    }
+
+    void hope() {
+      hopeful.clear();
+      for (TreeSet<Waiter> alike : byKind.values()) hopeful.add(alike.first());
+    }
+
+    void disappoint(Object kind) {
+      TreeSet<Waiter> alike = byKind.get(kind);
+      if (alike != null) hopeful.remove(alike.first());
     }
   }
 
@@ -76,19 +96,20 @@ public final class Waiters implements Waiter.Owner {
       outcomes.failed(operation, new RegionFailure.Busy("too many clients wait for keys of one region"));
       return true;
     }
-    if (served != null) served.disappointed |= 1 << waiter.kind;
+    if (served != null) served.disappoint(waiter.kind);
     waiter.comes(this, operation, nowNanos, ++arrivals);
     count++;
-    for (Bytes key : waiter.keys) lines.computeIfAbsent(key, Line::new).waiting.add(waiter);
+    for (Bytes key : waiter.keys) lines.computeIfAbsent(key, Line::new).add(waiter);
     return true;
   }
 
   /** An operation has left these writes, and nothing has run since. */
   public void written(RegionTx tx) {
     tx.eachWritten(row -> {
-      Line line = row.value == null ? null : lines.get(Bytes.of(row.key));
-      if (line == null) return;
-      line.disappointed = 0;
+      Line line = lines.get(Bytes.of(row.key));
+      if (line == null || row.value == null && line.ending == 0) return;
+      // Who was served from a line has only taken.
+      if (line != served) line.hope();
       if (line.written) return;
       line.written = true;
       written.add(line);
@@ -99,8 +120,8 @@ public final class Waiters implements Waiter.Owner {
   public RegionOperation next(RegionTx tx) {
     served = null;
     for (Line line = written.peek(); line != null; line = written.peek()) {
-      Waiter first = tx.mayExist(line.key.array()) ? line.first() : null;
-      if (first != null) {
+      if (!line.hopeful.isEmpty() && (line.ending > 0 || tx.mayExist(line.key.array()))) {
+        Waiter first = line.hopeful.first();
         served = line;
         leave(first);
         return first.operation;
@@ -123,8 +144,8 @@ public final class Waiters implements Waiter.Owner {
       Line line = lines.get(key);
       // The same key may be named twice.
       if (line == null) continue;
-      line.waiting.remove(waiter);
-      if (line.waiting.isEmpty()) lines.remove(key);
+      line.remove(waiter);
+      if (line.byKind.isEmpty()) lines.remove(key);
     }
     if (isEmpty()) written.clear();
   }
@@ -140,7 +161,8 @@ public final class Waiters implements Waiter.Owner {
   public void sendBack(Predicate<Waiter> these) {
     if (isEmpty()) return;
     Set<Waiter> all = new HashSet<>();
-    for (Line line : lines.values()) for (Waiter each : line.waiting) if (these.test(each)) all.add(each);
+    for (Line line : lines.values())
+      for (TreeSet<Waiter> alike : line.byKind.values()) alike.stream().filter(these).forEach(all::add);
     List<Waiter> sorted = new ArrayList<>(all);
     sorted.sort(ARRIVAL);
     sorted.forEach(this::sendBack);

@@ -43,7 +43,7 @@ class ReplicationWaitersTest {
       this.place = place;
     }
 
-    static Copies wanted(int wanted) { return new Copies(new Waiter(0, 0), wanted); }
+    static Copies wanted(int wanted) { return new Copies(new Waiter(), wanted); }
   }
 
   @Test

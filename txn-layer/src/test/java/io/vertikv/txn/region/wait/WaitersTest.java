@@ -65,7 +65,7 @@ class WaitersTest {
     static Take from(String... keys) { return after(0, keys); }
 
     static Take after(long waitedNanos, String... keys) {
-      return new Take(new Waiter(LIST, waitedNanos), List.of(keys));
+      return new Take(new Waiter(LIST, false, waitedNanos), List.of(keys));
     }
   }
 

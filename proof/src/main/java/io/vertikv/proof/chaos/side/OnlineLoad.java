@@ -1,0 +1,113 @@
+package io.vertikv.proof.chaos.side;
+
+import io.vertikv.proof.chaos.load.Endpoints;
+import io.vertikv.proof.chaos.load.LoadPlan;
+import io.vertikv.proof.chaos.load.RequestOutcome;
+import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.check.online.OnlineWorkload;
+import io.vertikv.proof.run.WireReply;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/** Carries the questions of an {@link OnlineWorkload} to real nodes, with a thread for each client. */
+final class OnlineLoad implements SideLoad {
+  private static final int ANSWER_MILLIS = 60_000;
+  private static final int REST_MILLIS_MAX = 60;
+  private static final int QUESTIONS_PER_NODE = 20;
+  private static final long END_NANOS = TimeUnit.SECONDS.toNanos(120);
+  private static final int PROBLEMS_MAX = 20;
+
+  private final Endpoints endpoints;
+  private final Queue<String> problems = new ConcurrentLinkedQueue<>();
+  /** Its own lock. */
+  private final OnlineWorkload workload;
+  private final List<Thread> threads = new ArrayList<>();
+  private int asking;
+  private volatile boolean over;
+
+  private OnlineLoad(Endpoints endpoints, Function<Consumer<String>, OnlineWorkload> begin) {
+    this.endpoints = endpoints;
+    workload = begin.apply(this::problem);
+  }
+
+  static SideLoad start(Endpoints endpoints, LoadPlan plan, Function<Consumer<String>, OnlineWorkload> begin) {
+    OnlineLoad load = new OnlineLoad(endpoints, begin);
+    SplittableRandom seeds = new SplittableRandom(plan.seed());
+    for (int i = 0; i < load.workload.clients(); i++) {
+      int client = i;
+      RandomGenerator random = seeds.split();
+      load.threads.add(Thread.ofPlatform().daemon().name("online client " + client)
+          .uncaughtExceptionHandler((thread, defect) -> load.problem(thread.getName() + ": " + defect))
+          .start(() -> load.run(client, random)));
+    }
+    return load;
+  }
+
+  private void run(int client, RandomGenerator random) {
+    while (!over) {
+      try (RoamingSession session = new RoamingSession(endpoints, RespSession.within(ANSWER_MILLIS),
+          random.nextInt(endpoints.nodes()))) {
+        for (int i = 0; i < QUESTIONS_PER_NODE && !over; i++) {
+          if (session.connected()) ask(client, session, random);
+          Thread.sleep(random.nextInt(REST_MILLIS_MAX));
+        }
+      } catch (InterruptedException abandoned) {
+        return;
+      }
+    }
+  }
+
+  private void ask(int client, RoamingSession session, RandomGenerator random) {
+    OnlineWorkload.Question question;
+    synchronized (workload) {
+      over |= asking == 0 && workload.isOver();
+      question = over ? null : workload.next(client, session.node(), random);
+      if (question == null) return;
+      asking++;
+    }
+    Runnable end;
+    try {
+      WireReply reply = session.ask(question.command());
+      end = () -> RequestOutcome.tell(question, reply);
+    } catch (IOException broken) {
+      end = () -> question.failed().accept(true);
+    }
+    synchronized (workload) {
+      asking--;
+      end.run();
+    }
+  }
+
+  private void problem(String what) { if (problems.size() < PROBLEMS_MAX) problems.add(what); }
+
+  @Override
+  public List<String> problems() { return new ArrayList<>(problems); }
+
+  @Override
+  public String finish() throws InterruptedException {
+    synchronized (workload) {
+      workload.stop();
+    }
+    long untilNanos = System.nanoTime() + END_NANOS;
+    for (Thread each : threads) each.join(Duration.ofNanos(untilNanos - System.nanoTime()));
+    synchronized (workload) {
+      if (!over) problem("no end, though the nodes are well: " + workload.summary());
+      return workload.summary();
+    }
+  }
+
+  @Override
+  public void abandon() {
+    over = true;
+    threads.forEach(Thread::interrupt);
+  }
+}

@@ -1,0 +1,30 @@
+package io.vertikv.proof.check.online;
+
+import io.vertikv.proof.run.WireReply;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/** Clients that ask one command at a time, at any nodes. Not thread-safe. */
+public interface OnlineWorkload {
+  /**
+   * A command, and what follows from its end.
+   *
+   * @param answered hears every reply but the errors by which a node in trouble refuses, or says that it does not know
+   * @param failed   hears of those, and of lost connections; true: it may yet happen
+   */
+  record Question(List<String> command, Consumer<WireReply> answered, Consumer<Boolean> failed) {}
+
+  int clients();
+
+  /** Only when its last one has ended. Null: nothing for now. */
+  Question next(int client, int node, RandomGenerator random);
+
+  /** From now on it works towards its verdict, for which the nodes must be well. */
+  void stop();
+
+  boolean isOver();
+
+  /** What was done, for people. */
+  String summary();
+}

@@ -1,0 +1,106 @@
+package io.vertikv.proof.sim.workload;
+
+import io.vertikv.proof.chaos.load.RequestOutcome;
+import io.vertikv.proof.check.online.OnlineWorkload;
+import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.sim.SimCluster;
+import io.vertikv.proof.sim.SimScheduler;
+import io.vertikv.proof.sim.SimViolation;
+import io.vertikv.proof.sim.node.SimConnection;
+import io.vertikv.proof.sim.node.SimStore;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** Carries the questions of an {@link OnlineWorkload} to any nodes. */
+final class OnlineClients {
+  /** Of so many questions one goes to another node. */
+  private static final int QUESTIONS_PER_NODE = 5;
+
+  private final SimCluster cluster;
+  private final RandomGenerator random;
+  private final OnlineWorkload workload;
+  private int asking;
+
+  OnlineClients(SimCluster cluster, RandomGenerator random, OnlineWorkload workload) {
+    this.cluster = cluster;
+    this.random = random;
+    this.workload = workload;
+    for (int i = 0; i < workload.clients(); i++) new Client(i).later();
+  }
+
+  void stop() { workload.stop(); }
+
+  boolean idle() { return asking == 0 && workload.isOver(); }
+
+  private final class Client implements ClientConnection.Client {
+    private final int number;
+    private SimConnection connection;
+    private int node;
+    private int era;
+    /** Null: nothing is. */
+    private OnlineWorkload.Question asked;
+
+    Client(int number) { this.number = number; }
+
+    void later() {
+      cluster.time().after(random.nextLong(2 * cluster.profile().restMillis * SimScheduler.MILLI), this::begin);
+    }
+
+    private void begin() {
+      if (idle()) return;
+      if (connection != null && random.nextInt(QUESTIONS_PER_NODE) == 0) hangUp();
+      if (connection != null || connect()) asked = workload.next(number, node, random);
+      if (asked == null) {
+        later();
+        return;
+      }
+      asking++;
+      connection.ask(RespClients.encode(List.of(asked.command())));
+      OnlineWorkload.Question mine = asked;
+      if (random.nextDouble() < cluster.profile().reset())
+        cluster.time().after(random.nextLong(20 * SimScheduler.MILLI), () -> {
+          if (asked == mine) hangUp();
+        });
+    }
+
+    private boolean connect() {
+      node = 1 + random.nextInt(cluster.nodes().size());
+      SimStore store = cluster.store(node);
+      if (store != null) connection = store.front().connect(new ClientConnection(this, ++era));
+      return store != null;
+    }
+
+    private void hangUp() {
+      connection.hangUp();
+      lost();
+    }
+
+    @Override
+    public boolean uses(int era) { return era == this.era && connection != null; }
+
+    @Override
+    public void ended() { lost(); }
+
+    @Override
+    public void lost() {
+      connection = null;
+      era++;
+      if (asked != null) end().failed().accept(true);
+    }
+
+    @Override
+    public void heard(WireReply reply) {
+      SimViolation.check(asked != null, "a client was answered what it had not asked: %s", reply);
+      RequestOutcome.tell(end(), reply);
+    }
+
+    private OnlineWorkload.Question end() {
+      OnlineWorkload.Question question = asked;
+      asked = null;
+      asking--;
+      cluster.trace().note(number, "has asked " + question.command().getFirst(), node, 0);
+      later();
+      return question;
+    }
+  }
+}

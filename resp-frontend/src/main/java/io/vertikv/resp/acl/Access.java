@@ -1,0 +1,200 @@
+package io.vertikv.resp.acl;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Caller;
+import io.vertikv.resp.command.generic.SortCommands;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.session.BoundCommand;
+import io.vertikv.store.bytes.ByteReader;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * The users as this node knows them, and the checks on what they do. Any thread.
+ *
+ * <p>Until somebody changes a user, each node goes by its configuration: its password, and its file of users. From then on all go by one table
+ * ({@link SharedUsers}). The configured password stays that of the default user as long as the table does not define him.
+ */
+public final class Access {
+  /**
+   * What holds at one moment.
+   *
+   * @param table null: this node has yet to learn it
+   */
+  record State(UserTable table, User byDefault) {
+    /** Null: there is none. */
+    User user(String name) {
+      return name.equals(User.DEFAULT) ? byDefault : table.users().get(name);
+    }
+
+    /** By name, the default user among them. */
+    Collection<User> all() {
+      SortedMap<String, User> all = new TreeMap<>(table.users());
+      all.put(User.DEFAULT, byDefault);
+      return all.values();
+    }
+  }
+
+  /** What comes of a request to the admin port. */
+  public enum Verdict { ALLOWED, UNKNOWN_USER, NOT_ALLOWED, NOT_YET }
+
+  private final CommandCatalog catalog;
+  private final DenialLog denials = new DenialLog();
+  /** Hears that the users have changed. */
+  private final Runnable changed;
+  private UserTable configured = UserTable.NONE;
+  private User ofPassword;
+  private volatile State state;
+  private volatile AuditLog audit = AuditLog.NONE;
+  private volatile boolean guardsOpenDefault;
+  private volatile SharedUsers shared;
+
+  /** @param password of the default user; empty: none */
+  public Access(CommandCatalog catalog, String password, Runnable changed) {
+    this.catalog = catalog;
+    this.changed = changed;
+    ofPassword = User.ofPassword(catalog, password);
+    state = new State(configured, ofPassword);
+  }
+
+  /**
+   * Before the start: the users of this node's file.
+   *
+   * @throws CommandError with what is wrong in it
+   */
+  public synchronized void configure(String file, byte[] text) {
+    configured = new UserTable(0, UserText.read(file, text, name -> User.named(catalog, name, 0)));
+    adopt(configured);
+  }
+
+  /** CONFIG SET requirepass. */
+  public synchronized void password(String password) {
+    ofPassword = User.ofPassword(catalog, password);
+    adopt(state.table);
+  }
+
+  /** @param table null: nobody is let in */
+  synchronized void adopt(UserTable table) {
+    UserTable holds = table != null && table.number() == 0 ? configured : table;
+    state = new State(holds, holds == null ? ofPassword : holds.users().getOrDefault(User.DEFAULT, ofPassword));
+    changed.run();
+  }
+
+  /** The default user of a table that does not define him. */
+  synchronized User ofPassword() { return ofPassword; }
+
+  State state() { return state; }
+
+  CommandCatalog catalog() { return catalog; }
+
+  public DenialLog denials() { return denials; }
+
+  public void auditTo(AuditLog log) { audit = log; }
+
+  void audit(String what, String user, String client, Map<String, String> details) {
+    audit.write(new AuditLog.Event(what, user, client, details));
+  }
+
+  void share(SharedUsers with) { shared = with; }
+
+  SharedUsers shared() { return shared; }
+
+  /** The configured password is that of the default user no more. */
+  public boolean definesDefault() {
+    return state.table != null && state.table.users().containsKey(User.DEFAULT);
+  }
+
+  /** Redis' protected mode: while the default user has no password, only this machine's clients are served. */
+  public boolean isProtected() {
+    return guardsOpenDefault;
+  }
+
+  public void protect(boolean on) { guardsOpenDefault = on; }
+
+  public boolean turnsStrangersAway() { return guardsOpenDefault && state.byDefault.isOpen(); }
+
+  // Checks.
+
+  /** The user, if that is his password; else null, and it is noted. */
+  User authenticate(State now, String name, byte[] password, Attempt attempt) {
+    User user = now.user(name);
+    // An unknown name takes as long as a wrong password.
+    boolean right = (user == null ? now.byDefault : user).accepts(password) && user != null;
+    if (right) audit("login", user.shownName(), attempt.client(), Map.of());
+    else note(new DenialLog.Kind(Denial.Reason.AUTH, attempt.context(), "AUTH", RuleText.shown(name)), attempt);
+    return right ? user : null;
+  }
+
+  /** @param described the client as CLIENT INFO shows it */
+  record Attempt(String context, String client, Supplier<String> described, long nowMillis) {}
+
+  /** Why he may not, as an error's text without its code; null: he may. A refusal is noted. */
+  String refusal(User user, BoundCommand command, Args args, Supplier<Attempt> attempt) {
+    Denial denial = user.check(command, args);
+    if (denial == null) return null;
+    Attempt by = attempt.get();
+    note(
+        new DenialLog.Kind(denial.reason(), by.context, RuleText.shown(denial.object(command, args)), user.shownName()),
+        by);
+    return denial.text(user, command, args, false);
+  }
+
+  /** SORT reads keys that it does not name. Null: he may, or it does not. */
+  static CommandError patternRefusal(User user, BoundCommand command, Args args) {
+    String option = command.sorts ? SortCommands.patternOption(args) : null;
+    if (option == null || user.readsAllKeys(command, args)) return null;
+    return new CommandError("ERR " + option + " option of SORT denied due to insufficient ACL permissions.");
+  }
+
+  private void note(DenialLog.Kind kind, Attempt attempt) {
+    denials.add(kind, attempt.described.get(), attempt.nowMillis);
+    audit("denied", kind.user(), attempt.client,
+        Map.of("reason", kind.reason().word(), "context", kind.context(), "object", kind.object()));
+  }
+
+  /** The user for whom a script runs. */
+  public User userOf(Caller caller) {
+    State now = state;
+    User known = now.table == null ? null : now.user(RuleText.of(new ByteReader(caller.encoded()).sized()));
+    return known != null && Arrays.equals(known.encoded(), caller.encoded())
+        ? known
+        : User.readFrom(catalog, new ByteReader(caller.encoded()));
+  }
+
+  /** Whether a script's user may run a command that there is. */
+  public boolean allows(User user, Args args) {
+    return user.check(catalog.find(args), args) == null;
+  }
+
+  /** @throws CommandError when he may not */
+  public void checkCall(User user, Caller caller, Args args, long nowMillis) {
+    BoundCommand command = catalog.find(args);
+    String refusal = refusal(user, command, args,
+        () -> new Attempt("lua", caller.client(), () -> "addr=" + caller.client(), nowMillis));
+    if (refusal != null) throw new CommandError("ERR ACL failure in script: " + refusal);
+    CommandError ofPattern = patternRefusal(user, command, args);
+    if (ofPattern != null) throw ofPattern;
+  }
+
+  /**
+   * For the admin port, which is open until a user is defined. Who may say CONFIG GET may look, and who may say CONFIG SET may change.
+   *
+   * @param name null: nobody has said who he is
+   */
+  public Verdict administer(byte[] name, byte[] password, boolean changes, String client, long nowMillis) {
+    State now = state;
+    if (now.table == null) return Verdict.NOT_YET;
+    if (now.table.users().isEmpty()) return Verdict.ALLOWED;
+    Attempt attempt = new Attempt("admin", client, () -> "addr=" + client, nowMillis);
+    User user = name != null
+        ? authenticate(now, RuleText.of(name), password, attempt)
+        : now.byDefault.isOpen() ? now.byDefault : null;
+    if (user == null) return Verdict.UNKNOWN_USER;
+    Args as = Args.of(0, RuleText.bytes("CONFIG"), RuleText.bytes(changes ? "SET" : "GET"));
+    return refusal(user, catalog.find(as), as, () -> attempt) == null ? Verdict.ALLOWED : Verdict.NOT_ALLOWED;
+  }
+}

@@ -1,0 +1,10 @@
+package io.vertikv.resp.acl;
+
+/** A rule that cannot be applied, with Redis' words for why. An answer, not a defect: no stack trace. */
+final class BadRule extends RuntimeException {
+  static final BadRule SYNTAX = new BadRule("Syntax error");
+  static final BadRule UNKNOWN = new BadRule("Unknown command or category name in ACL");
+  private static final long serialVersionUID = 1L;
+
+  BadRule(String reason) { super(reason, null, false, false); }
+}

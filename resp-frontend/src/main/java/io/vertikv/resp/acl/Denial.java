@@ -1,0 +1,49 @@
+package io.vertikv.resp.acl;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.session.BoundCommand;
+import java.util.Locale;
+
+/**
+ * Why a user may not run a command.
+ *
+ * @param position of the key or channel; 0: none in particular
+ */
+record Denial(Reason reason, int position) {
+  static final Denial OF_COMMAND = new Denial(Reason.COMMAND, 0);
+
+  /** In the order in which they are checked. */
+  enum Reason {
+    AUTH, COMMAND, KEY, CHANNEL;
+
+    String word() { return name().toLowerCase(Locale.ROOT); }
+  }
+
+  /** Of several selectors, the one that came furthest says why. */
+  Denial orLater(Denial other) {
+    int order = other.reason.compareTo(reason);
+    return order > 0 || order == 0 && other.position > position ? other : this;
+  }
+
+  /** The command, key or channel. */
+  String object(BoundCommand command, Args args) {
+    return position == 0 ? command.name : RuleText.of(args, position);
+  }
+
+  /** @param naming the key or channel too */
+  String text(User user, BoundCommand command, Args args, boolean naming) {
+    if (reason != Reason.COMMAND && !naming) return "No permissions to access a " + reason.word();
+    return "User " + RuleText.shown(user.name()) + " has no permissions to "
+        + (reason == Reason.COMMAND ? "run" : "access") + " the '"
+        + RuleText.shown(object(command, args)) + "' " + reason.word();
+  }
+
+  /** Without any names. */
+  String inGeneral() {
+    return "no permission to " + switch (reason) {
+      case AUTH, COMMAND -> "execute the command or subcommand";
+      case KEY -> "touch the specified keys";
+      case CHANNEL -> "access one of the channels used as arguments";
+    };
+  }
+}

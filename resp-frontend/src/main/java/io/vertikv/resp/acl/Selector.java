@@ -1,0 +1,168 @@
+package io.vertikv.resp.acl;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.reply.ReplyFields;
+import io.vertikv.resp.session.BoundCommand;
+import io.vertikv.resp.type.Glob;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntUnaryOperator;
+
+/** Commands, keys and channels that are allowed together. Changed only while its user is being made. */
+final class Selector {
+  private static final int BOTH = CommandCatalog.READ | CommandCatalog.WRITE;
+
+  private record KeyPattern(String text, Glob glob, int access) {
+    @Override
+    public String toString() { return (access == BOTH ? "~" : access == CommandCatalog.READ ? "%R~" : "%W~") + text; }
+  }
+
+  private final CommandCatalog catalog;
+  private final CommandRules commands;
+  private final List<KeyPattern> keys = new ArrayList<>();
+  private final Map<String, Glob> channels = new LinkedHashMap<>();
+  private boolean allKeys;
+  private boolean allChannels;
+
+  Selector(CommandCatalog catalog) {
+    this.catalog = catalog;
+    commands = new CommandRules(catalog);
+  }
+
+  /** @param trusted see {@link CommandRules#apply} */
+  void apply(String rule, boolean trusted) {
+    String word = RuleText.lower(rule);
+    switch (word) {
+      case "allkeys", "~*", "resetkeys" -> {
+        allKeys = !word.equals("resetkeys");
+        keys.clear();
+      }
+      case "allchannels", "&*", "resetchannels" -> {
+        allChannels = !word.equals("resetchannels");
+        channels.clear();
+      }
+      case "allcommands" -> commands.apply("+@all", trusted);
+      case "nocommands" -> commands.apply("-@all", trusted);
+      default -> {
+        if (rule.startsWith("~") || rule.startsWith("%")) addKeys(rule);
+        else if (rule.startsWith("&")) addChannels(rule.substring(1));
+        else if (rule.startsWith("+") || rule.startsWith("-")) commands.apply(rule, trusted);
+        else throw BadRule.SYNTAX;
+      }
+    }
+  }
+
+  private void addKeys(String rule) {
+    if (allKeys) throw behindAll("keys", "patterns");
+    int tilde = rule.indexOf('~');
+    int access = switch (RuleText.lower(tilde < 0 ? rule : rule.substring(0, tilde))) {
+      case "", "%rw", "%wr" -> BOTH;
+      case "%r" -> CommandCatalog.READ;
+      case "%w" -> CommandCatalog.WRITE;
+      default -> throw BadRule.SYNTAX;
+    };
+    String text = tilde < 0 ? "" : rule.substring(tilde + 1);
+    if (RuleText.hasBlank(text)) throw BadRule.SYNTAX;
+    int at = -1;
+    for (int i = 0; i < keys.size(); i++) {
+      KeyPattern known = keys.get(i);
+      if (!known.text.equals(text)) continue;
+      access |= known.access;
+      at = i;
+    }
+    KeyPattern pattern = new KeyPattern(text, Glob.of(RuleText.bytes(text)), access);
+    // It is written as ~*, behind which no other pattern could be read again.
+    if (pattern.glob.matchesAll() && access == BOTH) apply("allkeys", false);
+    else if (at < 0) keys.add(pattern);
+    else keys.set(at, pattern);
+  }
+
+  private void addChannels(String pattern) {
+    if (allChannels) throw behindAll("channels", "channels");
+    if (RuleText.hasBlank(pattern)) throw BadRule.SYNTAX;
+    channels.putIfAbsent(pattern, Glob.of(RuleText.bytes(pattern)));
+  }
+
+  private static BadRule behindAll(String what, String listed) {
+    return new BadRule("Adding a pattern after the * pattern (or the 'all" + what
+        + "' flag) is not valid and does not have any effect. Try 'reset"
+        + what + "' to start with an empty list of " + listed);
+  }
+
+  boolean allowsEverything() { return allKeys && allChannels && commands.allowsAll(); }
+
+  /** Null: it is allowed. */
+  Denial check(BoundCommand command, Args args) {
+    if (!commands.allows(command, args)) return Denial.OF_COMMAND;
+    CommandCatalog.Line line = catalog.line(command);
+    return switch (line.subject()) {
+      case NOTHING -> null;
+      case KEYS -> allKeys ? null : checkKeys(command, line.access(), args);
+      case ALL_KEYS -> allowsAllKeys(line.access()) ? null : new Denial(Denial.Reason.KEY, 1);
+      case CHANNEL -> checkChannels(args, 2, false);
+      case CHANNELS -> checkChannels(args, args.count(), false);
+      case CHANNEL_PATTERNS -> checkChannels(args, args.count(), true);
+    };
+  }
+
+  private Denial checkKeys(BoundCommand command, int ofAll, Args args) {
+    IntUnaryOperator access = ofAll < 0 ? catalog.access(command, args) : null;
+    int[] denied = {0};
+    command.command.keys().each(args, at -> {
+      if (denied[0] == 0 && !allowsKey(args, at, ofAll < 0 ? access.applyAsInt(at) : ofAll)) denied[0] = at;
+    });
+    return denied[0] == 0 ? null : new Denial(Denial.Reason.KEY, denied[0]);
+  }
+
+  private boolean allowsKey(Args args, int at, int access) {
+    for (int i = 0; i < keys.size(); i++) {
+      KeyPattern pattern = keys.get(i);
+      if ((pattern.access & access) == access && pattern.glob.matches(args.buffer(), args.offset(at), args.length(at)))
+        return true;
+    }
+    return false;
+  }
+
+  boolean allowsAllKeys(int access) {
+    return allKeys
+        || keys.stream().anyMatch(pattern -> pattern.glob.matchesAll() && (pattern.access & access) == access);
+  }
+
+  private Denial checkChannels(Args args, int until, boolean patterns) {
+    for (int i = 1; i < until && !allChannels; i++)
+      if (!allowsChannel(args.bytes(i), patterns)) return new Denial(Denial.Reason.CHANNEL, i);
+    return null;
+  }
+
+  /** A pattern is allowed only by the very same one. */
+  boolean allowsChannel(byte[] name, boolean isPattern) {
+    if (allChannels) return true;
+    return isPattern
+        ? channels.containsKey(RuleText.of(name))
+        : channels.values().stream().anyMatch(pattern -> pattern.matches(name));
+  }
+
+  /** The rules that make it. */
+  List<String> words() {
+    List<String> words = new ArrayList<>(keyWords());
+    if (!allChannels) words.add("resetchannels");
+    words.addAll(channelWords());
+    words.addAll(commands.words());
+    return words;
+  }
+
+  private List<String> keyWords() { return allKeys ? List.of("~*") : keys.stream().map(KeyPattern::toString).toList(); }
+
+  private List<String> channelWords() {
+    return allChannels ? List.of("&*") : channels.keySet().stream().map(pattern -> "&" + pattern).toList();
+  }
+
+  /** As ACL GETUSER tells it. */
+  ReplyFields describe(ReplyFields fields) {
+    return fields.put("commands", RuleText.bulk(String.join(" ", commands.words())))
+        .put("keys", RuleText.bulk(String.join(" ", keyWords())))
+        .put("channels", RuleText.bulk(String.join(" ", channelWords())));
+  }
+}

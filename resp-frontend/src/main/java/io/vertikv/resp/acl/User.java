@@ -1,0 +1,242 @@
+package io.vertikv.resp.acl;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.reply.ReplyFields;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.BoundCommand;
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Who may log in with which passwords, and what he may do then. Immutable once it is made; any thread.
+ *
+ * <pre>
+ * name sized | since varint | count varint | rule sized*
+ * </pre>
+ */
+public final class User {
+  static final String DEFAULT = "default";
+  private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
+  private static final BadRule NO_HASH = new BadRule(
+      "The password hash must be exactly 64 characters and contain only lowercase hexadecimal characters");
+  private static final BadRule NO_SUCH_PASSWORD = new BadRule(
+      "The password you are trying to remove from the user does not exist");
+
+  private final CommandCatalog catalog;
+  private final String name;
+  private final long since;
+  /** SHA-256, in hex. */
+  private final Set<String> passwords = new LinkedHashSet<>();
+  /** The user's own rules first. */
+  private final List<Selector> selectors = new ArrayList<>();
+  private boolean enabled;
+  private boolean needsNoPassword;
+  /** Only kept: payloads are always checked. */
+  private boolean sanitizes = true;
+  private boolean unrestricted;
+  private byte[] encoded;
+
+  private User(CommandCatalog catalog, String name, long since) {
+    this.catalog = catalog;
+    this.name = name;
+    this.since = since;
+    selectors.add(new Selector(catalog));
+  }
+
+  /**
+   * One who may do nothing.
+   *
+   * @param since tells him from an earlier one of his name
+   */
+  static User named(CommandCatalog catalog, String name, long since) {
+    return new User(catalog, name, since).done();
+  }
+
+  /** The default user as long as nobody has defined him. @param password empty: none */
+  static User ofPassword(CommandCatalog catalog, String password) {
+    return named(catalog, DEFAULT, 0).with(List.of("on", passwordRule(password), "~*", "&*", "+@all"),
+        (rule, bad) -> bad);
+  }
+
+  /** The rule that gives a configured password; empty: none. */
+  static String passwordRule(String password) {
+    return password.isEmpty() ? "nopass" : "#" + hash(password.getBytes(StandardCharsets.UTF_8));
+  }
+
+  static User readFrom(CommandCatalog catalog, ByteReader in) {
+    User user = new User(catalog, RuleText.of(in.sized()), in.varint());
+    for (long left = in.varint(); left > 0; left--) user.apply(RuleText.of(in.sized()), true);
+    return user.done();
+  }
+
+  /**
+   * The same user after these rules, all or none of them.
+   *
+   * @param refusal makes what is thrown of a rule that cannot be applied
+   */
+  User with(List<String> rules, BiFunction<String, BadRule, RuntimeException> refusal) {
+    User next = new User(catalog, name, since);
+    for (String rule : words()) next.apply(rule, true);
+    for (String rule : rules) {
+      try {
+        next.apply(rule, false);
+      } catch (BadRule bad) {
+        throw refusal.apply(rule, bad);
+      }
+    }
+    return next.done();
+  }
+
+  /** A selector may be spread over several words: each becomes one. @param unclosed makes what is thrown of the word that begins one without an end */
+  static List<String> rulesOf(List<String> words, Function<String, RuntimeException> unclosed) {
+    List<String> rules = new ArrayList<>();
+    for (int i = 0; i < words.size(); i++) {
+      int first = i;
+      while (words.get(first).startsWith("(") && !words.get(i).endsWith(")"))
+        if (++i == words.size()) throw unclosed.apply(words.get(first));
+      rules.add(String.join(" ", words.subList(first, i + 1)));
+    }
+    return rules;
+  }
+
+  private User done() {
+    unrestricted = selectors.getFirst().allowsEverything();
+    List<String> words = words();
+    ByteWriter out = new ByteWriter().sized(RuleText.bytes(name)).varint(since).varint(words.size());
+    for (String word : words) out.sized(RuleText.bytes(word));
+    encoded = out.toByteArray();
+    return this;
+  }
+
+  private void apply(String rule, boolean trusted) {
+    String word = RuleText.lower(rule);
+    switch (word) {
+      case "" -> {}
+      case "on", "off" -> enabled = word.equals("on");
+      case "sanitize-payload", "skip-sanitize-payload" -> sanitizes = word.equals("sanitize-payload");
+      case "nopass", "resetpass" -> {
+        needsNoPassword = word.equals("nopass");
+        passwords.clear();
+      }
+      case "clearselectors" -> selectors.subList(1, selectors.size()).clear();
+      case "reset" ->
+        List.of("resetpass", "resetkeys", "resetchannels", "off", "sanitize-payload", "clearselectors", "-@all")
+            .forEach(each -> apply(each, trusted));
+      default -> {
+        if ("><#!".indexOf(rule.charAt(0)) >= 0) password(rule.charAt(0), rule.substring(1));
+        else if (rule.startsWith("(") && rule.endsWith(")")) addSelector(rule.substring(1, rule.length() - 1), trusted);
+        else selectors.getFirst().apply(rule, trusted);
+      }
+    }
+  }
+
+  private void password(char sign, String text) {
+    String hash = sign == '>' || sign == '<' ? hash(RuleText.bytes(text)) : text;
+    if (!HASH.matcher(hash).matches()) throw NO_HASH;
+    if (sign == '>' || sign == '#') {
+      passwords.add(hash);
+      needsNoPassword = false;
+    } else if (!passwords.remove(hash)) {
+      throw NO_SUCH_PASSWORD;
+    }
+  }
+
+  private void addSelector(String rules, boolean trusted) {
+    Selector selector = new Selector(catalog);
+    for (String rule : rules.split("\\s+")) if (!rule.isEmpty()) selector.apply(rule, trusted);
+    selectors.add(selector);
+  }
+
+  private static String hash(byte[] password) {
+    try {
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(password));
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException("every Java platform has SHA-256", impossible);
+    }
+  }
+
+  String name() { return name; }
+
+  /** For people, and CLIENT LIST. */
+  public String shownName() { return RuleText.shown(name); }
+
+  long since() { return since; }
+
+  /** Read only. */
+  byte[] encoded() { return encoded; }
+
+  /** Nothing need be checked. */
+  public boolean isUnrestricted() { return unrestricted; }
+
+  boolean needsNoPassword() { return needsNoPassword; }
+
+  /** Whoever connects is this user. */
+  boolean isOpen() { return enabled && needsNoPassword; }
+
+  boolean accepts(byte[] password) {
+    byte[] given = RuleText.bytes(hash(password));
+    boolean right = needsNoPassword;
+    for (String known : passwords) right |= MessageDigest.isEqual(given, RuleText.bytes(known));
+    return right && enabled;
+  }
+
+  /** Null: one of his selectors allows it. */
+  Denial check(BoundCommand command, Args args) {
+    Denial denial = Denial.OF_COMMAND;
+    for (int i = 0; i < selectors.size(); i++) {
+      Denial its = selectors.get(i).check(command, args);
+      if (its == null) return null;
+      denial = denial.orLater(its);
+    }
+    return denial;
+  }
+
+  /** For a command that makes up the names of keys. */
+  boolean readsAllKeys(BoundCommand command, Args args) {
+    return selectors.stream()
+        .anyMatch(each -> each.allowsAllKeys(CommandCatalog.READ) && each.check(command, args) == null);
+  }
+
+  boolean mayHear(byte[] channel, boolean isPattern) {
+    return selectors.stream().anyMatch(each -> each.allowsChannel(channel, isPattern));
+  }
+
+  private List<String> flags() {
+    List<String> flags = new ArrayList<>(List.of(enabled ? "on" : "off"));
+    if (needsNoPassword) flags.add("nopass");
+    flags.add(sanitizes ? "sanitize-payload" : "skip-sanitize-payload");
+    return flags;
+  }
+
+  /** The rules that make him. */
+  private List<String> words() {
+    List<String> words = flags();
+    for (String hash : passwords) words.add("#" + hash);
+    words.addAll(selectors.getFirst().words());
+    for (Selector selector : selectors.subList(1, selectors.size()))
+      words.add("(" + String.join(" ", selector.words()) + ")");
+    return words;
+  }
+
+  /** As a file has him, and ACL LIST. */
+  String line() { return "user " + name + " " + String.join(" ", words()); }
+
+  /** ACL GETUSER. */
+  RespReply describe() {
+    ReplyFields fields = new ReplyFields().put("flags", RespReply.set(flags().stream().map(RuleText::bulk).toList()))
+        .put("passwords", RespReply.array(passwords.stream().map(RuleText::bulk).toList()));
+    List<RespReply> others = selectors.stream().skip(1).map(each -> each.describe(new ReplyFields()).map()).toList();
+    return selectors.getFirst().describe(fields).put("selectors", RespReply.array(others)).map();
+  }
+}

@@ -1,0 +1,49 @@
+package io.vertikv.resp.acl;
+
+import io.vertikv.resp.reply.CommandError;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Users as the text of Redis' ACL files: {@code user NAME RULE...} on each line. Empty lines and those that begin with # say nothing. */
+final class UserText {
+  private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
+
+  private UserText() {}
+
+  static byte[] write(Collection<User> users) {
+    return RuleText.bytes(users.stream().map(user -> user.line() + "\n").collect(Collectors.joining()));
+  }
+
+  /**
+   * @param blank makes a user of a name who may do nothing
+   * @throws CommandError with the file's name and the line
+   */
+  static SortedMap<String, User> read(String file, byte[] bytes, Function<String, User> blank) {
+    String text = RuleText.of(bytes);
+    if (text.indexOf(0) >= 0) throw new CommandError("ERR " + file + " is not a text in UTF-8");
+    List<String> lines = text.substring(text.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK.length() : 0).lines()
+        .toList();
+    SortedMap<String, User> users = new TreeMap<>();
+    for (int i = 0; i < lines.size(); i++) {
+      List<String> words = Stream.of(lines.get(i).split("\\s+")).filter(word -> !word.isEmpty()).toList();
+      if (words.isEmpty() || words.getFirst().startsWith("#")) continue;
+      String place = "ERR " + file + ":" + (i + 1) + ": ";
+      if (words.size() < 2 || !words.getFirst().equalsIgnoreCase("user"))
+        throw new CommandError(place + "should start with user keyword followed by the username");
+      List<String> rules = User.rulesOf(words.subList(2, words.size()),
+          open -> new CommandError(place + "Unmatched parenthesis in selector definition"));
+      // A word that is no rule may be a part of a password.
+      User user = blank.apply(words.get(1)).with(rules, (rule, bad) -> new CommandError(
+          place + (bad == BadRule.UNKNOWN ? "Error in applying operation '" + RuleText.shown(rule) + "': " : "")
+              + bad.getMessage()));
+      if (users.put(user.name(), user) != null)
+        throw new CommandError(place + "Duplicate user '" + user.shownName() + "' found");
+    }
+    return users;
+  }
+}

@@ -1,0 +1,33 @@
+package io.vertikv.resp.admin;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The commands of Redis 7.2 that this server does not have, each with the reason. */
+final class MissingCommands {
+  /** @param names in lower case, as {@code cluster|meet} */
+  record Group(List<String> names, String reason) {}
+
+  static final List<Group> ALL = List.of(
+      group("save bgsave bgrewriteaof",
+          "Every write is in the log, which is cut by itself. There are no RDB or AOF files."),
+      group("replicaof slaveof failover psync sync replconf",
+          "Raft replicates, and a node is neither a Redis' replica nor its master."),
+      group(
+          "cluster|addslots cluster|addslotsrange cluster|delslots cluster|delslotsrange cluster|flushslots cluster|setslot cluster|bumpepoch "
+              + "cluster|set-config-epoch cluster|saveconfig",
+          "Placement splits and moves regions, and keeps where they are."),
+      group("cluster|meet cluster|forget cluster|replicate cluster|failover cluster|reset",
+          "Nodes join with `--join`; `vertikv ctl` changes members and leaders."),
+      group("module|load module|loadex module|unload", "Modules are C libraries for Redis' own memory."),
+      group("pfdebug pfselftest", "They test Redis' own code."));
+
+  private MissingCommands() {}
+
+  private static Group group(String names, String reason) { return new Group(List.of(names.split(" ")), reason); }
+
+  static Set<String> names() {
+    return ALL.stream().flatMap(group -> group.names.stream()).collect(Collectors.toUnmodifiableSet());
+  }
+}

@@ -1,0 +1,59 @@
+package io.vertikv.resp.command.stream;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.Errors;
+import io.vertikv.resp.type.Packed;
+import io.vertikv.resp.type.stream.RedisStream;
+import io.vertikv.resp.type.stream.StreamEntry;
+import io.vertikv.resp.type.stream.StreamGroup;
+import io.vertikv.resp.type.stream.StreamId;
+import io.vertikv.txn.Direction;
+import java.util.ArrayList;
+import java.util.List;
+
+/** How ids and entries look in replies, and what is said of a group that is not there. */
+final class StreamReplies {
+  private static final int NAME_BYTES_MAX = 512;
+
+  private StreamReplies() {}
+
+  static RespReply id(StreamId id) { return RespReply.bulk(id.toString()); }
+
+  static RespReply entry(StreamEntry entry) {
+    Packed fields = entry.fields();
+    List<RespReply> flat = new ArrayList<>(fields.count());
+    for (int at = fields.first(); at < fields.end(); at = fields.next(at))
+      flat.add(new RespReply.Bulk(fields.bytes(), fields.dataOffset(at), fields.length(at)));
+    return RespReply.array(id(entry.id()), RespReply.array(flat));
+  }
+
+  /** Up to so many entries between two ids, both included. */
+  static List<RespReply> range(Args args, RedisStream stream, StreamId from, StreamId to, Direction direction,
+      long count) {
+    List<RespReply> items = args.replyItems();
+    stream.range(from, to, direction, count, entry -> items.add(entry(entry)));
+    return items;
+  }
+
+  /** @param stream null: there is none */
+  static StreamGroup group(RedisStream stream, Args args, int keyAt, int nameAt, String more) {
+    StreamGroup group = stream == null ? null : stream.group(args.bytes(nameAt));
+    if (group != null) return group;
+    throw new CommandError(
+        "NOGROUP No such key '" + shown(args, keyAt) + "' or consumer group '" + shown(args, nameAt) + "'" + more);
+  }
+
+  /** For XGROUP and XINFO, which name the key and the group behind their subcommand. */
+  static StreamGroup groupOfSubcommand(RedisStream stream, Args args) {
+    StreamGroup group = stream.group(args.bytes(3));
+    if (group != null) return group;
+    throw new CommandError(
+        "NOGROUP No such consumer group '" + shown(args, 3) + "' for key name '" + shown(args, 2) + "'");
+  }
+
+  static String shown(Args args, int at) { return Errors.shown(args, at, NAME_BYTES_MAX); }
+
+  static RespReply help(List<String> lines) { return RespReply.array(lines.stream().map(RespReply::simple).toList()); }
+}

@@ -1,0 +1,97 @@
+package io.vertikv.resp.command.stream;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.type.stream.RedisStream;
+import io.vertikv.resp.type.stream.StreamGroup;
+import io.vertikv.resp.type.stream.StreamId;
+import io.vertikv.txn.Direction;
+import java.util.List;
+
+/** The options of XADD and XTRIM, and the trimming that they ask for. */
+final class TrimOptions {
+  /** Of entries that {@code ~} removes at once, unless LIMIT says otherwise. */
+  private static final long LIMIT = 10_000;
+  private static final CommandError BOTH = syntax("MAXLEN and MINID options at the same time are not compatible");
+  private static final CommandError LIMIT_ALONE = syntax("LIMIT cannot be used without specifying a trimming strategy");
+  private static final CommandError NO_STRATEGY = syntax("XTRIM must be called with a trimming strategy");
+  private static final CommandError EXACT_LIMIT = syntax("LIMIT cannot be used without the special ~ option");
+  private static final CommandError NEGATIVE_LENGTH = new CommandError("ERR The MAXLEN argument must be >= 0.");
+  private static final CommandError NEGATIVE_LIMIT = new CommandError("ERR The LIMIT argument must be >= 0.");
+
+  private long maxLength = -1;
+  private StreamId minId;
+  private boolean roughly;
+  /** 0: none; negative: not said. */
+  private long limit = -1;
+  private References references;
+  private boolean makesStream = true;
+  private int end = 2;
+
+  /** Reads from behind the key up to the first word that is no option; {@link #check} is to follow. */
+  TrimOptions(Args args, boolean adds) {
+    for (; end < args.count(); end++) {
+      boolean more = end + 1 < args.count();
+      if (args.is(end, "*")) return;
+      if (more && (args.is(end, "MAXLEN") || args.is(end, "MINID"))) threshold(args);
+      else if (more && args.is(end, "LIMIT")) limit = notNegative(args.integer(++end), NEGATIVE_LIMIT);
+      else if (adds && args.is(end, "NOMKSTREAM")) makesStream = false;
+      else if (references == null && References.option(args, end) != null) references = References.option(args, end);
+      else return;
+    }
+  }
+
+  private static CommandError syntax(String why) { return new CommandError("ERR syntax error, " + why); }
+
+  private void threshold(Args args) {
+    if (trims()) throw BOTH;
+    boolean byLength = args.is(end++, "MAXLEN");
+    roughly = end + 1 < args.count() && args.is(end, "~");
+    if (roughly || end + 1 < args.count() && args.is(end, "=")) end++;
+    if (byLength) maxLength = notNegative(args.integer(end), NEGATIVE_LENGTH);
+    else minId = StreamIds.of(args, end);
+  }
+
+  private static long notNegative(long value, CommandError otherwise) {
+    if (value < 0) throw otherwise;
+    return value;
+  }
+
+  /** @throws CommandError when they do not go together */
+  void check(boolean mustTrim) {
+    if (limit > 0 && !trims()) throw LIMIT_ALONE;
+    if (mustTrim && !trims()) throw NO_STRATEGY;
+    if (limit >= 0 && !roughly) throw EXACT_LIMIT;
+  }
+
+  /** The position behind the options. */
+  int end() { return end; }
+
+  boolean makesStream() { return makesStream; }
+
+  private boolean trims() { return maxLength >= 0 || minId != null; }
+
+  /** Returns how many entries were removed. */
+  long trim(RedisStream stream) {
+    if (!trims()) return 0;
+    long excess = minId != null ? stream.rank(minId) : Math.max(0, stream.size() - maxLength);
+    if (roughly) excess = stream.inWholeBlocks(limit == 0 ? excess : Math.min(excess, limit < 0 ? LIMIT : limit));
+    List<StreamGroup> groups = references == null || excess == 0 ? List.of() : references.groups(stream);
+    if (!groups.isEmpty()) return trimEach(stream, groups, excess);
+    stream.removeFirst(excess);
+    return excess;
+  }
+
+  private long trimEach(RedisStream stream, List<StreamGroup> groups, long excess) {
+    StreamId to = minId == null ? StreamId.MAX : minId.previous();
+    // Whatever lies behind that is still needed, however long the stream is.
+    if (references == References.ACKED)
+      for (StreamGroup group : groups) if (to.isAfter(group.lastId())) to = group.lastId();
+    long kept = stream.size() - excess;
+    stream.each(StreamId.MIN, to, Direction.FORWARD, entry -> {
+      if (references.release(groups, entry.id())) stream.remove(entry.id());
+      return stream.size() > kept;
+    });
+    return kept + excess - stream.size();
+  }
+}

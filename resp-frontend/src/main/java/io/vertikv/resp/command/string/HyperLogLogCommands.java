@@ -1,0 +1,65 @@
+package io.vertikv.resp.command.string;
+
+import static io.vertikv.resp.command.CommandSpec.Group.HYPERLOGLOG;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.type.EventKind;
+import io.vertikv.resp.type.sketch.HyperLogLog;
+import io.vertikv.store.version.Feature;
+import io.vertikv.txn.Tx;
+import java.util.List;
+
+/** Strings that count different elements. */
+public final class HyperLogLogCommands {
+  public static final List<CommandSpec> TABLE = CommandSpec.needing(Feature.GEO_AND_SKETCHES, List.of(List.of(
+      CommandSpec.write("PFADD", -2, Keys.at(1), HyperLogLogCommands::add).syntax("key [element...]").denyOom().fast()
+          .doc(HYPERLOGLOG, "2.8.9", "O(1) for each element.", "Shows elements to a HyperLogLog."),
+      CommandSpec.read("PFCOUNT", -2, Keys.range(1, -1, 1), HyperLogLogCommands::count).syntax("key...")
+          .doc(HYPERLOGLOG, "2.8.9", "O(N) with N keys.",
+              "Estimates how many different elements HyperLogLogs have seen together."),
+      CommandSpec.write("PFMERGE", -2, Keys.range(1, -1, 1), HyperLogLogCommands::merge)
+          .syntax("destkey [sourcekey:key...]").denyOom()
+          .doc(HYPERLOGLOG, "2.8.9", "O(N) with N keys.", "Adds to a HyperLogLog what others have seen."))));
+
+  private HyperLogLogCommands() {}
+
+  private static RespReply add(Tx tx, Args args) {
+    HyperLogLog sketch = HyperLogLog.of(tx, args.key(1));
+    boolean changed = !sketch.exists();
+    for (int i = 2; i < args.count(); i++) changed |= sketch.add(args.buffer(), args.offset(i), args.length(i));
+    if (changed) sketch.save();
+    return RespReply.integer(changed ? 1 : 0);
+  }
+
+  private static RespReply count(Tx tx, Args args) {
+    if (args.count() == 2) return RespReply.integer(HyperLogLog.of(tx, args.key(1)).count());
+    byte[] registers = new byte[HyperLogLog.REGISTERS];
+    mergeAll(tx, args, registers);
+    return RespReply.integer(HyperLogLog.count(registers));
+  }
+
+  private static RespReply merge(Tx tx, Args args) {
+    byte[] registers = new byte[HyperLogLog.REGISTERS];
+    EventKind.tellMisses(tx, true);
+    boolean dense = mergeAll(tx, args, registers);
+    EventKind.tellMisses(tx, false);
+    HyperLogLog target = HyperLogLog.of(tx, args.key(1));
+    target.merge(registers, dense);
+    target.save();
+    return RespReply.OK;
+  }
+
+  /** True when any is dense. */
+  private static boolean mergeAll(Tx tx, Args args, byte[] registers) {
+    boolean dense = false;
+    for (int i = 1; i < args.count(); i++) {
+      HyperLogLog sketch = HyperLogLog.of(tx, args.key(i));
+      sketch.mergeInto(registers);
+      dense |= sketch.isDense();
+    }
+    return dense;
+  }
+}

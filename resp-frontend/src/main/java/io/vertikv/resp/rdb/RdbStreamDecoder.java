@@ -1,0 +1,156 @@
+package io.vertikv.resp.rdb;
+
+import io.vertikv.resp.type.Numbers;
+import io.vertikv.resp.type.Packed;
+import io.vertikv.resp.type.Slice;
+import io.vertikv.resp.type.stream.PendingEntry;
+import io.vertikv.resp.type.stream.StreamEntry;
+import io.vertikv.resp.type.stream.StreamGroup;
+import io.vertikv.resp.type.stream.StreamId;
+import io.vertikv.resp.type.stream.StreamValue;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads a stream of Redis 5 to 8; {@link RdbStreamEncoder} shows the form. Whatever the commands rely on is checked. */
+final class RdbStreamDecoder {
+  private static final int DELETED = 1;
+  private static final int ID_BYTES = 16;
+
+  /** What each form has added. */
+  enum Form { FIRST, WITH_COUNTS, WITH_ACTIVITY, WITH_PRODUCERS }
+
+  private final RdbDecoder rdb;
+  private final LittleEndian in;
+  private final Form form;
+  private final List<StreamEntry> entries = new ArrayList<>();
+
+  RdbStreamDecoder(RdbDecoder rdb, LittleEndian in, Form form) {
+    this.rdb = rdb;
+    this.in = in;
+    this.form = form;
+  }
+
+  private boolean has(Form since) { return form.compareTo(since) >= 0; }
+
+  StreamValue read() {
+    for (long nodes = rdb.length(); nodes > 0; nodes--) {
+      LittleEndian first = LittleEndian.of(rdb.string());
+      require(first.remaining() == ID_BYTES, "a node without an id");
+      node(rawId(first), new ArrayDeque<>(PackedForms.listpack(rdb.string())));
+    }
+    require(rdb.length() == entries.size(), "another number of entries");
+    StreamId lastId = id();
+    require(entries.isEmpty() || !entries.getLast().id().isAfter(lastId), "an entry behind the last id");
+    // The first id is that of the first entry.
+    if (has(Form.WITH_COUNTS)) id();
+    StreamId maxDeletedId = has(Form.WITH_COUNTS) ? id() : StreamId.MIN;
+    long entriesAdded = has(Form.WITH_COUNTS) ? rdb.length() : entries.size();
+    Map<Slice, StreamValue.Group> groups = new LinkedHashMap<>();
+    for (long left = rdb.length(); left > 0; left--) {
+      StreamValue.Group group = group();
+      require(groups.put(Slice.of(group.name()), group) == null, "the same group twice");
+    }
+    if (has(Form.WITH_PRODUCERS)) producers();
+    return new StreamValue(entries, lastId, maxDeletedId, entriesAdded, List.copyOf(groups.values()));
+  }
+
+  private void node(StreamId first, Deque<byte[]> items) {
+    long count = integer(items) + integer(items);
+    List<byte[]> usual = words(items, integer(items));
+    require(integer(items) == 0, "no end of the usual fields");
+    for (; !items.isEmpty(); count--) {
+      long flags = integer(items);
+      StreamId id = new StreamId(first.millis() + integer(items), first.sequence() + integer(items));
+      List<byte[]> words = (flags & RdbStreamEncoder.SAME_FIELDS) == 0
+          ? words(items, 2 * integer(items))
+          : paired(usual, words(items, usual.size()));
+      integer(items);
+      if ((flags & DELETED) != 0) continue;
+      require(id.isAfter(entries.isEmpty() ? StreamId.MIN : entries.getLast().id()), "entries out of order");
+      // The usual fields stand there once for all entries, and here with each.
+      if ((flags & RdbStreamEncoder.SAME_FIELDS) != 0)
+        rdb.allocated(usual.stream().mapToLong(field -> field.length).sum());
+      entries.add(new StreamEntry(id, Packed.of(words.toArray(byte[][]::new))));
+    }
+    require(count == 0, "a node of another count");
+  }
+
+  private static List<byte[]> paired(List<byte[]> fields, List<byte[]> values) {
+    List<byte[]> flat = new ArrayList<>();
+    for (int i = 0; i < fields.size(); i++) Collections.addAll(flat, fields.get(i), values.get(i));
+    return flat;
+  }
+
+  private static List<byte[]> words(Deque<byte[]> items, long count) {
+    require(count > 0 && count <= items.size(), "fields that are not there");
+    List<byte[]> words = new ArrayList<>();
+    while (words.size() < count) words.add(items.remove());
+    return words;
+  }
+
+  private static long integer(Deque<byte[]> items) {
+    byte[] item = items.poll();
+    require(item != null && Numbers.isLong(item), "no number in a node");
+    return Numbers.toLong(item, 0, item.length);
+  }
+
+  private StreamValue.Group group() {
+    byte[] name = rdb.string();
+    StreamId lastId = id();
+    long entriesRead = has(Form.WITH_COUNTS) ? rdb.number() : StreamValue.NOT_COUNTED;
+    require(entriesRead >= StreamGroup.UNKNOWN || !has(Form.WITH_COUNTS), "a negative count");
+    Map<StreamId, PendingEntry> unowned = new HashMap<>();
+    for (long left = rdb.length(); left > 0; left--) {
+      PendingEntry entry = new PendingEntry(rawId(in), null, in.i64(), rdb.length());
+      require(unowned.put(entry.id(), entry) == null, "the same entry pending twice");
+    }
+    List<PendingEntry> pending = new ArrayList<>();
+    Map<Slice, StreamValue.Reader> consumers = new LinkedHashMap<>();
+    for (long left = rdb.length(); left > 0; left--) {
+      StreamValue.Reader consumer = consumer(unowned, pending);
+      require(consumers.put(Slice.of(consumer.name()), consumer) == null, "the same consumer twice");
+    }
+    require(unowned.isEmpty(), "an entry pending for nobody");
+    pending.sort(Comparator.comparing(PendingEntry::id));
+    return new StreamValue.Group(name, lastId, entriesRead, pending, List.copyOf(consumers.values()));
+  }
+
+  private StreamValue.Reader consumer(Map<StreamId, PendingEntry> unowned, List<PendingEntry> owned) {
+    byte[] name = rdb.string();
+    long seenMillis = in.i64();
+    long activeMillis = has(Form.WITH_ACTIVITY) ? in.i64() : seenMillis;
+    for (long left = rdb.length(); left > 0; left--) {
+      PendingEntry entry = unowned.remove(rawId(in));
+      require(entry != null, "an entry pending for a consumer alone");
+      rdb.allocated(name.length);
+      owned.add(new PendingEntry(entry.id(), name, entry.deliveredMillis(), entry.deliveries()));
+    }
+    return new StreamValue.Reader(name, seenMillis, activeMillis);
+  }
+
+  /** Of idempotent XADD: two settings, the producers, two counts. */
+  private void producers() {
+    rdb.length();
+    rdb.length();
+    if (rdb.length() > 0) throw new BadPayload(BadPayload.Kind.UNSUPPORTED, "streams with idempotent producers");
+    rdb.length();
+    rdb.length();
+  }
+
+  private StreamId id() { return new StreamId(rdb.number(), rdb.number()); }
+
+  private static StreamId rawId(LittleEndian from) {
+    return new StreamId(from.bigEndian(Long.BYTES), from.bigEndian(Long.BYTES));
+  }
+
+  private static void require(boolean right, String otherwise) {
+    if (!right) throw BadPayload.content("a stream with " + otherwise);
+  }
+}

@@ -1,0 +1,89 @@
+package io.vertikv.resp.type.stream;
+
+import io.vertikv.resp.type.GarbageCollection;
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Tx;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The records of one {@link IdTree}, by level and number. Level 0 has the blocks.
+ *
+ * <pre>
+ * block:  version u8 = 1 | {@link IdBlock}
+ * node:   version u8 = 1 | child*
+ * child:  last id: ms varint, sequence varint | items below it varint | number varint
+ * </pre>
+ */
+final class IdNodes {
+  private static final int VERSION = 1;
+  private static final int HEAD_BYTES_MAX = 32;
+
+  /** A block or node, as the node above it knows it. */
+  record Child(StreamId last, long count, long number) {
+    static Child readFrom(ByteReader in) { return new Child(StreamId.readFrom(in), in.varint(), in.varint()); }
+
+    void writeTo(ByteWriter out) { last.writeTo(out).varint(count).varint(number); }
+  }
+
+  private final Tx tx;
+  private final StreamKeys keys;
+  private final long group;
+  private final long tree;
+
+  /** @param group see {@link StreamKeys#node} */
+  IdNodes(Tx tx, StreamKeys keys, long group, long tree) {
+    this.tx = tx;
+    this.keys = keys;
+    this.group = group;
+    this.tree = tree;
+  }
+
+  IdBlock block(Child child) {
+    ByteReader in = read(0, child);
+    IdBlock block = IdBlock.readFrom(in);
+    in.expectEnd();
+    return block;
+  }
+
+  /** The list is the caller's. */
+  List<Child> children(int level, Child child) {
+    ByteReader in = read(level, child);
+    List<Child> children = new ArrayList<>();
+    while (in.remaining() > 0) children.add(Child.readFrom(in));
+    return children;
+  }
+
+  private ByteReader read(int level, Child child) {
+    byte[] bytes = tx.get(key(level, child.number()));
+    if (bytes == null) throw new IllegalStateException(keys + " lacks node " + child.number() + " of level " + level);
+    return StreamKeys.record(bytes, VERSION);
+  }
+
+  Child put(long number, IdBlock block) {
+    tx.put(key(0, number), block.writeTo(new ByteWriter(block.sizeBytes() + HEAD_BYTES_MAX).u8(VERSION)).toByteArray());
+    return new Child(block.lastId(), block.count(), number);
+  }
+
+  Child put(int level, long number, List<Child> children) {
+    ByteWriter out = new ByteWriter(children.size() * HEAD_BYTES_MAX).u8(VERSION);
+    long count = 0;
+    for (Child child : children) {
+      child.writeTo(out);
+      count += child.count();
+    }
+    tx.put(key(level, number), out.toByteArray());
+    return new Child(children.getLast().last(), count, number);
+  }
+
+  void delete(int level, long number) { tx.delete(key(level, number)); }
+
+  /** Those from one number to before another are deleted in the background. */
+  void abandon(int level, long from, long until) {
+    if (from < until) GarbageCollection.leave(tx, new KeyRange(key(level, from), key(level, until)));
+  }
+
+  private byte[] key(int level, long number) { return keys.node(group, tree, level, number); }
+}

@@ -1,0 +1,105 @@
+package io.vertikv.server.acl;
+
+import io.vertikv.resp.acl.Access;
+import io.vertikv.resp.acl.AclCommands;
+import io.vertikv.resp.acl.SharedUsers;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.server.node.NodeContext;
+import io.vertikv.server.node.Readiness;
+import io.vertikv.server.node.Service;
+import io.vertikv.server.node.StartRefused;
+import io.vertikv.server.store.StoreService;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Map;
+import org.slf4j.LoggerFactory;
+
+/** The users of a node. It has started when it knows them, or has waited for long enough: until then it lets nobody in. */
+public final class UsersService implements Service {
+  private static final long PATIENCE_MILLIS = 5_000;
+  private static final long LOOK_MILLIS = 20;
+
+  private final NodeContext context;
+  private final UserCopyFile copy;
+  /** Null: none is configured. */
+  private final OperatorAclFile file;
+  private AuditFile audit;
+  private StoreService store;
+  private SharedUsers users;
+
+  /** Before the store is opened. Blocks. */
+  public UsersService(NodeContext context, boolean isAlone) {
+    this.context = context;
+    context.door().close();
+    copy = new UserCopyFile(context.vertx(), context.data(), isAlone);
+    String named = context.config().acl().file();
+    file = named.isEmpty() ? null : new OperatorAclFile(context.vertx(), Path.of(named));
+  }
+
+  public Map<String, SessionCommand> commands() { return AclCommands.all(file, new SecureRandom()); }
+
+  /** Before the start. Blocks. */
+  public void serve(Access access, StoreService store) {
+    this.store = store;
+    access.protect(context.config().acl().protectedMode());
+    if (file != null) configure(access);
+    if (!context.config().acl().auditLog().isEmpty()) access.auditTo(audit = audit(context.config().acl().auditLog()));
+    users = store.share(access, copy, copy.kept());
+    if (access.definesDefault() && !context.config().server().requirepass().isEmpty())
+      LoggerFactory.getLogger(UsersService.class)
+          .warn("server.requirepass is not used: ACL rules define the default user");
+    context.readiness().check("users",
+        () -> users.isKnown() ? Readiness.Check.pass("known") : Readiness.Check.fail("not known yet"));
+    context.door().open(access);
+  }
+
+  private void configure(Access access) {
+    try {
+      access.configure(file.name(), file.content());
+    } catch (IOException unreadable) {
+      throw new StartRefused("acl.file = " + file.name() + ": " + unreadable.getMessage(), unreadable);
+    } catch (CommandError wrong) {
+      throw new StartRefused("acl.file: " + wrong.text().substring("ERR ".length()), wrong);
+    }
+  }
+
+  private static AuditFile audit(String path) {
+    try {
+      return new AuditFile(Path.of(path));
+    } catch (IOException unwritable) {
+      throw new StartRefused("acl.audit-log = " + path + " cannot be written: " + unwritable, unwritable);
+    }
+  }
+
+  @Override
+  public String name() { return "users"; }
+
+  @Override
+  public Future<?> start() {
+    Promise<Void> started = Promise.promise();
+    store.loop().execute(() -> {
+      // It may have ended between a change and writing its copy, and nobody else would tell it.
+      users.start(store.isAlone() ? started::complete : () -> {});
+      if (!store.isAlone()) awaitKnown(PATIENCE_MILLIS, started);
+    });
+    return started.future();
+  }
+
+  private void awaitKnown(long leftMillis, Promise<Void> started) {
+    if (users.isKnown() || leftMillis <= 0) started.complete();
+    else store.loop().schedule(LOOK_MILLIS, () -> awaitKnown(leftMillis - LOOK_MILLIS, started));
+  }
+
+  @Override
+  public Future<?> stop() {
+    store.loop().execute(users::stop);
+    return context.vertx().executeBlocking(() -> {
+      if (audit != null) audit.close();
+      return null;
+    });
+  }
+}

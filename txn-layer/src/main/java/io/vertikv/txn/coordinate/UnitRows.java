@@ -1,0 +1,65 @@
+package io.vertikv.txn.coordinate;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.action.ReadUnits;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * What a transaction knows of the rows behind a unit's first key, and which page it asks for next. Each page costs a round trip and a new run, and a unit
+ * may be a stream of gigabytes. So the first page is the unit's beginning, which is all of most. Further ones begin where a row is missed, and grow while
+ * the operation reads on where the last one ended. Who keeps missing rows here and there is given all that fits, once.
+ */
+final class UnitRows {
+  private static final int FIRST_PAGE_BYTES = 64 << 10;
+  private static final int PAGE_BYTES = 8 << 10;
+  private static final int PAGE_BYTES_MAX = (int) (ReadUnits.BYTES_MAX / 2);
+  private static final int GROWTH = 4;
+  private static final int SCATTERED_PAGES = 12;
+
+  private final NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
+  /** The ends of the ranges that were read, by their starts; none touches another. */
+  private final NavigableMap<byte[], byte[]> covered = new TreeMap<>(Arrays::compareUnsigned);
+  private byte[] lastEnd;
+  private long lastBytes;
+  private int pages;
+  private long bytes;
+
+  NavigableMap<byte[], byte[]> rows() { return rows; }
+
+  /** Of all rows that are known. */
+  long bytes() { return bytes; }
+
+  /** The first key from this one on of which nothing is known. */
+  byte[] knownUntil(byte[] key) {
+    Map.Entry<byte[], byte[]> range = covered.floorEntry(key);
+    return range != null && Arrays.compareUnsigned(range.getValue(), key) > 0 ? range.getValue() : key;
+  }
+
+  ReadUnits.Wanted next(byte[] unit, byte[] end, byte[] missed) {
+    if (pages == 0) return new ReadUnits.Wanted(unit, end, unit, FIRST_PAGE_BYTES);
+    if (pages == SCATTERED_PAGES) return new ReadUnits.Wanted(unit, end, knownUntil(unit), PAGE_BYTES_MAX);
+    long wanted = Arrays.equals(missed, lastEnd) ? GROWTH * lastBytes : 0;
+    return new ReadUnits.Wanted(unit, end, missed, Math.clamp(wanted, PAGE_BYTES, PAGE_BYTES_MAX));
+  }
+
+  void learn(KeyRange range, List<ReadUnits.Row> read) {
+    pages++;
+    lastBytes = 0;
+    for (ReadUnits.Row row : read) {
+      int its = row.key().length + row.value().length;
+      lastBytes += its;
+      if (rows.put(row.key(), row.value()) == null) bytes += its;
+    }
+    Map.Entry<byte[], byte[]> before = covered.floorEntry(range.start());
+    byte[] start = before != null && Arrays.compareUnsigned(before.getValue(), range.start()) >= 0
+        ? before.getKey()
+        : range.start();
+    lastEnd = knownUntil(range.end());
+    covered.subMap(start, true, lastEnd, true).clear();
+    covered.put(start, lastEnd);
+  }
+}
