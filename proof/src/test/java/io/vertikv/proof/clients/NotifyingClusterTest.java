@@ -12,6 +12,7 @@ import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -50,39 +51,39 @@ class NotifyingClusterTest {
       YoungCluster.awaitVersion(cluster);
       // One region, led by one of them: events of all commands, in order, at each.
       for (ChaosNode node : cluster.nodes()) {
-        awaitEvents(cluster.node(0), node);
+        awaitEvents(cluster, node);
         try (TcpTarget server = to(node)) {
           assertEquals(List.of(), new EventScript(EVENTS).run(server), node.name());
         }
       }
       split(cluster.node(0));
-      hear(cluster.node(0), cluster.node(1));
+      hear(cluster, cluster.node(0), cluster.node(1));
       ChaosNode anew = cluster.node(2);
       anew.kill();
       anew.start();
       anew.awaitReady();
       await("the node learns what is set", () -> ask(anew, "CONFIG GET notify-keyspace-events").contains("2) \"$E\""));
-      hear(cluster.node(1), anew);
+      hear(cluster, cluster.node(1), anew);
     }
   }
 
   /** A young cluster, and a busy one, may not know yet who has subscribed when that is answered. */
-  private static void awaitEvents(ChaosNode writes, ChaosNode hears) throws Exception {
+  private static void awaitEvents(ChaosCluster cluster, ChaosNode hears) throws Exception {
     try (TcpTarget listener = to(hears)) {
-      subscribe(writes, listener);
+      subscribe(cluster, listener);
     }
   }
 
-  private static void subscribe(ChaosNode writes, TcpTarget listener) throws Exception {
+  private static void subscribe(ChaosCluster cluster, TcpTarget listener) throws Exception {
     listener.send(1, words("CONFIG SET notify-keyspace-events E$"));
     listener.send(1, words("SUBSCRIBE __keyevent@0__:set"));
-    awaitAllLeaders(writes, listener);
+    awaitAllPublishers(cluster, listener);
   }
 
   /** Keys of all regions are written at one node, by themselves and together. */
-  private static void hear(ChaosNode writes, ChaosNode hears) throws Exception {
+  private static void hear(ChaosCluster cluster, ChaosNode writes, ChaosNode hears) throws Exception {
     try (TcpTarget writer = to(writes); TcpTarget listener = to(hears)) {
-      subscribe(writes, listener);
+      subscribe(cluster, listener);
       StringBuilder together = new StringBuilder("MSET");
       Set<String> expected = new HashSet<>();
       for (int i = 0; i < KEYS; i++) {
@@ -99,20 +100,30 @@ class NotifyingClusterTest {
     }
   }
 
-  private static void awaitAllLeaders(ChaosNode writes, TcpTarget listener) throws Exception {
+  /** Events leave from the leaders of regions, and those of a transaction from the node that was asked, which may lead none. */
+  private static void awaitAllPublishers(ChaosCluster cluster, TcpTarget listener) throws Exception {
     Set<String> silent = new HashSet<>();
     for (int i = 0; i < PROBES; i++) silent.add("3) \"probe" + i + "\"");
     AtomicBoolean over = new AtomicBoolean();
-    Thread writer = Thread.ofVirtual().start(() -> {
-      try (TcpTarget server = to(writes)) {
-        for (int i = 0; !over.get(); i++) server.send(1, words("SET probe" + i % PROBES + " 1"));
-      } catch (IOException failure) {
-        throw new UncheckedIOException(failure);
-      }
-    });
+    List<Thread> writers = new ArrayList<>();
+    for (ChaosNode node : cluster.nodes()) {
+      silent.add("3) \"probe-" + node.redisPort() + "\"");
+      writers.add(Thread.ofVirtual().start(() -> probe(node, over)));
+    }
     while (!silent.isEmpty()) silent.remove(listener.receive(1).getLast());
     over.set(true);
-    writer.join();
+    for (Thread writer : writers) writer.join();
+  }
+
+  private static void probe(ChaosNode node, AtomicBoolean over) {
+    try (TcpTarget server = to(node)) {
+      for (int i = 0; !over.get(); i++) {
+        server.send(1, words("SET probe" + i % PROBES + " 1"));
+        server.send(1, words("PUBLISH __keyevent@0__:set probe-" + node.redisPort()));
+      }
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
   }
 
   private static void split(ChaosNode node) throws Exception {

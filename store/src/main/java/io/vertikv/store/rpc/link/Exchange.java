@@ -60,4 +60,9 @@ public final class Exchange {
   }
 
   int loops() { return loops.length; }
+
+  /** The store has connected with one of the loops: all of them learn that it lives. Any thread. */
+  void greeted(StoreIdentity other) {
+    for (LoopTransport each : loops) each.loop().execute(() -> each.greeted(other));
+  }
 }

@@ -114,6 +114,7 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
     writer.welcome(new Welcome(HandshakeCodec.PROTOCOL, transport.exchange().self(),
         transport.exchange().version().node()));
     flush();
+    transport.exchange().greeted(from);
     LOG.debug("loop {} of store {} (life {}) connected from {}", hello.loop(), from.store(), from.incarnation(),
         connection.remote());
   }

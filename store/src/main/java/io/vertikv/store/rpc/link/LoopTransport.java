@@ -5,6 +5,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Mailbox;
 import io.vertikv.store.rpc.StoreAddress;
+import io.vertikv.store.rpc.StoreIdentity;
 import io.vertikv.store.rpc.Transport;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,6 +100,11 @@ public final class LoopTransport implements Transport {
     link = new OutgoingLink(this, store, address, dialer, random);
     outgoing.put(store, link);
     link.dial();
+  }
+
+  void greeted(StoreIdentity other) {
+    OutgoingLink link = outgoing.get(other.store());
+    if (link != null) link.greeted(other.incarnation());
   }
 
   /** True when messages to the store have a way at this moment. */

@@ -64,6 +64,7 @@ final class OutgoingLink {
   private Attempt attempt;
   private Loop.Cancellable redial;
   private String lastComplaint = "";
+  private long greetedLife;
 
   OutgoingLink(LoopTransport transport, long store, StoreAddress address, Dialer dialer, RandomGenerator random) {
     this.transport = transport;
@@ -103,6 +104,19 @@ final class OutgoingLink {
     } else {
       end("it moved to " + newAddress, false);
     }
+  }
+
+  /**
+   * The store has connected with us. One that is back serves clients already, and what is sent to it is lost until this link is open: so the
+   * backoff ends. Only once in each life, or two stores whose links keep breaking would call each other without a pause.
+   */
+  void greeted(long life) {
+    if (life <= greetedLife) return;
+    greetedLife = life;
+    backoff.reset();
+    if (state != State.WAITING) return;
+    redial.cancel();
+    dial();
   }
 
   void stop() {

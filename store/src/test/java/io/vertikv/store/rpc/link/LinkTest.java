@@ -15,6 +15,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.group.EntryBytes;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.RpcConfig;
+import io.vertikv.store.rpc.StoreIdentity;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.link.MemoryStore.Outcome;
 import java.util.ArrayList;
@@ -199,6 +200,20 @@ class LinkTest {
     time.run(5);
     assertEquals(10, two.boxes.get(0).messages.size());
     assertEquals(0, two.exchange.counters().refusals.sum());
+  }
+
+  @Test
+  void aStoreThatIsBackIsReachedFromAllLoopsAsSoonAsItHasConnected() {
+    two.connectTo(one);
+    one.stop();
+    time.run(10_000);
+    for (int life = 2; life < 10; life++) {
+      MemoryStore back = new MemoryStore(time, net, new StoreIdentity(MemoryStore.CLUSTER, 1, life), CONFIG, 1);
+      back.connectTo(two);
+      for (LoopTransport loop : two.transports) assertTrue(loop.reaches(1), "life " + life);
+      back.stop();
+      time.run(10_000);
+    }
   }
 
   @Test
