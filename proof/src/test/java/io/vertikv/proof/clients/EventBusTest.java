@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.client.Checksum;
+import io.vertikv.client.ClientOptions;
 import io.vertikv.client.FailureCode;
 import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawClient;
@@ -170,6 +171,19 @@ class EventBusTest {
       assertEquals("then", await(each.get("moment")).toString());
       await(each.commit());
     }
+  }
+
+  @Test
+  void aProgramIsTheUserThatItNames() throws Exception {
+    await(client.command("ACL", "SETUSER", "reader", "on", ">hers", "~open:*", "+get"));
+    ClientOptions hers = ClientOptions.defaults().withUser("reader");
+    VertikvClient reader = VertikvClient.create(vertx, hers.withPassword("hers"));
+    await(client.command("SET", "open:door", "wide"));
+    assertEquals("wide", await(reader.command("GET", "open:door")).text());
+    assertTrue(failure(reader.command("GET", "closed")).getMessage().startsWith("NOPERM"));
+    VertikvClient guesser = VertikvClient.create(vertx, hers.withPassword("his"));
+    assertTrue(failure(guesser.command("GET", "open:door")).getMessage().startsWith("WRONGPASS"));
+    await(client.command("ACL", "DELUSER", "reader"));
   }
 
   @Test

@@ -5,12 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.resp.acl.Login;
 import io.vertikv.tools.Main;
+import io.vertikv.tools.ctl.CtlCommand;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,10 +30,12 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -98,6 +108,45 @@ class UsersTest {
       assertEquals(403, status(http, "POST", page + "/placement/regions/split?even=2", "viewer:v"));
       assertFalse(List.of(401, 403).contains(status(http, "POST", page + "/placement/regions/split?even=2", "root:r")));
     }
+  }
+
+  @Test
+  void ctlSaysWhoItIs() throws Exception {
+    try (RunningNode node = RunningNode.start(Map.of()); Jedis operator = client(node.port())) {
+      operator.aclSetUser("viewer", "on", "nopass", "+config|get");
+      operator.aclSetUser("default", "off");
+      String admin = "127.0.0.1:" + node.adminPort();
+      StringWriter said = new StringWriter();
+      CommandLine ctl = new CommandLine(new CtlCommand()).setOut(new PrintWriter(said)).setErr(new PrintWriter(said));
+      assertEquals(1, ctl.execute("regions", "--admin", admin));
+      assertEquals(0, ctl.execute("regions", "--admin", admin, "--user", "viewer"), said::toString);
+      assertEquals(1, ctl.execute("split", "--even", "2", "--admin", admin, "--user", "viewer"));
+    }
+  }
+
+  @Test
+  void whoDoesNotComeOverTheLoopbackIsTurnedAwayUntilThereIsAPassword() throws IOException {
+    String outer = outerAddress();
+    try (RunningNode node = RunningNode.start(Map.of("bind", "0.0.0.0")); Jedis operator = client(node.port())) {
+      try (Socket stranger = new Socket(outer, node.port())) {
+        stranger.setSoTimeout(ANSWER_MILLIS);
+        assertEquals("-" + Login.PROTECTED + "\r\n",
+            new String(stranger.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+      }
+      operator.aclSetUser("default", ">secret");
+      try (Jedis guest = new Jedis(outer, node.port(), ANSWER_MILLIS)) {
+        refused("NOAUTH", () -> guest.get("a"));
+        guest.auth("secret");
+        assertNull(guest.get("a"));
+      }
+    }
+  }
+
+  private static String outerAddress() throws IOException {
+    Optional<InetAddress> own = NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses)
+        .filter(address -> address instanceof Inet4Address && !address.isLoopbackAddress()).findFirst();
+    assumeTrue(own.isPresent(), "this machine has only a loopback address");
+    return own.orElseThrow().getHostAddress();
   }
 
   private static int status(HttpClient http, String method, String uri, String credentials)

@@ -101,11 +101,13 @@ public final class Login {
 
   /**
    * @param name null: the default user
-   * @throws CommandError WRONGPASS; the connection stays who it was
+   * @throws CommandError WRONGPASS; the connection stays who it was, unless it logs in blindly
    */
   public void authenticate(byte[] name, byte[] password) {
     User proven = access.authenticate(seen, name == null ? User.DEFAULT : RuleText.of(name), password,
         attempt(session.isInExec()));
+    // What follows would run as the default user, if that is open.
+    if (proven == null && session.logsInBlindly()) authenticated = false;
     if (proven == null) throw WRONG_PASSWORD;
     become(proven, true);
   }

@@ -169,6 +169,9 @@ final class BusConnection implements Connection {
   public boolean isLocal() { return home.isLocal(); }
 
   @Override
+  public boolean logsInBlindly() { return true; }
+
+  @Override
   public String peerAddress() { return NO_SOCKET; }
 
   @Override

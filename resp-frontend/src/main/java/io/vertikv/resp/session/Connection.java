@@ -29,6 +29,11 @@ public interface Connection {
     return true;
   }
 
+  /** True: the client sends its commands together with its login, and cannot wait to see whether that is refused. */
+  default boolean logsInBlindly() {
+    return false;
+  }
+
   /** False: the client may be on another machine. */
   default boolean isLocal() { return true; }
 

@@ -447,6 +447,9 @@ public final class Session {
 
   public Login login() { return login; }
 
+  /** See {@link Connection#logsInBlindly}. */
+  public boolean logsInBlindly() { return connection.logsInBlindly(); }
+
   /** Its client is on this machine. */
   public boolean isLocal() { return connection.isLocal(); }
 
