@@ -2,6 +2,8 @@ package io.vertikv.proof.differential;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Differences from Redis that the pages explain. What follows one in its round says nothing: the data may differ from there on. */
 enum KnownDifferences {
@@ -59,6 +61,41 @@ enum KnownDifferences {
           && other.text().matches(".*o permissions to access .*key");
     }
   },
+  /** A distance rests on sines, whose last bit is each library's own. Only as a score it is shown in full. */
+  LAST_BIT_OF_DISTANCE {
+    @Override
+    boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
+      return earlier.stream().anyMatch(each -> each.has("STOREDIST")) && areClose(redis, other);
+    }
+
+    private static boolean areClose(Value one, Value other) {
+      if (one.isAggregate())
+        return one.items().size() == other.items().size() && IntStream.range(0, one.items().size())
+            .allMatch(i -> areClose(one.items().get(i), other.items().get(i)));
+      if (one.equals(other)) return true;
+      if (!one.text().matches(FRACTION) || !other.text().matches(FRACTION)) return false;
+      double distance = Double.parseDouble(one.text());
+      return Math.abs(distance - Double.parseDouble(other.text())) <= distance * RELATIVE_ERROR_MAX;
+    }
+  },
+  /** With COUNT, Redis sorts in a way that leaves members of one place in any order. */
+  EQUALLY_FAR {
+    @Override
+    boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
+      return command.matches("GEO(RADIUS|SEARCH).*") && earlier.getLast().has("COUNT")
+          && ReplyEquivalence.ANY_ORDER.alike(earlier.getLast(), redis, other);
+    }
+  },
+  /** Long entries fill a block by their bytes, and Redis lays them out otherwise. */
+  BORDERS_OF_BLOCKS {
+    @Override
+    boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
+      return command.startsWith("X") && !redis.isError() && !other.isError()
+          && earlier.stream().anyMatch(each -> each.has("~"))
+          && earlier.stream()
+              .anyMatch(each -> each.word(0).equals("XADD") && each.encoded().length() > LONG_ENTRY_BYTES);
+    }
+  },
   /** A key that was watched before it was made, and is gone with all others, has left no trace. */
   WATCHED_AND_FLUSHED {
     @Override
@@ -70,14 +107,18 @@ enum KnownDifferences {
     }
   };
 
+  private static final String FRACTION = "\\d+\\.\\d{8,}(e[-+]\\d+)?";
+  private static final double RELATIVE_ERROR_MAX = 1e-11;
+  private static final int LONG_ENTRY_BYTES = 1_000;
   private static final String STORES = "(?i)Z(UNION|INTER|DIFF)STORE|PFMERGE";
   private static final Set<String> FLUSHES = Set.of("FLUSHALL", "FLUSHDB");
 
-  /** @param earlier whatever was sent before it in the round, by whomever */
+  /** @param earlier whatever was sent before it in the round, by whomever; then the request itself */
   abstract boolean explains(List<TestCommand> earlier, String command, Value redis, Value other);
 
   /** @param verdict with what Redis has answered first */
-  static boolean any(List<TestCommand> earlier, Comparison.Different verdict) {
+  static boolean any(List<TestCommand> before, Comparison.Different verdict) {
+    List<TestCommand> earlier = Stream.concat(before.stream(), Stream.of(verdict.request())).toList();
     for (KnownDifferences each : values())
       if (each.explains(earlier, verdict.request().word(0), verdict.one(), verdict.other())) return true;
     return false;

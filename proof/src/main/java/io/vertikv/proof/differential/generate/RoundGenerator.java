@@ -111,7 +111,8 @@ public final class RoundGenerator {
     if (!onlyNewer && words.chance(0.02)) requests.add(commands.draw(line("HELLO")));
     int length = 1 + random.nextInt(words.chance(0.1) ? LONG : SHORT);
     while (requests.size() < length) some(requests);
-    if (words.chance(0.06) && requests.stream().noneMatch(this::waits)) return ending(client, requests);
+    // Redis 8 lets a flush wait as well.
+    if (words.chance(0.06) && !onlyNewer && requests.stream().noneMatch(this::waits)) return ending(client, requests);
     // Redis 8 says nothing of a broken request behind others.
     if (!onlyNewer && words.chance(0.03)) requests.add(last());
     return pipeline(client, requests);
@@ -156,7 +157,8 @@ public final class RoundGenerator {
       into.add(TestCommand.of(words.oneOf("FLUSHALL", "FLUSHDB")));
     } else if (words.chance(0.02)) {
       into.add(TestCommand.of("ZADD", FLAT, "0", words.element(), "0", words.element()));
-    } else if (words.chance(0.004)) {
+    } else if (words.chance(0.004) && theme != Theme.USERS) {
+      // The ECHO that stands for a refused command needs a permission.
       into.addAll(LongReplyGenerator.draw(words));
     } else if (ours && words.chance(0.06)) {
       transaction(into);
@@ -259,8 +261,16 @@ public final class RoundGenerator {
       if (!line.command().is(CommandSpec.Flag.DENYOOM) && words.chance(0.4)) continue;
       if (PLACED.contains(line.name()) || !flushes && line.command().exclusive() && !line.name().equals("SWAPDB"))
         continue;
-      return byName(commands.draw(line));
+      TestCommand drawn = commands.draw(line);
+      if (!onlyNewer || !isOddInRedis8(drawn)) return byName(drawn);
     }
+  }
+
+  /** It refuses the empty cursor that 7.2 takes, and answers twice where SET has GET and a digest that is none. */
+  private static boolean isOddInRedis8(TestCommand request) {
+    return request.word(0).equals("HSCAN") && request.has("") || request.word(0).equals("SET") && request.has("GET")
+        && (request.has("IFDEQ") || request.has("IFDNE"))
+        && request.words().stream().noneMatch(word -> word.length() == 16);
   }
 
   private static TestCommand byName(TestCommand request) {

@@ -16,6 +16,8 @@ final class FieldArgs {
   private static final CommandError NEGATIVE = new CommandError("ERR invalid expire time, must be >= 0");
   private static final CommandError TWICE = new CommandError("ERR FIELDS keyword specified multiple times");
   private static final CommandError TOO_FEW = new CommandError("ERR wrong number of arguments");
+  private static final CommandError NO_FIELD = new CommandError(
+      "ERR FIELDS requires at least numfields and one field argument");
   private static final CommandError MISPLACED = new CommandError(
       "ERR Mandatory argument FIELDS is missing or not at the right position");
   private static final CommandError NOT_POSITIVE = new CommandError("ERR Number of fields must be a positive integer");
@@ -43,7 +45,7 @@ final class FieldArgs {
    */
   int read(Args args, int at, int step, CommandError badCount) {
     if (from != 0) throw TWICE;
-    if (at + 2 >= args.count()) throw Parse.wrongArity(args);
+    if (at + 2 >= args.count()) throw args.is(0, "HGETEX") || args.is(0, "HSETEX") ? TOO_FEW : NO_FIELD;
     long count = Parse.atLeastOne(args, at + 1, badCount);
     if (count > Integer.MAX_VALUE) throw badCount;
     from = at + 2;
