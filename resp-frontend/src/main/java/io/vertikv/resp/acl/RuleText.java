@@ -27,7 +27,8 @@ final class RuleText {
 
   static String lower(String text) {
     char[] chars = text.toCharArray();
-    for (int i = 0; i < chars.length; i++) if (chars[i] >= 'A' && chars[i] <= 'Z') chars[i] += 'a' - 'A';
+    for (int i = 0; i < chars.length; i++)
+      if (chars[i] >= 'A' && chars[i] <= 'Z') chars[i] = Character.toLowerCase(chars[i]);
     return new String(chars);
   }
 

@@ -13,6 +13,7 @@ import io.vertikv.resp.type.zset.RedisZset;
 import io.vertikv.resp.type.zset.ScoredMember;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntConsumer;
 
@@ -110,7 +111,7 @@ final class GeoSearchCommands {
       found.add(each);
       return !wanted.any || found.size() < wanted.count;
     });
-    if (wanted.order != 0) found.sort((one, other) -> wanted.order * Double.compare(one.meters(), other.meters()));
+    if (wanted.order != 0) found.sort(Comparator.comparingDouble(each -> wanted.order * each.meters()));
     return wanted.count == 0 || wanted.count >= found.size() ? found : found.subList(0, (int) wanted.count);
   }
 
