@@ -264,6 +264,8 @@ public final class LockTable implements Participant {
 
   @Override
   public void lock(List<byte[]> units) {
+    // It has given up while it waited. Nobody would free these, and those who wait for its silence may give up in turn.
+    if (region.hasLetGo(actor)) return;
     Bytes transaction = actor;
     noted.add(() -> {
       LockHolder hold = all.computeIfAbsent(transaction, name -> new LockHolder(name, null, nowNanos));

@@ -12,7 +12,7 @@ import java.util.SequencedSet;
 final class RegionLock {
   private static final int OVER_MAX = 256;
 
-  /** Transactions that have let go, the latest: a question of theirs that was sent twice, or still waits here, closes nothing any more. */
+  /** Transactions that have let go, the latest: a question of theirs that was sent twice, or still waits here, closes and locks nothing any more. */
   private final SequencedSet<Bytes> over = new LinkedHashSet<>();
   /** Who keeps all others from writing in the region: it has closed it, or is prepared and rests on all of it; null: nobody. */
   private LockHolder closer;

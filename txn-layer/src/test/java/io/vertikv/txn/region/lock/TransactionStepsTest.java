@@ -274,6 +274,18 @@ class TransactionStepsTest {
   }
 
   @Test
+  void whoHasGivenUpWaitingIsNotGivenTheLock() {
+    run(lock(Lock.Intent.TAKE, locker(1), "a"));
+    submit(lock(Lock.Intent.TAKE, locker(2), "a"));
+    TestOperation third = submit(lock(Lock.Intent.TAKE, locker(3), "a"));
+    run(lock(Lock.Intent.FREE, locker(2), "a"));
+    run(lock(Lock.Intent.FREE, locker(1), "a"));
+    replicas.loop.elapse(100);
+    assertTrue(third.isDone());
+    assertNull(third.failure);
+  }
+
+  @Test
   void locksAreAddedToThoseThatThereAre() {
     run(lock(Lock.Intent.TAKE, locker(1), "a"));
     run(lock(Lock.Intent.TAKE, locker(1), "a", "b"));
