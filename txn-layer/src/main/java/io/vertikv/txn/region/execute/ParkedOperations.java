@@ -70,13 +70,15 @@ public final class ParkedOperations {
   boolean park(ParkedOperation parked) {
     hold(parked.operation);
     if (tx.missing().isEmpty() || ++parked.rounds > roundsMax || namesTooMany(parked.operation)) return false;
-    for (KeyState row : tx.missing()) await(row, parked);
+    // One that goes on behind a miss may have found the row at a later try: no worker would bring that.
+    for (KeyState row : tx.missing()) if (!row.known()) await(row, parked);
     parked.operation.keys(key -> {
       // Running it again finds out.
       if (!tx.mayHave(key)) return;
       KeyState row = tx.row(key);
       if (!row.known()) await(row, parked);
     });
+    if (parked.awaited == 0) ready.add(parked);
     return true;
   }
 

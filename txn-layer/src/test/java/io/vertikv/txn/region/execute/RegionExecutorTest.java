@@ -14,6 +14,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.store.engine.ReadTier;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.TransactionId;
@@ -214,6 +217,28 @@ class RegionExecutorTest {
       assertEquals("1", read.result);
       assertEquals("12", more.result);
       assertTrue(read.runs > 1, "it was not in memory");
+    }
+  }
+
+  @Test
+  void anOperationThatGoesOnBehindAMissAndFindsTheKeyAfterAllIsRunAgain() throws Exception {
+    try (TestStore store = open()) {
+      store.run(put("a", "1"));
+    }
+    engine.chill();
+    try (TestStore store = open()) {
+      TestOperation patient = new TestOperation(Mode.WRITE, null, tx -> {
+        try {
+          return TestOperation.text(tx.get(bytes("a")));
+        } catch (NotInMemory cold) {
+          engine.get(Family.WRITE, bytes("a"), ReadTier.DISK);
+          tx.get(bytes("a"));
+          throw cold;
+        }
+      });
+      store.run(patient);
+      assertEquals("1", patient.result);
+      assertEquals(2, patient.runs);
     }
   }
 
