@@ -179,12 +179,15 @@ final class GatheredTx extends BufferedTx {
     for (ReadUnits.Seen seen : reading.seen()) {
       readBytes += bytesOf(seen);
       Unit unit = known.computeIfAbsent(Bytes.of(seen.unit()), start -> new Unit(start.array()));
-      if (unit.reading != null && !unit.isAs(seen)) {
+      // Rows may be read on a worker, which does not know when an absent key was deleted. The comparison at the end is made on the loop.
+      boolean staysAbsent = unit.reading != null && !unit.there() && seen.value() == null && seen.rows() != null
+          && seen.version().commitTs() == 0;
+      if (unit.reading != null && !staysAbsent && !unit.isAs(seen)) {
         same = false;
         unit.rows = null;
       }
       unit.value = seen.value();
-      unit.commitTs = seen.version().commitTs();
+      if (!staysAbsent) unit.commitTs = seen.version().commitTs();
       unit.reading = reading;
       if (seen.rows() == null) continue;
       if (unit.rows == null) unit.rows = new UnitRows();

@@ -1,0 +1,42 @@
+package io.vertikv.txn.coordinate;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.action.ReadUnits;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class GatheredTxTest {
+  private static final byte[] UNIT = {'a'};
+  private static final long DELETED_TS = 7;
+
+  private final GatheredTx tx = new GatheredTx(null, SharedSettings.NONE, 0, 0, false);
+
+  /** What a region answers of a unit that is not there. */
+  private static ReadUnits absent(long commitTs, boolean withRows) {
+    ReadUnits reading = new ReadUnits(new TransactionId(1, 1),
+        List.of(withRows ? ReadUnits.Wanted.whole(UNIT, new byte[]{'b'}) : ReadUnits.Wanted.first(UNIT)));
+    ByteWriter outcome = new ByteWriter().u64(0).u64(0).u8(0).u8(withRows ? 2 : 0).u64(commitTs);
+    reading.readOutcome(new ByteReader((withRows ? outcome.varint(0) : outcome).toByteArray()));
+    return reading;
+  }
+
+  @Test
+  void aWorkerThatDoesNotKnowWhenAKeyWasDeletedTellsOfNoChange() {
+    assertTrue(tx.learn(absent(DELETED_TS, false)));
+    assertTrue(tx.learn(absent(0, true)));
+    assertTrue(tx.learn(absent(DELETED_TS, false)));
+  }
+
+  @Test
+  void aKeyThatWasMadeAndDeletedMeanwhileIsNoticedAtTheEnd() {
+    assertTrue(tx.learn(absent(DELETED_TS, false)));
+    assertTrue(tx.learn(absent(0, true)));
+    assertFalse(tx.learn(absent(DELETED_TS + 1, false)));
+  }
+}
