@@ -95,7 +95,8 @@ public final class Pipelines {
       connection.ask(RespClients.encode(open));
       endsInput = random.nextInt(PIPELINES_PER_END) == 0;
       if (endsInput) connection.endInput();
-      boolean leaves = random.nextDouble() < cluster.profile().reset();
+      // Each time it would begin its large set anew, and the run would not end in time.
+      boolean leaves = random.nextDouble() < cluster.profile().reset() && !stopped;
       int mine = era;
       if (leaves) cluster.time().after(random.nextLong(5 * SimScheduler.MILLI), () -> {
         if (mine == era && connection != null) leave();
