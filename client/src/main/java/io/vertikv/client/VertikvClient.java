@@ -64,4 +64,6 @@ public final class VertikvClient {
   public RawClient raw() { return new RawClient(line); }
 
   public TransactionClient transactions() { return new TransactionClient(vertx, line); }
+
+  public ChangeClient changes() { return new ChangeClient(line); }
 }

@@ -11,6 +11,8 @@ import io.vertikv.proof.chaos.RollingCommand;
 import io.vertikv.proof.chaos.UpgradeCommand;
 import io.vertikv.proof.chaos.busy.BusyCommand;
 import io.vertikv.proof.chaos.oracle.OracleCommand;
+import io.vertikv.proof.copy.BackupTestCommand;
+import io.vertikv.proof.copy.MoveTestCommand;
 import io.vertikv.proof.crash.CrashTestCommand;
 import io.vertikv.proof.differential.DifferentialCommand;
 import io.vertikv.proof.growth.GrowthCommand;
@@ -31,6 +33,6 @@ public final class ProofMain {
     return List.of(new CrashTestCommand(), new SimCommand(), new DifferentialCommand(), new ChaosCommand(),
         new FailoverCommand(), new RollingCommand(), new UpgradeCommand(), new AwayCommand(), new GrowCommand(),
         new HotCommand(), new BankCommand(), new BusyCommand(), new MemoryCommand(), new GrowthCommand(),
-        new PauseCommand(), new ManyCommand(), new OracleCommand());
+        new PauseCommand(), new ManyCommand(), new OracleCommand(), new MoveTestCommand(), new BackupTestCommand());
   }
 }

@@ -16,6 +16,7 @@ import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.operation.Migration;
 import io.vertikv.resp.type.EventKind;
 import io.vertikv.server.acl.UsersService;
+import io.vertikv.server.admin.FollowPage;
 import io.vertikv.server.metrics.ServerMetrics;
 import io.vertikv.server.metrics.ServerReadings;
 import io.vertikv.server.node.ModuleConfigs;
@@ -23,6 +24,7 @@ import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.NodeServices;
 import io.vertikv.server.node.Service;
 import io.vertikv.server.node.StartRefused;
+import io.vertikv.server.replication.ReplicationService;
 import io.vertikv.server.store.StoreMembership;
 import io.vertikv.server.store.StoreService;
 import io.vertikv.server.store.StoreVolume;
@@ -94,6 +96,10 @@ public final class NodeAssembly implements NodeServices {
     services.add(new RunningScripts(scripts));
     FrontEndService clients = new FrontEndService(context, frontEnd, store);
     services.add(clients);
+    ReplicationService replication = new ReplicationService(context, clients::loops);
+    frontEnd.replicateWith(replication);
+    context.door().open(new FollowPage(replication, () -> store.supports(Feature.RETENTION)));
+    services.add(replication);
     if (context.config().server().eventBus())
       services.add(new EventBusService(cluster, clients, member.store(), context.config().listen().onlyThisMachine()));
     return services;

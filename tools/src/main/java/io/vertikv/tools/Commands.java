@@ -2,8 +2,11 @@ package io.vertikv.tools;
 
 import io.vertikv.server.node.ExitCode;
 import io.vertikv.server.node.NodeServices;
+import io.vertikv.tools.backup.BackupCommand;
+import io.vertikv.tools.backup.RestoreCommand;
 import io.vertikv.tools.bench.BenchCommand;
 import io.vertikv.tools.ctl.CtlCommand;
+import io.vertikv.tools.load.ImportCommand;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Set;
@@ -19,14 +22,15 @@ final class Commands implements Runnable {
       .of("VertiKV: a distributed, transactional key-value database that speaks the Redis protocol.", "");
   private static final List<String> FOOTER = List.of("", "Start with:", "  vertikv start", "  redis-cli", "",
       "`vertikv COMMAND --help` explains a command.",
-      "Exit codes: 0 done; 1 failed; 2 command line or configuration refused; 3 the node could not start.");
+      "Exit codes: 0 done; 1 failed; 2 command line or configuration refused; 3 the node could not start;",
+      "4 done, but for what was named as left out.");
   private static final List<String> SETTINGS = List.of("",
       "Every other setting is an option and an environment variable too: limits.bulk-length of the file is",
       "--limits-bulk-length and VERTIKV_LIMITS_BULK_LENGTH. `vertikv config --reference` lists them all.");
   /** Those of the module proof: who types one where it is missing is told where it is. */
   private static final Set<String> OF_A_CHECKOUT = Set.of("crash-test", "sim", "differential-test", "chaos",
       "failover-test", "rolling-test", "upgrade-test", "away-test", "grow-test", "hot-test", "bank-test", "busy-test",
-      "memory-test", "growth-bench", "pause-test", "many-test", "oracle-bench");
+      "memory-test", "growth-bench", "pause-test", "many-test", "oracle-bench", "move-test", "backup-test");
   private static final int HELP_COLUMNS = 100;
 
   @CommandLine.Spec
@@ -52,6 +56,9 @@ final class Commands implements Runnable {
     more.forEach(commands::addSubcommand);
     commands.addSubcommand(new CtlCommand());
     commands.addSubcommand(new StoreCommand());
+    commands.addSubcommand(new ImportCommand());
+    commands.addSubcommand(new BackupCommand());
+    commands.addSubcommand(withHelp(new RestoreCommand()));
     commands.addSubcommand(new AutoComplete.GenerateCompletion());
     commands.getCommandSpec().usageMessage().header(lines(HEADER)).optionListHeading("%n")
         .commandListHeading("%nCommands:%n")
@@ -71,6 +78,14 @@ final class Commands implements Runnable {
   public void run() { throw new CommandLine.ParameterException(spec.commandLine(), "A command is needed."); }
 
   private static String[] lines(List<String> text) { return text.toArray(String[]::new); }
+
+  /** For one that is another's subcommand too, and inherits the option there. */
+  private static CommandLine withHelp(Object command) {
+    CommandLine commandLine = new CommandLine(command);
+    commandLine.getCommandSpec().addOption(
+        CommandLine.Model.OptionSpec.builder("-h", "--help").usageHelp(true).description("Show this help.").build());
+    return commandLine;
+  }
 
   private static CommandLine withSettings(Object command) {
     CommandLine commandLine = new CommandLine(command);

@@ -2,6 +2,7 @@ package io.vertikv.txn;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.change.RetentionLeases;
 import io.vertikv.txn.region.wait.Waiter;
 import java.util.List;
 import java.util.Set;
@@ -45,6 +46,11 @@ public interface Tx {
 
   /** One clock reading for the whole transaction, milliseconds since 1970; never behind an earlier one of the region. */
   long nowMillis();
+
+  /** The clock that says whether a key's time is over; 0: none is, for who repeats what another server has done. */
+  default long expiryMillis() {
+    return nowMillis();
+  }
 
   /** A number that no other call ever returns for keys of this region; rising. Names a collection's generation. */
   long uniqueId();
@@ -136,6 +142,24 @@ public interface Tx {
   /** True when what is replaced can be read for a while; then what a transaction writes has one commit_ts in all regions. */
   default boolean keepsHistory() {
     return false;
+  }
+
+  /** Those that have not lapsed; none where the transaction is not one region's. */
+  default RetentionLeases leases() {
+    return RetentionLeases.NONE;
+  }
+
+  /** Replaces {@link #leases}. They hold for the entries behind this one. */
+  default void retain(RetentionLeases next) {
+    throw new IllegalStateException("only a region's leader changes its leases");
+  }
+
+  /**
+   * For an operation that reads {@linkplain io.vertikv.txn.region.RegionOperation#asOf as of} a timestamp: what the region has committed behind this one
+   * and up to that, see {@link io.vertikv.txn.change.ChangeLog#read}. Where not all of it is kept this throws: let it pass.
+   */
+  default Cursor changes(long afterTs) {
+    throw new IllegalStateException("changes are read up to a timestamp");
   }
 
   /** What the operation writes from here on became visible at this timestamp, before that of its batch; 0: with its batch. */

@@ -91,7 +91,12 @@ public final class Rules {
         "ACL|CAT", "MODULE|LIST");
     rule(rules, CommandScope.OURS, ReplyEquivalence.EXACT, "the advice that comes with the refusal is the server's own",
         "ACL|LOAD", "ACL|SAVE");
-    rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "it needs another server", "MIGRATE");
+    rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "they need another server, or a file", "MIGRATE",
+        "REPLICAOF", "SLAVEOF", "PSYNC", "SYNC",
+        "REPLCONF", "SAVE", "BGSAVE", "RESTORE-PART", "REPLAY");
+    rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "timestamps and regions differ by design",
+        "RETENTION|CREATE", "RETENTION|RENEW",
+        "RETENTION|DROP", "RETENTION|LIST", "CHANGES", "SNAPSHOT|CURSORS", "SNAPSHOT|SCAN");
     return Map.copyOf(rules);
   }
 

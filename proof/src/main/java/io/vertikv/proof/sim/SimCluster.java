@@ -20,6 +20,7 @@ import io.vertikv.proof.sim.workload.Pipelines;
 import io.vertikv.proof.sim.workload.ServiceOrder;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.quorum.PeerSet;
+import io.vertikv.resp.change.RedisChanges;
 import io.vertikv.server.store.StoreRotation;
 import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.raftlog.LogPoisoned;
@@ -85,7 +86,8 @@ public final class SimCluster {
     }
     founders = Membership.of(PeerSet.of(homes.keySet().stream().mapToLong(Long::longValue).toArray()));
     ledger = new Ledger(
-        new ReferenceStore(idle, oracle.seenFrom(idle), profile.region(), founders, PeerAddresses.of(homes)));
+        new ReferenceStore(idle, oracle.seenFrom(idle), profile.region(), mutation.format(RedisChanges.FORMAT),
+            founders, PeerAddresses.of(homes)));
     programs = new SimPrograms(this, random.of("programs"));
     // Drawn by itself: all other seeds do what they did without it.
     broadcasts = mutation == Mutation.NONE && profile.front() && random.of("broadcasts").nextInt(3) == 0;

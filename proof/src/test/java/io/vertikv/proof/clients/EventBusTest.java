@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.client.ChangePage;
 import io.vertikv.client.Checksum;
 import io.vertikv.client.ClientOptions;
 import io.vertikv.client.FailureCode;
@@ -28,6 +29,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -171,6 +173,19 @@ class EventBusTest {
       assertEquals("then", await(each.get("moment")).toString());
       await(each.commit());
     }
+  }
+
+  @Test
+  void changesAreReadFromWhereALeaseKeepsThem() throws Exception {
+    long start = await(client.changes().create("index", Duration.ofMinutes(1)));
+    await(client.command("HSET", "changed", "name", "ada"));
+    ChangePage page = await(client.changes().read(start));
+    assertTrue(page.commits().stream().flatMap(commit -> commit.changes().stream())
+        .map(change -> change.database() + " " + change.words())
+        .toList().contains("0 [HSET, changed, name, ada]"), page::toString);
+    await(client.changes().acknowledge("index", page.untilTimestamp()));
+    assertEquals(FailureCode.TOO_OLD, ((VertikvException) failure(client.changes().read(start))).code());
+    await(client.changes().drop("index"));
   }
 
   @Test

@@ -40,7 +40,8 @@ public final class Login {
 
   /** At the start of the connection, or as soon as the users are known. */
   public void begin() {
-    if (!isKnown()) return;
+    if (session.isInternal()) become(User.ofPassword(access.catalog(), ""), true);
+    if (session.isInternal() || !isKnown()) return;
     reset();
     if (session.isLocal() || !access.turnsStrangersAway()) return;
     access.audit("denied", User.DEFAULT, session.peerAddress(), Map.of("reason", "protected-mode"));
@@ -59,7 +60,7 @@ public final class Login {
   /** Takes up what has changed. False: the connection ends for it. */
   public boolean follow() {
     Access.State now = access.state();
-    if (now == seen) return true;
+    if (now == seen || session.isInternal()) return true;
     boolean wasKnown = isKnown();
     seen = now;
     if (!wasKnown) {

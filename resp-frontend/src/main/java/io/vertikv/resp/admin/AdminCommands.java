@@ -1,6 +1,8 @@
 package io.vertikv.resp.admin;
 
+import io.vertikv.resp.change.CopyCommands;
 import io.vertikv.resp.cluster.ClusterHandlers;
+import io.vertikv.resp.replication.ReplicationCommands;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.SessionCommand;
 import java.util.HashMap;
@@ -21,6 +23,8 @@ public final class AdminCommands {
     all.putAll(LatencyCommands.all());
     all.putAll(MemoryCommands.all(facts));
     all.putAll(ClusterHandlers.all(facts::cluster));
+    all.putAll(ReplicationCommands.code());
+    all.putAll(CopyCommands.code());
     all.put("DEBUG", DebugCommand::run);
     all.put("MODULE|LIST", (session, args) -> RespReply.EMPTY_ARRAY);
     all.put("MODULE|HELP", help("MODULE <subcommand>. Subcommands are:", "LIST",

@@ -6,6 +6,7 @@ import static io.vertikv.resp.admin.Directive.only;
 import static io.vertikv.resp.admin.Directive.parsed;
 import static io.vertikv.resp.admin.Directive.text;
 
+import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.type.EventKind;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 final class Directives {
   private static final long SLOW_LOG_MAX = 1_000_000;
   private static final long DENIALS_MAX = 10_000;
-  private static final String NO_SNAPSHOTS = "Invalid save parameters: there are no snapshots, every write is in the log";
+  private static final String NO_SNAPSHOTS = "Invalid save parameters: nothing is saved by itself, every write is in the log";
   private static final String LOG_IS_ON = "the log is always on; see the setting sync";
   private static final String NO_SUCH_EVENTS = "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.";
   /** Holds on all nodes. */
@@ -84,6 +85,11 @@ final class Directives {
         number("maxclients", 1, Integer.MAX_VALUE, frontEnd -> (long) frontEnd.config().limits().connectionsMax(),
             (frontEnd, most) -> configure(frontEnd,
                 config -> config.withLimits(config.limits().withConnectionsMax(most.intValue())))),
+        text("masterauth", frontEnd -> frontEnd.replication().login().password(),
+            (frontEnd, password) -> frontEnd.replication()
+                .login(new RedisReplication.MasterLogin(frontEnd.replication().login().user(), password))),
+        text("masteruser", frontEnd -> frontEnd.replication().login().user(), (frontEnd, user) -> frontEnd.replication()
+            .login(new RedisReplication.MasterLogin(user, frontEnd.replication().login().password()))),
         fixed("port", of(config -> config.port())),
         fixed("proto-max-bulk-len", of(config -> config.limits().bulkBytesMax())),
         parsed("protected-mode", frontEnd -> frontEnd.access().isProtected() ? "yes" : "no", (frontEnd, text) -> {

@@ -2,6 +2,10 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.resp.admin.InfoCommand.Findings;
 import io.vertikv.resp.admin.InfoSection.Lines;
+import io.vertikv.resp.replication.RedisReplication;
+import io.vertikv.resp.replication.ReplicaConnection;
+import io.vertikv.resp.session.FrontEnd;
+import java.util.List;
 
 /** The sections of INFO that are about the process and its role. */
 final class InfoServer {
@@ -51,17 +55,22 @@ final class InfoServer {
         .put("total_blocking_keys_on_nokey", 0);
   }
 
-  /** There are no snapshots to a file; the log is what Redis would call the append only file, and always on. */
+  static long lastSaveSeconds(ServerFacts facts, FrontEnd frontEnd) {
+    return Math.max(facts.identity().startedUnixMillis(), frontEnd.replication().saves().lastUnixMillis()) / 1000;
+  }
+
+  /** The log is what Redis would call the append only file, and always on. */
   static void persistence(Findings findings, Lines lines) {
     ServerFacts.Storage storage = findings.facts().storage();
+    RedisReplication.Saves saves = findings.frontEnd().replication().saves();
     lines.put("loading", 0).put("async_loading", 0)
         .put("rdb_changes_since_last_save", findings.frontEnd().statistics().changes())
-        .put("rdb_bgsave_in_progress", 0)
-        .put("rdb_last_save_time", findings.facts().identity().startedUnixMillis() / 1000)
-        .put("rdb_last_bgsave_status", "ok")
+        .put("rdb_bgsave_in_progress", saves.running() ? 1 : 0)
+        .put("rdb_last_save_time", lastSaveSeconds(findings.facts(), findings.frontEnd()))
+        .put("rdb_last_bgsave_status", saves.lastSucceeded() ? "ok" : "err")
         .put("rdb_last_bgsave_time_sec", -1)
         .put("rdb_current_bgsave_time_sec", -1)
-        .put("rdb_saves", 0)
+        .put("rdb_saves", saves.count())
         .put("aof_enabled", storage.sync().equals("never") ? 0 : 1)
         .put("aof_rewrite_in_progress", 0).put("aof_rewrite_scheduled", 0)
         .put("aof_last_rewrite_time_sec", -1).put("aof_current_rewrite_time_sec", -1)
@@ -74,8 +83,13 @@ final class InfoServer {
 
   static void replication(Findings findings, Lines lines) {
     ServerFacts.Replication raft = findings.facts().replication();
-    lines.put("role", "master").put("connected_slaves", raft.followers())
-        .put("master_failover_state", "no-failover")
+    List<RedisReplication.MasterLink> masters = findings.frontEnd().replication().masters();
+    List<RedisReplication.Replica> replicas = findings.frontEnd().replication().replicas();
+    lines.put("role", masters.isEmpty() ? "master" : "slave");
+    if (!masters.isEmpty()) masters(masters, lines);
+    lines.put("connected_slaves", raft.followers() + replicas.size());
+    for (int i = 0; i < replicas.size(); i++) lines.put("slave" + i, replica(replicas.get(i)));
+    lines.put("master_failover_state", "no-failover")
         .put("master_replid", findings.facts().identity().runId())
         .put("master_replid2", NO_REPLICATION_ID)
         .put("master_repl_offset", raft.commitIndex()).put("second_repl_offset", -1)
@@ -85,6 +99,30 @@ final class InfoServer {
         .put("raft_term", raft.term()).put("raft_commit_index", raft.commitIndex())
         .put("raft_applied_index", raft.appliedIndex()).put("raft_quorum", raft.quorum())
         .put("raft_leader_age_ms", raft.leaderAgeMillis());
+  }
+
+  /** Of several, the first one is named; the rest holds for all together. */
+  private static void masters(List<RedisReplication.MasterLink> masters, Lines lines) {
+    lines.put("master_host", masters.getFirst().host()).put("master_port", masters.getFirst().port())
+        .put("master_link_status",
+            masters.stream().allMatch(each -> each.state() == RedisReplication.LinkState.CONNECTED) ? "up" : "down")
+        .put("master_last_io_seconds_ago",
+            masters.stream().mapToLong(RedisReplication.MasterLink::silentMillis).max().orElseThrow() / 1000)
+        .put("master_sync_in_progress",
+            masters.stream().anyMatch(each -> each.state() == RedisReplication.LinkState.SYNC) ? 1 : 0)
+        .put("slave_read_repl_offset", masters.stream().mapToLong(RedisReplication.MasterLink::readOffset).sum())
+        .put("slave_repl_offset", masters.stream().mapToLong(RedisReplication.MasterLink::offset).sum())
+        .put("slave_priority", 0).put("slave_read_only", 1)
+        .put("vertikv_master_problem",
+            masters.stream().map(RedisReplication.MasterLink::problem).filter(text -> !text.isEmpty())
+                .findFirst().orElse("").replaceAll("\\p{Cntrl}", " "));
+  }
+
+  private static String replica(RedisReplication.Replica replica) {
+    ReplicaConnection connection = replica.connection();
+    return "ip=" + connection.host() + ",port=" + connection.port() + ",state="
+        + (replica.online() ? "online" : "wait_bgsave")
+        + ",offset=" + connection.acknowledgedOffset() + ",lag=" + replica.lagMillis() / 1000;
   }
 
   static void cpu(Findings findings, Lines lines) {

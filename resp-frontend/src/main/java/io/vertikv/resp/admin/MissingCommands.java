@@ -10,10 +10,8 @@ final class MissingCommands {
   record Group(List<String> names, String reason) {}
 
   static final List<Group> ALL = List.of(
-      group("save bgsave bgrewriteaof",
-          "Every write is in the log, which is cut by itself. There are no RDB or AOF files."),
-      group("replicaof slaveof failover psync sync replconf",
-          "Raft replicates, and a node is neither a Redis' replica nor its master."),
+      group("bgrewriteaof", "Every write is in the log, which is cut by itself. There are no AOF files."),
+      group("failover", "Raft chooses the leaders, and a Redis that follows cannot take the place of one."),
       group(
           "cluster|addslots cluster|addslotsrange cluster|delslots cluster|delslotsrange cluster|flushslots cluster|setslot cluster|bumpepoch "
               + "cluster|set-config-epoch cluster|saveconfig",

@@ -6,12 +6,12 @@ import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.handler.ReplicaWait;
-import io.vertikv.resp.session.handler.ReplicaWait.Where;
 import io.vertikv.resp.session.handler.ReplicaWait.Requirement;
+import io.vertikv.resp.session.handler.ReplicaWait.Where;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** TIME, LASTSAVE, ROLE, WAIT, WAITAOF, LOLWUT, SHUTDOWN. */
+/** TIME, LASTSAVE, WAIT, WAITAOF, LOLWUT, SHUTDOWN. */
 final class StatusCommands {
   private static final CommandError BAD_TIMEOUT = new CommandError("ERR timeout is not an integer or out of range");
   private static final CommandError NEGATIVE_TIMEOUT = new CommandError("ERR timeout is negative");
@@ -38,9 +38,7 @@ final class StatusCommands {
   static Map<String, SessionCommand> all(ServerFacts facts) {
     return Map.of(
         "TIME", StatusCommands::time,
-        "LASTSAVE", (session, args) -> RespReply.integer(facts.identity().startedUnixMillis() / 1000),
-        "ROLE",
-        (session, args) -> RespReply.array(RespReply.bulk("master"), RespReply.integer(0), RespReply.EMPTY_ARRAY),
+        "LASTSAVE", (session, args) -> RespReply.integer(InfoServer.lastSaveSeconds(facts, session.frontEnd())),
         "WAIT", (session, args) -> waitForReplicas(facts, session, args),
         "WAITAOF", (session, args) -> waitForDisks(facts, session, args),
         "LOLWUT", (session, args) -> picture(facts, args),

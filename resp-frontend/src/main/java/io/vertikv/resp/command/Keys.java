@@ -1,5 +1,6 @@
 package io.vertikv.resp.command;
 
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 
@@ -11,6 +12,11 @@ public interface Keys {
   /** Where in the key space the key at this position is stored: that says which region the command runs in. */
   default byte[] place(Args args, int position) {
     return args.key(position).header();
+  }
+
+  /** The {@link #place} of each key. */
+  default void places(Args args, Consumer<byte[]> each) {
+    each(args, position -> each.accept(place(args, position)));
   }
 
   default int first() { return 0; }

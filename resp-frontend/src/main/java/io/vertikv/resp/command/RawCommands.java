@@ -115,7 +115,7 @@ public final class RawCommands {
 
   /** A value that would be dead at once is not stored. */
   private static void put(Tx tx, RawEntry entry, Args args, int valueAt, long expireAtMillis) {
-    if (expireAtMillis != 0 && expireAtMillis < tx.nowMillis()) entry.remove();
+    if (expireAtMillis != 0 && expireAtMillis < tx.expiryMillis()) entry.remove();
     else entry.put(slice(args, valueAt), expireAtMillis);
   }
 

@@ -4,8 +4,10 @@ import static io.vertikv.resp.command.CommandSpec.Group.GENERIC;
 import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
 
 import io.vertikv.resp.acl.AclCommands;
+import io.vertikv.resp.change.CopyCommands;
 import io.vertikv.resp.command.CommandSpec.Flag;
 import io.vertikv.resp.command.generic.MemoryUsage;
+import io.vertikv.resp.replication.ReplicationCommands;
 import io.vertikv.resp.session.operation.Migration;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +79,7 @@ public final class ServerCommands {
           "Tells how the server is and what it has done."),
       CommandSpec.session("LASTSAVE", 1).with(Flag.LOADING, Flag.STALE, Flag.FAST)
           .doc(SERVER, "1.0.0", "O(1)",
-              "The time of the start: every write since is as durable as the sync mode says."),
+              "The time of the last SAVE or BGSAVE at this node, or of its start."),
       CommandSpec.session("LATENCY", -2).containing(LATENCY)
           .doc(SERVER, "2.8.13", "Depends on subcommand.", "Commands on what took long."),
       CommandSpec.session("LOLWUT", -1).syntax("[VERSION version]").with(Flag.READONLY, Flag.FAST)
@@ -90,7 +92,7 @@ public final class ServerCommands {
                   "Always empty: there are no modules.")))
           .doc(SERVER, "4.0.0", "Depends on subcommand.", "Commands on modules."),
       CommandSpec.session("ROLE", 1).with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST)
-          .doc(SERVER, "2.8.12", "O(1)", "Tells the role in Redis' replication: always master."),
+          .doc(SERVER, "2.8.12", "O(1)", "Tells the role in Redis' replication: master, unless a Redis is followed."),
       admin("SHUTDOWN", -1).syntax("[NOSAVE | SAVE] [NOW] [FORCE] [ABORT]").with(Flag.NO_MULTI, Flag.ALLOW_BUSY)
           .doc(SERVER, "1.0.0", "O(1)", "Answers what was accepted, then ends the server."),
       CommandSpec.session("SLOWLOG", -2).containing(SLOWLOG)
@@ -109,6 +111,8 @@ public final class ServerCommands {
     List<CommandSpec> table = new ArrayList<>(OWN);
     table.add(DatabaseMap.swap(databases));
     table.addAll(ClusterCommands.TABLE);
+    table.addAll(ReplicationCommands.TABLE);
+    table.addAll(CopyCommands.TABLE);
     return List.copyOf(table);
   }
 

@@ -55,7 +55,7 @@ final class StoredLibraries {
     return known = decode(record);
   }
 
-  private static Libraries decode(byte[] record) {
+  static Libraries decode(byte[] record) {
     Header header = Header.decode(record);
     return Libraries.decode(header.bytes(), header.bodyOffset(), header.bodyLength());
   }

@@ -18,9 +18,13 @@ public final class Crc64 {
     return table;
   }
 
-  public static long of(byte[] bytes, int offset, int length) {
-    long crc = 0;
-    for (int i = offset; i < offset + length; i++) crc = TABLE[(int) (crc ^ bytes[i]) & 0xFF] ^ crc >>> 8;
+  public static long of(byte[] bytes, int offset, int length) { return next(0, bytes, offset, length); }
+
+  static long next(long crc, int oneByte) { return TABLE[((int) crc ^ oneByte) & 0xFF] ^ crc >>> 8; }
+
+  static long next(long before, byte[] bytes, int offset, int length) {
+    long crc = before;
+    for (int i = offset; i < offset + length; i++) crc = next(crc, bytes[i]);
     return crc;
   }
 }

@@ -4,6 +4,10 @@ import io.vertikv.resp.rdb.BadPayload.Kind;
 import io.vertikv.resp.rdb.RdbValue.Scored;
 import io.vertikv.resp.type.Numbers;
 import io.vertikv.resp.type.Slice;
+import io.vertikv.resp.type.ValueType;
+import io.vertikv.resp.type.stream.StreamEntry;
+import io.vertikv.resp.type.stream.StreamValue;
+import io.vertikv.resp.type.string.RedisString;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,39 +18,41 @@ import java.util.function.Function;
 
 /** Reads a value in any of the forms that Redis has written since 2.0 (rdb.h, the RDB_TYPE_ codes). */
 final class RdbDecoder {
-  private static final int STRING = 0;
-  private static final int LIST = 1;
-  private static final int SET = 2;
-  private static final int ZSET_AS_TEXT = 3;
-  private static final int HASH = 4;
-  private static final int ZSET = 5;
-  private static final int MODULE = 6;
-  private static final int MODULE_2 = 7;
-  private static final int HASH_ZIPMAP = 9;
-  private static final int LIST_ZIPLIST = 10;
-  private static final int SET_INTSET = 11;
-  private static final int ZSET_ZIPLIST = 12;
-  private static final int HASH_ZIPLIST = 13;
-  private static final int LIST_OF_ZIPLISTS = 14;
-  private static final int STREAM = 15;
-  private static final int HASH_LISTPACK = 16;
-  private static final int ZSET_LISTPACK = 17;
-  private static final int LIST_OF_LISTPACKS = 18;
-  private static final int STREAM_2 = 19;
-  private static final int SET_LISTPACK = 20;
-  private static final int STREAM_3 = 21;
-  private static final int HASH_WITH_TIMES = 24;
-  private static final int HASH_LISTPACK_WITH_TIMES = 25;
-  private static final int STREAM_4 = 26;
+  static final int STRING = 0;
+  static final int LIST = 1;
+  static final int SET = 2;
+  static final int ZSET_AS_TEXT = 3;
+  static final int HASH = 4;
+  static final int ZSET = 5;
+  static final int MODULE = 6;
+  static final int MODULE_2 = 7;
+  static final int HASH_ZIPMAP = 9;
+  static final int LIST_ZIPLIST = 10;
+  static final int SET_INTSET = 11;
+  static final int ZSET_ZIPLIST = 12;
+  static final int HASH_ZIPLIST = 13;
+  static final int LIST_OF_ZIPLISTS = 14;
+  static final int STREAM = 15;
+  static final int HASH_LISTPACK = 16;
+  static final int ZSET_LISTPACK = 17;
+  static final int LIST_OF_LISTPACKS = 18;
+  static final int STREAM_2 = 19;
+  static final int SET_LISTPACK = 20;
+  static final int STREAM_3 = 21;
+  static final int HASH_WITH_TIMES = 24;
+  static final int HASH_LISTPACK_WITH_TIMES = 25;
+  static final int STREAM_4 = 26;
+  static final int STREAM_5 = 27;
+  static final int ARRAY = 28;
 
-  private static final int CONTAINER_PLAIN = 1;
-  private static final int CONTAINER_PACKED = 2;
+  static final int CONTAINER_PLAIN = 1;
+  static final int CONTAINER_PACKED = 2;
 
-  private final LittleEndian in;
+  private final RdbInput in;
   /** Bytes that may still be allocated. */
   private long budget;
 
-  RdbDecoder(LittleEndian in, int bytesMax) {
+  RdbDecoder(RdbInput in, long bytesMax) {
     this.in = in;
     this.budget = bytesMax;
   }
@@ -59,12 +65,24 @@ final class RdbDecoder {
   }
 
   static boolean isStream(int type) {
-    return type == STREAM || type == STREAM_2 || type == STREAM_3 || type == STREAM_4;
+    return type == STREAM || type == STREAM_2 || type == STREAM_3 || type == STREAM_4 || type == STREAM_5;
+  }
+
+  /** Null: it is none that this server has. */
+  static ValueType typeOf(int type) {
+    return switch (type) {
+      case STRING -> ValueType.STRING;
+      case LIST, LIST_ZIPLIST, LIST_OF_ZIPLISTS, LIST_OF_LISTPACKS -> ValueType.LIST;
+      case SET, SET_INTSET, SET_LISTPACK -> ValueType.SET;
+      case ZSET_AS_TEXT, ZSET, ZSET_ZIPLIST, ZSET_LISTPACK -> ValueType.ZSET;
+      case HASH, HASH_ZIPMAP, HASH_ZIPLIST, HASH_LISTPACK, HASH_WITH_TIMES, HASH_LISTPACK_WITH_TIMES -> ValueType.HASH;
+      default -> isStream(type) ? ValueType.STREAM : null;
+    };
   }
 
   static boolean hasFieldTimes(int type) { return type == HASH_WITH_TIMES || type == HASH_LISTPACK_WITH_TIMES; }
 
-  private RdbValue value(int type) {
+  RdbValue value(int type) {
     return switch (type) {
       case STRING -> new RdbValue.Text(string());
       case LIST -> list(strings(length(), 1));
@@ -84,11 +102,9 @@ final class RdbDecoder {
       case HASH_LISTPACK -> hash(PackedForms.listpack(string()));
       case HASH_WITH_TIMES -> hashWithTimes();
       case HASH_LISTPACK_WITH_TIMES -> packedHashWithTimes();
-      case STREAM -> stream(RdbStreamDecoder.Form.FIRST);
-      case STREAM_2 -> stream(RdbStreamDecoder.Form.WITH_COUNTS);
-      case STREAM_3 -> stream(RdbStreamDecoder.Form.WITH_ACTIVITY);
-      case STREAM_4 -> stream(RdbStreamDecoder.Form.WITH_PRODUCERS);
+      case STREAM, STREAM_2, STREAM_3, STREAM_4, STREAM_5 -> stream(type);
       case MODULE, MODULE_2 -> throw new BadPayload(Kind.UNSUPPORTED, "module types");
+      case ARRAY -> throw new BadPayload(Kind.UNSUPPORTED, "arrays");
       default -> throw BadPayload.content("type " + type);
     };
   }
@@ -145,6 +161,7 @@ final class RdbDecoder {
     long packed = length();
     long unpacked = length();
     if (packed > in.remaining()) throw BadPayload.content("compressed string longer than the rest");
+    if (unpacked > RedisString.BYTES_MAX) throw new BadPayload(Kind.TOO_LARGE, "a string of " + unpacked + " bytes");
     allocated(unpacked);
     return Lzf.unpack(in.raw(packed), (int) unpacked);
   }
@@ -180,8 +197,13 @@ final class RdbDecoder {
     return elements;
   }
 
-  private RdbValue stream(RdbStreamDecoder.Form form) {
-    return new RdbValue.StreamOf(new RdbStreamDecoder(this, in, form).read());
+  private RdbValue stream(int type) {
+    RdbStreamDecoder decoder = new RdbStreamDecoder(this, in, type);
+    List<StreamEntry> entries = new ArrayList<>();
+    StreamValue rest = decoder.read(entries::add);
+    if (decoder.hadProducers()) throw new BadPayload(Kind.UNSUPPORTED, "streams with idempotent producers");
+    return new RdbValue.StreamOf(
+        new StreamValue(entries, rest.lastId(), rest.maxDeletedId(), rest.entriesAdded(), rest.groups()));
   }
 
   /** The least time, then each field behind how much later it dies, plus one; 0: never. */
@@ -232,7 +254,7 @@ final class RdbDecoder {
   }
 
   /** A length and the digits; the three longest lengths stand for NaN and the infinities. */
-  private double scoreAsText() {
+  double scoreAsText() {
     int length = in.u8();
     return switch (length) {
       case 253 -> Double.NaN;

@@ -19,7 +19,14 @@ final class RdbEncoder {
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-  private RdbEncoder() {}
+  /** What was written since it was asked for last. */
+  byte[] take() {
+    byte[] bytes = out.toByteArray();
+    out.reset();
+    return bytes;
+  }
+
+  void code(int code) { out.write(code); }
 
   static byte[] encode(RdbValue value) {
     RdbEncoder encoder = new RdbEncoder();
@@ -60,6 +67,10 @@ final class RdbEncoder {
   private void sortedSet(List<RdbValue.Scored> members) {
     out.write(ZSET);
     length(members.size());
+    members(members);
+  }
+
+  void members(List<RdbValue.Scored> members) {
     for (RdbValue.Scored member : members) {
       string(member.member());
       littleEndian(Double.doubleToLongBits(member.score()), 8);
@@ -71,10 +82,22 @@ final class RdbEncoder {
     out.write(HASH_WITH_TIMES);
     millis(least);
     length(times.size());
+    fields(flat, times, least);
+  }
+
+  void fields(List<byte[]> flat, List<Long> times, long least) {
     for (int i = 0; i < times.size(); i++) {
       length(times.get(i) == 0 ? 0 : times.get(i) - least + 1);
       string(flat.get(2 * i));
       string(flat.get(2 * i + 1));
+    }
+  }
+
+  void fieldsOfValkey(List<byte[]> flat, List<Long> times) {
+    for (int i = 0; i < times.size(); i++) {
+      string(flat.get(2 * i));
+      string(flat.get(2 * i + 1));
+      millis(times.get(i) == 0 ? -1 : times.get(i));
     }
   }
 

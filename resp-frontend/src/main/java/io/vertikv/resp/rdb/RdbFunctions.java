@@ -11,7 +11,7 @@ import java.util.List;
  * </pre>
  */
 public final class RdbFunctions {
-  private static final int LIBRARY = 245;
+  private static final int LIBRARY = RdbReader.LIBRARY;
 
   private RdbFunctions() {}
 

@@ -17,9 +17,9 @@ public final class RdbPayload {
   static final int VERSION_OF_7_2 = 11;
   /** Redis 7.4's, for fields that expire. */
   private static final int VERSION_OF_FIELD_TIMES = 12;
-  /** Redis 8.6's. */
-  static final int VERSION_READ_MAX = 13;
-  private static final int FOOTER = 10;
+  /** Redis 8.8's. */
+  static final int VERSION_READ_MAX = 14;
+  static final int FOOTER = 10;
 
   private RdbPayload() {}
 

@@ -5,7 +5,6 @@ import io.vertikv.resp.type.Packed;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.stream.PendingEntry;
 import io.vertikv.resp.type.stream.StreamEntry;
-import io.vertikv.resp.type.stream.StreamGroup;
 import io.vertikv.resp.type.stream.StreamId;
 import io.vertikv.resp.type.stream.StreamValue;
 import java.util.ArrayDeque;
@@ -17,51 +16,68 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Reads a stream of Redis 5 to 8; {@link RdbStreamEncoder} shows the form. Whatever the commands rely on is checked. */
 final class RdbStreamDecoder {
   private static final int DELETED = 1;
   private static final int ID_BYTES = 16;
+  /** Owns what XNACK has released, as XPENDING of Redis shows it. Those entries were delivered in 1970, so anybody can claim them. */
+  private static final byte[] NOBODY = new byte[0];
 
   /** What each form has added. */
-  enum Form { FIRST, WITH_COUNTS, WITH_ACTIVITY, WITH_PRODUCERS }
+  private enum Form { FIRST, WITH_COUNTS, WITH_ACTIVITY, WITH_PRODUCERS, WITH_RELEASED }
 
   private final RdbDecoder rdb;
-  private final LittleEndian in;
+  private final RdbInput in;
   private final Form form;
-  private final List<StreamEntry> entries = new ArrayList<>();
+  private long entries;
+  private StreamId topId = StreamId.MIN;
+  private boolean hadProducers;
 
-  RdbStreamDecoder(RdbDecoder rdb, LittleEndian in, Form form) {
+  RdbStreamDecoder(RdbDecoder rdb, RdbInput in, int type) {
     this.rdb = rdb;
     this.in = in;
-    this.form = form;
+    this.form = switch (type) {
+      case RdbDecoder.STREAM -> Form.FIRST;
+      case RdbDecoder.STREAM_2 -> Form.WITH_COUNTS;
+      case RdbDecoder.STREAM_3 -> Form.WITH_ACTIVITY;
+      case RdbDecoder.STREAM_4 -> Form.WITH_PRODUCERS;
+      default -> Form.WITH_RELEASED;
+    };
   }
 
   private boolean has(Form since) { return form.compareTo(since) >= 0; }
 
-  StreamValue read() {
+  /** What Redis 8.6 remembers of idempotent XADDs was read and left out. */
+  boolean hadProducers() {
+    return hadProducers;
+  }
+
+  /** Returns all but the entries. */
+  StreamValue read(Consumer<StreamEntry> each) {
     for (long nodes = rdb.length(); nodes > 0; nodes--) {
       LittleEndian first = LittleEndian.of(rdb.string());
       require(first.remaining() == ID_BYTES, "a node without an id");
-      node(rawId(first), new ArrayDeque<>(PackedForms.listpack(rdb.string())));
+      node(rawId(first), new ArrayDeque<>(PackedForms.listpack(rdb.string())), each);
     }
-    require(rdb.length() == entries.size(), "another number of entries");
+    require(rdb.length() == entries, "another number of entries");
     StreamId lastId = id();
-    require(entries.isEmpty() || !entries.getLast().id().isAfter(lastId), "an entry behind the last id");
+    require(!topId.isAfter(lastId), "an entry behind the last id");
     // The first id is that of the first entry.
     if (has(Form.WITH_COUNTS)) id();
     StreamId maxDeletedId = has(Form.WITH_COUNTS) ? id() : StreamId.MIN;
-    long entriesAdded = has(Form.WITH_COUNTS) ? rdb.length() : entries.size();
+    long entriesAdded = has(Form.WITH_COUNTS) ? rdb.length() : entries;
     Map<Slice, StreamValue.Group> groups = new LinkedHashMap<>();
     for (long left = rdb.length(); left > 0; left--) {
       StreamValue.Group group = group();
       require(groups.put(Slice.of(group.name()), group) == null, "the same group twice");
     }
     if (has(Form.WITH_PRODUCERS)) producers();
-    return new StreamValue(entries, lastId, maxDeletedId, entriesAdded, List.copyOf(groups.values()));
+    return new StreamValue(List.of(), lastId, maxDeletedId, entriesAdded, List.copyOf(groups.values()));
   }
 
-  private void node(StreamId first, Deque<byte[]> items) {
+  private void node(StreamId first, Deque<byte[]> items, Consumer<StreamEntry> each) {
     long count = integer(items) + integer(items);
     List<byte[]> usual = words(items, integer(items));
     require(integer(items) == 0, "no end of the usual fields");
@@ -73,11 +89,13 @@ final class RdbStreamDecoder {
           : paired(usual, words(items, usual.size()));
       integer(items);
       if ((flags & DELETED) != 0) continue;
-      require(id.isAfter(entries.isEmpty() ? StreamId.MIN : entries.getLast().id()), "entries out of order");
+      require(id.isAfter(topId), "entries out of order");
       // The usual fields stand there once for all entries, and here with each.
       if ((flags & RdbStreamEncoder.SAME_FIELDS) != 0)
         rdb.allocated(usual.stream().mapToLong(field -> field.length).sum());
-      entries.add(new StreamEntry(id, Packed.of(words.toArray(byte[][]::new))));
+      entries++;
+      topId = id;
+      each.accept(new StreamEntry(id, Packed.of(words.toArray(byte[][]::new))));
     }
     require(count == 0, "a node of another count");
   }
@@ -105,7 +123,7 @@ final class RdbStreamDecoder {
     byte[] name = rdb.string();
     StreamId lastId = id();
     long entriesRead = has(Form.WITH_COUNTS) ? rdb.number() : StreamValue.NOT_COUNTED;
-    require(entriesRead >= StreamGroup.UNKNOWN || !has(Form.WITH_COUNTS), "a negative count");
+    require(entriesRead >= StreamValue.NOT_COUNTED, "a negative count");
     Map<StreamId, PendingEntry> unowned = new HashMap<>();
     for (long left = rdb.length(); left > 0; left--) {
       PendingEntry entry = new PendingEntry(rawId(in), null, in.i64(), rdb.length());
@@ -117,6 +135,9 @@ final class RdbStreamDecoder {
       StreamValue.Reader consumer = consumer(unowned, pending);
       require(consumers.put(Slice.of(consumer.name()), consumer) == null, "the same consumer twice");
     }
+    long released = has(Form.WITH_RELEASED) ? rdb.length() : 0;
+    if (released > 0) consumers.putIfAbsent(Slice.of(NOBODY), new StreamValue.Reader(NOBODY, 0, 0));
+    own(NOBODY, released, unowned, pending);
     require(unowned.isEmpty(), "an entry pending for nobody");
     pending.sort(Comparator.comparing(PendingEntry::id));
     return new StreamValue.Group(name, lastId, entriesRead, pending, List.copyOf(consumers.values()));
@@ -126,27 +147,38 @@ final class RdbStreamDecoder {
     byte[] name = rdb.string();
     long seenMillis = in.i64();
     long activeMillis = has(Form.WITH_ACTIVITY) ? in.i64() : seenMillis;
-    for (long left = rdb.length(); left > 0; left--) {
+    own(name, rdb.length(), unowned, owned);
+    return new StreamValue.Reader(name, seenMillis, activeMillis);
+  }
+
+  private void own(byte[] name, long count, Map<StreamId, PendingEntry> unowned, List<PendingEntry> owned) {
+    for (long left = count; left > 0; left--) {
       PendingEntry entry = unowned.remove(rawId(in));
       require(entry != null, "an entry pending for a consumer alone");
       rdb.allocated(name.length);
       owned.add(new PendingEntry(entry.id(), name, entry.deliveredMillis(), entry.deliveries()));
     }
-    return new StreamValue.Reader(name, seenMillis, activeMillis);
   }
 
   /** Of idempotent XADD: two settings, the producers, two counts. */
   private void producers() {
     rdb.length();
     rdb.length();
-    if (rdb.length() > 0) throw new BadPayload(BadPayload.Kind.UNSUPPORTED, "streams with idempotent producers");
+    for (long producers = rdb.length(); producers > 0; producers--) {
+      hadProducers = true;
+      rdb.string();
+      for (long left = rdb.length(); left > 0; left--) {
+        rdb.string();
+        id();
+      }
+    }
     rdb.length();
     rdb.length();
   }
 
   private StreamId id() { return new StreamId(rdb.number(), rdb.number()); }
 
-  private static StreamId rawId(LittleEndian from) {
+  private static StreamId rawId(RdbInput from) {
     return new StreamId(from.bigEndian(Long.BYTES), from.bigEndian(Long.BYTES));
   }
 

@@ -35,15 +35,25 @@ final class RdbStreamEncoder {
   RdbStreamEncoder(RdbEncoder out) { this.out = out; }
 
   void write(StreamValue stream) {
-    List<List<StreamEntry>> nodes = nodes(stream.entries());
-    out.length(nodes.size());
-    for (List<StreamEntry> node : nodes) {
+    out.length(nodeCount(stream.entries()));
+    entries(stream.entries());
+    end(stream, stream.entries().size(), stream.entries().isEmpty() ? StreamId.MIN : stream.entries().getFirst().id());
+  }
+
+  static int nodeCount(List<StreamEntry> entries) { return nodes(entries).size(); }
+
+  void entries(List<StreamEntry> entries) {
+    for (List<StreamEntry> node : nodes(entries)) {
       out.string(bytes(node.getFirst().id()));
       out.string(listpack(node));
     }
-    out.length(stream.entries().size());
+  }
+
+  /** All behind the entries. */
+  void end(StreamValue stream, long length, StreamId firstId) {
+    out.length(length);
     id(stream.lastId());
-    id(nodes.isEmpty() ? StreamId.MIN : stream.entries().getFirst().id());
+    id(firstId);
     id(stream.maxDeletedId());
     out.length(stream.entriesAdded());
     out.length(stream.groups().size());

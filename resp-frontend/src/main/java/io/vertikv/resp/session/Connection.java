@@ -34,6 +34,9 @@ public interface Connection {
     return false;
   }
 
+  /** True: the client is a part of this node. */
+  default boolean isInternal() { return false; }
+
   /** False: the client may be on another machine. */
   default boolean isLocal() { return true; }
 

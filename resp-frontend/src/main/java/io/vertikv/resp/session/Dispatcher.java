@@ -53,6 +53,8 @@ final class Dispatcher {
         : Errors.arity(route.name);
     if (refusal != null) {
       refuse(session, route, refusal);
+    } else if (frontEnd.replication().isFollowing() && !session.isInternal() && writes(session, route, args)) {
+      refuse(session, route, Errors.REPLICA);
     } else if (frontEnd.roomLacking() != null && grows(session, route)) {
       refuse(session, route, Errors.noRoom(frontEnd.roomLacking()));
     } else if (route.departure != null && route.departure.obstacle() != null) {
@@ -139,7 +141,15 @@ final class Dispatcher {
   boolean mustWait(Session session, BoundCommand route, Args args) {
     ClientRegistry.Pause pause = frontEnd.clients().pause();
     if (pause == null || pause.untilNanos() - frontLoop.loop().nanoTime() <= 0) return false;
-    if (!pause.writesOnly()) return true;
+    return !pause.writesOnly() || holdsWrite(session, route, args);
+  }
+
+  /** Publishing is none, as at a replica of Redis. */
+  private static boolean writes(Session session, BoundCommand route, Args args) {
+    return (route.isExec || route.mode != Mode.READ) && holdsWrite(session, route, args);
+  }
+
+  private static boolean holdsWrite(Session session, BoundCommand route, Args args) {
     return route.isExec ? session.state().block() != null && session.state().block().mayWrite() : route.mayWrite(args);
   }
 

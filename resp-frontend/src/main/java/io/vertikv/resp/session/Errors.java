@@ -12,6 +12,7 @@ public final class Errors {
   static final CommandError NO_AUTH = new CommandError("NOAUTH Authentication required.");
   static final CommandError IN_TRANSACTION = new CommandError(
       "ERR Commands on the whole key space are not allowed between BEGIN and COMMIT");
+  static final CommandError REPLICA = new CommandError("READONLY You can't write against a read only replica.");
   public static final CommandError ONLY_READS = new CommandError("ERR this transaction was begun with READONLY");
   public static final CommandError TRANSACTION_TOO_LARGE = new CommandError(
       "ERR the transaction has read and written too much: ROLLBACK, and do it in parts");

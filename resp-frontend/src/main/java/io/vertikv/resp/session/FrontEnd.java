@@ -9,6 +9,7 @@ import io.vertikv.resp.command.DatabaseMap;
 import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.pubsub.Channels;
+import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.client.ClientRegistry;
 import io.vertikv.resp.session.handler.ClientHandlers;
@@ -73,6 +74,7 @@ public final class FrontEnd {
   /** As in Redis. */
   private volatile long busyReplyMillis = 5_000;
   private volatile Supplier<List<MemoryAccount>> storeAccounts = List::of;
+  private RedisReplication replication = RedisReplication.NONE;
   private volatile DiskRoom diskRoom = DiskRoom.ENOUGH;
   private volatile MapState mapState = MapState.KNOWN;
   /** Of the region, once this node has led it. */
@@ -141,6 +143,11 @@ public final class FrontEnd {
   public boolean isUnderstood(CommandSpec command, Args args) {
     return command.isUnderstood(supported, args);
   }
+
+  public RedisReplication replication() { return replication; }
+
+  /** Before the start. */
+  public void replicateWith(RedisReplication node) { replication = node; }
 
   public ScriptReport scripts() { return scripts; }
 

@@ -1,6 +1,7 @@
 package io.vertikv.resp.session;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.vertikv.resp.acl.Login;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.protocol.RespEncoder;
@@ -449,6 +450,23 @@ public final class Session {
 
   /** See {@link Connection#logsInBlindly}. */
   public boolean logsInBlindly() { return connection.logsInBlindly(); }
+
+  /** It is the node's own: no user stands behind it, and it writes while a Redis is followed. */
+  public boolean isInternal() {
+    return connection.isInternal();
+  }
+
+  /** It has said PSYNC. */
+  public boolean isReplica() { return state.replica() != null && state.replica().isFed(); }
+
+  /** For a replica, which gets no replies any more. Returns how many bytes the kernel has yet to take. */
+  public long sendUnasked(byte[] bytes) {
+    connection.send(Unpooled.wrappedBuffer(bytes));
+    connection.flush();
+    client.sent(bytes.length);
+    client.active(loop().nanoTime(), 0);
+    return gone ? -1 : connection.unsentBytes();
+  }
 
   /** Its client is on this machine. */
   public boolean isLocal() { return connection.isLocal(); }

@@ -1,5 +1,6 @@
 package io.vertikv.resp.session;
 
+import io.vertikv.resp.replication.ReplicaConnection;
 import io.vertikv.resp.session.client.SessionTracking;
 import io.vertikv.resp.session.client.Subscriptions;
 import io.vertikv.resp.session.client.Watches;
@@ -21,6 +22,8 @@ public final class SessionState {
   private boolean toldInvalid;
   /** MONITOR. */
   private boolean monitors;
+  /** Null: it has said nothing that replicas say. */
+  private ReplicaConnection replica;
   private final Watches watches = new Watches();
   /** Keeps the order of this connection's operations at the region. */
   private final Lane lane = new Lane();
@@ -89,6 +92,10 @@ public final class SessionState {
   public boolean onlyListens() {
     return subscriptions != null && protocol == 2;
   }
+
+  public ReplicaConnection replica() { return replica; }
+
+  public void replica(ReplicaConnection replica) { this.replica = replica; }
 
   public Watches watches() { return watches; }
 

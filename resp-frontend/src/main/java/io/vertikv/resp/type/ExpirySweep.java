@@ -4,6 +4,7 @@ import io.vertikv.resp.type.raw.RawEntry;
 import io.vertikv.resp.type.raw.RawKeys;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.change.RetentionLease;
 
 /**
  * Removes keys and fields of hashes whose time has come and that nobody asked for since, in the background: one operation finds reminders that
@@ -15,6 +16,7 @@ public final class ExpirySweep {
 
   /** Due reminders, earliest first. Reads only, until it has found enough. */
   public static void find(Tx tx, SweepBatch<Reminder> found) {
+    if (isSuspended(tx)) return;
     try (Cursor due = found.behind() == null ? Reminder.expiring(tx) : found.behind().expiringBehind(tx)) {
       while (!found.isFull() && due.next()) {
         Reminder reminder = Reminder.of(due);
@@ -25,6 +27,7 @@ public final class ExpirySweep {
 
   /** When the next reminder will be due, if none is due now; Long.MAX_VALUE: there is none. */
   public static long nextMillis(Tx tx) {
+    if (isSuspended(tx)) return tx.nowMillis();
     try (Cursor due = Reminder.toExpire(tx)) {
       return due.next() ? Reminder.of(due).dueMillis() : Long.MAX_VALUE;
     }
@@ -40,6 +43,7 @@ public final class ExpirySweep {
     long writtenBytes = 0;
     // An earlier run of this round may have come further.
     found.reach(found.behind());
+    if (isSuspended(tx)) return false;
     for (Reminder reminder : found.items()) {
       if (SweepBatch.isEnough(writtenBytes)) return all;
       if (tx.isHeld(reminder.header())) all = false;
@@ -53,6 +57,11 @@ public final class ExpirySweep {
       if (all) found.reach(reminder);
     }
     return all && found.isFull();
+  }
+
+  /** Somebody repeats what another server has done a while ago, and that may have given a key more time. */
+  private static boolean isSuspended(Tx tx) {
+    return tx.leases().keep(RetentionLease.Kind.EXPIRED);
   }
 
   private static void removeField(Tx tx, byte[] element) {

@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
  * flags u8 | expireAt ms u64, if flag 1 | value
  * </pre>
  */
-final class FieldRecord {
+public final class FieldRecord {
   private static final int EXPIRES = 1;
   private static final int FLAGS_BYTES = 1;
 
@@ -26,7 +26,7 @@ final class FieldRecord {
   }
 
   /** 0: never, or there is no record. */
-  static long expireAtMillis(byte[] record) {
+  public static long expireAtMillis(byte[] record) {
     return record == null || record[0] == 0 ? 0 : ByteBuffer.wrap(record).getLong(FLAGS_BYTES);
   }
 
@@ -34,7 +34,7 @@ final class FieldRecord {
     return record != null && (record[0] == 0 || expireAtMillis(record) >= nowMillis);
   }
 
-  static Slice value(byte[] record) {
+  public static Slice value(byte[] record) {
     int valueAt = record[0] == 0 ? FLAGS_BYTES : FLAGS_BYTES + Long.BYTES;
     return new Slice(record, valueAt, record.length - valueAt);
   }

@@ -19,7 +19,7 @@ public final class KeyEntry {
     this.tx = tx;
     this.key = key;
     this.stored = stored;
-    this.live = stored != null && stored.expiredAt(tx.nowMillis()) ? null : stored;
+    this.live = stored != null && stored.expiredAt(tx.expiryMillis()) ? null : stored;
   }
 
   public static KeyEntry of(Tx tx, Key key) {

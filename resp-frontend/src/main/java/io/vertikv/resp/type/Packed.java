@@ -2,7 +2,9 @@ package io.vertikv.resp.type;
 
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * A small collection's elements in one piece, read in place: a position is where an element starts, {@link #end} is behind
@@ -164,4 +166,11 @@ public final class Packed {
   }
 
   private static int varintBytes(int value) { return (38 - Integer.numberOfLeadingZeros(value | 1)) / 7; }
+
+  /** Views, in their order. */
+  public List<Slice> slices() {
+    List<Slice> all = new ArrayList<>(count);
+    for (int at = first; at < end; at = next(at)) all.add(slice(at));
+    return all;
+  }
 }

@@ -59,7 +59,7 @@ public final class RedisHash {
     return elements != null ? isAlive(elements.get(field)) : packed.find(field, PAIR) >= 0;
   }
 
-  private boolean isAlive(byte[] record) { return FieldRecord.isAlive(record, tx.nowMillis()); }
+  private boolean isAlive(byte[] record) { return FieldRecord.isAlive(record, tx.expiryMillis()); }
 
   /** 0: never; {@link #ABSENT}. */
   public long expireAtMillis(byte[] field) {

@@ -280,6 +280,12 @@ public final class RedisKeys {
     return header(OWN_DATABASE, "users".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
   }
 
+  /** How far the REPLAYs of a name have come. */
+  public static byte[] checkpoint(byte[] name) {
+    return header(OWN_DATABASE,
+        new ByteWriter().raw("replay:".getBytes(java.nio.charset.StandardCharsets.US_ASCII)).raw(name).toByteArray());
+  }
+
   /** Everything of one database. */
   public static KeyRange database(int db) {
     return KeyRange.prefix(new byte[]{DATA, (byte) (db >> 8), (byte) db});

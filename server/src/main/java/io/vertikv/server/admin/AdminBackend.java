@@ -6,6 +6,7 @@ import io.vertikv.resp.acl.Access;
 public final class AdminBackend {
   private volatile ClusterAdmin admin;
   private volatile PlacementPages placement;
+  private volatile FollowPage follow;
   private volatile Access access;
   private volatile boolean closed;
 
@@ -18,6 +19,11 @@ public final class AdminBackend {
 
   /** Null: not yet. */
   ClusterAdmin admin() { return admin; }
+
+  public void open(FollowPage follow) { this.follow = follow; }
+
+  /** Null: not yet. */
+  FollowPage follow() { return follow; }
 
   /** Nobody is let in until it is known who may be. */
   public void close() { closed = true; }

@@ -1,6 +1,7 @@
 package io.vertikv.server.admin;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.server.config.EffectiveConfig;
 import io.vertikv.server.config.setting.SettingValue;
 import io.vertikv.server.node.Certificates;
@@ -9,8 +10,11 @@ import io.vertikv.server.node.OpenPort;
 import io.vertikv.server.node.Ports;
 import io.vertikv.server.node.Readiness;
 import io.vertikv.server.node.Service;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
@@ -21,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -35,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * The admin port: /healthz (the process answers), /readyz (it should get traffic), /metrics (Prometheus), /config (what
  * is in force, secrets masked), /cluster (stores and groups), /placement/… (what the placement leader knows and does). All of
  * this is read-only; {@code vertikv ctl} changes the members with POST /cluster/add-peer and its like, and what placement does
- * with POST /placement/…. It starts first and stops last, so that a node which starts or
+ * with POST /placement/…; /follow is the {@link FollowPage}. It starts first and stops last, so that a node which starts or
  * drains can be seen.
  */
 public final class AdminServer implements Service {
@@ -108,13 +113,17 @@ public final class AdminServer implements Service {
   private void answer(HttpServerRequest request) {
     boolean read = request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD;
     boolean placement = request.path() != null && request.path().startsWith(PlacementPages.PATH);
-    boolean change = request.method() == HttpMethod.POST && (placement || request.path().startsWith(CLUSTER + "/"));
+    boolean follow = FollowPage.PATH.equals(request.path());
+    boolean change = request.method() == HttpMethod.POST
+        && (placement || follow || request.path().startsWith(CLUSTER + "/"));
     Page refusal = !read && !change ? new Page(405, TEXT, "only GET and HEAD\n") : refusal(request, change);
     if (refusal != null) {
       send(request, refusal);
       return;
     }
-    Future<Page> page = placement ? placement(request, change) : change ? changed(request) : page(request.path());
+    Future<Page> page = follow
+        ? follow(request, change)
+        : placement ? placement(request, change) : change ? changed(request) : page(request.path());
     page.onComplete(made -> send(request, made), failure -> send(request, failed(request, failure)));
   }
 
@@ -150,6 +159,28 @@ public final class AdminServer implements Service {
         .map(said -> new Page(said.status(), JSON, said.body().encodePrettily() + "\n"));
   }
 
+  private Future<Page> follow(HttpServerRequest request, boolean change) {
+    FollowPage follow = door.follow();
+    if (follow == null) return Future.succeededFuture(new Page(503, TEXT, "the store has not started\n"));
+    if (!change) return Future.succeededFuture(new Page(200, JSON, follow.status().encodePrettily() + "\n"));
+    String length = Objects.requireNonNullElse(request.getHeader("content-length"), "");
+    // A browser sends no such type to another site without asking it first.
+    if (!JSON.equals(request.getHeader("content-type")) || !length.matches("\\d{1,9}")
+        || Integer.parseInt(length) > FollowPage.BODY_BYTES_MAX)
+      return Future
+          .succeededFuture(new Page(400, TEXT, "a short body of the type " + JSON + " is needed, with its length\n"));
+    Context loop = vertx.getOrCreateContext();
+    return request.body().map(Buffer::toJsonObject).transform(order -> {
+      if (order.failed()) return Future.succeededFuture(new Page(400, TEXT, "the body is no JSON object\n"));
+      Promise<Page> done = Promise.promise();
+      follow.change(order.result(),
+          reply -> loop.runOnContext(_ -> done.complete(reply instanceof RespReply.Failure(String text)
+              ? new Page(409, TEXT, text + "\n")
+              : new Page(200, JSON, follow.status().encodePrettily() + "\n"))));
+      return done.future();
+    });
+  }
+
   private Future<Page> changed(HttpServerRequest request) {
     Optional<ClusterAdmin.Action> action = ClusterAdmin.Action.of(request.path().substring(CLUSTER.length() + 1));
     String store = request.getParam("store", "");
@@ -175,7 +206,7 @@ public final class AdminServer implements Service {
       case CLUSTER -> cluster(ClusterAdmin::status);
       default -> Future.succeededFuture(
           new Page(404, TEXT,
-              "not found; there are /healthz, /readyz, /metrics, /config, /cluster and /placement/{stores,regions,operators,schedulers,config,barriers}\n"));
+              "not found; there are /healthz, /readyz, /metrics, /config, /cluster, /follow and /placement/{stores,regions,operators,schedulers,config,barriers}\n"));
     };
   }
 

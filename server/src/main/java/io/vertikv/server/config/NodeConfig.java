@@ -16,13 +16,14 @@ import java.util.stream.Stream;
 public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConfig storage, ServerConfig server,
     LimitsConfig limits, MemoryConfig memory, RegionLimitsConfig region, CleaningConfig cleaning,
     DiagnosticsConfig watch,
-    TlsConfig tls, StoreConfig store, AclConfig acl) {
+    TlsConfig tls, StoreConfig store, AclConfig acl, ReplicationConfig replication) {
   /** Every setting there is, in the order of the reference file. */
   static final List<ConfigSection> ROOMS = List.of(
       new ConfigSection("", "What people set first; these are also the everyday flags.", topLevel()),
       new ConfigSection("discovery", "How the nodes of a cluster find each other.", DiscoveryConfig.SETTINGS),
       new ConfigSection("server", "How Redis clients are served.", ServerConfig.SETTINGS),
       new ConfigSection("acl", "Users and what they may do.", AclConfig.SETTINGS),
+      new ConfigSection("replication", "Following a Redis, and writing its files.", ReplicationConfig.SETTINGS),
       new ConfigSection("tls", "Encryption. Nothing is encrypted until a certificate is named.", TlsConfig.SETTINGS),
       new ConfigSection("limits", "What clients may ask for; checked before anything is allocated.",
           LimitsConfig.SETTINGS),
@@ -108,7 +109,7 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
         ServerConfig.from(values), LimitsConfig.from(values), MemoryConfig.from(values),
         RegionLimitsConfig.from(values),
         CleaningConfig.from(values), DiagnosticsConfig.from(values), TlsConfig.from(values), StoreConfig.from(values),
-        AclConfig.from(values));
+        AclConfig.from(values), ReplicationConfig.from(values));
   }
 
   private static List<Setting<?>> topLevel() {

@@ -13,6 +13,8 @@ public final class Variables {
   /** The password of the user that {@code ctl --user} names. A command line would show it to every account. */
   public static final String CTL_PASSWORD = "VERTIKV_CTL_PASSWORD";
 
+  /** The same for the Redis that {@code ctl follow} names. */
+  public static final String MASTER_PASSWORD = "VERTIKV_MASTER_PASSWORD";
   static final Set<String> LAUNCHER = Set.of("VERTIKV_JAVA_HOME", "VERTIKV_JAVA_OPTS", "VERTIKV_MEMORY", "VERTIKV_HEAP",
       "VERTIKV_GC", "VERTIKV_AOT", "VERTIKV_DRY_RUN", "VERTIKV_CONFIG");
   private static final Pattern SERVICE_LINK_NAME = Pattern
@@ -23,7 +25,7 @@ public final class Variables {
 
   static boolean mayBeSetting(String variable, String text) {
     return variable.startsWith(Setting.ENVIRONMENT_PREFIX) && !LAUNCHER.contains(variable)
-        && !variable.equals(CTL_PASSWORD)
+        && !variable.equals(CTL_PASSWORD) && !variable.equals(MASTER_PASSWORD)
         && !SERVICE_LINK_NAME.matcher(variable).matches() && !SERVICE_LINK_VALUE.matcher(text).matches();
   }
 }

@@ -26,6 +26,11 @@ public final class AtomicFiles {
       while (bytes.hasRemaining()) channel.write(bytes);
       channel.force(true);
     }
+    publish(draft, file);
+  }
+
+  /** A draft that is on disk takes the file's place. Blocks. */
+  public static void publish(Path draft, Path file) throws IOException {
     Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     try (FileChannel folder = FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
       folder.force(true);

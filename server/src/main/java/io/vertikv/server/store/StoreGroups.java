@@ -15,6 +15,7 @@ import io.vertikv.raft.RaftConfig;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.MembershipPayload;
 import io.vertikv.raft.quorum.PeerSet;
+import io.vertikv.resp.change.RedisChanges;
 import io.vertikv.server.admin.NewPeerIds;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.ProductVersion;
@@ -151,7 +152,7 @@ public final class StoreGroups {
     peerIds = new NewPeerIds(loop, ids, environment.random());
     host = new RegionHost(new RegionHost.Shared(disk.engine(), disk.log(), disk.writer(), disk.apply(),
         disk.workers(), RaftConfig.defaults(), GroupLimits.defaults(), regionConfig, environment.version())
-        .guarded(quarantine));
+        .guarded(quarantine), RedisChanges.FORMAT);
     clock = new GroupClock(loop, TICK_MILLIS);
     oracleClock = new GroupClock(loop, TICK_MILLIS);
     regions = new StoreRegions(

@@ -40,7 +40,9 @@ public enum Feature {
   /** A transaction over several regions reads large values in pages. */
   PAGED_READS(4),
   /** Users are among the data, stores tell each other of changes, and scripts travel with their user's rules. */
-  USERS(4);
+  USERS(4),
+  /** Regions have retention leases and log their changes; leaders read snapshots and run RESTORE-PART and REPLAY. */
+  RETENTION(5);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -42,6 +42,14 @@ final class AdminClient {
     return ask(request("/cluster/" + action + "?store=" + store).POST(HttpRequest.BodyPublishers.noBody()).build());
   }
 
+  JsonObject masters() throws InterruptedException { return ask(request("/follow").GET().build()); }
+
+  /** Ending it waits for the last writes. */
+  JsonObject follow(JsonObject order, long seconds) throws InterruptedException {
+    return ask(request("/follow").timeout(Duration.ofSeconds(seconds)).header("content-type", "application/json")
+        .POST(HttpRequest.BodyPublishers.ofString(order.encode())).build());
+  }
+
   /**
    * Asks again for a while when no placement leader is known.
    *

@@ -5,20 +5,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Rows under a head; every column is as wide as its widest cell. */
-final class Table {
+public final class Table {
   private static final String GAP = "  ";
 
   private final List<List<String>> rows = new ArrayList<>();
 
-  Table(String... head) { rows.add(List.of(head)); }
+  public Table(String... head) { rows.add(List.of(head)); }
 
-  void row(Object... cells) {
+  public void row(Object... cells) {
     List<String> row = new ArrayList<>();
     for (Object cell : cells) row.add(cell == null ? "" : cell.toString());
     rows.add(row);
   }
 
-  void print(PrintWriter out) {
+  public void print(PrintWriter out) {
     int[] widths = new int[rows.getFirst().size()];
     for (List<String> row : rows)
       for (int i = 0; i < row.size(); i++) widths[i] = Math.max(widths[i], row.get(i).length());
@@ -31,7 +31,7 @@ final class Table {
   }
 
   /** {@code 1.5 GiB}. */
-  static String size(long bytes) {
+  public static String size(long bytes) {
     if (bytes < 1 << 10) return bytes + " B";
     if (bytes < 1 << 20) return tenths(bytes, 1L << 10) + " KiB";
     if (bytes < 1 << 30) return tenths(bytes, 1L << 20) + " MiB";

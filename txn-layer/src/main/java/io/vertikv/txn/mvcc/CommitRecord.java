@@ -36,7 +36,7 @@ public final class CommitRecord {
   }
 
   /** A copy. */
-  static byte[] value(byte[] record) {
+  public static byte[] value(byte[] record) {
     expectHead(record);
     return Arrays.copyOfRange(record, HEAD_BYTES, record.length);
   }

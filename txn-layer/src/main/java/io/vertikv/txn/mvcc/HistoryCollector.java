@@ -20,7 +20,7 @@ public final class HistoryCollector {
   private byte[] next;
 
   public HistoryCollector(EngineReader engine, KeyRange range) {
-    KeyRange versions = HistoryKeys.of(range);
+    KeyRange versions = HistoryKeys.versionsOf(range);
     this.engine = engine;
     this.next = versions.start();
     this.end = versions.end();

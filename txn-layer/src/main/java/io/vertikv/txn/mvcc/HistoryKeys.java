@@ -31,8 +31,14 @@ public final class HistoryKeys {
     return new KeyRange(of(key, ts + 1), of(key, -1));
   }
 
-  /** All versions of all keys of a range. */
+  /** All that belongs to the keys of a range. */
   public static KeyRange of(KeyRange range) {
     return OrderedBytes.escape(range);
+  }
+
+  /** The same without the log of changes of a region that begins there. */
+  public static KeyRange versionsOf(KeyRange range) {
+    KeyRange all = of(range);
+    return range.isEmpty() ? all : new KeyRange(of(range.start(), 1), all.end());
   }
 }

@@ -29,16 +29,19 @@ public final class PastCursor implements Cursor {
     this.ts = ts;
     this.direction = direction;
     this.newest = new Keys(Family.WRITE, range, UnaryOperator.identity());
-    this.replaced = new Keys(Family.HISTORY, HistoryKeys.of(range), version -> OrderedBytes.unescape(version, 0));
+    this.replaced = new Keys(Family.HISTORY, HistoryKeys.versionsOf(range),
+        version -> OrderedBytes.unescape(version, 0));
   }
 
   @Override
   public boolean next() {
     for (byte[] candidate = nearest(); candidate != null; candidate = nearest()) {
+      Versioned last = Arrays.equals(candidate, newest.key()) ? CommitRecord.decode(newest.entries.value()) : null;
       newest.pass(candidate);
       replaced.pass(candidate);
       key = candidate;
-      value = MvccReader.at(reader, candidate, ts, ReadTier.DISK).value();
+      value = (last != null && last.commitTs() <= ts ? last : MvccReader.at(reader, candidate, ts, ReadTier.DISK))
+          .value();
       if (value != null) return true;
     }
     return false;

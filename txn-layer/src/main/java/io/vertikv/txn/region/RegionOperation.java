@@ -88,7 +88,10 @@ public interface RegionOperation {
     return true;
   }
 
-  /** One that reads may want the state at a timestamp that was given out before it was submitted; 0: the newest. */
+  /**
+   * One that reads may want the state at a timestamp that was given out before it was submitted; 0: the newest. If it names no {@link #keys}, it
+   * may read all of the region.
+   */
   default long asOf() {
     return 0;
   }

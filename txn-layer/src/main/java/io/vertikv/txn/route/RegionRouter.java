@@ -261,7 +261,10 @@ public final class RegionRouter implements RegionGateway {
     // One that may have been done, when its keys lay in one region, cannot be done again without its name.
     boolean once = pending.reads() || !pending.uncertain;
     if (once && pending.operation() instanceof WalkingOperation walking && walking.walks()) {
-      walking.walk(pending::succeed);
+      walking.walk(() -> {
+        if (walking.walks()) pending.succeed();
+        else spread(pending);
+      });
     } else if (once && wide != null && mayBeWide(pending.operation())) {
       wide.run(pending.operation(), failure -> {
         if (failure == null) pending.succeed();

@@ -33,6 +33,7 @@ import io.vertikv.store.snapshot.SnapshotStore;
 import io.vertikv.store.snapshot.SnapshotTask;
 import io.vertikv.store.snapshot.device.DiskSnapshots;
 import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.apply.LoadedRegion;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -97,7 +98,7 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
     receiver = new SnapshotReceiver(
         new SnapshotReceiver.Environment(all.loop, all.loop.workers(), engine, snapshots, this), SNAPSHOTS);
     host = new RegionHost(new RegionHost.Shared(engine, log, writer, apply, this::work,
-        TestReplicas.raft(), LIMITS, all.config, ClusterVersion.newest()));
+        TestReplicas.raft(), LIMITS, all.config, ClusterVersion.newest()), ChangeFormat.NOTHING);
     RaftGroup.Identity identity = new RaftGroup.Identity(TestReplicas.REGION, store, all.region.membership(),
         all.addresses);
     wire = new GroupWire(all.loop, this);

@@ -25,6 +25,7 @@ import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.rpc.NoTransport;
 import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.io.IOException;
@@ -80,7 +81,7 @@ public final class TestStore implements AutoCloseable {
         new RaftGroup.Machine(oracle, oracle, SnapshotPort.NONE, found.index()), log.group(ORACLE), new Random(1));
     oracle.bind(new PlacementRaft(placementGroup));
     RegionHost host = new RegionHost(new RegionHost.Shared(engine, log, writer, apply, workers, RaftConfig.defaults(),
-        GroupLimits.defaults(), config, ClusterVersion.newest()));
+        GroupLimits.defaults(), config, ClusterVersion.newest()), ChangeFormat.NOTHING);
     RegionHost.Environment place = new RegionHost.Environment(RaftGroup.Identity.alone(REGION, PEER), loop,
         new GroupWire(loop, new NoTransport(loop)), SnapshotPort.NONE, oracle);
     RegionHost.Hosted hosted = host.open(new Region(REGION, range, RegionEpoch.FIRST, alone), place, RegionTimings.NONE,

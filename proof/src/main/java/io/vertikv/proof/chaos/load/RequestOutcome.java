@@ -68,7 +68,10 @@ public sealed interface RequestOutcome {
 
   /** Passes the reply on to who has asked, as an answer or as a failure. */
   static void tell(OnlineWorkload.Question question, io.vertikv.proof.run.WireReply reply) {
-    RequestOutcome fate = reply instanceof Failure(String message) ? ofError(message) : null;
+    // What is too old stays so: asking again is of no use.
+    RequestOutcome fate = reply instanceof Failure(String message) && !code(message).equals("TOOOLD")
+        ? ofError(message)
+        : null;
     if (fate instanceof Refused || fate instanceof Unknown) question.failed().accept(fate instanceof Unknown);
     else question.answered().accept(reply);
   }

@@ -2,6 +2,7 @@ package io.vertikv.proof.chaos.side;
 
 import io.vertikv.proof.chaos.load.Endpoints;
 import io.vertikv.proof.chaos.load.LoadPlan;
+import io.vertikv.proof.check.online.CopyWorkload;
 import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
 import java.util.List;
@@ -12,7 +13,8 @@ import java.util.function.BiFunction;
 public enum SideKind {
   QUEUES(QueueLoad::start), CACHES(CacheLoad::start), STREAMS(
       (nodes, plan) -> OnlineLoad.start(nodes, plan, StreamWorkload::new)), USERS(
-          (nodes, plan) -> OnlineLoad.start(nodes, plan, UserWorkload::new));
+          (nodes, plan) -> OnlineLoad.start(nodes, plan, UserWorkload::new)), COPY(
+              (nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new CopyWorkload(violation, true)));
 
   public static final List<SideKind> ALL = List.of(values());
 

@@ -266,8 +266,12 @@ public final class RoundGenerator {
     }
   }
 
-  /** It refuses the empty cursor that 7.2 takes, and answers twice where SET has GET and a digest that is none. */
+  /**
+   * It refuses the empty cursor that 7.2 takes, and answers twice where SET has GET and a digest that is none. 8.6.2 fails an assertion where HSETEX
+   * makes a hash large.
+   */
   private static boolean isOddInRedis8(TestCommand request) {
+    if (request.word(0).equals("HSETEX")) return request.words().stream().anyMatch(word -> word.length() > 64);
     return request.word(0).equals("HSCAN") && request.has("") || request.word(0).equals("SET") && request.has("GET")
         && (request.has("IFDEQ") || request.has("IFDNE"))
         && request.words().stream().noneMatch(word -> word.length() == 16);

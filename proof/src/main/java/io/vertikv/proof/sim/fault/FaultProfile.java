@@ -94,6 +94,7 @@ public final class FaultProfile {
   private final boolean deposes;
   private final boolean streams;
   private final boolean users;
+  private final boolean copies;
 
   /** What some mutations need to show themselves within a bearable number of seeds. */
   public enum Need {
@@ -118,6 +119,8 @@ public final class FaultProfile {
     QUEUES,
     /** Consumers of streams. */
     STREAMS,
+    /** Somebody who takes a snapshot, and follows the changes. */
+    COPIES,
     /** Somebody who changes users. */
     USERS,
     /** Clients that cache, and leaders that change all the time. */
@@ -237,6 +240,7 @@ public final class FaultProfile {
     caches = front && quick && !pipelines && odd || need == Need.CACHES;
     streams = front && quick && (odd && regionsMax % 4 == 1 || need == Need.STREAMS);
     users = front && quick && (odd && regionsMax % 4 == 3 || need == Need.USERS);
+    copies = front && quick && (!odd && regionsMax % 2 == 1 || need == Need.COPIES);
   }
 
   /**
@@ -284,6 +288,9 @@ public final class FaultProfile {
 
   /** Somebody changes a user, and others log in as him. */
   public boolean users() { return users; }
+
+  /** A client takes a snapshot, and follows the changes. */
+  public boolean copies() { return copies; }
 
   /** Stores tell what happens to keys. */
   public boolean tells() {

@@ -11,6 +11,7 @@ import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.device.LogDevice;
 import io.vertikv.store.raftlog.writer.LogSink;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.RegionOperation;
@@ -470,6 +471,19 @@ public enum Mutation {
     @Override
     public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
   },
+  /** A write of a single row is missing in the log of changes. */
+  SMALL_CHANGES_NOT_LOGGED {
+    @Override
+    public ChangeFormat format(ChangeFormat format) {
+      return write -> write.rows().size() == 1 ? new byte[0] : format.describe(write);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.COPIES; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+  },
   /** A node's copy of the users is written once, and never again. */
   COPY_OF_USERS_KEPT {
     @Override
@@ -587,4 +601,7 @@ public enum Mutation {
   public boolean ignoresDamage() { return false; }
 
   public boolean keepsFirstUsers() { return false; }
+
+  /** What the log of changes is told. */
+  public ChangeFormat format(ChangeFormat format) { return format; }
 }

@@ -18,6 +18,7 @@ import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionTimings;
@@ -42,6 +43,7 @@ public final class ReferenceStore {
   private final Loop idle;
   private final TimestampSource timestamps;
   private final RegionConfig config;
+  private final ChangeFormat format;
   private final Map<Long, Copy> copies = new TreeMap<>();
 
   private final class Copy {
@@ -61,7 +63,7 @@ public final class ReferenceStore {
           new RegionExecutor.Parts(begun, idle, engine, timestamps, Runnable::run, RegionTimings.NONE,
               new SplittableRandom(0), new CacheBudget(config.versionCacheBytesMax()),
               new WorkBudget(config.workBytesMax()), new SafePoint(config.retentionMillis()), ClusterVersion.newest(),
-              new CommittedChanges()),
+              new CommittedChanges(), format),
           config, (target, entries) -> {});
       base = RegionHost.appliedIndex(engine, region);
       look();
@@ -70,11 +72,13 @@ public final class ReferenceStore {
     void look() { digests.add(RegionDigest.of(engine, region, record.range())); }
   }
 
-  public ReferenceStore(Loop idle, TimestampSource timestamps, RegionConfig config, Membership founders,
+  public ReferenceStore(Loop idle, TimestampSource timestamps, RegionConfig config, ChangeFormat format,
+      Membership founders,
       PeerAddresses homes) {
     this.idle = idle;
     this.timestamps = timestamps;
     this.config = config;
+    this.format = format;
     EngineBatch batch = new EngineBatch();
     RegionRecord all = new RegionRecord(KeyRange.ALL, RegionEpoch.FIRST);
     all.put(SimReplicas.FIRST_REGION, batch);

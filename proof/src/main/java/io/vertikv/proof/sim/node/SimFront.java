@@ -8,6 +8,7 @@ import io.vertikv.proof.sim.fault.Mutation;
 import io.vertikv.proof.sim.workload.Pipelines;
 import io.vertikv.proof.sim.workload.ServiceOrder;
 import io.vertikv.resp.acl.AclCommands;
+import io.vertikv.resp.change.CopyCommands;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.command.ConnectionCommands;
@@ -174,13 +175,14 @@ public final class SimFront {
   private static Map<String, SessionCommand> code(Scripts functions, RandomGenerator random) {
     Map<String, SessionCommand> code = new HashMap<>(SimScripts.code(functions));
     code.putAll(AclCommands.all(null, random));
+    code.putAll(CopyCommands.code());
     return code;
   }
 
   private static CommandTable commands(Databases databases, ClusterVersion version, Scripts functions,
       Mutation mutation) {
     Stream<CommandSpec> ofServer = ServerCommands.table(databases).stream()
-        .filter(command -> command.name().matches("SWAPDB|ACL"));
+        .filter(command -> command.name().matches("SWAPDB|ACL|RETENTION|CHANGES|SNAPSHOT"));
     Stream<CommandSpec> others = Stream.of(ConnectionCommands.TABLE, TransactionCommands.TABLE, DataCommands.TABLE)
         .flatMap(List::stream).map(mutation::command);
     return new CommandTable(

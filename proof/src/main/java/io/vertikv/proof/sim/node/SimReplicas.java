@@ -5,6 +5,7 @@ import io.vertikv.proof.sim.SimCluster;
 import io.vertikv.proof.sim.fault.Mutation;
 import io.vertikv.raft.RaftConfig;
 import io.vertikv.raft.membership.MembershipPayload;
+import io.vertikv.resp.change.RedisChanges;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
@@ -90,7 +91,8 @@ public final class SimReplicas implements ReplicaFactory, ReplicaDestroyer.Liste
     host = new RegionHost(
         new RegionHost.Shared(store.engine(), environment.log(), environment.sink(), environment.apply(),
             store.workers(), raft, cluster.profile().limits(), cluster.profile().region(), this::machine,
-            ReplicaGuard.Breakdown.NOBODY, cluster.programs().version(store.id())));
+            ReplicaGuard.Breakdown.NOBODY, cluster.programs().version(store.id())),
+        cluster.mutation().format(RedisChanges.FORMAT));
     destroyer = new ReplicaDestroyer(host, environment.tombstones(), this, store.loop());
     notices = new RemovalNotices(store.loop(), store.transport(), groups, this);
     groups.tellDeparted(notices);

@@ -6,6 +6,7 @@ import io.vertikv.proof.chaos.load.Workload;
 import io.vertikv.proof.chaos.load.WorkloadKind;
 import io.vertikv.proof.check.HistoryRecorder;
 import io.vertikv.proof.check.Verdict;
+import io.vertikv.proof.check.online.CopyWorkload;
 import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
 import io.vertikv.proof.run.WireReply;
@@ -82,6 +83,8 @@ public final class RespClients implements SimTraffic {
     // A store that is lost with an earlier program holds the cluster's version back for ever.
     if (cluster.programs().present() && profile.placement().losesAStore()) return;
     if (profile.streams()) online.add(new OnlineClients(cluster, random, new StreamWorkload(violation)));
+    if (profile.copies())
+      online.add(new OnlineClients(cluster, random, new CopyWorkload(violation, profile.flushes() || profile.loads())));
     if (profile.users()) online.add(new OnlineClients(cluster, random, new UserWorkload(violation)));
   }
 

@@ -48,6 +48,7 @@ class MutationTest {
                          YOUNGEST_SERVED_FIRST, 2
                          LIBRARIES_KEPT, 2
                          DELIVERIES_NOT_PENDING, 2
+                         SMALL_CHANGES_NOT_LOGGED, 1
                          COPY_OF_USERS_KEPT, 6
                          SCRIPT_RUN_TWICE, 16
                          CACHES_NOT_WARNED_OF_NEW_LEADERS, 25

@@ -75,7 +75,7 @@ public final class ExpiringFieldCommands {
       fields.requireRead();
     }
 
-    boolean isOver(Tx tx) { return expireAtMillis >= 0 && expireAtMillis <= tx.nowMillis(); }
+    boolean isOver(Tx tx) { return expireAtMillis >= 0 && expireAtMillis <= tx.expiryMillis(); }
   }
 
   private static RespReply getAndDelete(Tx tx, Args args) {

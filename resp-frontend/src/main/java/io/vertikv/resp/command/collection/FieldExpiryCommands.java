@@ -82,7 +82,7 @@ final class FieldExpiryCommands {
     fields.requireRead();
     if (conditions.size() > 1) throw CONDITIONS;
     List<RespReply> outcomes = args.replyItems();
-    boolean over = wanted <= tx.nowMillis();
+    boolean over = wanted <= tx.expiryMillis();
     boolean any = false;
     for (int i = fields.from(); i < fields.until(); i++) {
       byte[] field = args.bytes(i);

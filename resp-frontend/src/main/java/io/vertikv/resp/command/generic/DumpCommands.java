@@ -88,7 +88,8 @@ public final class DumpCommands {
     void add(Slice slice) { add(slice.array(), slice.offset(), slice.length()); }
   }
 
-  private static RdbValue read(Tx tx, Key key, ValueType type) {
+  /** All of the value; null: a hash whose fields have all expired. */
+  public static RdbValue read(Tx tx, Key key, ValueType type) {
     Collected found = new Collected();
     return switch (type) {
       case STRING -> new RdbValue.Text(RedisString.of(tx, key).whole().toByteArray());
@@ -167,7 +168,7 @@ public final class DumpCommands {
     RdbValue value = decoded(args.bytes(3));
     long expireAtMillis = ttl == 0 || options.absolute() ? ttl : ttl + tx.nowMillis();
     if (expireAtMillis < 0) throw BAD_TTL;
-    if (expireAtMillis != 0 && expireAtMillis <= tx.nowMillis()) {
+    if (expireAtMillis != 0 && expireAtMillis <= tx.expiryMillis()) {
       entry.delete();
       return RespReply.OK;
     }
@@ -179,7 +180,8 @@ public final class DumpCommands {
     return RespReply.OK;
   }
 
-  private static RdbValue decoded(byte[] payload) {
+  /** @throws CommandError as RESTORE says it */
+  public static RdbValue decoded(byte[] payload) {
     try {
       return RdbPayload.decode(payload, RedisString.WHOLE_BYTES_MAX);
     } catch (BadPayload bad) {
@@ -192,7 +194,8 @@ public final class DumpCommands {
     }
   }
 
-  private static void write(Tx tx, Key key, RdbValue value) {
+  /** The key must be absent, unless fields are to be added to it. */
+  public static void write(Tx tx, Key key, RdbValue value) {
     switch (value) {
       case RdbValue.Text(byte[] bytes) -> RedisString.of(tx, key).set(bytes, 0);
       case RdbValue.ListOf(List<byte[]> elements) -> RedisList.replace(tx, key, elements.toArray(byte[][]::new));
@@ -204,7 +207,7 @@ public final class DumpCommands {
       case RdbValue.ExpiringHash(List<byte[]> flat, List<Long> times) -> {
         RedisHash hash = RedisHash.of(tx, key);
         for (int i = 0; i < times.size(); i++)
-          if (times.get(i) == 0 || times.get(i) > tx.nowMillis())
+          if (times.get(i) == 0 || times.get(i) > tx.expiryMillis())
             hash.put(flat.get(2 * i), flat.get(2 * i + 1), times.get(i));
         hash.save();
       }

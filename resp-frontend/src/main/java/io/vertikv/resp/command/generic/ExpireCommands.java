@@ -64,7 +64,7 @@ public final class ExpireCommands {
     long when = time.any(tx, args, 2, command);
     KeyEntry entry = KeyEntry.of(tx, args.key(1));
     if (!entry.exists() || !allowed(conditions, entry.expireAtMillis(), when)) return RespReply.integer(0);
-    if (when <= tx.nowMillis()) {
+    if (when <= tx.expiryMillis()) {
       entry.delete();
       return RespReply.integer(1);
     }

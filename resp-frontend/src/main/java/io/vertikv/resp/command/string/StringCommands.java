@@ -131,7 +131,7 @@ public final class StringCommands {
     long expireAt = options.expireAtMillis(tx, args, "getex");
     RespReply old = value(string);
     KeyEntry entry = string.entry();
-    if (options.hasTime() && expireAt <= tx.nowMillis()) entry.delete();
+    if (options.hasTime() && expireAt <= tx.expiryMillis()) entry.delete();
     else if (options.hasTime() || options.persist() && entry.expireAtMillis() != 0) {
       entry.write(entry.header().expiringAt(expireAt));
       EventKind.GENERIC.tell(tx, options.hasTime() ? "expire" : "persist", entry.key());
@@ -181,7 +181,7 @@ public final class StringCommands {
 
   /** Sets a whole value; one that would be dead at once is not stored. */
   static void put(Tx tx, KeyEntry entry, Args args, int valueAt, long expireAtMillis) {
-    if (expireAtMillis != 0 && expireAtMillis < tx.nowMillis()) {
+    if (expireAtMillis != 0 && expireAtMillis < tx.expiryMillis()) {
       if (!entry.remove()) EventKind.NEW.tell(tx, "new", entry.key());
     } else RedisString.of(tx, entry).set(args.buffer(), args.offset(valueAt), args.length(valueAt), expireAtMillis);
     EventKind.STRING.tell(tx, "set", entry.key());

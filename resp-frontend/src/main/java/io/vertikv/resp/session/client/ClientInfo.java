@@ -48,6 +48,7 @@ public final class ClientInfo {
   private static String flags(Session session) {
     StringBuilder flags = new StringBuilder();
     if (session.state().monitors()) flags.append('O');
+    if (session.isReplica()) flags.append('S');
     if (session.state().subscriptions() != null) flags.append('P');
     if (session.state().block() != null) flags.append('x');
     if (session.isPaused() || session.isBlocked()) flags.append('b');

@@ -140,7 +140,7 @@ public final class ConnectionHandlers {
         RespReply.bulk("proto"), RespReply.integer(session.protocol()),
         RespReply.bulk("id"), RespReply.integer(session.id()),
         RespReply.bulk("mode"), RespReply.bulk(session.frontEnd().config().mode()),
-        RespReply.bulk("role"), RespReply.bulk("master"),
+        RespReply.bulk("role"), RespReply.bulk(session.frontEnd().replication().isFollowing() ? "replica" : "master"),
         RespReply.bulk("modules"), RespReply.EMPTY_ARRAY));
   }
 }

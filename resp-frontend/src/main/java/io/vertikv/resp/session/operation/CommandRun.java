@@ -2,7 +2,6 @@ package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.reply.CommandError;
@@ -58,9 +57,7 @@ final class CommandRun implements ReplyMeter {
   Args args() { return args; }
 
   void keys(Databases databases, Consumer<byte[]> each) {
-    Args bound = args.boundTo(databases);
-    Keys keys = route.command.keys();
-    keys.each(bound, i -> each.accept(keys.place(bound, i)));
+    route.command.keys().places(args.boundTo(databases), each);
   }
 
   /** What says where it runs; false: any region will do. */

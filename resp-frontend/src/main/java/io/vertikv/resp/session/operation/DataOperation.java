@@ -26,6 +26,8 @@ public final class DataOperation extends DataReply implements WalkingOperation {
   /** Nobody wants what comes of this submission; see {@link PostponedReads}. Read where it runs. */
   private volatile boolean postponed;
   private boolean back;
+  /** A flush that has found that it cannot go region by region. */
+  private boolean atOnce;
 
   public DataOperation(Session session, BoundCommand route, Args args) {
     super(session, route, route.mode == Mode.READ && session.state().mayReadAnyReplica());
@@ -83,14 +85,19 @@ public final class DataOperation extends DataReply implements WalkingOperation {
 
   @Override
   public boolean mayCloseRegions() {
-    return (route.settles || route.command.runsScript()) && route.mayCloseRegions(session.frontEnd());
+    return (atOnce || route.settles || route.command.runsScript()) && route.mayCloseRegions(session.frontEnd());
   }
 
   @Override
-  public boolean walks() { return KeyspaceWalk.serves(route); }
+  public boolean walks() { return !atOnce && KeyspaceWalk.serves(route); }
 
   @Override
-  public void walk(Runnable over) { KeyspaceWalk.start(session, run, over); }
+  public void walk(Runnable over) {
+    KeyspaceWalk.start(session, run, () -> {
+      atOnce = run.reply().equals(ShareRun.ONLY_AT_ONCE);
+      over.run();
+    });
+  }
 
   @Override
   public void run(Tx tx) {

@@ -78,6 +78,10 @@ final class KeyspaceWalk {
     someDone = true;
     nanos += run.command().nanos();
     RespReply reply = run.command().reply();
+    if (reply.equals(ShareRun.ONLY_AT_ONCE)) {
+      end(reply);
+      return;
+    }
     if (reply instanceof RespReply.Failure) {
       // Where only its own names are in the way, it is of no use to ask again.
       boolean alone = bytes > 0 && session.frontEnd().replyMemory().bytes() == bytes;

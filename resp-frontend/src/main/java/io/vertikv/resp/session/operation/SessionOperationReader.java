@@ -40,6 +40,7 @@ public final class SessionOperationReader implements OperationReader {
       case OperationCodec.STORED_SHARE -> share(in, true);
       case OperationCodec.WAIT -> wait(in);
       case OperationCodec.FIRST_LOOK -> firstLook(in);
+      case OperationCodec.VISIT -> RegionVisit.readFrom(in);
       default -> throw new MalformedBytes("an operation of unknown kind " + kind);
     };
     in.expectEnd();
@@ -50,7 +51,9 @@ public final class SessionOperationReader implements OperationReader {
   @Override
   public RegionFailure refusal(RegionOperation read) {
     String lacking = frontEnd.roomLacking();
-    return lacking != null && ((Remote) read).grows() ? new RegionFailure.DiskFull(lacking) : null;
+    return lacking != null && read instanceof Remote remote && remote.grows()
+        ? new RegionFailure.DiskFull(lacking)
+        : null;
   }
 
   private Queued queued(ByteReader in) { return OperationCodec.command(in, frontEnd.routes()); }

@@ -1,10 +1,13 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.change.RetentionLease;
+import io.vertikv.txn.region.RegionOperation.Mode;
 
 /**
  * One region's share of a command on the whole key space where it runs, and its outcome: the command itself, on what the region
@@ -19,6 +22,9 @@ final class ShareRun {
   static final long AS_SAID = -1;
   /** The database is the stored one, whatever has been agreed on since. */
   static final long AS_STORED = 0;
+
+  /** Of a flush where changes are logged: their readers could not repeat one that goes region by region. Nothing was done here. */
+  static final RespReply ONLY_AT_ONCE = RespReply.simple("ATONCE");
 
   private final byte[] from;
   private final CommandRun command;
@@ -53,7 +59,10 @@ final class ShareRun {
     // Met outside of the region, it sends the operation to where it is.
     if (!tx.range().contains(from)) tx.get(from);
     end = tx.range().end();
-    command.runShare(tx, databases, frontEnd.events(), replyBytesMax);
+    if (command.route().mode == Mode.EXCLUSIVE && tx.leases().keep(RetentionLease.Kind.CHANGES))
+      command.says(ONLY_AT_ONCE);
+    else
+      command.runShare(tx, databases, frontEnd.events(), replyBytesMax);
   }
 
   void writeTo(ByteWriter out) {

@@ -23,7 +23,7 @@ public record ListBlock(long number, Packed elements) {
   static final int BYTES_MAX = 2048;
   private static final int VERSION = 1;
 
-  static ListBlock decode(long number, byte[] bytes) {
+  public static ListBlock decode(long number, byte[] bytes) {
     if (bytes.length < 2 || bytes[0] != VERSION) throw new MalformedBytes("not a list block of version " + VERSION);
     return new ListBlock(number, Packed.in(bytes, 1, bytes.length - 1));
   }

@@ -19,7 +19,7 @@ public final class RawEntry {
     this.place = place;
     byte[] bytes = tx.get(place);
     stored = bytes == null ? null : Header.decode(bytes);
-    live = stored == null || stored.expiredAt(tx.nowMillis()) ? null : stored;
+    live = stored == null || stored.expiredAt(tx.expiryMillis()) ? null : stored;
   }
 
   public static RawEntry of(Tx tx, byte[] key) {

@@ -51,9 +51,9 @@ public final class RawKeys {
   public static boolean isRaw(byte[] stored) { return stored.length > TAG_BYTES && stored[0] == RAW; }
 
   /** Not a transaction's record. */
-  static boolean isValue(byte[] stored) {
+  public static boolean isValue(byte[] stored) {
     return OrderedBytes.endOf(stored, TAG_BYTES) == stored.length - 1;
   }
 
-  static byte[] keyOf(byte[] stored) { return OrderedBytes.unescape(stored, TAG_BYTES); }
+  public static byte[] keyOf(byte[] stored) { return OrderedBytes.unescape(stored, TAG_BYTES); }
 }

@@ -86,4 +86,6 @@ final class IdNodes {
   }
 
   private byte[] key(int level, long number) { return keys.node(group, tree, level, number); }
+
+  static IdBlock decode(byte[] record) { return IdBlock.readFrom(StreamKeys.record(record, VERSION)); }
 }

@@ -60,6 +60,8 @@ final class IdTree {
     return tail.writeTo(out);
   }
 
+  IdBlock tail() { return tail; }
+
   int tailBytes() { return tail.sizeBytes(); }
 
   long size() { return sealed() + tail.count(); }

@@ -113,6 +113,9 @@ public final class RedisStream {
     EventKind.STREAM.tell(tx, event, entry.key());
   }
 
+  StreamKeys keys() { return keys; }
+  IdTree entries() { return entries; }
+
   public long size() { return entries.size(); }
 
   /** The greatest that was ever added or set; its entry may be gone. */

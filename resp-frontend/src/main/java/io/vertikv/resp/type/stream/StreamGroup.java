@@ -88,6 +88,9 @@ public final class StreamGroup {
     if (lastTree > 0) GarbageCollection.leave(tx, keys.ofGroup(number));
   }
 
+  long number() { return number; }
+  IdTree pendingTree() { return pending; }
+
   public byte[] name() { return name; }
 
   /** What lies behind it has not been delivered. */

@@ -75,4 +75,9 @@ final class StreamKeys {
 
   @Override
   public String toString() { return "stream " + key; }
+
+  /** Of the entries, or of what is pending for a group. */
+  KeyRange blocks(long group) {
+    return new KeyRange(node(group, 0, 0, 0), node(group, 0, 1, 0));
+  }
 }

@@ -43,23 +43,35 @@ public record StreamValue(List<StreamEntry> entries, StreamId lastId, StreamId m
       kept.accept(entry.consumer().length);
       return pending.add(entry);
     });
+    return new Group(group.name(), group.lastId(), group.entriesRead(), pending, consumersOf(group, kept));
+  }
+
+  /** @param weigh as in {@link #of(Tx, RedisStream, LongConsumer)} */
+  public static List<Reader> consumersOf(StreamGroup group, LongConsumer weigh) {
     List<Reader> consumers = new ArrayList<>();
     group.eachConsumer(consumer -> {
-      kept.accept(consumer.name().length);
+      weigh.accept(consumer.name().length);
       consumers.add(new Reader(consumer.name(), consumer.seenMillis(), consumer.activeMillis()));
     });
-    return new Group(group.name(), group.lastId(), group.entriesRead(), pending, consumers);
+    return consumers;
   }
 
   /** In place of whatever the key holds. */
   public void writeTo(Tx tx, KeyEntry target) {
     RedisStream stream = RedisStream.create(tx, target);
     for (StreamEntry entry : entries) stream.add(entry.id(), entry.fields());
+    mergeInto(stream);
+  }
+
+  /** As the next part of a stream whose entries it has already: its position, and more of its groups. It may be done twice. */
+  public void mergeInto(RedisStream stream) {
     stream.setPosition(lastId, entriesAdded, maxDeletedId);
     for (Group each : groups) {
       long read = each.entriesRead == NOT_COUNTED ? stream.addedUpTo(each.lastId) : each.entriesRead;
-      StreamGroup group = stream.addGroup(each.name, each.lastId, read);
+      StreamGroup known = stream.group(each.name);
+      StreamGroup group = known != null ? known : stream.addGroup(each.name, each.lastId, read);
       for (Reader reader : each.consumers) {
+        if (group.consumer(reader.name) != null) continue;
         StreamConsumer consumer = group.addConsumer(reader.name);
         consumer.seenMillis = reader.seenMillis;
         consumer.activeMillis = reader.activeMillis;

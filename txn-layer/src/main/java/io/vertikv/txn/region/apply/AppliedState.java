@@ -7,6 +7,7 @@ import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.change.RetentionLeases;
 import io.vertikv.txn.region.RegionKeys;
 import java.util.Arrays;
 
@@ -18,11 +19,13 @@ import java.util.Arrays;
  * version u8 = 1 | applied index u64 | term u64 | last commit_ts u64 | clock ms u64
  *     | history floor u64 | counters varint, value i64*
  * version 2, once the regions have agreed on anything: the same, and {@link SharedSettings} behind the floor
+ * version 3, while there are leases or logged changes: as 2, and behind the settings {@link RetentionLeases} | floor of changes u64 | last change u64
  * </pre>
  */
 public final class AppliedState {
   private static final int VERSION = 1;
   private static final int SETTLED = 2;
+  private static final int LEASED = 3;
 
   public long index;
   public long term;
@@ -31,6 +34,11 @@ public final class AppliedState {
   /** Readers at or after this timestamp find every version that they need. */
   public long historyFloor;
   public SharedSettings settings = SharedSettings.NONE;
+  public RetentionLeases leases = RetentionLeases.NONE;
+  /** The log of changes has all that was committed behind this timestamp, and nothing else. */
+  public long changesFloor;
+  /** The greatest timestamp in that log; 0: it is empty. */
+  long lastChangeTs;
   public long[] counters = new long[0];
 
   void count(int counter, long delta) {
@@ -46,14 +54,22 @@ public final class AppliedState {
     child.clockMillis = clockMillis;
     child.historyFloor = historyFloor;
     child.settings = settings;
+    child.leases = leases;
+    child.changesFloor = changesFloor;
     return child;
   }
 
   public byte[] encode() {
     ByteWriter out = new ByteWriter(64 + 8 * counters.length);
-    boolean settled = settings.number() != 0;
-    out.u8(settled ? SETTLED : VERSION).u64(index).u64(term).u64(commitTs).u64(clockMillis).u64(historyFloor);
+    boolean leased = !leases.isEmpty() || changesFloor < lastChangeTs;
+    boolean settled = leased || settings.number() != 0;
+    out.u8(leased ? LEASED : settled ? SETTLED : VERSION).u64(index).u64(term).u64(commitTs).u64(clockMillis)
+        .u64(historyFloor);
     if (settled) settings.writeTo(out);
+    if (leased) {
+      leases.writeTo(out);
+      out.u64(changesFloor).u64(lastChangeTs);
+    }
     out.varint(counters.length);
     for (long counter : counters) out.u64(counter);
     return out.toByteArray();
@@ -65,13 +81,19 @@ public final class AppliedState {
     if (bytes == null) return state;
     ByteReader in = new ByteReader(bytes);
     int version = in.u8();
-    if (version != VERSION && version != SETTLED) throw new MalformedBytes("applied state of an unknown version");
+    if (version < VERSION || version > LEASED) throw new MalformedBytes("applied state of an unknown version");
     state.index = in.u64();
     state.term = in.u64();
     state.commitTs = in.u64();
     state.clockMillis = in.u64();
     state.historyFloor = in.u64();
-    if (version == SETTLED) state.settings = SharedSettings.readFrom(in);
+    if (version >= SETTLED) state.settings = SharedSettings.readFrom(in);
+    state.changesFloor = state.commitTs;
+    if (version == LEASED) {
+      state.leases = RetentionLeases.readFrom(in);
+      state.changesFloor = in.u64();
+      state.lastChangeTs = in.u64();
+    }
     long count = in.varint();
     if (count < 0 || count * 8 != in.remaining()) throw new MalformedBytes(count + " counters");
     state.counters = new long[(int) count];

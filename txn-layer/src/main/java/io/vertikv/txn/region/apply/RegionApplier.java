@@ -1,17 +1,19 @@
 package io.vertikv.txn.region.apply;
 
+import io.vertikv.placement.tso.Timestamps;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.bytes.ByteWriter;
-import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.Family;
-import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.EntryBytes;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.change.ChangeFormat;
+import io.vertikv.txn.change.RetentionLease;
+import io.vertikv.txn.change.RetentionLeases;
 import io.vertikv.txn.mvcc.CommitRecord;
 import io.vertikv.txn.mvcc.HistoryKeys;
 import io.vertikv.txn.region.RegionConfig;
@@ -23,10 +25,7 @@ import io.vertikv.txn.region.once.RequestGroup;
 import io.vertikv.txn.region.once.RequestWindow;
 import io.vertikv.txn.region.split.RegionSplit;
 import io.vertikv.txn.region.split.SplitEffects;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
@@ -36,12 +35,10 @@ import java.util.function.Consumer;
  * requests, the applied index.
  *
  * <p>The newest version of a key is overwritten in place: one engine operation a write. What it replaces is copied into the
- * history first when the entry says so, and the history's floor says from which timestamp on the history is whole.
+ * history first when the entry or a lease says so, and the history's floor says from which timestamp on the history is whole.
  */
 public final class RegionApplier implements RegionWrite.Visitor {
   private static final int LARGE_BYTES = 1 << 20;
-
-  private static final byte[] GONE = new byte[0];
 
   private final long region;
   private final byte[] stateKey;
@@ -52,21 +49,21 @@ public final class RegionApplier implements RegionWrite.Visitor {
   /** Applied, for the region's loop to take up. */
   private final Queue<RequestWindow.Entry> done = new ConcurrentLinkedQueue<>();
   private final Queue<RegionChange> changes = new ConcurrentLinkedQueue<>();
-  private final EngineReader engine;
+
   private final HistoryGarbage garbage;
   private final DueIndex dues;
   private final ByteWriter head = new ByteWriter(16);
-  /** Records of the engine batch that is being filled and that the engine does not show yet; {@link #GONE}: deleted. */
-  private Map<Bytes, byte[]> unwritten = new HashMap<>();
-  private final List<KeyRange> unwrittenRanges = new ArrayList<>();
-  private long unwrittenGeneration;
-  /** The batch that is being filled has writes that {@link #unwritten} does not tell of: none of its history is whole. */
-  private boolean unwrittenUnknown;
+  private final UnwrittenRows unwritten;
+  private final ChangeRecorder recorder;
+  /** Of {@link #state}, for other threads. */
+  private volatile Kept kept;
   private volatile long clockTs;
   /** Transactions over several regions that are under way here. */
   private volatile int transactions;
   private final EndedTransactions ended;
   private boolean keepHistory;
+  /** The entry that is being applied is in the log of changes. */
+  private boolean logged;
   /** Of what is written now. */
   private long writtenTs;
   private boolean floorsChanged;
@@ -74,7 +71,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   private EngineBatch out;
 
   public RegionApplier(long region, EngineReader engine, LoadedRegion memory, RegionConfig config,
-      SafePoint safePoint) {
+      SafePoint safePoint, ChangeFormat format) {
     this.region = region;
     this.stateKey = RegionKeys.appliedState(region);
     this.state = memory.applied();
@@ -82,11 +79,17 @@ public final class RegionApplier implements RegionWrite.Visitor {
     this.record = memory.record();
     this.transactions = memory.transactions();
     this.ended = memory.ended();
-    this.engine = engine;
+    this.unwritten = new UnwrittenRows(engine);
+    this.recorder = new ChangeRecorder(format, state, unwritten);
     this.safePoint = safePoint;
     this.garbage = new HistoryGarbage(config.garbageEntriesMax());
     this.dues = new DueIndex(region, engine, memory.partitions());
+    publish();
   }
+
+  private record Kept(RetentionLeases leases, long commitTs, long changesFloor, long lastChangeTs) {}
+
+  private void publish() { kept = new Kept(state.leases, state.commitTs, state.changesFloor, state.lastChangeTs); }
 
   /** Of the apply thread; the loop may look at it only while nothing is being applied. */
   public AppliedState state() {
@@ -105,20 +108,28 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   public EndedTransactions ended() { return ended; }
 
-  /** Any thread: false, nothing that was replaced waits for its time. */
-  public boolean hasGarbage() {
-    return !garbage.isEmpty();
+  /** Any thread: false, nothing that was replaced waits for its time, and no logged change has lost its lease. */
+  public boolean hasGarbage(long nowMillis) {
+    Kept now = kept;
+    return !garbage.isEmpty() || now.lastChangeTs > now.changesFloor
+        && now.leases.at(nowMillis).keptFrom(RetentionLease.Kind.CHANGES) > now.changesFloor;
+  }
+
+  /** Any thread: up to here history may go. */
+  public long safePoint(long nowTs) {
+    Kept now = kept;
+    return safePoint(now.leases, now.commitTs, nowTs);
+  }
+
+  /** Without a retention the clock is not asked: it may be ahead of the timestamp of a lease that has yet to be applied. */
+  private long safePoint(RetentionLeases leases, long commitTs, long nowTs) {
+    long leased = leases.at(Timestamps.millis(nowTs)).keptFrom(RetentionLease.Kind.SNAPSHOT);
+    return Math.min(leased, safePoint.at(safePoint.retains() ? nowTs : commitTs));
   }
 
   public void apply(List<LogEntry> entries, EngineBatch batch) {
     out = batch;
-    if (unwrittenGeneration != batch.generation()) {
-      // Not cleared: that walks through all the room that a larger batch once needed.
-      if (!unwritten.isEmpty()) unwritten = new HashMap<>();
-      unwrittenRanges.clear();
-      unwrittenUnknown = false;
-      unwrittenGeneration = batch.generation();
-    }
+    unwritten.follow(batch);
     for (LogEntry entry : entries) {
       index = entry.index();
       state.index = entry.index();
@@ -133,6 +144,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     floorsChanged = false;
     boolean dropped = collectGarbage(batch);
     if (dropped || !entries.isEmpty()) batch.put(Family.META, stateKey, state.encode());
+    publish();
     out = null;
   }
 
@@ -141,7 +153,13 @@ public final class RegionApplier implements RegionWrite.Visitor {
     if (command.length > LARGE_BYTES) out.expect(command.length + command.length / 8);
     if (RegionSplit.isSplit(command)) split(RegionSplit.decode(command));
     else if (DueDivision.isDivision(command)) divide(DueDivision.decode(command));
-    else RegionWrite.decode(command, this);
+    else write(command);
+  }
+
+  private void write(byte[] entry) {
+    logged = recorder.record(entry, record.range(), out);
+    RegionWrite.decode(entry, this);
+    if (!logged) recorder.dropUpTo(state.commitTs, record.range(), out);
   }
 
   private void divide(DueDivision division) {
@@ -184,12 +202,19 @@ public final class RegionApplier implements RegionWrite.Visitor {
   }
 
   private boolean collectGarbage(EngineBatch batch) {
-    return garbage.collect(raiseFloor(), batch);
+    long floor = state.changesFloor;
+    dropChanges(batch);
+    return garbage.collect(raiseFloor(), batch) || floor != state.changesFloor;
+  }
+
+  private void dropChanges(EngineBatch batch) {
+    long wanted = state.leases.at(Timestamps.millis(clockTs)).keptFrom(RetentionLease.Kind.CHANGES);
+    recorder.dropUpTo(Math.min(wanted, state.commitTs), record.range(), batch);
   }
 
   /** Up to here history may go. */
   private long raiseFloor() {
-    long goes = safePoint.at(Math.max(state.commitTs, clockTs));
+    long goes = safePoint(state.leases, state.commitTs, Math.max(state.commitTs, clockTs));
     state.historyFloor = Math.max(state.historyFloor, goes);
     return goes;
   }
@@ -208,8 +233,10 @@ public final class RegionApplier implements RegionWrite.Visitor {
   public void begin(long commitTs, long clockMillis, boolean keep) {
     state.commitTs = commitTs;
     state.clockMillis = clockMillis;
-    unwrittenUnknown |= !keep;
-    keepHistory = !unwrittenUnknown;
+    state.leases = state.leases.at(clockMillis);
+    keepHistory = keep || state.leases.keep(RetentionLease.Kind.SNAPSHOT);
+    if (keepHistory || logged) unwritten.catchUp(out, record.range());
+    else unwritten.skip();
     if (!keepHistory) state.historyFloor = commitTs;
     asOf(commitTs);
   }
@@ -262,13 +289,13 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   @Override
   public void put(Span key, Span value) {
-    if (keepHistory) replace(key, recordOf(value));
+    if (keepHistory || logged) replace(key, recordOf(value));
     out.put(Family.WRITE, key, head, value);
   }
 
   @Override
   public void delete(Span key) {
-    if (keepHistory) replace(key, GONE);
+    if (keepHistory || logged) replace(key, null);
     out.delete(Family.WRITE, key);
   }
 
@@ -279,17 +306,12 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   private void replace(Span key, byte[] by) {
     byte[] bare = key.toByteArray();
-    byte[] before = unwritten.put(Bytes.of(bare), by);
-    if (before == null && !deletedAsRange(bare)) before = engine.get(Family.WRITE, bare, ReadTier.DISK);
-    if (before == null || before == GONE) return;
+    byte[] before = keepHistory ? unwritten.record(bare) : null;
+    unwritten.write(bare, by);
+    if (before == null) return;
     byte[] historyKey = HistoryKeys.of(bare, writtenTs);
     out.put(Family.HISTORY, historyKey, before);
     garbage.add(state.commitTs, historyKey);
-  }
-
-  private boolean deletedAsRange(byte[] key) {
-    for (KeyRange range : unwrittenRanges) if (range.contains(key)) return true;
-    return false;
   }
 
   @Override
@@ -307,14 +329,21 @@ public final class RegionApplier implements RegionWrite.Visitor {
     state.historyFloor = Math.max(state.historyFloor, writtenTs);
   }
 
+  @Override
+  public void retain(RetentionLeases leases) {
+    // Else the floors would depend on which entries a replica happens to apply together.
+    dropChanges(out);
+    raiseFloor();
+    state.leases = leases;
+  }
+
   /** Everything in the range was written by earlier entries, so the engine may drop it as a whole, history included. */
   @Override
   public void deleteRange(KeyRange range) {
     out.deleteRange(Family.WRITE, range);
-    out.deleteRange(Family.HISTORY, HistoryKeys.of(range));
+    out.deleteRange(Family.HISTORY, HistoryKeys.versionsOf(range));
     // A transaction over several regions ends here later than it was committed: who reads the moment after that finds nothing missing.
     state.historyFloor = Math.max(state.historyFloor, writtenTs);
-    unwritten.keySet().removeIf(key -> range.contains(key.array()));
-    unwrittenRanges.add(range);
+    unwritten.deleteAll(range);
   }
 }

@@ -7,6 +7,7 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.change.RetentionLeases;
 import io.vertikv.txn.region.execute.Batch;
 import io.vertikv.txn.region.execute.KeyState;
 import io.vertikv.txn.region.once.RequestCodec;
@@ -27,6 +28,7 @@ import java.util.List;
  *         DELETE_RANGE u8 = 4 | start sized | end sized
  *         AS_OF        u8 = 5 | commit_ts u64: of the puts, deletes and settings that follow, when it is not the entry's; 0: the entry's
  *         SETTINGS     u8 = 6 | {@link SharedSettings}: what all regions agree on from here on
+ *         LEASES       u8 = 7 | {@link RetentionLeases}: all that there are behind this entry
  * sized: length varint | bytes
  * </pre>
  */
@@ -41,6 +43,7 @@ public final class RegionWrite {
   private static final int DELETE_RANGE = 4;
   private static final int AS_OF = 5;
   private static final int SETTINGS = 6;
+  private static final int LEASES = 7;
 
   private RegionWrite() {}
 
@@ -68,6 +71,8 @@ public final class RegionWrite {
     void deleteRange(KeyRange range);
 
     void settle(SharedSettings settings);
+
+    void retain(RetentionLeases leases);
   }
 
   public static void encode(Batch batch, long regionVersion, long clockMillis, boolean keepHistory, ByteWriter out) {
@@ -93,6 +98,7 @@ public final class RegionWrite {
       else out.u8(PUT).sized(state.key).sized(state.value);
     }
     for (Batch.Reminder r : batch.reminders) out.u8(REMIND).sized(r.key()).u64(r.oldDueMillis()).u64(r.newDueMillis());
+    if (batch.leases != null) batch.leases.writeTo(out.u8(LEASES));
   }
 
   private static void encodeCounters(long[] deltas, ByteWriter out) {
@@ -122,6 +128,7 @@ public final class RegionWrite {
         case REMIND -> to.remind(in.sized(), in.u64(), in.u64());
         case DELETE_RANGE -> to.deleteRange(new KeyRange(in.sized(), in.sized()));
         case SETTINGS -> to.settle(SharedSettings.readFrom(in));
+        case LEASES -> to.retain(RetentionLeases.readFrom(in));
         default -> throw new MalformedBytes("unknown effect " + effect);
       }
     }

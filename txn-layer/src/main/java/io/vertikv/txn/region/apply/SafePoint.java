@@ -20,6 +20,8 @@ public final class SafePoint {
     keptFrom = ts;
   }
 
+  boolean retains() { return retentionMillis > 0; }
+
   /** @param nowTs the timestamp of now, or an earlier one */
   public long at(long nowTs) {
     return Math.min(keptFrom, Timestamps.minusMillis(nowTs, retentionMillis));

@@ -3,6 +3,7 @@ package io.vertikv.txn.region.execute;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Version;
+import io.vertikv.txn.change.RetentionLeases;
 import io.vertikv.txn.region.CommitTimes;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.once.RequestGroup;
@@ -29,6 +30,8 @@ public final class Batch implements Version, CommitTimes {
   public SharedSettings settings;
   /** See {@link io.vertikv.txn.Tx#writeAsOf}. */
   public long settledAsOf;
+  /** Null: they stay as they are. */
+  public RetentionLeases leases;
   /** What it has done of requests that are remembered. */
   public final ArrayList<RequestGroup> requests = new ArrayList<>(0);
   /** Ran before the batch was proposed: that it commits proves that this replica led after they ran. */
@@ -76,7 +79,8 @@ public final class Batch implements Version, CommitTimes {
 
   boolean isEmpty() {
     // What was written and taken back again has been done all the same.
-    if (tellsTime || settings != null || !requests.isEmpty() || !reminders.isEmpty() || !deletedRanges.isEmpty())
+    if (tellsTime || settings != null || leases != null || !requests.isEmpty() || !reminders.isEmpty()
+        || !deletedRanges.isEmpty())
       return false;
     for (KeyState state : states) if (state.batch == this && state.changes()) return false;
     for (long delta : counterDeltas) if (delta != 0) return false;

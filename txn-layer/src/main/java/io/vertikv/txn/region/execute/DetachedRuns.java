@@ -102,7 +102,7 @@ final class DetachedRuns {
             DuePartitions.read(snapshot, region.id(), region.range(), ReadTier.DISK));
         AppliedState state = AppliedState.read(snapshot, bounds.region().id(), ReadTier.DISK);
         DetachedTx.Moment moment = new DetachedTx.Moment(region, Math.max(wallMillis, state.clockMillis), 0,
-            random, state.counters, state.settings, 0);
+            random, state.counters, state.settings, 0, state.leases.at(wallMillis));
         for (RegionOperation operation : operations) {
           if (operation.asOf() != 0) outcomes.add(readPast(operation, snapshot, state, moment));
           else
@@ -122,10 +122,8 @@ final class DetachedRuns {
   /** {@link HistoricalReads} has seen to it that all is applied that it is to see. */
   private RegionFailure readPast(RegionOperation operation, EngineReader snapshot, AppliedState state,
       DetachedTx.Moment moment) {
-    return operation.asOf() < state.historyFloor
-        ? new RegionFailure.TooOld()
-        : run(operation,
-            new HistoricalTx(snapshot, moment.region().range(), state.settings, operation.asOf(), moment.random()));
+    return run(operation,
+        new HistoricalTx(snapshot, moment.region().range(), state, operation.asOf(), moment.random()));
   }
 
   /** The apply thread may be ahead of what the loop knows. */
@@ -149,7 +147,7 @@ final class DetachedRuns {
     EngineSnapshot snapshot = parts.engine().snapshot();
     SplittableRandom random = new SplittableRandom(parts.random().nextLong());
     DetachedTx.Moment moment = new DetachedTx.Moment(bounds.region(), tx.nowMillis(), tx.uniqueId(), random,
-        tx.counters().clone(), tx.agreed(), tx.locks().closedSince());
+        tx.counters().clone(), tx.agreed(), tx.locks().closedSince(), tx.leasesNow());
     return new Detached(new DetachedTx(snapshot, pending, unreadable, moment, parts.work()), snapshot);
   }
 
@@ -188,9 +186,12 @@ final class DetachedRuns {
       else operation.run(tx);
       return null;
     } catch (KeyOutsideRegion outside) {
-      return new RegionFailure.EpochNotMatch(List.of(), tx.settings());
+      return new RegionFailure.EpochNotMatch(List.of(),
+          tx instanceof HistoricalTx past ? past.newestSettings() : tx.settings());
     } catch (SharedSettings.Differ differ) {
       return new RegionFailure.OtherSettings(differ.there());
+    } catch (HistoricalTx.Gone gone) {
+      return new RegionFailure.TooOld();
     } catch (UnitLocked held) {
       return MAY_BE_COMMITTED;
     } catch (WorkMemory.Lacking lacking) {

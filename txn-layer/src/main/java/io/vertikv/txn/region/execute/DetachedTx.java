@@ -11,6 +11,7 @@ import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.action.TransactionRecord.State;
+import io.vertikv.txn.change.RetentionLeases;
 import io.vertikv.txn.mvcc.MvccCursor;
 import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.region.KeyOutsideRegion;
@@ -31,7 +32,7 @@ final class DetachedTx extends BufferedTx {
 
   /** What only the region's loop can hand out; taken before the operation leaves it. */
   record Moment(Region region, long nowMillis, long firstUniqueId, RandomGenerator random, long[] counters,
-      SharedSettings settings, long closedSince) {}
+      SharedSettings settings, long closedSince, RetentionLeases leases) {}
 
   private final EngineReader engine;
   private final NavigableMap<byte[], PendingRow> pending;
@@ -97,6 +98,9 @@ final class DetachedTx extends BufferedTx {
 
   @Override
   protected SharedSettings agreed() { return moment.settings(); }
+
+  @Override
+  public RetentionLeases leases() { return moment.leases(); }
 
   /** Other regions would not hear of it. */
   @Override

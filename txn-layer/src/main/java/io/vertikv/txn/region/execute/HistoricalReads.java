@@ -31,8 +31,13 @@ final class HistoricalReads {
 
   /** Throws like any operation when it has to wait, or meets a key that lies elsewhere. */
   void read(RegionOperation operation) {
-    operation.keys(tx::expectReadable);
+    boolean[] named = {false};
+    operation.keys(key -> {
+      named[0] = true;
+      tx.expectReadable(key);
+    });
     batches.raiseMaxTs(operation.asOf());
+    if (!named[0]) tx.locks().passPreparedBefore(operation.asOf());
     batches.gate(tx.youngest(), new Barrier(operation));
   }
 

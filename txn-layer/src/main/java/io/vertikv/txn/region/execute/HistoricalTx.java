@@ -9,30 +9,50 @@ import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Version;
+import io.vertikv.txn.change.ChangeLog;
 import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.mvcc.PastCursor;
 import io.vertikv.txn.region.KeyOutsideRegion;
+import io.vertikv.txn.region.apply.AppliedState;
 import java.util.random.RandomGenerator;
 
 /** A region as it was at a timestamp, its clock included. Only keys have a past: counters and due times are known as of now. Blocks. */
 final class HistoricalTx extends BufferedTx {
+  /** What is asked for is not kept any more. Control flow: let it pass. */
+  static final class Gone extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private Gone() { super("it is not kept", null, false, false); }
+  }
+
   private final EngineReader engine;
   private final KeyRange range;
-  private final SharedSettings settings;
+  private final AppliedState state;
   private final long ts;
   private final RandomGenerator random;
 
-  /** @param settings are older than the timestamp: that of their change is the least that can be read */
-  HistoricalTx(EngineReader engine, KeyRange range, SharedSettings settings, long ts, RandomGenerator random) {
+  /** @param state as the engine has it */
+  HistoricalTx(EngineReader engine, KeyRange range, AppliedState state, long ts, RandomGenerator random) {
     this.engine = engine;
     this.range = range;
-    this.settings = settings;
+    this.state = state;
     this.ts = ts;
     this.random = random;
   }
 
   private void require(byte[] key) {
     if (!range.contains(key)) throw KeyOutsideRegion.INSTANCE;
+    requireHistory();
+  }
+
+  SharedSettings newestSettings() { return state.settings; }
+
+  private void requireHistory() { if (ts < state.historyFloor) throw new Gone(); }
+
+  @Override
+  public Cursor changes(long afterTs) {
+    if (afterTs < state.changesFloor) throw new Gone();
+    return ChangeLog.read(engine, range, afterTs, ts);
   }
 
   @Override
@@ -43,6 +63,7 @@ final class HistoricalTx extends BufferedTx {
 
   @Override
   protected Cursor storedIn(KeyRange wanted, Direction direction) {
+    requireHistory();
     return new PastCursor(engine, range.intersect(wanted), direction, ts);
   }
 
@@ -53,8 +74,12 @@ final class HistoricalTx extends BufferedTx {
     return () -> commitTs;
   }
 
+  /** They are older than the timestamp: that of their change is the least that can be read. */
   @Override
-  protected SharedSettings agreed() { return settings; }
+  protected SharedSettings agreed() {
+    requireHistory();
+    return state.settings;
+  }
 
   @Override
   public KeyRange range() { return range; }

@@ -154,6 +154,7 @@ public final class OperationRunner {
     tx.restoreCounters(state.counters);
     tx.restoreEnded(ended);
     tx.restoreSettings(state.settings);
+    tx.restoreLeases(state.leases);
     tx.raiseUniqueId(Math.max(batches.maxTs(), Timestamps.of(state.clockMillis + 1, 0)));
     reign++;
     active = true;

@@ -16,6 +16,7 @@ import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.OutcomeNotifier;
@@ -124,7 +125,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
    */
   public record Parts(Region region, Loop loop, Engine engine, TimestampSource timestamps, Executor workers,
       RegionTimings timings, RandomGenerator random, CacheBudget cache, WorkBudget work, SafePoint safePoint,
-      ClusterVersion version, CommittedChanges changes) {
+      ClusterVersion version, CommittedChanges changes, ChangeFormat format) {
     OutcomeNotifier outcomes() { return new OutcomeNotifier(loop); }
   }
 
@@ -155,7 +156,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   }
 
   private void take(LoadedRegion memory) {
-    applier = new RegionApplier(parts.region().id(), parts.engine(), memory, config, parts.safePoint());
+    applier = new RegionApplier(parts.region().id(), parts.engine(), memory, config, parts.safePoint(), parts.format());
     bounds.become(memory.record());
     RequestMemory requests = new RequestMemory(memory.loops());
     runner.remember(requests);

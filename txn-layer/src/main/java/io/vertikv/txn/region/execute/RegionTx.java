@@ -13,6 +13,8 @@ import io.vertikv.txn.Participant;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
+import io.vertikv.txn.change.RetentionLease;
+import io.vertikv.txn.change.RetentionLeases;
 import io.vertikv.txn.mvcc.MvccCursor;
 import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.mvcc.Versioned;
@@ -51,7 +53,7 @@ public final class RegionTx implements Tx {
   /** The same for a row that is read or written by its key: its bytes are only copied. */
   private static final int BYTES_PER_SINGLE_ROW = 1024;
 
-  private enum Kind { ROW, COUNTER, REMINDER, RANGE, SETTINGS }
+  private enum Kind { ROW, COUNTER, REMINDER, RANGE, SETTINGS, LEASES }
 
   /** How one row was before, or what else to take back; undone backwards. */
   private static final class Undo {
@@ -68,6 +70,8 @@ public final class RegionTx implements Tx {
     SharedSettings settings;
     SharedSettings batchSettings;
     long settledAsOf;
+    RetentionLeases leases;
+    RetentionLeases batchLeases;
 
     void forget() {
       state = null;
@@ -102,6 +106,7 @@ public final class RegionTx implements Tx {
   private SharedSettings settings = SharedSettings.NONE;
   /** The batch that has changed them, while that may be uncommitted. */
   private Batch settledIn;
+  private RetentionLeases leases = RetentionLeases.NONE;
   private Batch batch;
   private long nowMillis;
   private long lastUniqueId;
@@ -299,6 +304,11 @@ public final class RegionTx implements Tx {
     settledIn = null;
   }
 
+  void restoreLeases(RetentionLeases applied) { leases = applied; }
+
+  /** For an operation that leaves the loop. */
+  RetentionLeases leasesNow() { return leases.at(nowMillis); }
+
   /** For an operation that has met nobody who is about to change them. */
   SharedSettings agreed() {
     return settings;
@@ -446,6 +456,10 @@ public final class RegionTx implements Tx {
         case COUNTER -> addToCounter(u.counter, -u.delta);
         case REMINDER -> batch.reminders.removeLast();
         case RANGE -> batch.deletedRanges.removeLast();
+        case LEASES -> {
+          leases = u.leases;
+          batch.leases = u.batchLeases;
+        }
         case SETTINGS -> {
           settings = u.settings;
           settledIn = u.batch;
@@ -479,7 +493,28 @@ public final class RegionTx implements Tx {
   public long close(long since, boolean patient) { return locks.close(since, patient, uniqueId()); }
 
   @Override
-  public boolean keepsHistory() { return keepsHistory; }
+  public boolean keepsHistory() {
+    return keepsHistory || leasesNow().keep(RetentionLease.Kind.SNAPSHOT)
+        || leasesNow().keep(RetentionLease.Kind.CHANGES);
+  }
+
+  @Override
+  public RetentionLeases leases() {
+    if (batch.leases != null) raiseGate(batch);
+    else if (youngestUncommitted != null) raiseGate(youngestUncommitted);
+    return leasesNow();
+  }
+
+  @Override
+  public void retain(RetentionLeases next) {
+    Undo u = nextUndo(Kind.LEASES);
+    u.leases = leases;
+    u.batchLeases = batch.leases;
+    leases = next;
+    batch.leases = next;
+    cutAfter = true;
+    raiseGate(batch);
+  }
 
   /** The batch ends with the operation: of what a later one overwrote in it there would be no version. */
   @Override

@@ -29,7 +29,7 @@ final class VersionCollector {
 
   /** Of the versions that the applier remembers; {@link #collected} follows. */
   void collect(ApplyTarget machine) {
-    if (suspended || !applier.get().hasGarbage()) return;
+    if (suspended || !applier.get().hasGarbage(parts.loop().wallMillis())) return;
     applier.get().clock(nowTs());
     collecting++;
     applyThread.accept(machine);
@@ -43,7 +43,7 @@ final class VersionCollector {
   /** Of those that it has forgotten. */
   void scan(KeyRange range, Runnable done) {
     collecting++;
-    long safePoint = parts.safePoint().at(nowTs());
+    long safePoint = applier.get().safePoint(nowTs());
     new GarbageScan(parts.engine(), range, safePoint, parts.workers(), parts.loop(), new Scanned(done)).step();
   }
 

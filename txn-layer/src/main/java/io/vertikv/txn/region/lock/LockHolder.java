@@ -15,6 +15,8 @@ final class LockHolder {
   final byte[] record;
   /** It may yet change what it holds. */
   boolean prepared;
+  /** Its commit will get a greater timestamp. */
+  long aboveTs;
   /** Since when nothing was heard of it. */
   long silentSinceNanos;
   /** What names its closure of the region, see {@link io.vertikv.txn.Tx#close}; 0: it has not closed it. */

@@ -54,6 +54,8 @@ public final class LockTable implements Participant {
   private final LongConsumer uniqueIds;
   private final RegionLock region = new RegionLock();
   private boolean closed;
+  /** The greatest at which all of the region was read. */
+  private long readTs;
 
   private long nowNanos;
   /** For whom the operation acts that runs now; null: for nobody. */
@@ -150,6 +152,16 @@ public final class LockTable implements Participant {
     for (KeyState row : alone.values()) pass(row, false);
   }
 
+  /**
+   * For what reads all of the region at a timestamp, once later writes get greater ones. Those that are prepared from here on are not waited for, or it
+   * would never have its turn.
+   */
+  public void passPreparedBefore(long ts) {
+    readTs = Math.max(readTs, ts);
+    if (prepared == 0) return;
+    for (LockHolder hold : all.values()) if (hold.prepared && hold.aboveTs < ts) stopAt(hold);
+  }
+
   private void stopAt(LockHolder other) {
     if (other == null || unstoppable) return;
     inTheWay = other;
@@ -240,6 +252,7 @@ public final class LockTable implements Participant {
 
   private LockHolder remember(byte[] record, List<Held> units, Reach reach) {
     LockHolder hold = new LockHolder(Bytes.of(record), record, nowNanos);
+    hold.aboveTs = readTs;
     all.put(hold.name, hold);
     remembered++;
     region.prepare(hold, reach);
@@ -472,6 +485,7 @@ public final class LockTable implements Participant {
     }
     all.clear();
     remembered = 0;
+    readTs = 0;
     alone.clear();
     wantEmpty.clear();
     closed = false;

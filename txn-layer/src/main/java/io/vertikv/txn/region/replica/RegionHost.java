@@ -22,6 +22,7 @@ import io.vertikv.store.raftlog.writer.LogSink;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionTimings;
@@ -95,10 +96,12 @@ public final class RegionHost {
   private final CacheBudget cache;
   private final WorkBudget work;
   private final SafePoint safePoint;
+  private final ChangeFormat format;
   private final CommittedChanges changes = new CommittedChanges();
   private final RegionIndex index = new RegionIndex();
 
-  public RegionHost(Shared shared) {
+  public RegionHost(Shared shared, ChangeFormat format) {
+    this.format = format;
     this.shared = shared;
     this.cache = new CacheBudget(shared.config().versionCacheBytesMax());
     this.work = new WorkBudget(shared.config().workBytesMax());
@@ -211,7 +214,7 @@ public final class RegionHost {
     Loop loop = guard.loop();
     Executor workers = guard.workers(shared.workers());
     RegionExecutor executor = new RegionExecutor(new RegionExecutor.Parts(founded, loop, shared.engine(),
-        place.timestamps(), workers, timings, random, cache, work, safePoint, shared.version(), changes),
+        place.timestamps(), workers, timings, random, cache, work, safePoint, shared.version(), changes, format),
         shared.config(), (target, entries) -> apply.submit(target, place.loop(), entries));
     GuardedMachine machine = new GuardedMachine(shared.machine().apply(executor), guard);
     executor.through(machine);

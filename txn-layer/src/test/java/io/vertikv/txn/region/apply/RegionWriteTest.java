@@ -12,6 +12,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.change.RetentionLeases;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.execute.Batch;
 import io.vertikv.txn.region.execute.KeyState;
@@ -170,6 +171,11 @@ class RegionWriteTest {
   private static String read(String hex) {
     List<String> told = new ArrayList<>();
     RegionWrite.decode(HexFormat.of().parseHex(plain(hex)), new RegionWrite.Visitor() {
+      @Override
+      public void retain(RetentionLeases leases) {
+        throw new AssertionError("no leases were written");
+      }
+
       @Override
       public void regionVersion(long version) {
         if (version != 1) told.add("version " + version);

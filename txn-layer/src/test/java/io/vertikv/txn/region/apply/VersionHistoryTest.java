@@ -15,6 +15,7 @@ import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.EntryBytes;
+import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.mvcc.HistoryCollector;
 import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.mvcc.Versioned;
@@ -54,7 +55,7 @@ class VersionHistoryTest {
     RegionConfig plain = RegionConfig.defaults();
     return new RegionApplier(2, engine, memory, new RegionConfig(0, plain.batchBytesMax(), plain.entryBytesMax(),
         plain.unappliedBytesMax(), 1, 1, 1, retentionMillis, garbageEntriesMax),
-        retentionMillis == RETENTION_MILLIS ? safePoint : new SafePoint(retentionMillis));
+        retentionMillis == RETENTION_MILLIS ? safePoint : new SafePoint(retentionMillis), ChangeFormat.NOTHING);
   }
 
   @RepeatedTest(20)

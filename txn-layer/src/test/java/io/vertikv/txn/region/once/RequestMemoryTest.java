@@ -16,6 +16,7 @@ import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.EntryBytes;
+import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.TestReplicas;
@@ -53,7 +54,7 @@ class RequestMemoryTest {
 
   private void reopen() {
     LoadedRegion found = LoadedRegion.read(engine, TestReplicas.whole(REGION), CONFIG.requests());
-    applier = new RegionApplier(REGION, engine, found, CONFIG, new SafePoint(0));
+    applier = new RegionApplier(REGION, engine, found, CONFIG, new SafePoint(0), ChangeFormat.NOTHING);
     memory = new RequestMemory(found.loops());
   }
 

@@ -40,6 +40,7 @@ import io.vertikv.store.snapshot.SnapshotRecovery;
 import io.vertikv.store.snapshot.SnapshotStore;
 import io.vertikv.store.snapshot.device.DiskSnapshots;
 import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.RegionTimings;
@@ -214,7 +215,7 @@ final class PeerStore {
       dispatcher.place(RequestKind.SNAPSHOT, snapshots);
       host = new RegionHost(new RegionHost.Shared(engine, log, writer, apply, workers(), RaftConfig.defaults(), LIMITS,
           RegionConfig.defaults(), executor -> new FailingMachine(executor, failing), quarantine,
-          ClusterVersion.newest()));
+          ClusterVersion.newest()), ChangeFormat.NOTHING);
       groups.onBreakdown((group, evidence) -> host.region(group.id()).guard().broke(evidence));
       destroyer = new ReplicaDestroyer(host, tombstones, this, this);
       peerFactory = new EmptyReplicas(host, this, tombstones, this);

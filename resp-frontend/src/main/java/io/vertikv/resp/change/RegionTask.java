@@ -1,0 +1,159 @@
+package io.vertikv.resp.change;
+
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.change.RetentionLease;
+import io.vertikv.txn.change.RetentionLeases;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * What is asked of one region's leader by those who copy the data. Each may be done twice.
+ *
+ * <pre>
+ * kind u8 | body
+ * 1 grant    lease, whose time counts from there
+ * 2 renew    name sized | ts u64
+ * 3 drop     name sized
+ * 4 list
+ * 5 changes  after ts u64 | commits varint | bytes varint
+ * 6 scan     {@link SnapshotCursor}
+ * </pre>
+ */
+public sealed interface RegionTask {
+  int LEASES_MAX = 64;
+  CommandError NO_LEASE = new CommandError("NOLEASE there is no such lease: it was dropped, or has lapsed");
+
+  default boolean writes() { return false; }
+
+  /** @throws CommandError it is refused */
+  RespReply run(Tx tx);
+
+  void writeTo(ByteWriter out);
+
+  static RegionTask readFrom(ByteReader in) {
+    int kind = in.u8();
+    return switch (kind) {
+      case 1 -> new Grant(RetentionLease.readFrom(in));
+      case 2 -> new Renew(Bytes.of(in.sized()), in.u64());
+      case 3 -> new Drop(Bytes.of(in.sized()));
+      case 4 -> new ListLeases();
+      case 5 -> new ReadChanges(in.u64(), in.varint(), in.varint());
+      case 6 -> new Scan(SnapshotCursor.readFrom(in));
+      default -> throw new MalformedBytes("a task of unknown kind " + kind);
+    };
+  }
+
+  /** The first region says whether the name is taken; others may have what is left of a lease that was dropped in part. */
+  record Grant(RetentionLease lease) implements RegionTask {
+    @Override
+    public boolean writes() { return true; }
+
+    @Override
+    public RespReply run(Tx tx) {
+      RetentionLeases leases = tx.leases();
+      if (tx.range().start().length == 0) {
+        if (leases.find(lease.name()).filter(other -> other.fromTs() != lease.fromTs()).isPresent())
+          throw new CommandError("BUSYLEASE there is a lease of this name");
+        if (leases.all().size() >= LEASES_MAX)
+          throw new CommandError("ERR there are " + LEASES_MAX + " leases, which is the limit");
+      }
+      tx.retain(leases.with(lease.renewed(0, tx.nowMillis())));
+      return RespReply.OK;
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) { lease.writeTo(out.u8(1)); }
+  }
+
+  record Renew(Bytes name, long ts) implements RegionTask {
+    @Override
+    public boolean writes() { return true; }
+
+    @Override
+    public RespReply run(Tx tx) {
+      tx.retain(tx.leases().with(tx.leases().find(name).orElseThrow(() -> NO_LEASE).renewed(ts, tx.nowMillis())));
+      return RespReply.OK;
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) { out.u8(2).sized(name.array()).u64(ts); }
+  }
+
+  /** Answers whether there was one. */
+  record Drop(Bytes name) implements RegionTask {
+    @Override
+    public boolean writes() { return true; }
+
+    @Override
+    public RespReply run(Tx tx) {
+      if (tx.leases().find(name).isEmpty()) return RespReply.integer(0);
+      tx.retain(tx.leases().without(name));
+      return RespReply.integer(1);
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) { out.u8(3).sized(name.array()); }
+  }
+
+  record ListLeases() implements RegionTask {
+    @Override
+    public RespReply run(Tx tx) {
+      return RespReply.array(tx.leases().all().stream().map(lease -> shown(lease, tx)).toList());
+    }
+
+    private static RespReply shown(RetentionLease lease, Tx tx) {
+      List<RespReply> kinds = lease.kinds().stream().map(kind -> RespReply.bulk(kind.name().toLowerCase(Locale.ROOT)))
+          .toList();
+      return RespReply
+          .map(List.of(RespReply.bulk("name"), RespReply.bulk(lease.name().array()), RespReply.bulk("keeps"),
+              RespReply.array(kinds), RespReply.bulk("from"), RespReply.integer(lease.fromTs()), RespReply.bulk("ttl"),
+              RespReply.integer(Math.ceilDiv(lease.untilMillis() - tx.nowMillis(), 1000))));
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) { out.u8(4); }
+  }
+
+  /**
+   * As of a timestamp. Answers timestamp and record in turn, oldest first. Where there are too many, a timestamp alone ends them: the first that is
+   * left out.
+   */
+  record ReadChanges(long afterTs, long commitsMax, long bytesMax) implements RegionTask {
+    @Override
+    public RespReply run(Tx tx) {
+      List<RespReply> found = new ArrayList<>();
+      try (Cursor log = tx.changes(afterTs)) {
+        for (long bytes = 0, lastTs = 0; log.next();) {
+          long ts = new ByteReader(log.key()).u64();
+          found.add(RespReply.integer(ts));
+          if (ts != lastTs && (found.size() / 2 >= commitsMax || bytes >= bytesMax)) break;
+          byte[] record = log.value();
+          found.add(RespReply.bulk(record));
+          bytes += record.length;
+          lastTs = ts;
+        }
+      }
+      return RespReply.array(found);
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) { out.u8(5).u64(afterTs).varint(commitsMax).varint(bytesMax); }
+  }
+
+  /** As of a timestamp: a {@link SnapshotPage}. */
+  record Scan(SnapshotCursor cursor) implements RegionTask {
+    @Override
+    public RespReply run(Tx tx) { return SnapshotPage.read(tx, cursor); }
+
+    @Override
+    public void writeTo(ByteWriter out) { cursor.writeTo(out.u8(6)); }
+  }
+}

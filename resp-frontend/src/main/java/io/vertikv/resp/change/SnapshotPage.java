@@ -1,0 +1,123 @@
+package io.vertikv.resp.change;
+
+import io.vertikv.resp.command.generic.DumpCommands;
+import io.vertikv.resp.eval.LibraryRecord;
+import io.vertikv.resp.rdb.KeyPart;
+import io.vertikv.resp.rdb.RdbPayload;
+import io.vertikv.resp.rdb.RdbValue;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.type.Encoding;
+import io.vertikv.resp.type.Header;
+import io.vertikv.resp.type.Key;
+import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.RedisUnits;
+import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.resp.type.raw.RawKeys;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.Tx;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * One page of a snapshot, within a region: the commands that make its keys at a copy. Keys whose time is over are among them, since the clock that
+ * decides is the leader's, and a change behind the snapshot may still build on them.
+ */
+final class SnapshotPage {
+  private static final int ROWS_MAX = 4_000;
+  private static final int BYTES_MAX = 1 << 20;
+  private static final byte[] LIBRARIES = RedisKeys.libraries();
+
+  private final Tx tx;
+  private final SnapshotCursor start;
+  private final KeyRange range;
+  private final int[] stored;
+  private final List<RespReply> commands = new ArrayList<>();
+  private long rows;
+  private long bytes;
+  /** Null: the page has room. */
+  private SnapshotCursor next;
+
+  private SnapshotPage(Tx tx, SnapshotCursor start) {
+    this.tx = new WithoutExpiry(tx);
+    this.start = start;
+    range = tx.range().intersect(start.rest());
+    stored = RedisChanges.storedDatabases(tx.settings());
+  }
+
+  /** The next cursor or null, and the commands. */
+  static RespReply read(Tx tx, SnapshotCursor start) {
+    SnapshotPage page = new SnapshotPage(tx, start);
+    for (byte[] from = page.range.start(); from != null && page.range.contains(from);) from = page.scan(from);
+    if (page.next == null && !Arrays.equals(page.range.end(), start.rest().end()))
+      page.next = SnapshotCursor.at(page.from(page.range.end()));
+    return RespReply.array(page.next == null ? RespReply.NIL : page.next.toReply(), RespReply.array(page.commands));
+  }
+
+  private KeyRange from(byte[] key) { return new KeyRange(key, start.rest().end()); }
+
+  private boolean isFull() { return rows >= ROWS_MAX || bytes >= BYTES_MAX; }
+
+  /** Goes on as long as each key is one row. Returns where to go on behind another; null: the page is complete. */
+  private byte[] scan(byte[] from) {
+    try (Cursor cursor = tx.scan(new KeyRange(from, range.end()), Direction.FORWARD)) {
+      while (cursor.next()) {
+        byte[] key = cursor.key();
+        byte[] unit = RedisUnits.INSTANCE.startOf(key);
+        if (isFull()) {
+          next = SnapshotCursor.at(from(key));
+          return null;
+        }
+        rows++;
+        boolean single = Arrays.equals(unit, key) && unit(key, cursor.value());
+        if (!single) return next == null ? RedisUnits.INSTANCE.endOf(unit) : null;
+      }
+    }
+    return null;
+  }
+
+  /** False: it has further rows. */
+  private boolean unit(byte[] first, byte[] value) {
+    if (RawKeys.isRaw(first)) add(RedisChanges.raw(first, value));
+    else if (Arrays.equals(first, LIBRARIES)) add(LibraryRecord.command(value));
+    if (!RedisKeys.isOfKey(first)) return true;
+    Key key = RedisKeys.keyOf(first);
+    Header header = Header.decode(value);
+    if (header.encoding().hasParts()) parts(key, header);
+    else add(key, KeyPart.NEW, header.expireAtMillis(), small(key, header));
+    return !header.encoding().hasParts();
+  }
+
+  private RdbValue small(Key key, Header header) {
+    if (header.encoding() != Encoding.PLAIN) return DumpCommands.read(tx, key, header.type());
+    return new RdbValue.Text(Arrays.copyOfRange(header.bytes(), header.bodyOffset(), header.bytes().length));
+  }
+
+  private void parts(Key key, Header header) {
+    ValueParts parts = new ValueParts(tx, key, header);
+    SnapshotCursor at = Arrays.equals(key.header(), start.rest().start())
+        ? start
+        : SnapshotCursor.at(from(key.header()));
+    do {
+      ValueParts.Part part = parts.read(Math.max(0, at.offset()), at.position());
+      add(key, at.offset(), part.position() == null ? header.expireAtMillis() : 0, part.value());
+      rows += part.count();
+      at = part.position() == null
+          ? null
+          : new SnapshotCursor(at.rest(), Math.max(0, at.offset()) + part.count(), part.position());
+    } while (at != null && !isFull());
+    next = at;
+  }
+
+  private void add(Key key, long offset, long expireAtMillis, RdbValue value) {
+    add(new KeyPart(RedisChanges.numberOf(key.db(), stored), key.name(), offset, expireAtMillis,
+        RdbPayload.encode(value)).toCommand());
+  }
+
+  private void add(WriteCommand command) {
+    bytes += command.bytes();
+    commands.add(command.toReply());
+  }
+}

@@ -1,0 +1,89 @@
+package io.vertikv.resp.rdb;
+
+import io.vertikv.resp.type.ValueType;
+import io.vertikv.resp.type.stream.StreamEntry;
+import io.vertikv.resp.type.stream.StreamId;
+import io.vertikv.resp.type.stream.StreamValue;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** Gathers the elements of one part of a value. A value of any size travels in parts, each small enough for one command that nobody waits for. */
+public final class PartBuilder {
+  public static final int ELEMENTS_MAX = 1_000;
+  public static final int BYTES_MAX = 1 << 20;
+
+  private final ValueType type;
+  private final List<byte[]> words = new ArrayList<>();
+  private final List<Long> times = new ArrayList<>();
+  private final List<RdbValue.Scored> scored = new ArrayList<>();
+  private final List<StreamEntry> entries = new ArrayList<>();
+  private final List<StreamValue.Group> groups = new ArrayList<>();
+  private int count;
+  private int pending;
+  private long bytes;
+
+  public PartBuilder(ValueType type) { this.type = type; }
+
+  /** Members, elements or entries. */
+  public int count() { return count; }
+
+  /** An empty one takes anything. */
+  public boolean takes(int elements, long more) {
+    int had = count + pending;
+    return had == 0 || had + elements <= ELEMENTS_MAX && bytes + more <= BYTES_MAX;
+  }
+
+  /** Of a list or a set. */
+  public void element(byte[] element) {
+    words.add(element);
+    counted(element.length);
+  }
+
+  /** @param expireAtMillis 0: never */
+  public void field(byte[] name, byte[] value, long expireAtMillis) {
+    Collections.addAll(words, name, value);
+    times.add(expireAtMillis);
+    counted((long) name.length + value.length);
+  }
+
+  public void member(byte[] name, double score) {
+    scored.add(new RdbValue.Scored(name, score));
+    counted(name.length);
+  }
+
+  public void entry(StreamEntry entry) {
+    entries.add(entry);
+    counted(entry.fields().sizeBytes());
+  }
+
+  /** With some of what is pending for it. */
+  public void group(StreamValue.Group group) {
+    groups.add(group);
+    pending += 1 + group.pending().size() + group.consumers().size();
+  }
+
+  private void counted(long length) {
+    count++;
+    bytes += length;
+  }
+
+  /** Of a collection. */
+  public RdbValue value() {
+    return switch (type) {
+      case LIST -> new RdbValue.ListOf(words);
+      case SET -> new RdbValue.SetOf(words);
+      case ZSET -> new RdbValue.SortedSet(scored);
+      case HASH -> times.stream().allMatch(millis -> millis == 0)
+          ? new RdbValue.Hash(words)
+          : new RdbValue.ExpiringHash(words, times);
+      case STREAM -> stream(entries.getLast().id(), StreamId.MIN, entries.size());
+      case STRING -> throw new IllegalStateException("a string has no elements");
+    };
+  }
+
+  /** Of a stream whose position is known. */
+  public RdbValue stream(StreamId lastId, StreamId maxDeletedId, long entriesAdded) {
+    return new RdbValue.StreamOf(new StreamValue(entries, lastId, maxDeletedId, entriesAdded, groups));
+  }
+}

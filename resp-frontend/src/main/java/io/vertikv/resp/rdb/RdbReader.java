@@ -1,0 +1,263 @@
+package io.vertikv.resp.rdb;
+
+import io.vertikv.resp.type.ValueType;
+import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.txn.split.KeyUnits;
+import java.io.IOException;
+import java.io.StreamCorruptedException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Reads an RDB file of Redis 2 to 8, Valkey or KeyDB into commands. It holds one {@link KeyPart} at a time, one string, or the pending entries of one
+ * stream, however large the file is. Blocks.
+ */
+public final class RdbReader {
+  /** Hears what the file holds, in its order. An {@link UncheckedIOException} ends the reading. */
+  public interface Listener {
+    /** False: the key is left out. */
+    boolean wants(int db, byte[] key, ValueType type, long expireAtMillis);
+
+    /** A {@link KeyPart}, a library, a script, the time of a field, or a DEL. */
+    void command(WriteCommand command);
+
+    /** What is in the file and cannot be stored here. */
+    void lost(String what);
+
+    /** Such as {@code repl-stream-db}. */
+    default void field(String name, String value) {}
+  }
+
+  static final int LIBRARY = 0xF5;
+  static final int FIELD = 0xFA;
+  static final int EXPIRY_MILLIS = 0xFC;
+  static final int DATABASE = 0xFE;
+  static final int END = 0xFF;
+  static final int VALKEY_HASH_WITH_TIMES = 22;
+  private static final int KEY_OF_MODULES = 0xF3;
+  private static final int SLOT_SIZES = 0xF4;
+  private static final int OF_MODULE = 0xF7;
+  private static final int IDLE_TIME = 0xF8;
+  private static final int FREQUENCY = 0xF9;
+  private static final int SIZES = 0xFB;
+  private static final int EXPIRY_SECONDS = 0xFD;
+
+  private static final int KEYDB_CRON = 64;
+  private static final int MAGIC_BYTES = 9;
+  private static final int FIRST_WITH_CHECKSUM = 5;
+  private static final String MODULE_LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+  private static final int MODULE_NAME_LETTERS = 9;
+
+  private final StreamedInput in;
+  private final RdbDecoder rdb;
+  private final Listener listener;
+  private boolean ofValkey;
+  private int db;
+  private long expireAtMillis;
+  private boolean hasModuleData;
+  /** KeyDB says when members die behind their key. Null: that was left out. */
+  private byte[] lastKey;
+  private ValueType lastType;
+  private byte[] expiringMember;
+  /** Some of its parts were told, and others are to come; null: there is none. */
+  private byte[] halfKey;
+
+  private RdbReader(ByteSource source, Listener listener) {
+    in = new StreamedInput(source);
+    rdb = new RdbDecoder(in, Long.MAX_VALUE);
+    this.listener = listener;
+  }
+
+  /**
+   * Reads up to the end of the RDB and no further.
+   *
+   * @throws IOException it cannot be read, or is damaged; the keys before were told, and one that breaks off is deleted again
+   */
+  public static void read(ByteSource source, Listener listener) throws IOException {
+    try {
+      new RdbReader(source, listener).read();
+    } catch (UncheckedIOException failure) {
+      throw failure.getCause();
+    } catch (BadPayload bad) {
+      throw new StreamCorruptedException("at byte " + source.position() + " it cannot be read on: " + bad.getMessage());
+    }
+  }
+
+  private void read() {
+    int version = version();
+    try {
+      for (int code = in.u8(); code != END; code = in.u8()) record(code);
+    } finally {
+      if (halfKey != null) listener.command(WriteCommand.of(db, "DEL", halfKey));
+    }
+    if (version < FIRST_WITH_CHECKSUM) return;
+    long computed = in.checksum();
+    long said = in.i64();
+    if (said != 0 && said != computed) throw BadPayload.content("its checksum is wrong");
+  }
+
+  private int version() {
+    String magic = new String(in.raw(MAGIC_BYTES), StandardCharsets.ISO_8859_1);
+    if (!magic.matches("REDIS\\d{4}|VALKEY\\d{3}")) throw BadPayload.content("it is no RDB file");
+    ofValkey = magic.startsWith("VALKEY");
+    // A later version is read as long as it holds nothing that is new.
+    return Integer.parseInt(magic.substring((ofValkey ? "VALKEY" : "REDIS").length()));
+  }
+
+  private void record(int code) {
+    switch (code) {
+      case DATABASE -> db = (int) Math.min(rdb.length(), Integer.MAX_VALUE);
+      case EXPIRY_SECONDS -> expireAtMillis = Math.max(1, 1000 * in.i32());
+      case EXPIRY_MILLIS -> expireAtMillis = Math.max(1, in.i64());
+      case FREQUENCY -> in.u8();
+      case IDLE_TIME -> skipLengths(1);
+      case SIZES -> skipLengths(2);
+      case SLOT_SIZES -> skipLengths(3);
+      case FIELD -> field(new String(rdb.string(), StandardCharsets.UTF_8), rdb.string());
+      case LIBRARY ->
+        listener.command(WriteCommand.of(WriteCommand.NO_DATABASE, "FUNCTION", "LOAD", "REPLACE", rdb.string()));
+      case OF_MODULE -> listener.lost("data of the module " + skipModule());
+      case KEY_OF_MODULES -> skipKeyData();
+      default -> key(code, rdb.string());
+    }
+  }
+
+  private void skipLengths(int count) { for (int i = 0; i < count; i++) rdb.number(); }
+
+  private void field(String name, byte[] value) {
+    switch (name) {
+      case "lua" -> listener.command(WriteCommand.of(WriteCommand.NO_DATABASE, "SCRIPT", "LOAD", value));
+      case "keydb-subexpire-key" -> expiringMember = value;
+      case "keydb-subexpire-when" -> memberDies(value);
+      default -> listener.field(name, new String(value, StandardCharsets.UTF_8));
+    }
+  }
+
+  private void memberDies(byte[] millis) {
+    if (lastKey == null || expiringMember == null) return;
+    if (lastType == ValueType.HASH)
+      listener.command(WriteCommand.of(db, "HPEXPIREAT", lastKey, millis, "FIELDS", 1, expiringMember));
+    else
+      listener.lost(named(lastKey) + ": the time to die of the member " + KeyUnits.printable(expiringMember));
+  }
+
+  private String named(byte[] key) { return KeyUnits.printable(key) + " of database " + db; }
+
+  private void key(int code, byte[] key) {
+    lastKey = null;
+    if (hasModuleData) listener.lost(named(key) + ": what a module has noted on it");
+    if (code == RdbDecoder.MODULE_2) listener.lost(named(key) + ": a value of the module " + skipModule());
+    else if (code == KEYDB_CRON) skipCron(key);
+    else if (code == RdbDecoder.ARRAY && !ofValkey) skipArray(key);
+    else value(code, key);
+    expireAtMillis = 0;
+    hasModuleData = false;
+  }
+
+  private void value(int code, byte[] key) {
+    lastType = typeOf(code);
+    boolean wanted = listener.wants(db, key, lastType, expireAtMillis);
+    if (wanted) lastKey = key;
+    PartCutter parts = new PartCutter(db, key, lastType, part -> {
+      if (!wanted) return;
+      listener.command(part.toCommand());
+      halfKey = key;
+    });
+    if (lastType == ValueType.STRING) {
+      parts.text(rdb.string(), expireAtMillis);
+    } else if (lastType == ValueType.STREAM) {
+      RdbStreamDecoder stream = new RdbStreamDecoder(rdb, in, code);
+      parts.end(stream.read(parts::entry), expireAtMillis);
+      if (wanted && stream.hadProducers()) listener.lost(named(key) + ": what is remembered of idempotent producers");
+    } else {
+      elements(code, parts);
+      parts.end(expireAtMillis);
+    }
+    halfKey = null;
+  }
+
+  private ValueType typeOf(int code) {
+    if (ofValkey && code == VALKEY_HASH_WITH_TIMES) return ValueType.HASH;
+    ValueType type = ofValkey && code > VALKEY_HASH_WITH_TIMES ? null : RdbDecoder.typeOf(code);
+    if (type == null) throw BadPayload.content("type " + code + " is unknown, and so is where its value ends");
+    return type;
+  }
+
+  /** The forms that may be large are read element by element. */
+  private void elements(int code, PartCutter parts) {
+    switch (code) {
+      case RdbDecoder.LIST, RdbDecoder.SET -> repeat(() -> parts.element(rdb.string()));
+      case RdbDecoder.ZSET_AS_TEXT -> repeat(() -> parts.member(rdb.string(), rdb.scoreAsText()));
+      case RdbDecoder.ZSET -> repeat(() -> parts.member(rdb.string(), Double.longBitsToDouble(in.i64())));
+      case RdbDecoder.HASH -> repeat(() -> parts.field(rdb.string(), rdb.string(), 0));
+      case VALKEY_HASH_WITH_TIMES -> repeat(() -> parts.field(rdb.string(), rdb.string(), Math.max(0, in.i64())));
+      case RdbDecoder.HASH_WITH_TIMES -> {
+        long least = in.i64();
+        repeat(() -> {
+          long later = rdb.length();
+          parts.field(rdb.string(), rdb.string(), later == 0 ? 0 : least + later - 1);
+        });
+      }
+      case RdbDecoder.LIST_OF_ZIPLISTS -> repeat(() -> PackedForms.ziplist(rdb.string()).forEach(parts::element));
+      case RdbDecoder.LIST_OF_LISTPACKS -> repeat(() -> {
+        if (rdb.length() == RdbDecoder.CONTAINER_PLAIN) parts.element(rdb.string());
+        else PackedForms.listpack(rdb.string()).forEach(parts::element);
+      });
+      default -> parts.all(rdb.value(code));
+    }
+  }
+
+  private void repeat(Runnable element) { for (long left = rdb.length(); left > 0; left--) element.run(); }
+
+  /** Returns its name. */
+  private String skipModule() {
+    long id = rdb.number();
+    skipModuleValues();
+    StringBuilder name = new StringBuilder();
+    for (int i = 1; i <= MODULE_NAME_LETTERS; i++)
+      name.append(MODULE_LETTERS.charAt((int) (id >>> Long.SIZE - 6 * i) & 63));
+    return name.toString();
+  }
+
+  /** Each is behind its kind: 1 and 2 integers, 3 a float, 4 a double, 5 a string; 0 ends them. */
+  private void skipModuleValues() {
+    for (long kind = rdb.length(); kind != 0; kind = rdb.length()) {
+      if (kind <= 2) rdb.number();
+      else if (kind <= 4) in.raw(kind == 3 ? Float.BYTES : Double.BYTES);
+      else if (kind == 5) rdb.string();
+      else throw BadPayload.content("a module's value of kind " + kind);
+    }
+  }
+
+  private void skipKeyData() {
+    if (ofValkey)
+      throw BadPayload.content("it was saved while slots were moved to the node; save it again when that has ended");
+    hasModuleData = true;
+    repeat(() -> {
+      in.u32();
+      skipModuleValues();
+    });
+  }
+
+  /** The count, perhaps where to insert, then index, kind and value; kinds 1 and 2 are numbers. */
+  private void skipArray(byte[] key) {
+    long count = rdb.length();
+    if (rdb.length() != 0) rdb.number();
+    for (; count > 0; count--) {
+      rdb.number();
+      long kind = rdb.length();
+      if (kind == 1 || kind == 2) in.i64();
+      else rdb.string();
+    }
+    listener.lost(named(key) + ": an array");
+  }
+
+  /** Script, start, interval, keys, arguments. */
+  private void skipCron(byte[] key) {
+    rdb.string();
+    in.raw(2 * Long.BYTES);
+    repeat(rdb::string);
+    repeat(rdb::string);
+    listener.lost(named(key) + ": a job of KEYDB.CRON");
+  }
+}

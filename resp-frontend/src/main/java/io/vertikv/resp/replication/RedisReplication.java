@@ -1,0 +1,78 @@
+package io.vertikv.resp.replication;
+
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.reply.RespReply;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** What REPLICAOF, PSYNC and SAVE ask of the node. Any thread; nothing here blocks. */
+public interface RedisReplication {
+  CommandError NOT_HERE = new CommandError("ERR this server neither follows nor is followed, and writes no files");
+
+  /** Of a front end without a node around it. */
+  RedisReplication NONE = new RedisReplication() {};
+
+  /** @param user empty: the default one. @param password empty: none is sent */
+  record MasterLogin(String user, String password) {
+    @Override
+    public String toString() { return "MasterLogin[" + user + "]"; }
+  }
+
+  /** As ROLE says it, in lower case. */
+  enum LinkState { CONNECTING, SYNC, CONNECTED, FAILED }
+
+  /**
+   * A master that is followed.
+   *
+   * @param offset       up to which its writes are committed here
+   * @param readOffset   up to which they have arrived
+   * @param silentMillis since anything has
+   * @param problem      the latest; empty: none
+   */
+  record MasterLink(String host, int port, LinkState state, long offset, long readOffset, long silentMillis,
+      String problem) {}
+
+  /** @param lagMillis how old the moment is up to which it was sent all */
+  record Replica(ReplicaConnection connection, boolean online, long sentOffset, long lagMillis) {}
+
+  /** @param lastUnixMillis of the last that succeeded; 0: none has */
+  record Saves(boolean running, boolean lastSucceeded, long lastUnixMillis, long count) {}
+
+  /** Asked for each write: while it is, clients of this node only read. */
+  default boolean isFollowing() {
+    return false;
+  }
+
+  default List<MasterLink> masters() { return List.of(); }
+
+  default List<Replica> replicas() { return List.of(); }
+
+  default Saves saves() { return new Saves(false, true, 0, 0); }
+
+  default MasterLogin login() { return new MasterLogin("", ""); }
+
+  /** For the next connection to a master. */
+  default void login(MasterLogin login) {
+    if (!login.equals(login())) throw NOT_HERE;
+  }
+
+  /** False: it does so already. */
+  default boolean follow(String host, int port) { throw NOT_HERE; }
+
+  /** @param done hears the reply, once all is committed that the master had when this was asked */
+  default void stopFollowing(Consumer<RespReply> done) {
+    throw NOT_HERE;
+  }
+
+  /**
+   * Sends the connection all data, then the changes, until it ends.
+   *
+   * @param replicationId and offset: where a replica wants to go on; null: it has said SYNC
+   */
+  default void serve(ReplicaConnection connection, String replicationId, long offset) { throw NOT_HERE; }
+
+  /** @param done hears the reply of SAVE. @throws CommandError it does not begin */
+  default void save(Consumer<RespReply> done) {
+    throw NOT_HERE;
+  }
+}

@@ -1,0 +1,107 @@
+package io.vertikv.resp.type;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.change.CommittedWrite;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.function.Consumer;
+
+/**
+ * What one commit does to one key, and where the commands go that do the same to a copy of it. They rest on the key's state alone, never on a clock or
+ * on chance, and Redis 7.2 knows them unless fields expire.
+ */
+public final class KeyChange {
+  /** Of one command; a multiple of two. */
+  private static final int WORDS_MAX = 1024;
+
+  private final Key key;
+  private final int db;
+  private final CommittedWrite write;
+  private final Tx was;
+  private final Tx is;
+  private final Header after;
+  private final Consumer<WriteCommand> out;
+  /** Null: the copy has no such key, or it has been told to remove it. */
+  private Header before;
+
+  /**
+   * @param db  as clients say it
+   * @param was the region before the commit, where no key's time is over
+   * @param is  the same behind it
+   */
+  public KeyChange(Key key, int db, CommittedWrite write, Tx was, Tx is, Consumer<WriteCommand> out) {
+    this.key = key;
+    this.db = db;
+    this.write = write;
+    this.was = was;
+    this.is = is;
+    this.out = out;
+    after = header(is);
+    // SET replaces whatever there is, and most writes are SETs: they cost no read.
+    before = after != null && after.encoding() == Encoding.PLAIN ? null : header(was);
+  }
+
+  private Header header(Tx tx) {
+    byte[] stored = tx.get(key.header());
+    return stored == null ? null : Header.decode(stored);
+  }
+
+  public Key key() { return key; }
+  public long ts() { return write.ts(); }
+  public Tx was() { return was; }
+  public Tx is() { return is; }
+
+  /** Null: it is gone. */
+  public Header after() { return after; }
+
+  /** What the copy holds; null: nothing. */
+  public Header before() { return before; }
+
+  /** From here on the copy holds nothing, or a value of which the rows of the commit say all that has changed. */
+  public void removeUnlessContinued() {
+    if (before == null || after != null && hasSameParts()) return;
+    boolean sameValue = after != null && after.type() == before.type() && !before.expiredAt(write.clockMillis());
+    if (!sameValue || before.encoding().hasParts()) remove();
+  }
+
+  /** The value lies in the same generation as before. */
+  public boolean hasSameParts() {
+    return before != null && before.encoding().hasParts() && after.encoding().hasParts()
+        && before.generation() == after.generation();
+  }
+
+  public void remove() {
+    if (before != null) emit("DEL", key.name());
+    before = null;
+  }
+
+  /** The copy's value is about to be replaced, and its time to die with it. */
+  public void replaced() { before = null; }
+
+  /** The rows in the range that the commit writes; null: deleted. */
+  public NavigableMap<byte[], byte[]> rows(KeyRange range) {
+    return write.rows().subMap(range.start(), true, range.end(), false);
+  }
+
+  /** The same of all elements, blocks or segments that the value has now. */
+  public NavigableMap<byte[], byte[]> elements() {
+    return rows(RedisKeys.elements(key, after.generation()));
+  }
+
+  /** @see WriteCommand#of */
+  public void emit(Object... words) { out.accept(WriteCommand.of(db, words)); }
+
+  /** The command on the key with all these words, in as many pieces as it takes. */
+  public void emitAll(String command, List<?> words) {
+    for (int from = 0; from < words.size(); from += WORDS_MAX)
+      emit(command, key.name(), words.subList(from, Math.min(words.size(), from + WORDS_MAX)));
+  }
+
+  /** Last of all. */
+  public void emitExpiry() {
+    if (after.expireAtMillis() == (before == null ? 0 : before.expireAtMillis())) return;
+    if (after.expires()) emit("PEXPIREAT", key.name(), after.expireAtMillis());
+    else emit("PERSIST", key.name());
+  }
+}

@@ -1,0 +1,169 @@
+package io.vertikv.resp.type.stream;
+
+import io.vertikv.resp.type.KeyChange;
+import io.vertikv.resp.type.Packed;
+import io.vertikv.resp.type.Slice;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Direction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * The commands for a {@link KeyChange} that leaves a stream. Entries are added first and removed last, since only an entry that is there can become
+ * pending. When a consumer was seen or active is not told, as in Redis.
+ */
+public final class StreamDiff {
+  /** Stands for an entry that is gone before the copy hears of it. */
+  private static final Slice PLACEHOLDER = Slice.of(Packed.of(new byte[0], new byte[0]).toByteArray());
+  private static final StreamId LEAST = new StreamId(0, 1);
+
+  /** Items of a tree that were in a block that has changed, and that are in one now. */
+  private record Touched(NavigableMap<StreamId, Slice> were, NavigableMap<StreamId, Slice> are) {
+    NavigableMap<StreamId, Slice> put() {
+      NavigableMap<StreamId, Slice> put = new TreeMap<>(are);
+      put.entrySet().removeIf(item -> item.getValue().equals(were.get(item.getKey())));
+      return put;
+    }
+
+    List<StreamId> removed() { return were.keySet().stream().filter(id -> !are.containsKey(id)).toList(); }
+  }
+
+  /** @param before null: it is new */
+  private record GroupChange(StreamGroup before, StreamGroup after, Touched pending) {}
+
+  private final KeyChange change;
+  private final byte[] name;
+  private final RedisStream after;
+  /** Null: the copy has none. */
+  private RedisStream before;
+
+  private StreamDiff(KeyChange change) {
+    this.change = change;
+    name = change.key().name();
+    after = RedisStream.find(change.is(), change.key());
+    before = change.before() == null ? null : RedisStream.find(change.was(), change.key());
+  }
+
+  public static void describe(KeyChange change) {
+    change.removeUnlessContinued();
+    new StreamDiff(change).emit();
+    change.emitExpiry();
+  }
+
+  private void emit() {
+    Touched entries = touched(before == null ? null : before.entries(), after.entries(), StreamKeys.ENTRIES);
+    NavigableMap<StreamId, Slice> added = entries.put();
+    // XSETID has taken the last id back, and the same ids were given again.
+    if (before != null && !added.isEmpty() && !added.firstKey().isAfter(before.lastId())) {
+      change.remove();
+      before = null;
+      emit();
+      return;
+    }
+    List<GroupChange> groups = groups();
+    List<StreamId> gone = new ArrayList<>(before == null ? List.of() : entries.removed());
+    // Blocks that were trimmed long ago are deleted in the background.
+    gone.removeIf(id -> before.get(id) == null);
+    StreamId lastId = before == null ? StreamId.MIN : before.lastId();
+    for (GroupChange group : groups)
+      for (StreamId id : group.pending.are.tailMap(lastId, false).keySet())
+        if (added.putIfAbsent(id, PLACEHOLDER) == null) gone.add(id);
+    if (before == null && added.isEmpty()) added.put(LEAST, PLACEHOLDER);
+    added.forEach((id, fields) -> change.emit("XADD", name, id, StreamEntry.of(id, fields).fields().slices()));
+    groups.forEach(this::emitMembers);
+    emitRemovals(added, gone);
+    groups.forEach(this::emitPosition);
+  }
+
+  /** @param old null: all is new */
+  private Touched touched(IdTree old, IdTree tree, long group) {
+    Touched touched = new Touched(new TreeMap<>(), new TreeMap<>());
+    if (old == null) {
+      tree.walk(StreamId.MIN, StreamId.MAX, Direction.FORWARD, (id, value) -> touched.are.put(id, value) == null);
+      return touched;
+    }
+    collect(old.tail(), touched.were);
+    collect(tree.tail(), touched.are);
+    change.rows(after.keys().blocks(group)).forEach((key, block) -> {
+      byte[] was = change.was().get(key);
+      if (was != null) collect(IdNodes.decode(was), touched.were);
+      if (block != null) collect(IdNodes.decode(block), touched.are);
+    });
+    return touched;
+  }
+
+  private static void collect(IdBlock block, Map<StreamId, Slice> into) {
+    for (IdBlock.Reader reader = block.reader(); reader.next();) into.put(reader.id(), reader.value());
+  }
+
+  /** Those that have changed and are there; the others are destroyed. */
+  private List<GroupChange> groups() {
+    KeyRange range = after.keys().groups();
+    List<byte[]> names = before == null
+        ? after.groups().stream().map(StreamGroup::name).toList()
+        : change.rows(range).keySet().stream().map(key -> StreamKeys.name(range, key)).toList();
+    List<GroupChange> changed = new ArrayList<>();
+    for (byte[] group : names) {
+      StreamGroup was = before == null ? null : before.group(group);
+      StreamGroup is = after.group(group);
+      if (was != null && (is == null || is.number() != was.number())) {
+        change.emit("XGROUP", "DESTROY", name, group);
+        was = null;
+      }
+      if (is != null)
+        changed.add(
+            new GroupChange(was, is, touched(was == null ? null : was.pendingTree(), is.pendingTree(), is.number())));
+    }
+    return changed;
+  }
+
+  private void emitMembers(GroupChange group) {
+    byte[] of = group.after.name();
+    List<byte[]> left = new ArrayList<>();
+    if (group.before == null) {
+      change.emit("XGROUP", "CREATE", name, of, StreamId.MIN);
+      group.after.eachConsumer(consumer -> change.emit("XGROUP", "CREATECONSUMER", name, of, consumer.name()));
+    } else {
+      KeyRange consumers = after.keys().consumers(group.after.number());
+      change.rows(consumers).forEach((key, consumer) -> {
+        if (consumer == null) left.add(StreamKeys.name(consumers, key));
+        else
+          if (change.was().get(key) == null)
+            change.emit("XGROUP", "CREATECONSUMER", name, of, StreamKeys.name(consumers, key));
+      });
+    }
+    group.pending.put().forEach((id, stored) -> {
+      PendingEntry entry = PendingEntry.of(id, stored);
+      change.emit("XCLAIM", name, of, entry.consumer(), 0, id, "TIME", entry.deliveredMillis(), "RETRYCOUNT",
+          entry.deliveries(), "FORCE", "JUSTID");
+    });
+    List<StreamId> acknowledged = group.pending.removed();
+    if (!acknowledged.isEmpty()) change.emit("XACK", name, of, acknowledged);
+    for (byte[] consumer : left) change.emit("XGROUP", "DELCONSUMER", name, of, consumer);
+  }
+
+  private void emitRemovals(NavigableMap<StreamId, Slice> added, List<StreamId> gone) {
+    StreamId least = before != null && before.size() > 0 ? before.firstId() : added.isEmpty() ? null : added.firstKey();
+    if (least != null && after.size() == 0) change.emit("XTRIM", name, "MAXLEN", 0);
+    else if (least != null && after.firstId().isAfter(least)) change.emit("XTRIM", name, "MINID", after.firstId());
+    gone.removeIf(id -> after.size() == 0 || after.firstId().isAfter(id));
+    change.emitAll("XDEL", gone);
+    boolean follows = before != null && gone.isEmpty() && after.maxDeletedId().equals(before.maxDeletedId())
+        && after.entriesAdded() == before.entriesAdded() + added.size()
+        && after.lastId().equals(added.isEmpty() ? before.lastId() : added.lastKey());
+    if (!follows)
+      change.emit("XSETID", name, after.lastId(), "ENTRIESADDED", after.entriesAdded(), "MAXDELETEDID",
+          after.maxDeletedId());
+  }
+
+  private void emitPosition(GroupChange group) {
+    StreamGroup is = group.after;
+    if (group.before != null && group.before.lastId().equals(is.lastId())
+        && group.before.entriesRead() == is.entriesRead())
+      return;
+    change.emit("XGROUP", "SETID", name, is.name(), is.lastId(), "ENTRIESREAD", is.entriesRead());
+  }
+}

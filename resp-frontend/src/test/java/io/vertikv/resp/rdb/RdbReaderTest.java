@@ -1,0 +1,88 @@
+package io.vertikv.resp.rdb;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.resp.type.ValueType;
+import io.vertikv.resp.type.WriteCommand;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class RdbReaderTest implements RdbReader.Listener {
+  /** As Redis 8.8 writes them: a stream whose entry 1-1 was released by XNACK, and two arrays. */
+  private static final String STREAM = "011000000000000000010000000000000001c3212610260000000f000201000101018161020001400a400c00042009000180"
+      + "090101ff02020101010000020101670201020200000000000000010000000000000001000000000000000001000000000000"
+      + "0002000000000000000159d149b0a20100000101016359d149b0a201000059d149b0a2010000010000000000000002000000"
+      + "0000000001010000000000000001000000000000000140644064000000";
+  private static final String NUMBERS = "0201000003017880000186a001f9ffffffffffffff";
+  private static final String TEXTS = "040000030568656c6c6f0101010000000000000002020000000000000c4003002c61206d756368206c6f6e67657220737472"
+      + "696e672076616c75652074686174206973206e6f7420736d616c6c";
+  private static final String START = "524544495330303134";
+  private static final String END = "ff0000000000000000";
+
+  private final List<WriteCommand> commands = new ArrayList<>();
+  private final List<String> lost = new ArrayList<>();
+
+  @Override
+  public boolean wants(int db, byte[] key, ValueType type, long expireAtMillis) { return true; }
+
+  @Override
+  public void command(WriteCommand command) { commands.add(command); }
+
+  @Override
+  public void lost(String what) { lost.add(what); }
+
+  private void read(byte[] file) throws IOException {
+    RdbReader.read(new ByteSource(new ByteArrayInputStream(file)), this);
+  }
+
+  private RdbValue onlyValue() {
+    assertEquals(1, commands.size());
+    return RdbPayload.decode(KeyPart.of(commands.getFirst()).payload(), Integer.MAX_VALUE);
+  }
+
+  @Test
+  void arraysAreNamedAndReleasedEntriesStayPending() throws IOException {
+    read(HexFormat.of().parseHex(START + "1c0161" + NUMBERS + "1c0162" + TEXTS + "1b0173" + STREAM + END));
+    assertEquals(List.of("\"a\" of database 0: an array", "\"b\" of database 0: an array"), lost);
+    assertEquals(List.of("", "c"), ((RdbValue.StreamOf) onlyValue()).stream().groups().getFirst().pending().stream()
+        .map(entry -> new String(entry.consumer(), StandardCharsets.UTF_8)).toList());
+  }
+
+  @Test
+  void aKeyThatBreaksOffIsDeletedAgain() {
+    String shortList = START + "01016c" + "80000f4240" + "0178".repeat(3 * PartBuilder.ELEMENTS_MAX);
+    assertThrows(IOException.class, () -> read(HexFormat.of().parseHex(shortList)));
+    assertEquals(KeyPart.COMMAND, commands.getFirst().name());
+    assertEquals("DEL", commands.getLast().name());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void fieldsKeepTheirTimesInEachDialect(RdbWriter.Dialect dialect, @TempDir Path folder) throws IOException {
+    List<Long> times = List.of(0L, 4_000_000_000_000L);
+    RdbValue hash = new RdbValue.ExpiringHash(
+        List.of(new byte[]{'a'}, new byte[]{'b'}, new byte[]{'c'}, new byte[]{'d'}), times);
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    try (RdbWriter writer = new RdbWriter(file, dialect, folder.resolve("scratch"), Map.of())) {
+      writer.add(new KeyPart(0, new byte[]{'h'}, KeyPart.NEW, 0, RdbPayload.encode(hash)).toCommand());
+      writer.finish();
+    }
+    assertTrue(file.toString(StandardCharsets.ISO_8859_1)
+        .startsWith(dialect == RdbWriter.Dialect.REDIS ? "REDIS0011" : "VALKEY080"));
+    read(file.toByteArray());
+    assertEquals(times, ((RdbValue.ExpiringHash) onlyValue()).expireAtMillis());
+  }
+}

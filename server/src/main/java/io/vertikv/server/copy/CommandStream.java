@@ -1,0 +1,127 @@
+package io.vertikv.server.copy;
+
+import io.vertikv.resp.rdb.ByteSource;
+import io.vertikv.resp.type.WriteCommand;
+import java.io.IOException;
+import java.io.StreamCorruptedException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** What a master sends behind its data, or an append only file holds, as transactions that {@link Replayer} takes. */
+public final class CommandStream {
+  /** They change no data. */
+  private static final Set<String> IGNORED = Set.of("PING", "PUBLISH", "SPUBLISH", "PFCOUNT", "SCRIPT", "REPLCONF");
+
+  private final RespInput in;
+  /** Before 7.0 a master may send a script once, and its hash from then on. */
+  private final Map<String, byte[]> scripts = new HashMap<>();
+  private int db;
+  private boolean asked;
+
+  public CommandStream(ByteSource source, int db) {
+    this.in = new RespInput(source);
+    this.db = db;
+  }
+
+  /** The one that was selected last. */
+  public int db() { return db; }
+
+  public void select(int number) { db = number; }
+
+  /** The master has asked how far we are, with the last transaction. */
+  public boolean wasAsked() { return asked; }
+
+  /** False: it is no SCRIPT LOAD. */
+  public boolean learn(WriteCommand command) {
+    boolean loads = command.words().size() == 3 && command.name().equals("SCRIPT")
+        && command.text(1).equalsIgnoreCase("LOAD");
+    if (loads) remember(command.words().get(2));
+    return loads;
+  }
+
+  private void remember(byte[] script) {
+    try {
+      scripts.put(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(script)), script);
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException("every Java platform has SHA-1", impossible);
+    }
+  }
+
+  /**
+   * The next command, or those of a MULTI block; empty for one that changes nothing.
+   *
+   * @return null: there are no more
+   * @throws EOFException it ends within one
+   */
+  public List<WriteCommand> next() throws IOException {
+    asked = false;
+    List<WriteCommand> transaction = new ArrayList<>(1);
+    boolean inBlock = false;
+    do {
+      skipNotes();
+      if (!inBlock && in.source().peek() < 0) return null;
+      WriteCommand command = new WriteCommand(db, in.command());
+      String name = command.name();
+      if (name.equals("MULTI") || name.equals("EXEC")) inBlock = name.equals("MULTI");
+      else if (name.equals("SELECT")) db = database(command);
+      else if (name.equals("XADD")) transaction.addAll(withoutProducer(command));
+      else if (!IGNORED.contains(name)) transaction.add(withText(name, command));
+      else if (!learn(command)) asked |= name.equals("REPLCONF");
+    } while (inBlock);
+    return transaction;
+  }
+
+  /** Such as the times in an append only file. */
+  private void skipNotes() throws IOException {
+    for (in.skipEmptyLines(); in.source().peek() == '#'; in.skipEmptyLines()) in.line();
+  }
+
+  private static int database(WriteCommand select) throws IOException {
+    if (select.words().size() != 2 || !select.text(1).matches("\\d{1,9}"))
+      throw new StreamCorruptedException("a SELECT without a database");
+    return Integer.parseInt(select.text(1));
+  }
+
+  /** Redis 8.6 has decided on an idempotent XADD: it has put the id in, or left the star where the entry was there already. */
+  private static List<WriteCommand> withoutProducer(WriteCommand add) {
+    List<byte[]> words = new ArrayList<>(add.words());
+    boolean idempotent = false;
+    int at = 2;
+    while (at < words.size() - 4 && add.text(at).matches("[A-Za-z]+")) {
+      String option = add.text(at).toUpperCase(Locale.ROOT);
+      int length = switch (option) {
+        case "MAXLEN", "MINID" -> add.text(at + 1).matches("[=~]") ? 3 : 2;
+        case "IDMP" -> 3;
+        case "IDMPAUTO", "LIMIT" -> 2;
+        default -> 1;
+      };
+      if (option.startsWith("IDMP")) {
+        idempotent = true;
+        Collections.fill(words.subList(at, at + length), null);
+      }
+      at += length;
+    }
+    if (!idempotent) return List.of(add);
+    return add.text(at).equals("*")
+        ? List.of()
+        : List.of(WriteCommand.of(add.db(), words.stream().filter(Objects::nonNull).toList()));
+  }
+
+  private WriteCommand withText(String name, WriteCommand command) {
+    if (command.words().size() < 2) return command;
+    if (name.equals("EVAL")) remember(command.words().get(1));
+    byte[] script = name.equals("EVALSHA") ? scripts.get(command.text(1).toLowerCase(Locale.ROOT)) : null;
+    return script == null
+        ? command
+        : WriteCommand.of(db, "EVAL", script, command.words().subList(2, command.words().size()));
+  }
+}

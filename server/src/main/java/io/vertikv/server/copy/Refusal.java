@@ -1,0 +1,28 @@
+package io.vertikv.server.copy;
+
+import io.vertikv.resp.reply.RespReply;
+import java.io.IOException;
+import java.util.Set;
+
+/** A server has answered with an error; the message is that. */
+public final class Refusal extends IOException {
+  private static final long serialVersionUID = 1L;
+  private static final Set<String> PASSING = Set.of("TRYAGAIN", "BUSY", "UNKNOWN", "LOADING", "LOCKTIMEOUT");
+
+  public Refusal(String text) { super(text); }
+
+  public static RespReply unless(RespReply reply) throws Refusal {
+    if (reply instanceof RespReply.Failure(String text)) throw new Refusal(text);
+    return reply;
+  }
+
+  /** The same request may succeed a moment later. */
+  public static boolean isPassing(RespReply reply) {
+    return reply instanceof RespReply.Failure(String text) && PASSING.contains(text.split(" ", 2)[0]);
+  }
+
+  public boolean isPassing() { return isPassing(RespReply.error(getMessage())); }
+
+  /** @param code such as TOOOLD */
+  public boolean is(String code) { return getMessage().startsWith(code + " "); }
+}

@@ -1,0 +1,62 @@
+package io.vertikv.server.copy;
+
+import io.vertikv.resp.rdb.ByteSource;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.type.Numbers;
+import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.store.bytes.ByteWriter;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+
+/** One connection to a server that speaks RESP. Sending and reading may be done by a thread each. */
+public final class RespLink implements Closeable {
+  /** Makes them. */
+  @FunctionalInterface
+  public interface Opener {
+    RespLink open() throws IOException;
+  }
+
+  private final RespInput in;
+  private final OutputStream out;
+  private final Closeable connection;
+  private final ByteWriter unsent = new ByteWriter();
+
+  public RespLink(InputStream in, OutputStream out, Closeable connection) {
+    this.in = new RespInput(new ByteSource(in));
+    this.out = out;
+    this.connection = connection;
+  }
+
+  public RespInput in() { return in; }
+
+  public static void encode(List<byte[]> words, ByteWriter out) {
+    out.u8('*').raw(Numbers.text(words.size())).u8('\r').u8('\n');
+    for (byte[] word : words) out.u8('$').raw(Numbers.text(word.length)).u8('\r').u8('\n').raw(word).u8('\r').u8('\n');
+  }
+
+  public synchronized void send(List<List<byte[]>> commands) throws IOException {
+    unsent.clear();
+    for (List<byte[]> words : commands) encode(words, unsent);
+    out.write(unsent.buffer(), 0, unsent.length());
+    out.flush();
+  }
+
+  /** Without waiting for a reply. @see WriteCommand#of */
+  public void tell(Object... words) throws IOException {
+    send(List.of(WriteCommand.of(0, words).words()));
+  }
+
+  /** @throws Refusal the reply is an error */
+  public RespReply call(Object... words) throws IOException {
+    tell(words);
+    in.skipEmptyLines();
+    return Refusal.unless(in.reply());
+  }
+
+  /** Any thread; who reads or sends is woken. */
+  @Override
+  public void close() throws IOException { connection.close(); }
+}

@@ -1,0 +1,70 @@
+package io.vertikv.server.replication;
+
+import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.resp.rdb.RdbWriter;
+import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.server.copy.ClusterLink;
+import io.vertikv.server.copy.LeaseKeeper;
+import io.vertikv.server.copy.PastReader;
+import io.vertikv.server.copy.Refusal;
+import io.vertikv.server.node.AtomicFiles;
+import io.vertikv.txn.change.RetentionLease;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Writes all data of one moment as an RDB file. Blocks. */
+final class RdbExport {
+  /** A flush ends a snapshot; the next one has little to read. */
+  private static final int ATTEMPTS = 3;
+  private static final int BUFFER_BYTES = 256 << 10;
+
+  /** Is told after each page; ends the work by throwing. */
+  @FunctionalInterface
+  interface Progress {
+    void made() throws IOException;
+  }
+
+  private RdbExport() {}
+
+  /** Returns the moment's timestamp. The file is on disk then. */
+  static long write(ReplicationService.Host node, Path file, RdbWriter.Dialect dialect, Progress progress)
+      throws IOException {
+    for (int attempt = 1;; attempt++) {
+      try {
+        return writeOnce(node, file, dialect, progress);
+      } catch (Refusal refusal) {
+        if (!refusal.is("TOOOLD") || attempt == ATTEMPTS) throw refusal;
+      }
+    }
+  }
+
+  private static long writeOnce(ReplicationService.Host node, Path file, RdbWriter.Dialect dialect, Progress progress)
+      throws IOException {
+    String name = LeaseKeeper.newName("rdb");
+    try (
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
+            StandardOpenOption.TRUNCATE_EXISTING);
+        LeaseKeeper lease = LeaseKeeper.create(node.cluster(), name, LeaseKeeper.SHORT, RetentionLease.Kind.SNAPSHOT);
+        ClusterLink link = new ClusterLink(node.cluster());
+        RdbWriter rdb = new RdbWriter(new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES),
+            dialect,
+            node.scratch().resolve(name),
+            new TreeMap<>(Map.of("redis-ver", "7.2.4", "redis-bits", "64", "ctime",
+                "" + Timestamps.millis(lease.ts()) / 1000, "repl-stream-db", "0")))) {
+      AtomicFiles.keepPrivate(file);
+      PastReader.snapshot(link, lease.ts(), PastReader.ALL, page -> {
+        for (WriteCommand command : page.commands()) rdb.add(command);
+        progress.made();
+      });
+      rdb.finish();
+      channel.force(true);
+      return lease.ts();
+    }
+  }
+}

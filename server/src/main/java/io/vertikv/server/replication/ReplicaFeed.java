@@ -1,0 +1,237 @@
+package io.vertikv.server.replication;
+
+import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.resp.replication.RedisReplication;
+import io.vertikv.resp.replication.ReplicaConnection;
+import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.server.copy.ClusterLink;
+import io.vertikv.server.copy.LeaseKeeper;
+import io.vertikv.server.copy.PastReader;
+import io.vertikv.server.copy.RespLink;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.txn.change.RetentionLease;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Feeds one replica, on a thread of its own: an RDB file, then each commit as a transaction. Replication id and offsets are this feed's alone. When the
+ * connection breaks it waits a while for the replica to come back to this node.
+ */
+final class ReplicaFeed {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaFeed.class);
+  private static final long BLOCK_MILLIS = 500;
+  private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long KEEPALIVE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** A replica takes nothing while it loads the file. */
+  private static final long STUCK_NANOS_MAX = TimeUnit.MINUTES.toNanos(30);
+  private static final long RETURN_SECONDS = 300;
+  private static final long UNSENT_BYTES_MAX = 1 << 20;
+  private static final int CHUNK_BYTES = 256 << 10;
+  private static final long DRAIN_MILLIS = 2;
+  private static final int ID_BYTES = 20;
+  private static final byte[] NOTHING = new byte[0];
+
+  /** @param offset how many bytes it has */
+  private record Return(ReplicaConnection connection, long offset) {}
+
+  /** The replica's connection has ended. */
+  private static final class Gone extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    Gone(String why) { super(why); }
+  }
+
+  private final ReplicationService.Host node;
+  private final boolean resumable;
+  private final Thread thread;
+  private final BlockingQueue<Return> returns = new ArrayBlockingQueue<>(1);
+  private volatile String id;
+  /** Null: it is waited for. */
+  private volatile ReplicaConnection replica;
+  private volatile boolean online;
+  private volatile long sentOffset;
+  private volatile long sentTs;
+  private ReplicationBacklog backlog;
+  private int db;
+  private long spokeNanos = System.nanoTime();
+
+  /** @param resumable it has said PSYNC. @param ended is told on the feed's thread */
+  ReplicaFeed(ReplicationService.Host node, ReplicaConnection replica, boolean resumable, Consumer<ReplicaFeed> ended) {
+    this.node = node;
+    this.replica = replica;
+    this.resumable = resumable;
+    thread = Thread.ofPlatform().daemon().name("feed of " + replica.host()).unstarted(() -> {
+      try {
+        run();
+      } finally {
+        ended.accept(this);
+      }
+    });
+  }
+
+  void start() { thread.start(); }
+
+  /** Empty: its replica is away. */
+  Optional<RedisReplication.Replica> status() {
+    return Optional.ofNullable(replica).map(connection -> new RedisReplication.Replica(connection, online, sentOffset,
+        online ? Math.max(0, System.currentTimeMillis() - Timestamps.millis(sentTs)) : 0));
+  }
+
+  /** False: it is not this feed's replica. Does not block. */
+  boolean takesBack(ReplicaConnection connection, String replicationId, long nextOffset) {
+    ReplicaConnection old = replica;
+    if (!online || !replicationId.equals(id) || !returns.offer(new Return(connection, nextOffset - 1))) return false;
+    if (old != null) old.close(false);
+    return true;
+  }
+
+  /** Does not block. */
+  void stop() { thread.interrupt(); }
+
+  void awaitEnd(Duration atMost) throws InterruptedException { thread.join(atMost); }
+
+  private void run() {
+    String host = replica.host();
+    try {
+      while (feed()) LOG.info("replica {} has missed too much, and gets all data again", host);
+    } catch (IOException failure) {
+      LOG.warn("replica {} is fed no more: {}", host, failure.getMessage());
+    } finally {
+      online = false;
+      if (replica != null) replica.close(true);
+      returns.forEach(late -> late.connection.close(false));
+    }
+  }
+
+  /** True: its replica is back, and needs all data. */
+  private boolean feed() throws IOException {
+    byte[] random = new byte[ID_BYTES];
+    new SecureRandom().nextBytes(random);
+    id = HexFormat.of().formatHex(random);
+    online = false;
+    backlog = new ReplicationBacklog();
+    db = WriteCommand.NO_DATABASE;
+    if (resumable) say("+FULLRESYNC " + id + " 0\r\n");
+    if (replica.wantsOnlyFile()) {
+      sendFile();
+      return false;
+    }
+    try (
+        LeaseKeeper lease = LeaseKeeper.create(node.cluster(), LeaseKeeper.newName("replica"), LeaseKeeper.SHORT,
+            RetentionLease.Kind.CHANGES);
+        ClusterLink link = new ClusterLink(node.cluster())) {
+      sendFile();
+      online = true;
+      while (true) {
+        try {
+          sendChanges(link);
+          lease.release(sentTs);
+        } catch (Gone gone) {
+          if (!resume(gone)) return true;
+        }
+      }
+    }
+  }
+
+  private void sendFile() throws IOException {
+    Path file = node.scratch().resolve(id + ".rdb");
+    try {
+      sentTs = RdbExport.write(node, file, replica.dialect(), () -> {
+        if (System.nanoTime() - spokeNanos > KEEPALIVE_NANOS) say("\n");
+      });
+      LOG.info("replica {} is sent all data: {} bytes", replica.host(), Files.size(file));
+      say("$" + Files.size(file) + "\r\n");
+      try (InputStream in = Files.newInputStream(file)) {
+        for (byte[] chunk = in.readNBytes(CHUNK_BYTES); chunk.length > 0; chunk = in.readNBytes(CHUNK_BYTES))
+          send(chunk);
+      }
+    } finally {
+      Files.deleteIfExists(file);
+    }
+  }
+
+  private void sendChanges(ClusterLink link) throws IOException {
+    PastReader.Changes changes = PastReader.changes(link, sentTs, BLOCK_MILLIS);
+    ByteWriter out = new ByteWriter();
+    for (PastReader.Commit commit : changes.commits()) encode(commit.commands(), out);
+    if (out.length() == 0 && System.nanoTime() - spokeNanos > PING_NANOS) encode(out, "PING");
+    byte[] chunk = out.toByteArray();
+    sentTs = changes.untilTs();
+    if (chunk.length > 0) backlog.add(chunk, replica.acknowledgedOffset());
+    sentOffset = backlog.end();
+    send(chunk);
+  }
+
+  private void encode(List<WriteCommand> commit, ByteWriter out) {
+    List<WriteCommand> known = commit.stream().filter(command -> !command.name().startsWith("RAW.")).toList();
+    if (known.size() > 1) encode(out, "MULTI");
+    for (WriteCommand command : known) {
+      if (command.db() != db && command.db() != WriteCommand.NO_DATABASE) encode(out, "SELECT", db = command.db());
+      RespLink.encode(command.words(), out);
+    }
+    if (known.size() > 1) encode(out, "EXEC");
+  }
+
+  private static void encode(ByteWriter out, Object... words) {
+    RespLink.encode(WriteCommand.of(0, words).words(), out);
+  }
+
+  /** False: it is back, and what it has missed is not here any more. */
+  private boolean resume(Gone gone) throws IOException {
+    // Who neither listens nor acknowledges is a tool that only wanted the file.
+    boolean expected = resumable && (replica.port() != 0 || replica.acknowledgedOffset() > 0);
+    replica.close(false);
+    replica = null;
+    try {
+      Return back = returns.poll(expected ? RETURN_SECONDS : 0, TimeUnit.SECONDS);
+      if (back == null) throw gone;
+      replica = back.connection;
+      Optional<List<byte[]>> missed = backlog.behind(back.offset);
+      if (missed.isEmpty()) return false;
+      LOG.info("replica {} goes on at offset {}", replica.host(), back.offset);
+      say("+CONTINUE " + id + "\r\n");
+      for (byte[] chunk : missed.get()) send(chunk);
+      return true;
+    } catch (InterruptedException stopped) {
+      throw ClusterLink.interrupted();
+    }
+  }
+
+  private void say(String text) throws IOException { send(text.getBytes(StandardCharsets.US_ASCII)); }
+
+  /** Returns when there is room for more. */
+  private void send(byte[] bytes) throws IOException {
+    long beganNanos = System.nanoTime();
+    if (bytes.length > 0) spokeNanos = beganNanos;
+    for (long unsent = handOver(bytes); unsent > UNSENT_BYTES_MAX; unsent = handOver(NOTHING)) {
+      if (System.nanoTime() - beganNanos > STUCK_NANOS_MAX) throw new Gone("it takes nothing");
+      ClusterLink.pause(DRAIN_MILLIS);
+    }
+  }
+
+  private long handOver(byte[] bytes) throws IOException {
+    BlockingQueue<Long> told = new ArrayBlockingQueue<>(1);
+    replica.send(bytes, told::add);
+    try {
+      long unsent = told.take();
+      if (unsent < 0) throw new Gone("its connection has ended");
+      return unsent;
+    } catch (InterruptedException stopped) {
+      throw ClusterLink.interrupted();
+    }
+  }
+}

@@ -1,0 +1,276 @@
+package io.vertikv.server.replication;
+
+import io.vertikv.resp.replication.RedisReplication;
+import io.vertikv.resp.replication.ReplicaConnection;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.FrontLoop;
+import io.vertikv.server.config.ReplicationConfig;
+import io.vertikv.server.copy.ClusterLink;
+import io.vertikv.server.copy.LeaseKeeper;
+import io.vertikv.server.copy.RedisServer;
+import io.vertikv.server.copy.RespLink;
+import io.vertikv.server.node.NodeContext;
+import io.vertikv.server.node.Service;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A node as a replica of Redis, as a master for it, and as a writer of its files. It is a client of its own front end for that. */
+public final class ReplicationService implements Service, RedisReplication {
+  /** What its threads need of the node. */
+  interface Host {
+    /** Sessions that may do everything. */
+    RespLink.Opener cluster();
+
+    /** A folder for files that last no longer than the process. */
+    Path scratch();
+
+    /** Where clients reach it. */
+    int port();
+  }
+
+  /** @param user and password: empty where there are none */
+  public record FollowOrder(String address, String user, String password, boolean tls, boolean cluster) {
+    @Override
+    public String toString() { return "FollowOrder[" + address + "]"; }
+  }
+
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicationService.class);
+  private static final String FOLDER = "replication";
+  private static final int REPLICAS_MAX = 8;
+  private static final int ORDERS_WAITING_MAX = 16;
+  private static final Duration FAREWELL = Duration.ofSeconds(4);
+  private static final CommandError TOO_MANY_REPLICAS = new CommandError(
+      "ERR this node feeds " + REPLICAS_MAX + " replicas, which is the limit");
+  private static final CommandError TOO_MANY_ORDERS = new CommandError(
+      "BUSY earlier changes of the master are still under way");
+  private static final String ELSEWHERE = "ERR this node follows nobody, but another does or did: say it there. "
+      + "If that node has ended, let this one follow first, or give up with RETENTION DROP " + Following.LEASE;
+
+  private final NodeContext context;
+  private final ReplicationConfig config;
+  private final Host node;
+  private final RdbSaver saver;
+  private final List<ReplicaFeed> feeds = new CopyOnWriteArrayList<>();
+  /** Begins and ends following, in the order in which that was asked for. */
+  private final ExecutorService orders = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS,
+      new ArrayBlockingQueue<>(ORDERS_WAITING_MAX),
+      Thread.ofPlatform().daemon().name("follow orders").factory());
+  private volatile MasterLogin login;
+  /** What was asked for last; null: nobody is followed. */
+  private final AtomicReference<Wanted> wanted = new AtomicReference<>();
+  /** Of the thread of {@link #orders}. */
+  private volatile Following following;
+
+  /** Compared by identity: the same master may be wanted again while following it ends. */
+  private static final class Wanted {
+    final RedisServer master;
+
+    Wanted(RedisServer master) { this.master = master; }
+  }
+
+  /** @param loops of the front end, once that has started */
+  public ReplicationService(NodeContext context, Supplier<List<FrontLoop>> loops) {
+    this.context = context;
+    config = context.config().replication();
+    login = new MasterLogin(config.masteruser(), config.masterauth());
+    node = new Host() {
+      @Override
+      public RespLink.Opener cluster() { return () -> InternalConnection.open(loops.get().getLast()); }
+
+      @Override
+      public Path scratch() { return context.data().resolve(FOLDER); }
+
+      @Override
+      public int port() { return loops.get().getFirst().frontEnd().config().port(); }
+    };
+    saver = new RdbSaver(node, config.rdbFile());
+  }
+
+  @Override
+  public String name() { return "replication"; }
+
+  @Override
+  public Future<?> start() {
+    return context.vertx().executeBlocking(() -> {
+      try (Stream<Path> left = Files.list(Files.createDirectories(node.scratch()))) {
+        for (Path file : left.toList()) Files.delete(file);
+      } catch (IOException failure) {
+        // A full disk must not keep the node from serving.
+        LOG.warn("{} cannot be used, which REPLICAOF, PSYNC and SAVE need: {}", node.scratch(), failure.toString());
+      }
+      return null;
+    });
+  }
+
+  @Override
+  public Future<?> stop() {
+    orders.shutdownNow();
+    feeds.forEach(ReplicaFeed::stop);
+    return context.vertx().executeBlocking(() -> {
+      saver.stop(FAREWELL);
+      if (orders.awaitTermination(FAREWELL.toMillis(), TimeUnit.MILLISECONDS) && following != null) following.pause();
+      for (ReplicaFeed feed : feeds) feed.awaitEnd(FAREWELL);
+      return null;
+    });
+  }
+
+  // ---- as a replica
+
+  @Override
+  public boolean isFollowing() { return wanted.get() != null; }
+
+  @Override
+  public List<MasterLink> masters() {
+    Wanted master = wanted.get();
+    Following now = following;
+    if (master == null) return List.of();
+    return now != null
+        ? now.status()
+        : List.of(new MasterLink(master.master.host(), master.master.port(), LinkState.CONNECTING, 0, 0, 0, ""));
+  }
+
+  @Override
+  public MasterLogin login() { return login; }
+
+  @Override
+  public void login(MasterLogin next) { login = next; }
+
+  @Override
+  public boolean follow(String host, int port) {
+    RedisServer master = new RedisServer(host, port, "", "", null);
+    if (masters().stream().anyMatch(
+        link -> link.host().equals(host) && link.port() == port && link.state() != LinkState.FAILED))
+      return false;
+    Wanted next = new Wanted(master);
+    Wanted before = wanted.getAndSet(next);
+    order(() -> {
+      SSLContext tls = config.tls() ? tls() : null;
+      begin(List.of(new MasterShard(master, null)),
+          server -> new RedisServer(server.host(), server.port(), login.user(), login.password(), tls));
+      return RespReply.OK;
+    }, reply -> {
+      if (reply instanceof RespReply.Failure) wanted.compareAndSet(next, before);
+    });
+    return true;
+  }
+
+  /** As REPLICAOF, with a login of its own. It is refused where the master cannot be reached. @param done hears the reply, on any thread */
+  public void follow(FollowOrder order, Consumer<RespReply> done) {
+    order(() -> {
+      MasterLogin given = order.user().isEmpty() && order.password().isEmpty()
+          ? login
+          : new MasterLogin(order.user(), order.password());
+      RedisServer master = new RedisServer("", 0, given.user(), given.password(),
+          order.tls() || config.tls() ? tls() : null).at(order.address());
+      try (RespLink link = master.open()) {
+        link.call("PING");
+      }
+      List<MasterShard> shards = order.cluster()
+          ? MasterShard.ofCluster(master)
+          : List.of(new MasterShard(master, null));
+      wanted.set(new Wanted(master));
+      begin(shards, UnaryOperator.identity());
+      return RespReply.OK;
+    }, done);
+  }
+
+  private SSLContext tls() throws IOException {
+    return RedisServer.tls(config.tlsCa(), config.tlsCert(), config.tlsKey());
+  }
+
+  private void begin(List<MasterShard> shards, UnaryOperator<RedisServer> withLogin)
+      throws IOException, InterruptedException {
+    if (following != null) following.pause();
+    following = new Following(node, shards, withLogin);
+    following.start();
+  }
+
+  @Override
+  public void stopFollowing(Consumer<RespReply> done) {
+    Wanted ending = wanted.get();
+    order(() -> {
+      try {
+        return finish();
+      } finally {
+        following = null;
+        wanted.compareAndSet(ending, null);
+      }
+    }, done);
+  }
+
+  private RespReply finish() throws IOException, InterruptedException {
+    if (following == null) {
+      try (ClusterLink link = new ClusterLink(node.cluster())) {
+        return LeaseKeeper.find(link, Following.LEASE).isPresent() ? RespReply.error(ELSEWHERE) : RespReply.OK;
+      }
+    }
+    List<String> missing = following.finish();
+    LOG.info("nobody is followed any more{}", missing.isEmpty() ? "" : ", but " + String.join("; ", missing));
+    return missing.isEmpty()
+        ? RespReply.OK
+        : RespReply.error("INCOMPLETE nobody is followed any more, but " + String.join("; ", missing));
+  }
+
+  private void order(Callable<RespReply> work, Consumer<RespReply> done) {
+    try {
+      orders.execute(() -> done.accept(outcome(work)));
+    } catch (RejectedExecutionException full) {
+      done.accept(RespReply.error(TOO_MANY_ORDERS.text()));
+    }
+  }
+
+  private static RespReply outcome(Callable<RespReply> work) {
+    try {
+      return work.call();
+    } catch (Exception failure) {
+      LOG.warn("the master cannot be changed: {}", failure.toString());
+      return RespReply.error("ERR " + failure.getMessage());
+    }
+  }
+
+  // ---- as a master
+
+  @Override
+  public List<Replica> replicas() { return feeds.stream().flatMap(feed -> feed.status().stream()).toList(); }
+
+  @Override
+  public synchronized void serve(ReplicaConnection connection, String replicationId, long offset) {
+    if (replicationId != null && feeds.stream().anyMatch(feed -> feed.takesBack(connection, replicationId, offset)))
+      return;
+    if (feeds.size() >= REPLICAS_MAX) {
+      ReplicaFeed waiting = feeds.stream().filter(feed -> feed.status().isEmpty()).findFirst()
+          .orElseThrow(() -> TOO_MANY_REPLICAS);
+      feeds.remove(waiting);
+      waiting.stop();
+    }
+    ReplicaFeed feed = new ReplicaFeed(node, connection, replicationId != null, feeds::remove);
+    feeds.add(feed);
+    feed.start();
+  }
+
+  @Override
+  public Saves saves() { return saver.saves(); }
+
+  @Override
+  public void save(Consumer<RespReply> done) { saver.save(done); }
+}

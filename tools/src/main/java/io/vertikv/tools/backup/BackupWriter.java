@@ -1,0 +1,160 @@
+package io.vertikv.tools.backup;
+
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.server.copy.ClusterLink;
+import io.vertikv.server.copy.LeaseKeeper;
+import io.vertikv.server.copy.PastReader;
+import io.vertikv.server.copy.Refusal;
+import io.vertikv.server.copy.ReplyParts;
+import io.vertikv.server.copy.RespLink;
+import io.vertikv.tools.ctl.Table;
+import io.vertikv.tools.load.Report;
+import io.vertikv.txn.change.RetentionLease;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Writes the sets of a storage from a running cluster. A failover costs a pause; whatever else fails leaves a set without a manifest. */
+final class BackupWriter {
+  /** A flush ends a snapshot; the next one has little to read. */
+  private static final int ATTEMPTS = 3;
+
+  /**
+   * Where a chain goes on.
+   *
+   * @param untilTs the end of what the storage has of it
+   */
+  record ChainEnd(String chain, long untilTs) {}
+
+  private final RespLink.Opener cluster;
+  private final BackupStorage storage;
+  private final int threads;
+  private final ReadThrottle throttle;
+  private final Report report;
+
+  BackupWriter(RespLink.Opener cluster, BackupStorage storage, int threads, ReadThrottle throttle, Report report) {
+    this.cluster = cluster;
+    this.storage = storage;
+    this.threads = threads;
+    this.throttle = throttle;
+    this.report = report;
+  }
+
+  /** Of the newest chain whose changes this cluster keeps; empty: there is none. */
+  Optional<ChainEnd> livingChain(ClusterLink link) throws IOException {
+    List<BackupSet> all = BackupSet.allIn(storage);
+    List<BackupSet> full = RestorePlan.fullOnes(all);
+    for (String chain : full.reversed().stream().map(BackupSet::chain).distinct().toList()) {
+      OptionalLong keptFrom = LeaseKeeper.find(link, BackupSet.lease(chain));
+      if (keptFrom.isEmpty()) continue;
+      // The earliest end that is still kept, so that the moments between two full backups stay whole.
+      OptionalLong end = full.stream().filter(set -> set.chain().equals(chain))
+          .mapToLong(set -> RestorePlan.from(set, all, Long.MAX_VALUE).untilTs())
+          .filter(ts -> ts >= keptFrom.getAsLong()).min();
+      if (end.isPresent()) return Optional.of(new ChainEnd(chain, end.getAsLong()));
+    }
+    return Optional.empty();
+  }
+
+  /** A full backup, from which on the cluster keeps its changes for so long. */
+  ChainEnd beginChain(ClusterLink link, Duration kept) throws IOException {
+    String chain = BackupSet.newChain();
+    LeaseKeeper changes = LeaseKeeper.keep(cluster, BackupSet.lease(chain),
+        LeaseKeeper.create(link, BackupSet.lease(chain), kept, RetentionLease.Kind.CHANGES));
+    try {
+      ChainEnd end = new ChainEnd(chain, full(link, chain));
+      changes.leave();
+      return end;
+    } catch (IOException failure) {
+      changes.close();
+      throw failure;
+    }
+  }
+
+  /** Returns its timestamp. */
+  long full(ClusterLink link, String chain) throws IOException {
+    for (int attempt = 1;; attempt++) {
+      try (LeaseKeeper snapshot = LeaseKeeper.create(cluster, LeaseKeeper.newName("backup-snapshot"), LeaseKeeper.SHORT,
+          RetentionLease.Kind.SNAPSHOT)) {
+        String id = BackupSet.newId(snapshot.ts(), true, chain);
+        BackupManifest manifest = new BackupManifest(id, snapshot.ts(), scanRegions(link, id, snapshot.ts()),
+            users(link));
+        manifest.writeTo(storage);
+        report.say("full backup " + id + ": " + Report.count(manifest.count()) + " keys as of "
+            + BackupSet.time(snapshot.ts()) + ", "
+            + Table.size(manifest.bytes()) + ", after " + report.seconds() + " s");
+        return snapshot.ts();
+      } catch (Refusal refusal) {
+        if (!refusal.is("TOOOLD") || attempt == ATTEMPTS) throw refusal;
+        report.warn("the snapshot has ended, and the backup begins again: " + refusal.getMessage());
+      }
+    }
+  }
+
+  private List<BackupManifest.Part> scanRegions(ClusterLink link, String id, long ts) throws IOException {
+    List<RespReply> cursors = ReplyParts.items(link.call("SNAPSHOT", "CURSORS"));
+    AtomicInteger done = new AtomicInteger();
+    AtomicLong bytes = new AtomicLong();
+    ExecutorService pool = Executors.newFixedThreadPool(threads, Thread.ofPlatform().daemon().name("backup").factory());
+    try {
+      List<Future<List<BackupManifest.Part>>> regions = new ArrayList<>();
+      for (RespReply cursor : cursors) {
+        PartFile file = new PartFile(storage, id, regions.size(), true);
+        regions.add(pool.submit(() -> {
+          try (ClusterLink own = new ClusterLink(cluster)) {
+            PastReader.snapshot(own, ts, ReplyParts.text(cursor), page -> {
+              int read = file.add(page);
+              bytes.addAndGet(read);
+              throttle.pass(read);
+              report.progress(() -> done + " of " + cursors.size() + " regions, " + Table.size(bytes.get()) + " read");
+            });
+          }
+          done.incrementAndGet();
+          return file.finish();
+        }));
+      }
+      List<BackupManifest.Part> parts = new ArrayList<>();
+      for (Future<List<BackupManifest.Part>> region : regions) parts.addAll(region.get());
+      return parts;
+    } catch (ExecutionException failed) {
+      if (failed.getCause() instanceof IOException failure) throw failure;
+      throw new IllegalStateException(failed);
+    } catch (InterruptedException interrupted) {
+      throw ClusterLink.interrupted();
+    } finally {
+      pool.shutdownNow();
+    }
+  }
+
+  private static List<String> users(ClusterLink link) throws IOException {
+    List<String> users = new ArrayList<>();
+    for (RespReply line : ReplyParts.items(link.call("ACL", "LIST"))) users.add(ReplyParts.text(line));
+    return users;
+  }
+
+  /** All that was committed from the chain's end until now. Only then the cluster may drop it. */
+  BackupManifest changes(ClusterLink link, ChainEnd from) throws IOException {
+    String id = BackupSet.newId(from.untilTs, false, from.chain);
+    PartFile file = new PartFile(storage, id, 0, false);
+    long reached = from.untilTs;
+    for (long now = link.now(); reached < now;) {
+      PastReader.Changes changes = PastReader.changes(link, reached, 0);
+      for (PastReader.Commit commit : changes.commits()) throttle.pass(file.add(commit));
+      reached = changes.untilTs();
+    }
+    BackupManifest manifest = new BackupManifest(id, reached, file.finish(), users(link));
+    manifest.writeTo(storage);
+    if (!LeaseKeeper.renew(link, BackupSet.lease(from.chain), reached))
+      report.warn("the lease has ended; the next backup will be a full one");
+    return manifest;
+  }
+}

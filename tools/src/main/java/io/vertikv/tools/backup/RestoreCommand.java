@@ -1,0 +1,182 @@
+package io.vertikv.tools.backup;
+
+import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.server.copy.BulkLoader;
+import io.vertikv.server.copy.ClusterLink;
+import io.vertikv.server.copy.LeaseKeeper;
+import io.vertikv.server.copy.Replayer;
+import io.vertikv.server.copy.ReplyParts;
+import io.vertikv.server.copy.RespLink;
+import io.vertikv.tools.load.ClusterOptions;
+import io.vertikv.tools.load.Report;
+import io.vertikv.txn.change.RetentionLease;
+import java.io.IOException;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code vertikv restore}, also {@code vertikv backup restore}. */
+@Command(name = "restore", sortOptions = false, header = "Fill a running, empty cluster of any size from backups.")
+public final class RestoreCommand implements Callable<Integer> {
+  private static final int CONNECTIONS = 4;
+  private static final String DEFAULT_USER = "default";
+
+  @Spec
+  private CommandLine.Model.CommandSpec spec;
+
+  @Mixin
+  private StorageOptions where;
+
+  @Option(names = "--at", paramLabel = "MOMENT", description = "A time such as 2027-01-31T03:00:00Z, or a timestamp. By default the last moment there is.")
+  private String moment;
+
+  @Option(names = "--backup", paramLabel = "ID", description = "Instead: this full backup as it is.")
+  private String id;
+
+  @Option(names = "--replace", description = "First remove all keys and functions that the cluster has.")
+  private boolean replaces;
+
+  @Mixin
+  private ClusterOptions options;
+
+  private long keys;
+  private long commands;
+
+  @Override
+  public Integer call() {
+    return Report.of(spec.commandLine(), report -> {
+      if (moment != null && id != null) throw new IllegalArgumentException("--at and --backup exclude each other");
+      long wanted = moment == null ? Long.MAX_VALUE : timestamp(moment);
+      try (BackupStorage storage = where.open()) {
+        RestorePlan plan = plan(BackupSet.allIn(storage), wanted);
+        restore(storage, plan, Math.min(wanted, plan.untilTs()), options.connect(), report);
+      }
+    });
+  }
+
+  /** A time stands for the start of its millisecond. One without a zone is refused: at 3 a.m. nobody knows which was meant. */
+  static long timestamp(String text) {
+    String said = text.strip().toUpperCase(Locale.ROOT);
+    if (said.matches("[0-8]?\\d{16,18}")) return Long.parseLong(said);
+    try {
+      String iso = said.replaceFirst("(?<=^\\d{4}-\\d\\d-\\d\\d) +", "T").replaceFirst(" *(UTC|GMT)$", "Z")
+          .replace(" ", "").replace(',', '.')
+          .replaceFirst("([-+]\\d\\d)(\\d\\d)$", "$1:$2");
+      return Timestamps.of(Math.max(0, OffsetDateTime.parse(iso).toInstant().toEpochMilli()), 0);
+    } catch (DateTimeParseException unknown) {
+      throw new IllegalArgumentException(
+          "--at " + text + ": must be a time with its zone, such as 2027-01-31T03:00:00Z, or a timestamp", unknown);
+    }
+  }
+
+  private RestorePlan plan(List<BackupSet> all, long ts) throws IOException {
+    if (id == null) return RestorePlan.to(ts, all);
+    return new RestorePlan(RestorePlan.fullOnes(all).stream().filter(set -> set.id().equals(id)).findFirst()
+        .orElseThrow(() -> new IOException("there is no complete full backup " + id)), List.of());
+  }
+
+  private void restore(BackupStorage storage, RestorePlan plan, long ts, RespLink.Opener cluster, Report report)
+      throws IOException {
+    BackupManifest full = BackupManifest.of(plan.full(), storage);
+    List<BackupManifest> changes = new ArrayList<>();
+    for (BackupSet set : plan.changes()) changes.add(BackupManifest.of(set, storage));
+    if (replaces) {
+      // What is there is given up only for something that can be read.
+      full.read(storage, _ -> {});
+      for (BackupManifest each : changes) each.read(storage, _ -> {});
+    }
+    try (ClusterLink link = new ClusterLink(cluster)) {
+      if (replaces) clear(link);
+      else if (!isEmpty(cluster, link)) throw new IOException("the cluster has keys. Nothing was done; see --replace");
+      try (LeaseKeeper lease = LeaseKeeper.create(cluster, LeaseKeeper.newName("restore"), LeaseKeeper.SHORT,
+          RetentionLease.Kind.EXPIRED)) {
+        load(storage, full, cluster, report);
+        replay(storage, changes, full.untilTs(), ts, cluster, report);
+        lease.check();
+        restoreUsers(link, changes.isEmpty() ? full : changes.getLast(), report);
+      } catch (IOException failure) {
+        throw new IOException(
+            failure.getMessage() + ". The cluster has only a part of the data: restore again, with --replace", failure);
+      }
+    }
+    report.say("restored as of " + BackupSet.time(ts) + ", timestamp " + ts + ": " + progress() + ", after "
+        + report.seconds() + " s");
+  }
+
+  private static boolean isEmpty(RespLink.Opener cluster, ClusterLink link) throws IOException {
+    for (RespReply from = RespReply.bulk(""); !(from instanceof RespReply.Nil);) {
+      List<RespReply> page = ReplyParts.items(link.call("RAW.SCAN", ReplyParts.bytes(from), "", "COUNT", 1));
+      if (!ReplyParts.items(page.getLast()).isEmpty()) return false;
+      from = page.getFirst();
+    }
+    return ClusterOptions.isEmpty(cluster);
+  }
+
+  private static void clear(ClusterLink link) throws IOException {
+    link.call("FLUSHALL");
+    link.call("FUNCTION", "FLUSH");
+    link.deleteRawKeys(new byte[0], new byte[0]);
+  }
+
+  private String progress() { return Report.count(keys) + " keys, then " + Report.count(commands) + " commands"; }
+
+  private void load(BackupStorage storage, BackupManifest full, RespLink.Opener cluster, Report report)
+      throws IOException {
+    try (BulkLoader loader = new BulkLoader(cluster, CONNECTIONS, report::lost)) {
+      full.read(storage, page -> {
+        for (WriteCommand command : page.commands()) {
+          loader.add(command);
+          if (PartFile.isKey(command)) keys++;
+        }
+        report.progress(this::progress);
+      });
+      loader.finish();
+    }
+  }
+
+  private void replay(BackupStorage storage, List<BackupManifest> changes, long afterTs, long untilTs,
+      RespLink.Opener cluster, Report report)
+      throws IOException {
+    try (Replayer replayer = new Replayer(cluster, LeaseKeeper.newName("restore"), report::lost)) {
+      long[] reached = {afterTs};
+      for (BackupManifest set : changes) {
+        set.read(storage, commit -> {
+          if (commit.ts() <= reached[0] || commit.ts() > untilTs) return;
+          replayer.add(commit.commands(), Long.toString(reached[0] = commit.ts()));
+          commands += commit.commands().size();
+          report.progress(this::progress);
+        });
+      }
+      replayer.finish();
+    }
+  }
+
+  /** The default user stays as it is, and so does the one who restores: either change could end the work, or lock its operator out. */
+  private static void restoreUsers(ClusterLink link, BackupManifest last, Report report) throws IOException {
+    String self = ReplyParts.text(link.call("ACL", "WHOAMI"));
+    List<RespReply> present = ReplyParts.items(link.call("ACL", "LIST"));
+    for (String line : last.users()) {
+      List<String> words = List.of(line.split(" "));
+      if (!words.get(1).equals(DEFAULT_USER) && !words.get(1).equals(self))
+        link.call("ACL", "SETUSER", words.get(1), "reset", words.subList(2, words.size()));
+      else
+        if (!isAmong(line, present))
+          report.warn("the user " + words.get(1) + " stays as it is here; in the backup it is: " + line);
+    }
+  }
+
+  private static boolean isAmong(String line, List<RespReply> lines) throws IOException {
+    for (RespReply each : lines) if (ReplyParts.text(each).equals(line)) return true;
+    return false;
+  }
+}

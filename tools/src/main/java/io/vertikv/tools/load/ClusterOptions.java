@@ -1,0 +1,86 @@
+package io.vertikv.tools.load;
+
+import io.vertikv.server.config.Variables;
+import io.vertikv.server.copy.ClusterLink;
+import io.vertikv.server.copy.RedisServer;
+import io.vertikv.server.copy.ReplyParts;
+import io.vertikv.server.copy.RespLink;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Option;
+
+/** The options that say how a command reaches a cluster's Redis port. */
+public final class ClusterOptions {
+  private static final Pattern NODE = Pattern.compile("(?m)^\\S+ (\\S+:[1-9]\\d*)@");
+
+  @Option(names = "--host", defaultValue = "127.0.0.1", description = "Of any node, by default ${DEFAULT-VALUE}.")
+  private String host;
+
+  @Option(names = {"-p", "--port"}, defaultValue = "6379", description = "Its Redis port, by default ${DEFAULT-VALUE}.")
+  private int port;
+
+  @Option(names = "--nodes", split = ",", paramLabel = "HOST:PORT", description = "Several instead, in case one is down. The rest is found.")
+  private List<String> nodes = List.of();
+
+  @Option(names = "--user", paramLabel = "NAME", defaultValue = "", description = "An ACL user. His password, or the default user's, is taken from "
+      + Variables.CTL_PASSWORD + ".")
+  private String user;
+
+  @Option(names = "--tls", description = "Connect over TLS.")
+  private boolean tls;
+
+  @Option(names = "--cacert", paramLabel = "FILE", defaultValue = "", description = "The authorities for that; by default those that Java trusts.")
+  private String authorities;
+
+  @Option(names = "--cert", paramLabel = "FILE", defaultValue = "", description = "A client's certificate.")
+  private String certificate;
+
+  @Option(names = "--key", paramLabel = "FILE", defaultValue = "", description = "Its key, in PKCS #8.")
+  private String key;
+
+  /** Makes connections with one node, and with the next when that is down. Any thread. @throws IOException none of them answers now */
+  public RespLink.Opener connect() throws IOException {
+    RedisServer named = new RedisServer(host, port, user,
+        Objects.requireNonNullElse(System.getenv(Variables.CTL_PASSWORD), ""),
+        tls ? RedisServer.tls(authorities, certificate, key) : null);
+    Set<RedisServer> all = new LinkedHashSet<>(
+        nodes.isEmpty() ? List.of(named) : nodes.stream().map(named::at).toList());
+    try (RespLink link = open(List.copyOf(all), new AtomicInteger())) {
+      String info = ReplyParts.text(link.call("INFO", "server", "cluster"));
+      if (!info.contains("vertikv_version:")) throw new IOException("the server is no node of VertiKV");
+      if (info.contains("cluster_enabled:1"))
+        NODE.matcher(ReplyParts.text(link.call("CLUSTER", "NODES"))).results()
+            .forEach(node -> all.add(named.at(node.group(1))));
+    }
+    List<RedisServer> known = List.copyOf(all);
+    AtomicInteger current = new AtomicInteger();
+    return () -> open(known, current);
+  }
+
+  /** Those that the cluster names are only for when the given ones fail: their addresses may mean something else from here. */
+  private static RespLink open(List<RedisServer> servers, AtomicInteger current) throws IOException {
+    IOException first = null;
+    for (int tried = 0, at = current.get(); tried < servers.size(); tried++, at = (at + 1) % servers.size()) {
+      try {
+        RespLink link = servers.get(at).open();
+        current.set(at);
+        return link;
+      } catch (IOException failure) {
+        if (first == null) first = failure;
+      }
+    }
+    throw first;
+  }
+
+  /** No database has a key. */
+  public static boolean isEmpty(RespLink.Opener cluster) throws IOException {
+    try (ClusterLink link = new ClusterLink(cluster)) {
+      return !ReplyParts.text(link.call("INFO", "keyspace")).contains("keys=");
+    }
+  }
+}

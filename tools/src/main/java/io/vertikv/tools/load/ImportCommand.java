@@ -1,0 +1,67 @@
+package io.vertikv.tools.load;
+
+import io.vertikv.server.copy.RespLink;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code vertikv import}. */
+@Command(name = "import", sortOptions = false, header = "Bring RDB files and append only files of Redis into a running cluster.", footer = {"", "A key of the file replaces one of the same name. Exit code 4: all is there but what was named as left out."})
+public final class ImportCommand implements Callable<Integer> {
+  private static final int CONNECTIONS_MAX = 64;
+
+  @Spec
+  private CommandLine.Model.CommandSpec spec;
+
+  @Parameters(arity = "1..*", paramLabel = "FILE", description = "An RDB file, an append only file, or the folder of those; also packed by gzip.")
+  private List<Path> paths;
+
+  @Option(names = "--db", split = ",", paramLabel = "N", description = "Only these databases.")
+  private List<Integer> databases = List.of();
+
+  @Option(names = "--match", paramLabel = "PATTERN", description = "Only keys that match, as with SCAN. May be given several times.")
+  private List<String> patterns = List.of();
+
+  @Option(names = "--type", split = ",", paramLabel = "TYPE", description = "Only these of string, list, set, zset, hash, stream.")
+  private List<String> types = List.of();
+
+  @Option(names = "--merge", description = "Run an append only file although the cluster has keys. Its commands add to those of the same names.")
+  private boolean merges;
+
+  @Option(names = "--connections", paramLabel = "N", defaultValue = "4", description = "At once, by default ${DEFAULT-VALUE}.")
+  private int connections;
+
+  @Mixin
+  private ClusterOptions cluster;
+
+  @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
+  private boolean help;
+
+  @Override
+  public Integer call() { return Report.of(spec.commandLine(), this::run); }
+
+  private void run(Report report) throws IOException {
+    if (connections < 1 || connections > CONNECTIONS_MAX)
+      throw new IllegalArgumentException("--connections must be from 1 to " + CONNECTIONS_MAX);
+    KeySelection selection = new KeySelection(databases, patterns, types);
+    RespLink.Opener target = cluster.connect();
+    List<FileImport> imports = new ArrayList<>();
+    for (Path path : paths) imports.add(new FileImport(path, target, selection, connections, report));
+    boolean empty = imports.stream().noneMatch(FileImport::hasCommands) || ClusterOptions.isEmpty(target);
+    if (!empty && !merges)
+      throw new IOException(
+          "the cluster has keys, and the commands of an append only file would add to those of the same names. Nothing was done; see --merge");
+    for (int i = 0; i < imports.size(); i++) {
+      imports.get(i).run(empty && i == 0);
+      report.say(paths.get(i) + ": " + imports.get(i).summary() + ", after " + report.seconds() + " s");
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package io.vertikv.tools.load;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandTable;
+import io.vertikv.resp.command.DataCommands;
+import io.vertikv.resp.type.Glob;
+import io.vertikv.resp.type.ValueType;
+import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.server.copy.BulkLoader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Which keys of a file are wanted. Each option that is given must hold; where it is given several times, one of them. */
+final class KeySelection {
+  private static final CommandTable COMMANDS = new CommandTable(DataCommands.TABLE);
+  /** Each of their keys stands for itself; so many words belong to it. */
+  private static final Map<String, Integer> DIVISIBLE = Map.of("DEL", 1, "UNLINK", 1, "MSET", 2, "MSETNX", 2);
+  private static final Map<CommandSpec.Group, ValueType> TYPES = Map.of(CommandSpec.Group.STRING, ValueType.STRING,
+      CommandSpec.Group.BITMAP, ValueType.STRING, CommandSpec.Group.HYPERLOGLOG, ValueType.STRING,
+      CommandSpec.Group.LIST, ValueType.LIST,
+      CommandSpec.Group.SET, ValueType.SET, CommandSpec.Group.SORTED_SET, ValueType.ZSET, CommandSpec.Group.GEO,
+      ValueType.ZSET,
+      CommandSpec.Group.HASH, ValueType.HASH, CommandSpec.Group.STREAM, ValueType.STREAM);
+
+  private final Set<Integer> databases;
+  private final List<Glob> patterns;
+  private final Set<ValueType> types;
+
+  /** @throws IllegalArgumentException a type is unknown */
+  KeySelection(List<Integer> databases, List<String> patterns, List<String> types) {
+    this.databases = Set.copyOf(databases);
+    this.patterns = patterns.stream().map(pattern -> Glob.of(pattern.getBytes(StandardCharsets.UTF_8))).toList();
+    this.types = types.stream().map(KeySelection::type).collect(Collectors.toSet());
+  }
+
+  private static ValueType type(String label) {
+    return Stream.of(ValueType.values()).filter(type -> type.label().equalsIgnoreCase(label)).findFirst()
+        .orElseThrow(() -> new IllegalArgumentException(
+            "--type " + label + ": must be one of string, list, set, zset, hash, stream"));
+  }
+
+  boolean takesAll() { return databases.isEmpty() && patterns.isEmpty() && types.isEmpty(); }
+
+  /** @param type null: not known */
+  boolean takes(int db, byte[] key, ValueType type) {
+    return takes(db) && (type == null || types.isEmpty() || types.contains(type))
+        && (patterns.isEmpty() || patterns.stream().anyMatch(pattern -> pattern.matches(key)));
+  }
+
+  private boolean takes(int db) { return databases.isEmpty() || databases.contains(db); }
+
+  /**
+   * What a command of an append only file does to the wanted keys; null: nothing.
+   *
+   * @param lost hears of one that mixes them with others
+   */
+  WriteCommand of(WriteCommand command, Consumer<String> lost) {
+    if (takesAll() || command.name().equals("FLUSHALL")) return command;
+    CommandSpec spec = COMMANDS.find(command.name());
+    boolean betweenDatabases = command.name().matches("SWAPDB|MOVE")
+        || command.name().equals("COPY") && command.words().size() > 4;
+    if (command.name().equals("EVAL") || betweenDatabases && !databases.isEmpty()) return mixed(command, lost);
+    if (command.name().equals("FUNCTION")) return null;
+    if (spec == null || !spec.accepts(command.words().size())) return takes(command.db()) ? command : null;
+    List<Integer> keys = new ArrayList<>();
+    Args args = Args.of(command.db(), command.words().toArray(byte[][]::new));
+    spec.subcommands().stream().filter(sub -> args.is(1, sub.name())).findFirst().orElse(spec).keys().each(args,
+        keys::add);
+    List<Integer> wanted = keys.stream()
+        .filter(at -> takes(command.db(), command.words().get(at), TYPES.get(spec.doc().group()))).toList();
+    if (wanted.size() == keys.size()) return takes(command.db()) ? command : null;
+    if (wanted.isEmpty()) return replaced(command, spec, keys);
+    Integer step = DIVISIBLE.get(spec.name());
+    if (step == null) return mixed(command, lost);
+    return WriteCommand.of(command.db(), spec.name(),
+        wanted.stream().map(at -> command.words().subList(at, Math.min(at + step, args.count()))).toList());
+  }
+
+  /** A value of an unwanted type may take the place of a wanted one. */
+  private WriteCommand replaced(WriteCommand command, CommandSpec spec, List<Integer> keys) {
+    boolean replaces = spec.name().matches("P?SET(EX)?|MSET|BITOP|.*STORE");
+    List<byte[]> gone = keys.stream().limit(spec.name().equals("MSET") ? keys.size() : 1).map(command.words()::get)
+        .filter(key -> takes(command.db(), key, null)).toList();
+    return replaces && !gone.isEmpty() ? WriteCommand.of(command.db(), "DEL", gone) : null;
+  }
+
+  private static WriteCommand mixed(WriteCommand command, Consumer<String> lost) {
+    lost.accept(BulkLoader.shown(command) + ": it may concern both keys that are wanted and others");
+    return null;
+  }
+}

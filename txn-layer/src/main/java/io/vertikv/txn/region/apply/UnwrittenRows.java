@@ -1,0 +1,114 @@
+package io.vertikv.txn.region.apply;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineReader;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.ReadTier;
+import io.vertikv.txn.ChainedCursor;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.change.CommittedWrite;
+import io.vertikv.txn.mvcc.CommitRecord;
+import io.vertikv.txn.mvcc.MvccCursor;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A region's rows as they will be when the engine has the batch that is being filled. Of the apply thread; blocks. */
+final class UnwrittenRows implements CommittedWrite.Rows {
+  private static final byte[] GONE = new byte[0];
+
+  private final EngineReader engine;
+  /** {@link CommitRecord}s; {@link #GONE}: deleted. */
+  private Map<Bytes, byte[]> records = new HashMap<>();
+  private final List<KeyRange> deleted = new ArrayList<>();
+  private long generation;
+  /** The batch has writes that were not told. */
+  private boolean behind;
+
+  UnwrittenRows(EngineReader engine) { this.engine = engine; }
+
+  void follow(EngineBatch batch) {
+    if (generation == batch.generation()) return;
+    generation = batch.generation();
+    forget();
+  }
+
+  private void forget() {
+    // Not cleared: that walks through all the room that a larger batch once needed.
+    if (!records.isEmpty()) records = new HashMap<>();
+    deleted.clear();
+    behind = false;
+  }
+
+  /** Nobody tells of the writes that follow: most of the time nobody asks. */
+  void skip() { behind = true; }
+
+  /** Before anybody asks, or tells again. */
+  void catchUp(EngineBatch batch, KeyRange region) {
+    if (!behind) return;
+    forget();
+    batch.forEach(new EngineBatch.Visitor() {
+      @Override
+      public void put(Family family, byte[] key, byte[] record) {
+        if (family == Family.WRITE && region.contains(key)) records.put(Bytes.of(key), record);
+      }
+
+      @Override
+      public void delete(Family family, byte[] key) { put(family, key, GONE); }
+
+      @Override
+      public void deleteOnce(Family family, byte[] key) { delete(family, key); }
+
+      @Override
+      public void deleteRange(Family family, KeyRange range) {
+        if (family == Family.WRITE) deleteAll(range);
+      }
+    });
+  }
+
+  /** @param record null: it is deleted */
+  void write(byte[] key, byte[] record) {
+    records.put(Bytes.of(key), record == null ? GONE : record);
+  }
+
+  void deleteAll(KeyRange range) {
+    records.keySet().removeIf(key -> range.contains(key.array()));
+    deleted.add(range);
+  }
+
+  /** Null: absent. */
+  byte[] record(byte[] key) {
+    byte[] record = records.get(Bytes.of(key));
+    if (record != null) return record == GONE ? null : record;
+    for (KeyRange range : deleted) if (range.contains(key)) return null;
+    return engine.get(Family.WRITE, key, ReadTier.DISK);
+  }
+
+  @Override
+  public byte[] get(byte[] key) {
+    byte[] record = record(key);
+    return record == null ? null : CommitRecord.value(record);
+  }
+
+  @Override
+  public Cursor scan(KeyRange range, Direction direction) {
+    List<OverlayCursor.Entry> above = new ArrayList<>();
+    records.forEach((key, record) -> {
+      if (range.contains(key.array()))
+        above.add(new OverlayCursor.Entry(key.array(), record == GONE ? null : CommitRecord.value(record)));
+    });
+    above.sort(Comparator.comparing(OverlayCursor.Entry::key, Arrays::compareUnsigned));
+    List<KeyRange> left = range.without(deleted);
+    boolean forward = direction == Direction.FORWARD;
+    Cursor below = new ChainedCursor(forward ? left : left.reversed(),
+        piece -> new MvccCursor(engine, piece, direction, ReadTier.DISK));
+    return new OverlayCursor(forward ? above : above.reversed(), below, direction);
+  }
+}
