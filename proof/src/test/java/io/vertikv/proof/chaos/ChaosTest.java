@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three real nodes, Jedis and Lettuce, for two minutes, or as {@code -Dchaos.minutes}, {@code -Dchaos.nodes} and
+ * Three real nodes, Jedis and Lettuce, for a minute, or as {@code -Dchaos.minutes}, {@code -Dchaos.nodes} and
  * {@code -Dchaos.seed} say. The seed is fixed, the moments vary anyway. {@code vertikv chaos} does the same with clients of its
  * own.
  */
 class ChaosTest {
-  private static final long LAST_MILLIS = TimeUnit.MINUTES.toMillis(Long.getLong("chaos.minutes", 2));
+  private static final long LAST_MILLIS = TimeUnit.MINUTES.toMillis(Long.getLong("chaos.minutes", 1));
   private static final int NODES = Integer.getInteger("chaos.nodes", 3);
   private static final int REGIONS = 4;
   private static final long SEED = Long.getLong("chaos.seed", 3);

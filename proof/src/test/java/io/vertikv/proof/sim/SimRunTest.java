@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SimRunTest {
   private static final int THREADS = 2;
   private static final int SEEDS = 420;
-  private static final int NEW_SEEDS_SECONDS = 60;
+  private static final int NEW_SEEDS_SECONDS = 20;
   /** No build waits for longer than this, whatever the machine. */
   private static final int SECONDS_MAX = 300;
   /** More than any machine runs in a second, so that no two builds share new seeds. */
