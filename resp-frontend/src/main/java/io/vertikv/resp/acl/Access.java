@@ -140,7 +140,7 @@ public final class Access {
     note(
         new DenialLog.Kind(denial.reason(), by.context, RuleText.shown(denial.object(command, args)), user.shownName()),
         by);
-    return denial.text(user, command, args, false);
+    return denial.text(user, command);
   }
 
   /** SORT reads keys that it does not name. Null: he may, or it does not. */

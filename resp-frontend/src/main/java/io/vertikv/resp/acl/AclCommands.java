@@ -172,7 +172,7 @@ public final class AclCommands {
     if (command == null) throw new CommandError("ERR Command '" + Errors.shown(args, 3, 256) + "' not found");
     if (!command.command.accepts(tried.count())) throw Errors.arity(command.name);
     Denial denial = user.check(command, tried);
-    return denial == null ? RespReply.OK : RespReply.bulk(denial.text(user, command, tried, true));
+    return denial == null ? RespReply.OK : RespReply.bulk(denial.explanation(user, command, tried));
   }
 
   // Changes.

@@ -30,12 +30,21 @@ record Denial(Reason reason, int position) {
     return position == 0 ? command.name : RuleText.of(args, position);
   }
 
-  /** @param naming the key or channel too */
-  String text(User user, BoundCommand command, Args args, boolean naming) {
-    if (reason != Reason.COMMAND && !naming) return "No permissions to access a " + reason.word();
-    return "User " + RuleText.shown(user.name()) + " has no permissions to "
-        + (reason == Reason.COMMAND ? "run" : "access") + " the '"
-        + RuleText.shown(object(command, args)) + "' " + reason.word();
+  /** For an error, which names no key or channel. */
+  String text(User user, BoundCommand command) {
+    return reason == Reason.COMMAND
+        ? sentence(RuleText.shown(user.name()), command.name)
+        : "No permissions to access a " + reason.word();
+  }
+
+  /** For ACL DRYRUN, with the names as their bytes are. */
+  byte[] explanation(User user, BoundCommand command, Args args) {
+    return RuleText.bytes(sentence(user.name(), object(command, args)));
+  }
+
+  private String sentence(String user, String object) {
+    return "User " + user + " has no permissions to " + (reason == Reason.COMMAND ? "run" : "access") + " the '"
+        + object + "' " + reason.word();
   }
 
   /** Without any names. */
