@@ -47,7 +47,9 @@ public final class CopyWorkload implements OnlineWorkload {
   private long commits;
   private int writing;
   private boolean stopped;
-  private boolean caughtUp;
+  private boolean behind;
+  /** Behind the last write; 0: it is not known yet. */
+  private long endTs;
   private int compared;
 
   /** @param flushed others may flush, swap databases or change functions, which ends a snapshot */
@@ -65,11 +67,13 @@ public final class CopyWorkload implements OnlineWorkload {
     if (!abandoned.isEmpty()) return ask(_ -> abandoned.remove(), "RETENTION", "DROP", abandoned.element());
     if (ts == 0) return create();
     if (cursor != null) return ask(this::scanned, "SNAPSHOT", "SCAN", "" + ts, cursor);
-    if (caughtUp) return compared == LISTS ? null : ask(this::compare, "LRANGE", LIST + compared, "0", "-1");
+    if (endTs != 0 && ts >= endTs) return compared == LISTS ? null : ask(this::compare, "LRANGE", LIST + compared, "0", "-1");
     if (!stopped && random.nextInt(5) == 0) return ask(_ -> {}, "RETENTION", "RENEW", lease(), "" + ts);
-    boolean last = stopped && writing == 0;
-    int count = stopped ? 1_000 : random.nextInt(1, PAGE_MAX);
-    return ask(reply -> caughtUp = changed(reply) < count && last, "CHANGES", "" + ts, "COUNT", "" + count);
+    // A lease tells the time. No reply says that it is the last: others write on, and a short one may have met its limit of bytes.
+    if (stopped && writing == 0 && endTs == 0)
+      return ask(reply -> endTs = number(reply), "RETENTION", "CREATE", "end" + ++values, "1", "CHANGES");
+    int count = stopped || behind ? 1_000 : random.nextInt(1, PAGE_MAX);
+    return ask(reply -> behind = changed(reply) >= PAGE_MAX / 2, "CHANGES", "" + ts, "COUNT", "" + count);
   }
 
   private Question write(RandomGenerator random) {
