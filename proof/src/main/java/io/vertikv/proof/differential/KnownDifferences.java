@@ -61,6 +61,14 @@ enum KnownDifferences {
           && other.text().matches(".*o permissions to access .*key");
     }
   },
+  /** Both refuse patterns of SORT to who may not read all keys, but Redis only when it runs the command. */
+  SORT_DENIED_AT_ONCE {
+    @Override
+    boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
+      boolean denied = other.refuses("ERR GET option of SORT denied") || other.refuses("ERR BY option of SORT denied");
+      return denied && (redis.isError() || redis.text().equals("QUEUED"));
+    }
+  },
   /** A distance rests on sines, whose last bit is each library's own. Only as a score it is shown in full. */
   LAST_BIT_OF_DISTANCE {
     @Override
