@@ -67,7 +67,8 @@ public final class CopyWorkload implements OnlineWorkload {
     if (!abandoned.isEmpty()) return ask(_ -> abandoned.remove(), "RETENTION", "DROP", abandoned.element());
     if (ts == 0) return create();
     if (cursor != null) return ask(this::scanned, "SNAPSHOT", "SCAN", "" + ts, cursor);
-    if (endTs != 0 && ts >= endTs) return compared == LISTS ? null : ask(this::compare, "LRANGE", LIST + compared, "0", "-1");
+    if (endTs != 0 && ts >= endTs)
+      return compared == LISTS ? null : ask(this::compare, "LRANGE", LIST + compared, "0", "-1");
     if (!stopped && random.nextInt(5) == 0) return ask(_ -> {}, "RETENTION", "RENEW", lease(), "" + ts);
     // A lease tells the time. No reply says that it is the last: others write on, and a short one may have met its limit of bytes.
     if (stopped && writing == 0 && endTs == 0)
