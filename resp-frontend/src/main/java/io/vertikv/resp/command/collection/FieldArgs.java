@@ -45,7 +45,8 @@ final class FieldArgs {
    */
   int read(Args args, int at, int step, CommandError badCount) {
     if (from != 0) throw TWICE;
-    if (at + 2 >= args.count()) throw args.is(0, "HGETEX") || args.is(0, "HSETEX") ? TOO_FEW : NO_FIELD;
+    if (at + 2 >= args.count() && !args.is(0, "HGETEX") && !args.is(0, "HSETEX")) throw NO_FIELD;
+    if (at + 1 >= args.count()) throw TOO_FEW;
     long count = Parse.atLeastOne(args, at + 1, badCount);
     if (count > Integer.MAX_VALUE) throw badCount;
     from = at + 2;
