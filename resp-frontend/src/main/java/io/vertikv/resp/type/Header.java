@@ -6,6 +6,7 @@ import io.vertikv.store.bytes.MalformedBytes;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /**
  * The record that every Redis key has, and the only one that small values have. Immutable.
@@ -87,8 +88,16 @@ public final class Header {
 
   public static Header ofParts(ValueType type, Encoding encoding, long expireAtMillis, long generation, long size,
       byte[] own) {
-    ByteWriter writer = begin(type, encoding, expireAtMillis, 18 + own.length);
-    return new Header(writer.u64(generation).varint(size).raw(own).toByteArray());
+    return ofParts(type, encoding, expireAtMillis, generation, size, own, Slice.EMPTY);
+  }
+
+  /** The same where the own part ends with something long, which is copied only once. */
+  public static Header ofParts(ValueType type, Encoding encoding, long expireAtMillis, long generation, long size,
+      byte[] own, Slice rest) {
+    ByteWriter head = begin(type, encoding, expireAtMillis, 18 + own.length).u64(generation).varint(size).raw(own);
+    byte[] bytes = Arrays.copyOf(head.buffer(), head.length() + rest.length());
+    System.arraycopy(rest.array(), rest.offset(), bytes, head.length(), rest.length());
+    return new Header(bytes);
   }
 
   private static ByteWriter begin(ValueType type, Encoding encoding, long expireAtMillis, int bodyLength) {

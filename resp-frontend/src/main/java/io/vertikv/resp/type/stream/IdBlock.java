@@ -38,7 +38,13 @@ final class IdBlock {
     return new IdBlock(count, items.bytes(), items.at(), items.at() + items.length());
   }
 
-  ByteWriter writeTo(ByteWriter out) { return out.varint(count).varint(sizeBytes()).raw(bytes, start, sizeBytes()); }
+  ByteWriter writeTo(ByteWriter out) { return writeItemsTo(writeHeadTo(out)); }
+
+  ByteWriter writeHeadTo(ByteWriter out) { return out.varint(count).varint(sizeBytes()); }
+
+  ByteWriter writeItemsTo(ByteWriter out) { return out.raw(bytes, start, sizeBytes()); }
+
+  Slice items() { return new Slice(bytes, start, sizeBytes()); }
 
   int count() { return count; }
 

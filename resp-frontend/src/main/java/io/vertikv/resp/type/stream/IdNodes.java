@@ -6,6 +6,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -50,10 +51,21 @@ final class IdNodes {
 
   /** The list is the caller's. */
   List<Child> children(int level, Child child) {
-    ByteReader in = read(level, child);
     List<Child> children = new ArrayList<>();
-    while (in.remaining() > 0) children.add(Child.readFrom(in));
+    eachChild(level, child).forEachRemaining(children::add);
     return children;
+  }
+
+  /** The same one by one: who has found his child decodes no more. */
+  Iterator<Child> eachChild(int level, Child child) {
+    ByteReader in = read(level, child);
+    return new Iterator<>() {
+      @Override
+      public boolean hasNext() { return in.remaining() > 0; }
+
+      @Override
+      public Child next() { return Child.readFrom(in); }
+    };
   }
 
   private ByteReader read(int level, Child child) {

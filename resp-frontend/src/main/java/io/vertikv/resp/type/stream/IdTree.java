@@ -54,15 +54,16 @@ final class IdTree {
     tail = IdBlock.readFrom(in);
   }
 
-  ByteWriter writeTo(ByteWriter out) {
+  ByteWriter writeTo(ByteWriter out) { return tail.writeItemsTo(writeHeadTo(out)); }
+
+  /** All but the items of the tail, which are to follow. */
+  ByteWriter writeHeadTo(ByteWriter out) {
     out.varint(nextNumber).varint(root == null ? 0 : rootLevel + 1);
     if (root != null) root.writeTo(out);
-    return tail.writeTo(out);
+    return tail.writeHeadTo(out);
   }
 
   IdBlock tail() { return tail; }
-
-  int tailBytes() { return tail.sizeBytes(); }
 
   long size() { return sealed() + tail.count(); }
 
@@ -133,7 +134,7 @@ final class IdTree {
     Child at = root;
     long before = 0;
     for (int level = rootLevel; level > 0; level--) {
-      Iterator<Child> children = nodes.children(level, at).iterator();
+      Iterator<Child> children = nodes.eachChild(level, at);
       for (at = children.next(); before + at.count() <= rank; at = children.next()) before += at.count();
     }
     return new Leaf(at, before);
@@ -288,7 +289,7 @@ final class IdTree {
     Child at = top;
     for (int level = rootLevel; at != null; level--) {
       numbers[level] = at.number();
-      at = level == 0 ? null : nodes.children(level, at).getFirst();
+      at = level == 0 ? null : nodes.eachChild(level, at).next();
     }
     return numbers;
   }

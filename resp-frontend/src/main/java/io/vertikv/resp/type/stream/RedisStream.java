@@ -32,7 +32,7 @@ import java.util.function.Predicate;
  * </pre>
  */
 public final class RedisStream {
-  private static final int FIXED_BYTES_MAX = 160;
+  private static final int FIXED_BYTES_MAX = 192;
 
   private final Tx tx;
   private final KeyEntry entry;
@@ -97,11 +97,11 @@ public final class RedisStream {
     boolean ofGroups = false;
     for (StreamGroup group : open.values()) ofGroups |= group.save();
     if (changed) {
-      ByteWriter own = new ByteWriter(FIXED_BYTES_MAX + entries.tailBytes());
+      ByteWriter own = new ByteWriter(FIXED_BYTES_MAX);
       maxDeletedId.writeTo(firstId.writeTo(lastId.writeTo(own))).varint(entriesAdded).varint(groupCount)
           .varint(lastGroup);
       entry.write(Header.ofParts(ValueType.STREAM, Encoding.ELEMENTS, entry.expireAtMillis(), keys.generation(), size(),
-          entries.writeTo(own).toByteArray()));
+          entries.writeHeadTo(own).toByteArray(), entries.tail().items()));
     } else if (ofGroups) {
       entry.write(entry.header());
     }

@@ -66,7 +66,7 @@ class IdTreeTest {
   void aBlockThatIsStillTooLongAfterARemovalIsCutLikeAnyOther() {
     tree.append(new StreamId(0, 1), new byte[0]);
     tree.append(new StreamId(0, 2), new byte[0]);
-    tree.append(new StreamId(Long.MAX_VALUE, 0), new byte[IdBlock.BYTES_MAX - tree.tailBytes() - 1]);
+    tree.append(new StreamId(Long.MAX_VALUE, 0), new byte[IdBlock.BYTES_MAX - tree.tail().sizeBytes() - 1]);
     for (int i = 1; i <= 3_000; i++) tree.append(new StreamId(Long.MAX_VALUE, i), new byte[0]);
     tree.remove(new StreamId(0, 1));
     tree.removeFirst(tree.size());
