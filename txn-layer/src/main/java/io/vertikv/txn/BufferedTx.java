@@ -126,7 +126,12 @@ public abstract class BufferedTx implements Tx {
   @Override
   public final Cursor scan(KeyRange wanted, Direction direction) {
     Cursor below = deletedRanges.isEmpty() ? storedIn(wanted, direction) : leftIn(wanted, direction);
-    List<OverlayCursor.Entry> entries = entries(part(written, wanted));
+    return overlaid(written, below, wanted, direction);
+  }
+
+  /** The rows of the range over what lies below; a null value: deleted. */
+  protected static Cursor overlaid(NavigableMap<byte[], byte[]> rows, Cursor below, KeyRange range, Direction direction) {
+    List<OverlayCursor.Entry> entries = entries(part(rows, range));
     if (entries.isEmpty()) return below;
     return new OverlayCursor(direction == Direction.FORWARD ? entries : entries.reversed(), below, direction);
   }

@@ -9,8 +9,6 @@ import java.util.List;
 
 /** The sections of INFO that are about the process and its role. */
 final class InfoServer {
-  /** What libraries switch their features by: the version whose commands and replies these are. */
-  static final String REDIS_VERSION = "7.2.4";
   private static final long SECONDS_PER_DAY = 86_400;
   private static final String NO_REPLICATION_ID = "0".repeat(40);
 
@@ -20,7 +18,7 @@ final class InfoServer {
     ServerFacts.Identity identity = findings.facts().identity();
     long nowMillis = findings.session().loop().wallMillis();
     long upSeconds = Math.max(0, nowMillis - identity.startedUnixMillis()) / 1000;
-    lines.put("redis_version", REDIS_VERSION)
+    lines.put("redis_version", FrontEnd.REDIS_VERSION)
         .put("vertikv_version", identity.version())
         .put("vertikv_cluster_version", findings.facts().clusterVersion())
         .put("redis_git_sha1", "00000000").put("redis_git_dirty", 0).put("redis_build_id", 0)

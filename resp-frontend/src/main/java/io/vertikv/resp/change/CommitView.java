@@ -4,14 +4,11 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
-import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.change.CommittedWrite;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -35,10 +32,7 @@ final class CommitView extends BufferedTx {
 
   @Override
   protected Cursor storedIn(KeyRange range, Direction direction) {
-    List<OverlayCursor.Entry> above = new ArrayList<>();
-    part(rows, range).forEach((key, value) -> above.add(new OverlayCursor.Entry(key, value)));
-    return new OverlayCursor(direction == Direction.FORWARD ? above : above.reversed(),
-        write.before().scan(range, direction), direction);
+    return overlaid(rows, write.before().scan(range, direction), range, direction);
   }
 
   @Override

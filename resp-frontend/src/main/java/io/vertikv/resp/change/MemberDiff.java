@@ -9,8 +9,8 @@ import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.resp.type.set.RedisSet;
+import io.vertikv.resp.type.zset.ElementsZset;
 import io.vertikv.resp.type.zset.RedisZset;
-import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.txn.Tx;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ final class MemberDiff {
       if (record == null && !change.hasSameParts()) return;
       members.put(Slice.of(RedisKeys.subOf(change.key(), key)), record == null ? null : switch (change.after().type()) {
         case HASH -> new Member(FieldRecord.value(record), FieldRecord.expireAtMillis(record));
-        case ZSET -> scored(Double.longBitsToDouble(new ByteReader(record).u64()));
+        case ZSET -> scored(ElementsZset.decode(record));
         default -> IN_SET;
       });
     });

@@ -67,8 +67,7 @@ final class ReplayCommand implements Keys {
   private static CommandSpec find(Args command) {
     CommandSpec spec = TABLE.find(command);
     if (spec == null) return null;
-    CommandSpec own = spec.subcommands().stream().filter(each -> command.count() > 1 && command.is(1, each.name()))
-        .findFirst().orElse(spec);
+    CommandSpec own = spec.chosenBy(command);
     return own.is(CommandSpec.Flag.WRITE) && !own.exclusive() ? own : null;
   }
 

@@ -15,6 +15,7 @@ import io.vertikv.resp.type.stream.StreamGroup;
 import io.vertikv.resp.type.stream.StreamId;
 import io.vertikv.resp.type.stream.StreamValue;
 import io.vertikv.resp.type.string.RedisString;
+import io.vertikv.resp.type.zset.ElementsZset;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
@@ -80,7 +81,7 @@ final class ValueParts {
     switch (header.type()) {
       case LIST -> block.forEach(element -> part.element(element.toByteArray()));
       case SET -> part.element(RedisKeys.subOf(key, row));
-      case ZSET -> part.member(RedisKeys.subOf(key, row), Double.longBitsToDouble(new ByteReader(record).u64()));
+      case ZSET -> part.member(RedisKeys.subOf(key, row), ElementsZset.decode(record));
       default -> part.field(RedisKeys.subOf(key, row), FieldRecord.value(record).toByteArray(),
           FieldRecord.expireAtMillis(record));
     }

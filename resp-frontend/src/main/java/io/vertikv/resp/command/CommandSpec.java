@@ -202,6 +202,11 @@ public final class CommandSpec {
 
   public List<CommandSpec> subcommands() { return subcommands; }
 
+  /** The subcommand that the arguments name; where there is none, this one. */
+  public CommandSpec chosenBy(Args args) {
+    return subcommands.stream().filter(each -> args.count() > 1 && args.is(1, each.name)).findFirst().orElse(this);
+  }
+
   /** Null: it never waits. */
   public Wait waits() { return wait; }
 

@@ -4,10 +4,9 @@ import io.vertikv.resp.reply.CommandError;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.Digest;
 import io.vertikv.store.bytes.MalformedBytes;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -61,11 +60,7 @@ final class Libraries {
   private static String key(String function) { return function.toLowerCase(Locale.ROOT); }
 
   private static Bytes digestOf(byte[] encoded) {
-    try {
-      return Bytes.of(Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(encoded), DIGEST_BYTES));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java platform has SHA-256", impossible);
-    }
+    return Bytes.of(Arrays.copyOf(Digest.SHA_256.of(encoded), DIGEST_BYTES));
   }
 
   /** Empty: there are none. */

@@ -1,11 +1,9 @@
 package io.vertikv.resp.eval;
 
 import io.vertikv.resp.reply.CommandError;
+import io.vertikv.store.bytes.Digest;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
-import java.util.HexFormat;
 
 /**
  * A script's text under its name.
@@ -35,11 +33,7 @@ record Script(String hash, byte[] text, int flags) {
   }
 
   static String hash(byte[] text) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(text));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java platform has SHA-1", impossible);
-    }
+    return Digest.SHA_1.hex(text);
   }
 
   boolean readOnly() { return ScriptFlag.NO_WRITES.isIn(flags); }

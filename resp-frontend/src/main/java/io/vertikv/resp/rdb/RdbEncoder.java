@@ -7,13 +7,6 @@ import java.util.List;
 
 /** Writes the plain form of a value: a Redis packs it again as it likes. */
 final class RdbEncoder {
-  private static final int STRING = 0;
-  private static final int LIST = 1;
-  private static final int SET = 2;
-  private static final int HASH = 4;
-  private static final int ZSET = 5;
-  private static final int STREAM = 21;
-  private static final int HASH_WITH_TIMES = 24;
   /** Longest text that may be an integer of 32 bits. */
   private static final int INTEGER_CHARS_MAX = 11;
 
@@ -32,16 +25,16 @@ final class RdbEncoder {
     RdbEncoder encoder = new RdbEncoder();
     switch (value) {
       case RdbValue.Text(byte[] bytes) -> {
-        encoder.out.write(STRING);
+        encoder.out.write(RdbDecoder.STRING);
         encoder.string(bytes);
       }
-      case RdbValue.ListOf(List<byte[]> elements) -> encoder.strings(LIST, elements, 1);
-      case RdbValue.SetOf(List<byte[]> members) -> encoder.strings(SET, members, 1);
-      case RdbValue.Hash(List<byte[]> flat) -> encoder.strings(HASH, flat, 2);
+      case RdbValue.ListOf(List<byte[]> elements) -> encoder.strings(RdbDecoder.LIST, elements, 1);
+      case RdbValue.SetOf(List<byte[]> members) -> encoder.strings(RdbDecoder.SET, members, 1);
+      case RdbValue.Hash(List<byte[]> flat) -> encoder.strings(RdbDecoder.HASH, flat, 2);
       case RdbValue.SortedSet(List<RdbValue.Scored> members) -> encoder.sortedSet(members);
       case RdbValue.ExpiringHash(List<byte[]> flat, List<Long> times) -> encoder.hash(flat, times);
       case RdbValue.StreamOf(StreamValue stream) -> {
-        encoder.out.write(STREAM);
+        encoder.out.write(RdbDecoder.STREAM_3);
         new RdbStreamEncoder(encoder).write(stream);
       }
     }
@@ -65,7 +58,7 @@ final class RdbEncoder {
   }
 
   private void sortedSet(List<RdbValue.Scored> members) {
-    out.write(ZSET);
+    out.write(RdbDecoder.ZSET);
     length(members.size());
     members(members);
   }
@@ -79,7 +72,7 @@ final class RdbEncoder {
 
   private void hash(List<byte[]> flat, List<Long> times) {
     long least = times.stream().filter(millis -> millis != 0).min(Long::compare).orElseThrow();
-    out.write(HASH_WITH_TIMES);
+    out.write(RdbDecoder.HASH_WITH_TIMES);
     millis(least);
     length(times.size());
     fields(flat, times, least);

@@ -31,7 +31,7 @@ public final class ReplicationCommands {
           admin("BGSAVE", -1).syntax("[SCHEDULE]").with(Flag.NO_ASYNC_LOADING).doc(SERVER, "1.0.0", ALL_DATA,
               "Begins to write all data as an RDB file, where the operator has named one."),
           admin("SAVE", 1).with(Flag.NO_ASYNC_LOADING, Flag.NO_MULTI).doc(SERVER, "1.0.0", ALL_DATA,
-              "The same, and waits for it. Others go on."),
+              "Writes all data as an RDB file and waits for it. Others go on."),
           admin("PSYNC", -3).syntax("replicationid offset").with(Flag.NO_ASYNC_LOADING, Flag.NO_MULTI).doc(SERVER,
               "2.8.0", ALL_DATA,
               "Sends a replica all data or what it has missed, then every change."),

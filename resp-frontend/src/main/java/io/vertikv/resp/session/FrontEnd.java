@@ -55,6 +55,9 @@ import org.HdrHistogram.Histogram;
  * {@link SessionCommand}.
  */
 public final class FrontEnd {
+  /** What libraries switch their features by: the version whose commands and replies these are. */
+  public static final String REDIS_VERSION = "7.2.4";
+
   private final AtomicReference<RespConfig> config;
   private final CommandTable table;
   private final BoundCommands routes;

@@ -2,14 +2,12 @@ package io.vertikv.server.copy;
 
 import io.vertikv.resp.rdb.ByteSource;
 import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.store.bytes.Digest;
 import java.io.IOException;
 import java.io.StreamCorruptedException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,11 +47,7 @@ public final class CommandStream {
   }
 
   private void remember(byte[] script) {
-    try {
-      scripts.put(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(script)), script);
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java platform has SHA-1", impossible);
-    }
+    scripts.put(Digest.SHA_1.hex(script), script);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.vertikv.server.replication;
 
 import io.vertikv.placement.tso.Timestamps;
 import io.vertikv.resp.rdb.RdbWriter;
+import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.LeaseKeeper;
@@ -55,7 +56,7 @@ final class RdbExport {
         RdbWriter rdb = new RdbWriter(new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES),
             dialect,
             node.scratch().resolve(name),
-            new TreeMap<>(Map.of("redis-ver", "7.2.4", "redis-bits", "64", "ctime",
+            new TreeMap<>(Map.of("redis-ver", FrontEnd.REDIS_VERSION, "redis-bits", "64", "ctime",
                 "" + Timestamps.millis(lease.ts()) / 1000, "repl-stream-db", "0")))) {
       AtomicFiles.keepPrivate(file);
       PastReader.snapshot(link, lease.ts(), PastReader.ALL, page -> {

@@ -5,17 +5,15 @@ import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.cluster.ClusterMap.Range;
 import io.vertikv.server.cluster.ClientAddress;
+import io.vertikv.store.bytes.Digest;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -110,10 +108,6 @@ final class SlotLeaders {
   /** The same on every node and after every restart, without a word between them. */
   private String id(long store) {
     byte[] named = ByteBuffer.allocate(2 * Long.BYTES).putLong(member.identity().cluster()).putLong(store).array();
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(named));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java platform has SHA-1", impossible);
-    }
+    return Digest.SHA_1.hex(named);
   }
 }

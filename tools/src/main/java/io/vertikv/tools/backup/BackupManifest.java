@@ -1,6 +1,7 @@
 package io.vertikv.tools.backup;
 
 import io.vertikv.server.copy.PastReader;
+import io.vertikv.store.bytes.Digest;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -43,8 +44,7 @@ record BackupManifest(String id, long untilTs, List<Part> parts, List<String> us
     List<Object> said = new ArrayList<>(List.of(id, untilTs));
     for (Part part : parts) Collections.addAll(said, part.name, part.bytes, part.count, part.sha256);
     said.addAll(users);
-    return PartFile
-        .sha256(said.stream().map(Object::toString).collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8));
+    return Digest.SHA_256.hex(said.stream().map(Object::toString).collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8));
   }
 
   /** @throws IOException it is damaged, or of a later version */
@@ -77,7 +77,7 @@ record BackupManifest(String id, long untilTs, List<Part> parts, List<String> us
   void read(BackupStorage storage, PastReader.Sink each) throws IOException {
     for (Part part : parts) {
       byte[] content = storage.get(id + "/" + part.name);
-      if (!PartFile.sha256(content).equals(part.sha256))
+      if (!Digest.SHA_256.hex(content).equals(part.sha256))
         throw new IOException(id + "/" + part.name + " is damaged: its checksum is wrong");
       PartFile.read(content, each);
     }

@@ -5,15 +5,13 @@ import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.PastReader;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Digest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.zip.Deflater;
@@ -82,7 +80,7 @@ final class PartFile {
     byte[] bytes = packed.toByteArray();
     String name = String.format(Locale.ROOT, "part-%05d-%05d.gz", series, written.size());
     storage.put(id + "/" + name, bytes);
-    written.add(new BackupManifest.Part(name, bytes.length, count, sha256(bytes)));
+    written.add(new BackupManifest.Part(name, bytes.length, count, Digest.SHA_256.hex(bytes)));
     content = new ByteWriter().u8(VERSION);
     count = 0;
   }
@@ -105,14 +103,6 @@ final class PartFile {
         for (long left = in.varint(); left > 0; left--) commit.commands().add(WriteCommand.readFrom(in));
         each.accept(commit);
       }
-    }
-  }
-
-  static String sha256(byte[] bytes) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java platform has SHA-256", impossible);
     }
   }
 }

@@ -71,8 +71,7 @@ final class KeySelection {
     if (spec == null || !spec.accepts(command.words().size())) return takes(command.db()) ? command : null;
     List<Integer> keys = new ArrayList<>();
     Args args = Args.of(command.db(), command.words().toArray(byte[][]::new));
-    spec.subcommands().stream().filter(sub -> args.is(1, sub.name())).findFirst().orElse(spec).keys().each(args,
-        keys::add);
+    spec.chosenBy(args).keys().each(args, keys::add);
     List<Integer> wanted = keys.stream()
         .filter(at -> takes(command.db(), command.words().get(at), TYPES.get(spec.doc().group()))).toList();
     if (wanted.size() == keys.size()) return takes(command.db()) ? command : null;

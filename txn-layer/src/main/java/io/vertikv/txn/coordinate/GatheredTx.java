@@ -15,7 +15,6 @@ import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.RegionScan;
 import io.vertikv.txn.action.RegionWideChange;
 import io.vertikv.txn.split.KeyUnits;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
@@ -300,9 +299,7 @@ final class GatheredTx extends BufferedTx {
   }
 
   private static Cursor cursor(UnitRows rows, KeyRange range, Direction direction) {
-    List<OverlayCursor.Entry> entries = new ArrayList<>();
-    part(rows.rows(), range).forEach((key, value) -> entries.add(new OverlayCursor.Entry(key, value)));
-    return new OverlayCursor(direction == Direction.FORWARD ? entries : entries.reversed(), NOTHING, direction);
+    return overlaid(rows.rows(), NOTHING, range, direction);
   }
 
   private Cursor walk(KeyRange range, Direction direction) {

@@ -4,6 +4,7 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Errors;
+import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import java.util.List;
@@ -11,8 +12,6 @@ import java.util.Map;
 
 /** PING, ECHO, HELLO, AUTH, SELECT, READONLY, READWRITE, MONITOR, QUIT, RESET. */
 public final class ConnectionHandlers {
-  /** What libraries switch their features by; see also INFO. */
-  private static final String REDIS_VERSION = "7.2.4";
 
   private static final RespReply PONG = RespReply.simple("PONG");
   private static final RespReply WAS_RESET = RespReply.simple("RESET");
@@ -136,7 +135,7 @@ public final class ConnectionHandlers {
   private static RespReply greeting(Session session) {
     return RespReply.map(List.of(
         RespReply.bulk("server"), RespReply.bulk("redis"),
-        RespReply.bulk("version"), RespReply.bulk(REDIS_VERSION),
+        RespReply.bulk("version"), RespReply.bulk(FrontEnd.REDIS_VERSION),
         RespReply.bulk("proto"), RespReply.integer(session.protocol()),
         RespReply.bulk("id"), RespReply.integer(session.id()),
         RespReply.bulk("mode"), RespReply.bulk(session.frontEnd().config().mode()),

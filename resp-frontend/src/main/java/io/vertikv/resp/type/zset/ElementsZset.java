@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
  * A large sorted set: an element for each member, which holds its score (IEEE 754 bits u64), and all members once more in
  * the order of their scores, in a {@link RankTree}. The header's own part is the height of the tree, u8.
  */
-final class ElementsZset implements ZsetBody {
+public final class ElementsZset implements ZsetBody {
   private final Tx tx;
   private final Key key;
   private final Elements elements;
@@ -72,7 +72,8 @@ final class ElementsZset implements ZsetBody {
     return record == null ? Double.NaN : decode(record);
   }
 
-  private static double decode(byte[] record) {
+  /** The score in a member's record. */
+  public static double decode(byte[] record) {
     ByteReader reader = new ByteReader(record);
     double score = Double.longBitsToDouble(reader.u64());
     reader.expectEnd();

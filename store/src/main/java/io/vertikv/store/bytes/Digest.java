@@ -1,0 +1,25 @@
+package io.vertikv.store.bytes;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
+/** The cryptographic hashes that every Java platform has. Any thread. */
+public enum Digest {
+  SHA_1("SHA-1"), SHA_256("SHA-256");
+
+  private final String algorithm;
+
+  Digest(String algorithm) { this.algorithm = algorithm; }
+
+  public byte[] of(byte[] bytes) {
+    try {
+      return MessageDigest.getInstance(algorithm).digest(bytes);
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException("every Java platform has " + algorithm, impossible);
+    }
+  }
+
+  /** In lower case. */
+  public String hex(byte[] bytes) { return HexFormat.of().formatHex(of(bytes)); }
+}
