@@ -8,12 +8,14 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Where a store stands: zone, rack, host, or whatever an operator likes to tell stores apart by. */
 public record StoreLabels(SortedMap<String, String> values) {
   public static final int LABELS_MAX = 16;
   /** Of a label's name, and of its value. */
   public static final int CHARACTERS_MAX = 63;
+  private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._/:-]+");
   public static final StoreLabels NONE = new StoreLabels(new TreeMap<>());
 
   public StoreLabels {
@@ -41,7 +43,7 @@ public record StoreLabels(SortedMap<String, String> values) {
 
   /** Letters, digits and a few signs: what may be typed at a prompt without quoting. */
   static void requireWord(String what, String word) {
-    if (word.isEmpty() || word.length() > CHARACTERS_MAX || !word.matches("[A-Za-z0-9._/:-]+")) {
+    if (word.isEmpty() || word.length() > CHARACTERS_MAX || !WORD.matcher(word).matches()) {
       throw new IllegalArgumentException(
           what + " \"" + word + "\": 1 to " + CHARACTERS_MAX + " of A-Z a-z 0-9 . _ / : -");
     }

@@ -131,7 +131,7 @@ public final class SimRun {
   private void rest(long until) {
     while (!clients.idle() || !broadcasts.allHeard() || !replicas.restored() || !same() || !cluster.programs().risen()
         || !tidied()) {
-      SimViolation.check(time.nowNanos() < until, "not well again: %s", complaint());
+      if (time.nowNanos() >= until) throw new SimViolation("not well again: " + complaint());
       step();
     }
   }

@@ -18,27 +18,28 @@ public record ReplicaCount(SimCluster cluster) {
 
   public boolean restored() {
     if (!cluster.profile().placement().repairs()) return true;
-    return lackingPlacement().isEmpty()
-        && cluster.ledger().all().stream().allMatch(region -> lacking(region.region()).isEmpty());
+    Set<Long> staying = staying();
+    return lackingPlacement(staying).isEmpty()
+        && cluster.ledger().all().stream().allMatch(region -> lacking(region.region(), staying).isEmpty());
   }
 
   /** Empty: nothing. */
-  private String lacking(long region) {
+  private String lacking(long region, Set<Long> staying) {
     ReferenceStore reference = cluster.ledger().reference();
     Membership members = reference.membership(region);
     Set<Long> stores = stores(members, reference.addresses(region));
     boolean right = members.voters().size() == REPLICAS && members.peers().size() == REPLICAS && !members.isJoint()
-        && stores.size() == REPLICAS && staying().containsAll(stores);
+        && stores.size() == REPLICAS && staying.containsAll(stores);
     return right ? "" : " region " + region + " has " + members + " on stores " + stores;
   }
 
   /** Operators may have given it more. */
-  private String lackingPlacement() {
+  private String lackingPlacement(Set<Long> staying) {
     for (SimNode node : cluster.living()) {
       RaftGroup group = node.up() ? node.store().replicas().oracle().group() : null;
       if (group == null || !group.leads()) continue;
       Set<Long> stores = stores(group.membership(), group.addresses());
-      boolean right = !group.membership().isJoint() && stores.size() >= REPLICAS && staying().containsAll(stores);
+      boolean right = !group.membership().isJoint() && stores.size() >= REPLICAS && staying.containsAll(stores);
       return right ? "" : " the placement group has " + group.membership() + " on stores " + stores;
     }
     return " nobody leads the placement group";
@@ -64,8 +65,9 @@ public record ReplicaCount(SimCluster cluster) {
   }
 
   public String complaint() {
-    StringBuilder all = new StringBuilder("replicas are not restored:").append(lackingPlacement());
-    for (RegionLedger region : cluster.ledger().all()) all.append(lacking(region.region()));
+    Set<Long> staying = staying();
+    StringBuilder all = new StringBuilder("replicas are not restored:").append(lackingPlacement(staying));
+    for (RegionLedger region : cluster.ledger().all()) all.append(lacking(region.region(), staying));
     return all.toString();
   }
 }
