@@ -130,7 +130,8 @@ public abstract class BufferedTx implements Tx {
   }
 
   /** The rows of the range over what lies below; a null value: deleted. */
-  protected static Cursor overlaid(NavigableMap<byte[], byte[]> rows, Cursor below, KeyRange range, Direction direction) {
+  protected static Cursor overlaid(NavigableMap<byte[], byte[]> rows, Cursor below, KeyRange range,
+      Direction direction) {
     List<OverlayCursor.Entry> entries = entries(part(rows, range));
     if (entries.isEmpty()) return below;
     return new OverlayCursor(direction == Direction.FORWARD ? entries : entries.reversed(), below, direction);

@@ -44,7 +44,8 @@ record BackupManifest(String id, long untilTs, List<Part> parts, List<String> us
     List<Object> said = new ArrayList<>(List.of(id, untilTs));
     for (Part part : parts) Collections.addAll(said, part.name, part.bytes, part.count, part.sha256);
     said.addAll(users);
-    return Digest.SHA_256.hex(said.stream().map(Object::toString).collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8));
+    return Digest.SHA_256
+        .hex(said.stream().map(Object::toString).collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8));
   }
 
   /** @throws IOException it is damaged, or of a later version */
