@@ -1,5 +1,8 @@
 package io.vertikv.proof.differential;
 
+import io.vertikv.resp.type.Numbers;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -52,13 +55,27 @@ enum KnownDifferences {
               && each.words().stream().anyMatch(word -> word.matches("p[12]|\\{.}p")));
     }
   },
-  /** Where it finds fewer keys than it expects, Redis checks no permission for the destination either. PFMERGE of no source even writes it. */
+  /** For a PFMERGE of no source Redis checks no permission, though it writes the destination. */
   UNCHECKED_DESTINATION {
     @Override
     boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
-      boolean stores = earlier.stream().anyMatch(each -> each.words().stream().anyMatch(word -> word.matches(STORES)));
-      return stores && (command.equals("ACL") || command.matches(STORES))
-          && other.text().matches(".*o permissions to access .*key");
+      return earlier.getLast().has("PFMERGE") && other.text().matches(NO_KEY_PERMISSION);
+    }
+  },
+  /** A count of keys such as {@code 01} is refused by both. Redis asks for any permission on these keys first, not for reading or writing. */
+  FLAWED_COUNT {
+    @Override
+    boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
+      List<String> words = earlier.getLast().words();
+      return other.text().matches(NO_KEY_PERMISSION) && IntStream.range(0, words.size())
+          .anyMatch(at -> isFlawed(words, at + 1, COUNT_FIRST, at) || isFlawed(words, at + 2, COUNT_SECOND, at));
+    }
+
+    private static boolean isFlawed(List<String> words, int countAt, String commands, int commandAt) {
+      if (countAt >= words.size() || !words.get(commandAt).matches(commands)) return false;
+      byte[] count = words.get(countAt).getBytes(StandardCharsets.ISO_8859_1);
+      int read = Numbers.atoi(count);
+      return read > 0 && !Arrays.equals(count, Numbers.text(read));
     }
   },
   /** Both refuse patterns of SORT to who may not read all keys, but Redis only when it runs the command. */
@@ -118,7 +135,9 @@ enum KnownDifferences {
   private static final String FRACTION = "\\d+\\.\\d{8,}(e[-+]\\d+)?";
   private static final double RELATIVE_ERROR_MAX = 1e-11;
   private static final int LONG_ENTRY_BYTES = 1_000;
-  private static final String STORES = "(?i)Z(UNION|INTER|DIFF)STORE|PFMERGE";
+  private static final String NO_KEY_PERMISSION = ".*o permissions to access .*key";
+  private static final String COUNT_FIRST = "(?i)[LZ]MPOP|[SZ]INTERCARD|Z(UNION|INTER|DIFF)";
+  private static final String COUNT_SECOND = "(?i)B[LZ]MPOP|Z(UNION|INTER|DIFF)STORE|(EVAL|EVALSHA|FCALL)(_RO)?";
   private static final Set<String> FLUSHES = Set.of("FLUSHALL", "FLUSHDB");
 
   /** @param earlier whatever was sent before it in the round, by whomever; then the request itself */

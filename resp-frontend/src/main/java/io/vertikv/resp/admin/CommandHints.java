@@ -106,7 +106,8 @@ public final class CommandHints {
           return READS_AND_WRITES;
       return OVERWRITES;
     }
-    for (int i = 2; i < args.count(); i++) if (args.is(i, "SET") || args.is(i, "INCRBY")) return READS_AND_WRITES;
-    return READS;
+    int at = 2;
+    while (at < args.count() && (args.is(at, "GET") || args.is(at, "OVERFLOW"))) at += args.is(at, "GET") ? 3 : 2;
+    return at == args.count() ? READS : READS_AND_WRITES;
   }
 }

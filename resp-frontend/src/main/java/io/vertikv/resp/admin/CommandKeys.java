@@ -59,7 +59,7 @@ final class CommandKeys {
   private List<Found> keys(String name, CommandSpec command, Args args) {
     Set<Integer> before = new TreeSet<>();
     for (KeySpec spec : hints.of(name).keySpecs())
-      if (!spec.positions(args, before::add)) return keysByAtoi(command, spec, before, args);
+      if (!spec.positions(args, before::add)) return keysOfOddCount(command, before, args);
     IntFunction<List<String>> flags = hints.flagsOfKeys(name, args);
     List<Found> found = new ArrayList<>();
     command.keys().each(args, position -> found.add(new Found(args.bytes(position), flags.apply(position))));
@@ -68,8 +68,10 @@ final class CommandKeys {
   }
 
   /** Without flags, and the key that the result goes to comes last. */
-  private static List<Found> keysByAtoi(CommandSpec command, KeySpec counted, Set<Integer> before, Args args) {
-    List<Integer> positions = new ArrayList<>(counted.positionsByAtoi(args));
+  private static List<Found> keysOfOddCount(CommandSpec command, Set<Integer> before, Args args) {
+    List<Integer> positions = new ArrayList<>();
+    command.keys().each(args, positions::add);
+    positions.removeAll(before);
     if (positions.isEmpty() && command.is(CommandSpec.Flag.NO_MANDATORY_KEYS)) return List.of();
     if (positions.isEmpty()) throw BAD_ARGUMENTS;
     positions.addAll(before);

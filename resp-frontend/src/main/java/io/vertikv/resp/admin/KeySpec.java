@@ -3,23 +3,15 @@ package io.vertikv.resp.admin;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.Numbers;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * One key specification of a command, as COMMAND INFO tells it: where the search for keys begins, how the keys follow, and
  * what is done with them. {@code find} is empty where only the command's own code knows.
  */
 record KeySpec(List<String> flags, String beginType, List<String> begin, String findType, List<Integer> find) {
-  private static final Pattern ATOI = Pattern.compile("[ \\t\\n\\x0B\\f\\r]*([+-]?[0-9]+)");
-  private static final BigInteger LONG_MIN = BigInteger.valueOf(Long.MIN_VALUE);
-  private static final BigInteger LONG_MAX = BigInteger.valueOf(Long.MAX_VALUE);
-
   /** As in {@code RO,access index 1 range -1 1 0}. */
   static KeySpec parse(String text) {
     List<String> words = List.of(text.strip().split(" +"));
@@ -64,27 +56,6 @@ record KeySpec(List<String> flags, String beginType, List<String> begin, String 
     if (count < 1 || count > (args.count() - first + step - 1) / step) return false;
     for (int i = 0; i < count; i++) each.accept(first + i * step);
     return true;
-  }
-
-  /**
-   * The positions of the keys, as the command's own code in Redis finds them where the specification does not apply: it reads their number as C's atoi does,
-   * which takes {@code " 1"} and {@code 1x}. Empty: there are none.
-   */
-  List<Integer> positionsByAtoi(Args args) {
-    if (!findType.equals("keynum")) return List.of();
-    int from = Integer.parseInt(begin.getFirst());
-    int at = from + find.get(0);
-    int first = from + find.get(1);
-    int count = at < args.count() ? atoi(args.text(at)) : 0;
-    if (count < 1 || count > args.count() - first) return List.of();
-    return IntStream.range(first, first + count).boxed().toList();
-  }
-
-  private static int atoi(String text) {
-    Matcher number = ATOI.matcher(text);
-    if (!number.lookingAt()) return 0;
-    BigInteger value = new BigInteger(number.group(1));
-    return value.max(LONG_MIN).min(LONG_MAX).intValue();
   }
 
   RespReply reply() {

@@ -1,5 +1,6 @@
 package io.vertikv.resp.command;
 
+import io.vertikv.resp.type.Numbers;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
@@ -79,17 +80,23 @@ public interface Keys {
     };
   }
 
+  /**
+   * How many keys follow a count, one every step; 0 when the arguments have not so many. It is read more leniently than the command will read it, as
+   * in Redis: that decides whether a user hears of his permissions or of his mistake.
+   */
+  static int count(Args args, int at, int step) {
+    int count = at < args.count() ? Numbers.atoi(args.bytes(at)) : 0;
+    return count < 1 || count > (args.count() - at - 1) / step ? 0 : count;
+  }
+
   /** A count at one position, and that many keys behind it, as in ZUNION; {@code also}: a destination before it, or 0. */
   static Keys counted(int countAt, int also) {
     return new Keys() {
       @Override
       public void each(Args args, IntConsumer position) {
-        if (also > 0 && also < args.count()) position.accept(also);
-        if (countAt >= args.count()) return;
-        byte[] count = args.bytes(countAt);
-        if (!io.vertikv.resp.type.Numbers.isLong(count)) return;
-        long keys = io.vertikv.resp.type.Numbers.toLong(count, 0, count.length);
-        for (int i = countAt + 1; i <= Math.min(countAt + keys, args.count() - 1); i++) position.accept(i);
+        int keys = count(args, countAt, 1);
+        if (also > 0 && keys > 0) position.accept(also);
+        for (int i = 1; i <= keys; i++) position.accept(countAt + i);
       }
 
       @Override

@@ -45,6 +45,21 @@ public final class Numbers {
     return negative ? value : -value;
   }
 
+  /** As C's atoi: blanks, a sign and digits, whatever follows; 0 without digits. What a long cannot hold is its limit, and the upper bits are lost. */
+  public static int atoi(byte[] bytes) {
+    int at = 0;
+    while (at < bytes.length && (bytes[at] == ' ' || bytes[at] >= '\t' && bytes[at] <= '\r')) at++;
+    boolean negative = at < bytes.length && bytes[at] == '-';
+    if (negative || at < bytes.length && bytes[at] == '+') at++;
+    long value = 0;
+    for (; at < bytes.length && bytes[at] >= '0' && bytes[at] <= '9'; at++) {
+      int digit = bytes[at] - '0';
+      if (value > (Long.MAX_VALUE - digit) / 10) return (int) (negative ? Long.MIN_VALUE : Long.MAX_VALUE);
+      value = value * 10 + digit;
+    }
+    return (int) (negative ? -value : value);
+  }
+
   public static byte[] text(long value) { return Long.toString(value).getBytes(StandardCharsets.ISO_8859_1); }
 
   /**

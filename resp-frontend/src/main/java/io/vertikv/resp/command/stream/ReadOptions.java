@@ -16,20 +16,17 @@ import java.util.function.IntConsumer;
  */
 record ReadOptions(long count, long timeoutMillis, int groupAt, boolean acknowledged, int keysAt, int streams) {
   private static final CommandError NO_GROUP = new CommandError("ERR Missing GROUP option for XREADGROUP");
+  private static final int GROUP_WORDS = 3;
 
-  /** Those behind STREAMS; none where the arguments make no sense. */
+  /** The first half of what follows STREAMS, also where the other arguments make no sense. */
   static final Keys KEYS = new Keys() {
     @Override
     public void each(Args args, IntConsumer position) {
+      int earliest = args.is(0, "XREADGROUP") ? 1 + GROUP_WORDS : 1;
       int at = 1;
-      while (at < args.count() && !args.is(at, "STREAMS")) {
-        if (args.is(at, "GROUP")) at += 3;
-        else if (args.is(at, "COUNT") || args.is(at, "BLOCK")) at += 2;
-        else if (args.is(at, "NOACK")) at++;
-        else return;
-      }
-      int words = args.count() - at - 1;
-      if (words % 2 == 0) for (int i = 1; i <= words / 2; i++) position.accept(at + i);
+      while (at < args.count() && (at < earliest || !args.is(at, "STREAMS")))
+        at += args.is(at, "GROUP") ? GROUP_WORDS : 1;
+      for (int i = 1; i <= (args.count() - at - 1) / 2; i++) position.accept(at + i);
     }
 
     @Override

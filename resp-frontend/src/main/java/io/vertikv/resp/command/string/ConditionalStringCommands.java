@@ -9,7 +9,6 @@ import io.vertikv.resp.command.Parse;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.KeyEntry;
-import io.vertikv.resp.type.Numbers;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.resp.type.string.RedisString;
 import io.vertikv.store.version.Feature;
@@ -29,8 +28,8 @@ public final class ConditionalStringCommands {
   private static final Keys PAIRS = new Keys() {
     @Override
     public void each(Args args, IntConsumer position) {
-      long count = Numbers.isLong(args.bytes(1)) ? args.integer(1) : 0;
-      for (int i = 0; i < count && 2 * i + 3 < args.count(); i++) position.accept(2 * i + 2);
+      int count = Keys.count(args, 1, 2);
+      for (int i = 1; i <= count; i++) position.accept(2 * i);
     }
 
     @Override
