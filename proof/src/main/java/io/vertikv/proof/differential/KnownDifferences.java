@@ -121,14 +121,38 @@ enum KnownDifferences {
               .anyMatch(each -> each.word(0).equals("XADD") && each.encoded().length() > LONG_ENTRY_BYTES);
     }
   },
+  /** With ALPHA, Redis leaves members of equal weight in the order of a hash table, and STORE keeps that for whoever reads it. */
+  STORED_TIES {
+    @Override
+    boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
+      return !redis.isError() && !other.isError() && earlier.stream()
+          .filter(each -> each.word(0).equals("SORT") && each.has("BY") && each.has("ALPHA"))
+          .anyMatch(sort -> IntStream.range(1, sort.words().size())
+              .anyMatch(at -> sort.word(at - 1).equals("STORE") && earlier.getLast().has(sort.words().get(at))));
+    }
+  },
+  /** Redis cuts the index of LSET to 32 bits. */
+  HUGE_INDEX {
+    @Override
+    boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
+      return command.equals("LSET") && !redis.isError() && other.refuses("ERR index out of range")
+          && earlier.getLast().word(2).matches("-?\\d{10,}");
+    }
+  },
+  /** A change of a stream's groups or last id is one of its key. */
+  WATCHED_GROUP {
+    @Override
+    boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
+      return command.equals("EXEC") && other.type() == Value.NULL && !redis.isError()
+          && sinceWatch(earlier).anyMatch(name -> name.matches("XGROUP|XREADGROUP|XACK(DEL)?|X(AUTO)?CLAIM|XSETID"));
+    }
+  },
   /** A key that was watched before it was made, and is gone with all others, has left no trace. */
   WATCHED_AND_FLUSHED {
     @Override
     boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
-      if (!command.equals("EXEC") || redis.type() != Value.NULL || other.isError()) return false;
-      List<String> names = earlier.stream().map(each -> each.word(0)).toList();
-      int watched = names.indexOf("WATCH");
-      return watched >= 0 && names.subList(watched, names.size()).stream().anyMatch(FLUSHES::contains);
+      return command.equals("EXEC") && redis.type() == Value.NULL && !other.isError()
+          && sinceWatch(earlier).anyMatch(FLUSHES::contains);
     }
   };
 
@@ -149,6 +173,11 @@ enum KnownDifferences {
     for (KnownDifferences each : values())
       if (each.explains(earlier, verdict.request().word(0), verdict.one(), verdict.other())) return true;
     return false;
+  }
+
+  /** The names of the commands from the first WATCH on. */
+  private static Stream<String> sinceWatch(List<TestCommand> earlier) {
+    return earlier.stream().map(each -> each.word(0)).dropWhile(name -> !name.equals("WATCH"));
   }
 
   private static boolean isOutOfRange(String word) {
