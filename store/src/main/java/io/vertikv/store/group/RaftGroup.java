@@ -535,8 +535,8 @@ public final class RaftGroup implements AckTarget {
         pump();
       }
       case LogOperation.Reset reset -> restored(restore.end());
-      case LogOperation.Truncate truncate -> {}
-      case LogOperation.Compact compact -> {}
+      // One that the log had refused at first may have been all that a snapshot was waiting for.
+      case LogOperation.Truncate _,LogOperation.Compact _ -> restore.advance();
       case LogOperation.Remove remove -> {}
     }
   }

@@ -17,12 +17,15 @@ import io.vertikv.raft.membership.MembershipPayload;
 import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.message.AppendAccepted;
 import io.vertikv.raft.message.AppendRequest;
+import io.vertikv.raft.message.InstallSnapshot;
 import io.vertikv.raft.message.PreVoteReply;
 import io.vertikv.raft.message.RaftMessage;
+import io.vertikv.raft.message.SnapshotMark;
 import io.vertikv.raft.message.VoteReply;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.raft.ready.DropReason;
 import io.vertikv.raft.ready.ProposeOutcome;
+import io.vertikv.raft.ready.SnapshotNeed;
 import io.vertikv.raft.ready.SoftState;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.EngineBatch;
@@ -59,7 +62,9 @@ class RaftGroupTest {
   private final SegmentedLog log = SegmentedLog.open(new SimLogDevice(new SplittableRandom(1)),
       RaftLogConfig.defaults());
   private GroupLimits limits = SMALL;
+  private SnapshotPort snapshots = SnapshotPort.NONE;
   private boolean diskFull;
+  private boolean refusesAll;
   private RaftGroup group;
 
   RaftGroupTest() throws IOException {}
@@ -70,7 +75,7 @@ class RaftGroupTest {
     ApplyWorker apply = new ApplyWorker(lanes, engine, RaftGroupTest::fail);
     apply.start();
     Recorded machine = new Recorded(apply);
-    LogSink sink = (operation, asker, target) -> diskFull && operation.payloadBytes() > 0
+    LogSink sink = (operation, asker, target) -> refusesAll || diskFull && operation.payloadBytes() > 0
         ? LogAdmission.DISK_FULL
         : writer.append(operation, asker, target);
     GroupHost host = new GroupHost(loop, sink, apply, engine, new GroupWire(loop, new Wire()), Runnable::run,
@@ -79,7 +84,7 @@ class RaftGroupTest {
     for (int i = 0; i < founders.voters().size(); i++)
       homes = homes.with(founders.voters().at(i), 10 + founders.voters().at(i));
     group = new RaftGroup(host, new RaftGroup.Identity(GROUP, 1, founders, homes),
-        new RaftGroup.Machine(machine, machine, SnapshotPort.NONE, 0), log.group(GROUP), new SplittableRandom(2));
+        new RaftGroup.Machine(machine, machine, snapshots, 0), log.group(GROUP), new SplittableRandom(2));
     group.start();
   }
 
@@ -260,6 +265,33 @@ class RaftGroupTest {
     group.tick();
     disk();
     assertEquals(4, log.group(GROUP).lastIndex());
+  }
+
+  /** Found by the simulator, seed 1724907312: the replica waited for good, and took neither entries nor another snapshot. */
+  @Test
+  void aSnapshotIsRestoredOnceTheLogHasTakenACompactionThatItHadRefused() {
+    List<SnapshotMark> restored = new ArrayList<>();
+    snapshots = new SnapshotPort() {
+      @Override
+      public void send(RaftGroup from, SnapshotNeed need, long store) { throw new AssertionError("it does not lead"); }
+
+      @Override
+      public void restore(RaftGroup into, SnapshotMark mark, RestoreListener done) { restored.add(mark); }
+    };
+    open(THREE);
+    step(12, new AppendRequest(2, 1, LogMark.ZERO, entries(1, 2, 3), 3, 5));
+    disk();
+    lanes.run("apply");
+    loop.run();
+    refusesAll = true;
+    group.compact(2, Long.MAX_VALUE, true);
+    SnapshotMark mark = new SnapshotMark(new LogMark(9, 1), THREE);
+    step(12, new InstallSnapshot(2, 1, mark));
+    assertEquals(List.of(), restored);
+    refusesAll = false;
+    group.tick();
+    disk();
+    assertEquals(List.of(mark), restored);
   }
 
   private static List<LogEntry> entries(long... indexes) {
