@@ -102,7 +102,7 @@ public final class SimRun {
   }
 
   private void step() {
-    time.step();
+    if (!time.step()) return;
     cluster.look();
     for (int i = 0; i < checks.size(); i++) checks.get(i).look(cluster);
   }

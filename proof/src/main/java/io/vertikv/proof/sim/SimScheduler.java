@@ -9,7 +9,7 @@ public final class SimScheduler {
   public static final long MICRO = 1_000;
   public static final long MILLI = 1_000_000;
 
-  private record Event(long atNanos, long tie, Runnable task) {}
+  private record Event(long atNanos, long tie, boolean acts, Runnable task) {}
 
   private final PriorityQueue<Event> events = new PriorityQueue<>(
       Comparator.comparingLong(Event::atNanos).thenComparingLong(Event::tie));
@@ -23,15 +23,23 @@ public final class SimScheduler {
 
   long steps() { return steps; }
 
-  public void after(long nanos, Runnable task) {
-    events.add(new Event(nowNanos + Math.max(0, nanos), ties.nextLong(), task));
+  public void after(long nanos, Runnable task) { add(nanos, true, task); }
+
+  /** The same for a task that changes no replica, since it only queues work for a loop or reaches a client: invariants need no look after it. */
+  public void handOverAfter(long nanos, Runnable task) {
+    add(nanos, false, task);
   }
 
-  /** Runs the next event; time jumps to it. */
-  void step() {
+  private void add(long nanos, boolean acts, Runnable task) {
+    events.add(new Event(nowNanos + Math.max(0, nanos), ties.nextLong(), acts, task));
+  }
+
+  /** Runs the next event; time jumps to it. False: it has changed no replica. */
+  boolean step() {
     Event event = events.remove();
     nowNanos = event.atNanos;
     steps++;
     event.task.run();
+    return event.acts;
   }
 }

@@ -107,6 +107,9 @@ public final class MemoryEngine implements Engine {
     return new MemoryEngine(kept == 0 ? flushed : unflushed.get(kept - 1), cold.forgotten());
   }
 
+  /** The same object for as long as nothing is written. */
+  public Object version() { return current; }
+
   /** Evicts from memory all that had been warmed. */
   public void chill() { cold.chill(); }
 

@@ -2,13 +2,13 @@ package io.vertikv.proof.sim.invariant;
 
 import static io.vertikv.proof.sim.SimViolation.check;
 
+import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.sim.SimCluster;
 import io.vertikv.proof.sim.SimScheduler;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.raft.RaftStatus;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.store.engine.Engine;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.raftlog.GroupLog;
 import io.vertikv.store.region.RegionRecord;
@@ -100,18 +100,22 @@ public final class Checks {
 
   /** State machine safety (§5.4.3): an engine holds exactly what the agreed log makes of nothing, also after a crash. */
   static final class AppliedIsAFunctionOfTheLog implements Check {
+    private record Seen(Object version, long index) {}
+
     private final Ledger ledger;
-    private final Map<SimReplica, Long> looked = new HashMap<>();
+    private final Map<SimReplica, Seen> looked = new HashMap<>();
 
     AppliedIsAFunctionOfTheLog(Ledger ledger) { this.ledger = ledger; }
 
     @Override
     public void look(SimCluster cluster) {
       for (SimReplica replica : cluster.replicas()) {
-        Engine engine = replica.store().held();
+        MemoryEngine engine = replica.store().held();
+        Seen before = looked.get(replica);
+        if (before != null && before.version == engine.version()) continue;
         long index = RegionHost.appliedIndex(engine, replica.region());
-        Long before = looked.put(replica, index);
-        if (before != null && before == index || replica.isEmpty()) continue;
+        looked.put(replica, new Seen(engine.version(), index));
+        if (before != null && before.index == index || replica.isEmpty()) continue;
         RegionLedger agreed = ledger.of(replica.region());
         check(agreed.hasBeenApplied(index), "the engine of store %s has applied %s of region %s, nobody else has",
             replica.store().id(), index, replica.region());

@@ -140,7 +140,7 @@ public final class SimConnection implements Connection {
   }
 
   private void at(long nanos, Runnable arrive) {
-    time.after(nanos - time.nowNanos(), () -> {
+    time.handOverAfter(nanos - time.nowNanos(), () -> {
       if (!broken) arrive.run();
     });
   }

@@ -52,7 +52,7 @@ public final class SimLoop implements Loop {
   @Override
   public Cancellable schedule(long delayMillis, Runnable task) {
     boolean[] cancelled = new boolean[1];
-    time.after(clock.trueNanos(delayMillis * SimScheduler.MILLI), () -> {
+    time.handOverAfter(clock.trueNanos(delayMillis * SimScheduler.MILLI), () -> {
       if (!cancelled[0]) execute(task);
     });
     return () -> cancelled[0] = true;

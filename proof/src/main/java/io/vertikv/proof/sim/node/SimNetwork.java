@@ -87,7 +87,7 @@ public final class SimNetwork {
 
   /** A link that is cut while a frame is under way loses it. */
   private void arriveLater(long from, long to, long delay, Runnable arrive, Runnable lost) {
-    time.after(delay, () -> {
+    time.handOverAfter(delay, () -> {
       if (connected(from, to)) arrive.run();
       else lost.run();
     });

@@ -1,10 +1,10 @@
 package io.vertikv.proof.sim.node;
 
+import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.sim.SimCluster;
 import io.vertikv.proof.sim.fault.FaultProfile;
 import io.vertikv.proof.sim.fault.Mutation;
 import io.vertikv.proof.sim.invariant.Ledger;
-import io.vertikv.store.engine.Engine;
 import io.vertikv.store.group.ApplyWorker;
 import io.vertikv.store.group.GroupClock;
 import io.vertikv.store.group.member.Tombstones;
@@ -114,7 +114,7 @@ public final class SimStore {
   public SimEngine engine() { return engine; }
 
   /** What the engine holds, for who must not warm anything by looking. */
-  public Engine held() {
+  public MemoryEngine held() {
     return node.engine();
   }
 
