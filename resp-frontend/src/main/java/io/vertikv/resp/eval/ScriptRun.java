@@ -167,7 +167,9 @@ final class ScriptRun implements LuaHost {
     if (user != null) frontEnd.access().checkCall(user, script.caller(), args, tx.nowMillis());
     if (readOnly) ScriptCalls.refuseWrite(command);
     if (!frontEnd.isUnderstood(command, args)) throw Errors.UNKNOWN_TO_SOME;
-    if (command.is(Flag.DENYOOM) && frontEnd.roomLacking() != null) throw noRoom(frontEnd.roomLacking());
+    // What a script has written stays when it fails, and MISCONF promises that nothing was done.
+    String lacking = wrote || !command.is(Flag.DENYOOM) ? null : frontEnd.roomLacking();
+    if (lacking != null) throw noRoom(lacking);
     if (command.is(Flag.WRITE)) {
       wrote = true;
       if (slow != null) slow.writes();

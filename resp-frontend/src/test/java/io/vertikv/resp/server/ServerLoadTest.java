@@ -3,7 +3,9 @@ package io.vertikv.resp.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.session.RespConfig.Limits;
 import io.vertikv.resp.session.RespConfig.Load;
 import java.util.Collections;
@@ -123,6 +125,20 @@ class ServerLoadTest {
       assertFalse(wire.ask("EXEC").equals("OK"));
       server.frontEnd().askForRoom(() -> null);
       assertEquals("(integer) 1", wire.ask("INCR", "n"));
+    }
+  }
+
+  /** Found by the chaos test: the disk filled up between two calls, and half of a script was done. */
+  @Test
+  void aScriptIsRefusedForRoomOnlyBeforeItsFirstWrite() {
+    assumeTrue(Scripts.missing().isEmpty(), Scripts.missing());
+    try (TestServer server = TestServer.start(); Wire wire = server.connect()) {
+      server.frontEnd().askForRoom(() -> "Nothing is free.");
+      String both = "redis.call(ARGV[1], 'a') return redis.call('INCR', 'b')";
+      assertTrue(wire.ask("EVAL", both, "0", "GET").startsWith("(error) MISCONF "));
+      assertTrue(wire.ask("EVAL", both, "0", "INCR").startsWith("(error) MISCONF "));
+      assertEquals("(integer) 0", wire.ask("EXISTS", "a", "b"));
+      assertEquals("(integer) 1", wire.ask("EVAL", both, "0", "DEL"));
     }
   }
 
