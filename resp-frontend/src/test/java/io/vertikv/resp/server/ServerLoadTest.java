@@ -128,6 +128,24 @@ class ServerLoadTest {
     }
   }
 
+  /** Found by the memory test: the read was forgotten, and its client waited for good. */
+  @Test
+  void aReadThatEndsTheOverloadByBeingPostponedIsRunAgain() {
+    // Each read of a new connection counts as a megabyte: one is less than the limit and more than half of it.
+    try (TestServer server = start(new Load(64 << 20, 3 << 19, 64 << 20, 2 << 20));
+        Wire admin = server.connect();
+        Wire client = server.connect()) {
+      String value = "v".repeat(2 << 20);
+      assertEquals("OK", admin.ask("SET", "k", value));
+      client.ask("CLIENT", "SETNAME", "a");
+      server.region().hold(true);
+      client.send("GET k\r\n".repeat(3));
+      assertEquals(2, awaitStopped(admin, "a"));
+      server.region().hold(false);
+      for (String reply : client.replies(3)) assertTrue(reply.contains(value), "a reply is not the value");
+    }
+  }
+
   /** Found by the chaos test: the disk filled up between two calls, and half of a script was done. */
   @Test
   void aScriptIsRefusedForRoomOnlyBeforeItsFirstWrite() {

@@ -68,9 +68,10 @@ public final class PostponedReads {
     if (!holds) session.intake().hold();
     holds = true;
     for (DataOperation read : more.reversed()) {
-      read.postpone();
       bytes += read.commandBytes();
       reads.addFirst(read);
+      // Last: the load that it gives up may let this very session in, which must find the read here.
+      read.postpone();
     }
     session.intake().count();
     return true;
