@@ -23,9 +23,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import picocli.CommandLine;
 
 /** Three real nodes whose regions are split by hand and by size, while somebody writes. */
+@Execution(ExecutionMode.CONCURRENT)
 class ClusterSplitTest {
   private static final int ANSWER_MILLIS = 20_000;
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);

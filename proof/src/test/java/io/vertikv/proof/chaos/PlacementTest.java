@@ -23,9 +23,12 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import picocli.CommandLine;
 
 /** What placement knows of three real nodes, as operators see it. */
+@Execution(ExecutionMode.CONCURRENT)
 class PlacementTest {
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 

@@ -7,6 +7,9 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 
 /** The ports of a node, the same in all its lives. Those for discovery lie at a fixed distance from the node port. */
 public record ChaosPorts(int redis, int node, int admin) {
@@ -14,8 +17,10 @@ public record ChaosPorts(int redis, int node, int admin) {
   private static final int LOWEST = 10_000;
   private static final int COUNT = 20_000;
   private static final int TRIES_MAX = 10_000;
+  /** By this process: the port of a node that is down looks free to a test that runs meanwhile. */
+  private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
-  /** Free at this moment; held until all are chosen, so that they differ. Chance keeps two tests apart. */
+  /** Free at this moment; held until all are chosen, so that they differ. Chance keeps two processes apart. */
   public static List<ChaosPorts> free(int nodes) throws IOException {
     Random random = new Random();
     List<ServerSocket> held = new ArrayList<>();
@@ -34,6 +39,7 @@ public record ChaosPorts(int redis, int node, int admin) {
   private static int hold(Random random, List<ServerSocket> held, int... offsets) throws IOException {
     for (int i = 0; i < TRIES_MAX; i++) {
       int port = LOWEST + random.nextInt(COUNT);
+      if (!IntStream.of(offsets).allMatch(offset -> GIVEN.add(port + offset))) continue;
       List<ServerSocket> sockets = tryAll(port, offsets);
       held.addAll(sockets);
       if (sockets.size() == offsets.length) return port;

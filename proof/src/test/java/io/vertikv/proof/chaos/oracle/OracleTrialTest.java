@@ -12,8 +12,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Timestamps of three real nodes, one of which is killed. */
+@Execution(ExecutionMode.CONCURRENT)
 class OracleTrialTest {
   @TempDir
   private Path folder;
