@@ -5,11 +5,9 @@ import io.vertikv.proof.check.History;
 import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.check.cycle.IsolationChecker;
 import io.vertikv.proof.check.cycle.Level;
+import io.vertikv.store.bytes.Digest;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -30,21 +28,12 @@ final class ScriptWorkload implements Workload {
                              end
                              return answers
                              """;
-  private static final String HASH = hash();
+  private static final String HASH = Digest.SHA_1.hex(TEXT.getBytes(StandardCharsets.ISO_8859_1));
   private static final int TEXTS_ONE_IN = 5;
 
   private final ListSteps lists;
 
   ScriptWorkload(String prefix) { lists = new ListSteps(prefix + ":script:"); }
-
-  private static String hash() {
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-1").digest(TEXT.getBytes(StandardCharsets.ISO_8859_1));
-      return HexFormat.of().formatHex(hash);
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new AssertionError("every Java has it", impossible);
-    }
-  }
 
   @Override
   public String name() { return "scripts"; }

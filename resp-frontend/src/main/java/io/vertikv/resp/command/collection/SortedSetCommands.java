@@ -82,7 +82,7 @@ public final class SortedSetCommands {
     for (int i = 0; i < scores.length; i++) scores[i] = args.decimal(update.firstPair() + 2 * i);
     RedisZset zset = RedisZset.of(tx, args.key(1));
     if (update.onlyExisting() && !zset.exists()) return update.increments() ? RespReply.NIL : RespReply.integer(0);
-    zset.expect(args.bytes(update.firstPair() + 1), scores.length);
+    zset.expect(scores.length);
     return update.increments()
         ? increment(zset, update, scores[0], args.bytes(update.firstPair() + 1))
         : addAll(zset, update, scores, args);
@@ -99,6 +99,7 @@ public final class SortedSetCommands {
       if (Double.isNaN(old)) added++;
       else changed++;
     }
+    // Also without a change: the sorted set may have left its header for what was expected.
     if (added + changed > 0) zset.save("zadd");
     else zset.save();
     return RespReply.integer(update.countsChanges() ? added + changed : added);
@@ -108,20 +109,17 @@ public final class SortedSetCommands {
     double old = zset.score(member);
     double score = update.incremented(old, increment);
     boolean applies = update.applies(old, score);
-    boolean changes = applies && old != score;
-    if (changes) zset.put(member, old, score);
-    // Also where nothing applies: the sorted set may have left its header for what was expected.
-    if (changes) zset.save("zincr");
-    else zset.save();
+    if (applies && old != score) {
+      zset.put(member, old, score);
+      zset.save("zincr");
+    }
     return applies ? RespReply.decimal(score) : RespReply.NIL;
   }
 
   private static RespReply zincrby(Tx tx, Args args) {
     double increment = args.decimal(2);
     RedisZset zset = RedisZset.of(tx, args.key(1));
-    byte[] member = args.bytes(3);
-    zset.expect(member, 1);
-    return increment(zset, ScoreUpdate.INCREMENT, increment, member);
+    return increment(zset, ScoreUpdate.INCREMENT, increment, args.bytes(3));
   }
 
   private static RespReply zrem(Tx tx, Args args) {

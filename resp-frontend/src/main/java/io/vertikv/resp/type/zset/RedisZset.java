@@ -60,10 +60,9 @@ public final class RedisZset implements ScoredMembers {
   @Override
   public double score(byte[] member) { return body.score(member); }
 
-  /** Converts at once when so many members, this one first, will outgrow the header anyway. */
-  public void expect(byte[] first, int members) {
-    boolean small = members <= Packed.ELEMENTS_MAX && first.length <= Packed.ELEMENT_BYTES_MAX;
-    if (!small && body instanceof InlineZset) spread();
+  /** Converts at once when so many members will outgrow the header anyway. */
+  public void expect(int members) {
+    if (members > Packed.ELEMENTS_MAX && body instanceof InlineZset) spread();
   }
 
   /**
