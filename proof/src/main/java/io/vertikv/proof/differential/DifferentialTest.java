@@ -118,8 +118,9 @@ public final class DifferentialTest {
   }
 
   private void progress(RegionChurn unrest) {
-    say("%5.0f s  %,d rounds, %,d commands, the same replies; %d regions after %d splits and moves; not to the end %s",
-        seconds(), rounds, requests, unrest.regions(), unrest.deeds(), refused);
+    String replies = differing.isEmpty() ? "the same replies" : "different replies to " + differing;
+    say("%5.0f s  %,d rounds, %,d commands, %s; %d regions after %d splits and moves; not to the end %s",
+        seconds(), rounds, requests, replies, unrest.regions(), unrest.deeds(), refused);
   }
 
   private void report(Round round, Match.Difference seen, Match match) {

@@ -23,7 +23,7 @@ enum KnownDifferences {
   ENDLESS_TTL {
     @Override
     boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
-      return command.equals("RESTORE") && !redis.isError() && other.refuses("ERR Invalid TTL value");
+      return command.startsWith("RESTORE") && !redis.isError() && other.refuses("ERR Invalid TTL value");
     }
   },
   /** FUNCTION STATS is answered by the node of the client, and so behind what its block does to functions. */

@@ -50,8 +50,10 @@ class TranscriptComparerTest {
     assertEquals(explained, compare(sort, "-ERR no\r\n" + refused, "-ERR no\r\n*0\r\n"));
     assertDifferent("Sort l1", sort, "-ERR no\r\n*0\r\n", "-ERR no\r\n" + refused);
     assertDifferent("SORT l1", List.of(TestCommand.of("SORT", "l1")), refused, "*0\r\n");
-    List<TestCommand> restore = List.of(TestCommand.of("RESTORE", "s1", "9223372036854775807", "x"));
-    assertEquals(explained, compare(restore, "+OK\r\n", "-ERR Invalid TTL value, must be >= 0\r\n"));
+    for (String name : List.of("RESTORE", "restore-asking")) {
+      List<TestCommand> restore = List.of(TestCommand.of(name, "s1", "9223372036854775807", "x"));
+      assertEquals(explained, compare(restore, "+OK\r\n", "-ERR Invalid TTL value, must be >= 0\r\n"));
+    }
     List<TestCommand> exec = List.of(TestCommand.of("WATCH", "s1"), TestCommand.of("FLUSHALL"), TestCommand.of("MULTI"),
         TestCommand.of("EXEC"));
     assertEquals(explained, compare(exec, "+OK\r\n+OK\r\n+OK\r\n*-1\r\n", "+OK\r\n+OK\r\n+OK\r\n*0\r\n"));
