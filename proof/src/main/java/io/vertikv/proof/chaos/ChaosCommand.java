@@ -34,7 +34,7 @@ public final class ChaosCommand implements Callable<Integer> {
   @Option(names = "--faults", paramLabel = "KINDS", split = ",", description = "Some of kill, pause, partition, slow-network, reset, slow-disk, disk-full, all-down. Default: all but all-down.")
   private List<String> faults = List.of();
 
-  @Option(names = "--workloads", paramLabel = "NAMES", split = ",", description = "Some of registers, large, counters, lists, bank, transactions, scripts, predicates, queues, caches. Default: all but predicates, which get slower by the hour.")
+  @Option(names = "--workloads", paramLabel = "NAMES", split = ",", description = "Some of registers, large, counters, lists, bank, transactions, scripts, predicates, queues, caches, streams, users, copy. Default: all but predicates, which get slower by the hour.")
   private List<String> workloads = List.of();
 
   @Option(names = "--regions", paramLabel = "N", defaultValue = "4", description = "Split the key space into so many first. Default: ${DEFAULT-VALUE}.")
