@@ -35,9 +35,9 @@ enum Grown {
     };
   }
 
-  /** Reads one element, by its position where the type has positions. */
-  List<String> find(long number) {
-    String word = Long.toString(number);
+  /** Reads one element, so many behind the one with the first number: by its position where the type has positions. */
+  List<String> find(long first, long position) {
+    String word = Long.toString(this == LIST || this == ZSET ? position : first + position);
     return switch (this) {
       case KEYS -> List.of("GET", "key:" + word);
       case LIST -> List.of("LINDEX", BIG, word);

@@ -34,6 +34,8 @@ final class GrowthTrial {
   private final HeavyClient client;
   private final Grown grown;
   private long expired;
+  /** Each pass has numbers of its own: keys that the one before has removed are cached as missing, and much faster to write. */
+  private long first;
 
   private GrowthTrial(RespWire wire, Grown grown) {
     this.client = new HeavyClient(wire, why -> HeavyClient.check(false, "refused with " + why));
@@ -74,9 +76,11 @@ final class GrowthTrial {
     double build = timed(() -> inBatches(count, grown::add));
     double walk = timed(() -> client.expect(1, String.join(" ", grown.walk()), grown == Grown.HASH ? 2 * count : count,
         (at, text) -> !text.isEmpty()));
-    double middle = timed(() -> client.askAll(LOOKUPS, i -> grown.find(count / 2)));
+    double middle = timed(() -> client.askAll(LOOKUPS, i -> grown.find(first, count / 2)));
     double remove = timed(() -> inBatches(count, grown::remove));
-    return new double[]{build, walk, middle, remove, expire(count)};
+    double expire = expire(count);
+    first += count;
+    return new double[]{build, walk, middle, remove, expire};
   }
 
   private static double timed(Work work) throws IOException, InterruptedException {
@@ -87,14 +91,14 @@ final class GrowthTrial {
 
   private void inBatches(int count, Part part) throws IOException {
     for (int from = 0; from < count; from += BATCH)
-      client.ask(part.command(from, Math.min(count, from + BATCH)).toArray(String[]::new));
+      client.ask(part.command(first + from, first + Math.min(count, from + BATCH)).toArray(String[]::new));
   }
 
   /** From the moment on when all expire until all are gone. */
   private double expire(int count) throws IOException, InterruptedException {
-    double making = timed(() -> client.askAll(count, i -> grown.small("small:" + i)));
+    double making = timed(() -> client.askAll(count, i -> grown.small("small:" + (first + i))));
     long due = System.currentTimeMillis() + 2_000 + (long) (2_000 * making);
-    client.askAll(count, i -> List.of("PEXPIREAT", "small:" + i, Long.toString(due)));
+    client.askAll(count, i -> List.of("PEXPIREAT", "small:" + (first + i), Long.toString(due)));
     HeavyClient.check(System.currentTimeMillis() < due, "the keys were due before all had their time");
     TimeUnit.MILLISECONDS.sleep(due - System.currentTimeMillis());
     return timed(() -> {
@@ -112,13 +116,14 @@ final class GrowthTrial {
     int each = turns / PARTS;
     double[] speeds = new double[PARTS];
     for (int part = 0; part < PARTS; part++) {
-      long done = (long) part * each;
+      long done = first + (long) part * each;
       speeds[part] = each / timed(() -> client.askAll(2 * each, i -> {
         long eldest = done + i / 2;
         return i % 2 == 0 ? grown.add(eldest + IN_QUEUE, eldest + IN_QUEUE + 1) : grown.take(eldest);
       }));
     }
     client.ask("FLUSHALL");
+    first += turns + IN_QUEUE;
     return speeds;
   }
 }
