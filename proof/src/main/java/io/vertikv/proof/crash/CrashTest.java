@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class CrashTest {
   private static final int PROBLEMS_SHOWN_MAX = 10;
+  private static final long LAST_WORDS_MICROS = 2_000_000;
 
   private final CrashPlan plan;
   private final Class<?> mainClass;
@@ -64,8 +65,10 @@ public final class CrashTest {
       killWhileStarting(first, new Random(plan.seed()).nextDouble());
       start(first, System.nanoTime());
       while (kills < plan.kills() && problems.isEmpty()) problems.addAll(round(CrashRound.draw(plan, rounds++)));
-    } catch (TrialFailed failed) {
-      problems.add("round " + rounds + ": " + failed.getMessage());
+    } catch (TrialFailed | IOException failed) {
+      // A node that has closed its connections may still be saying why.
+      boolean ended = node != null && node.endsWithin(LAST_WORDS_MICROS);
+      problems.add("round " + rounds + ": " + failed + (ended ? "; the node ended with code " + node.awaitEnd() : ""));
     } finally {
       if (node != null) node.close();
     }

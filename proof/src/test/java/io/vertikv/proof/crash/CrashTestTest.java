@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.tools.Main;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,9 @@ class CrashTestTest {
   private void check(String sync, int kills, long seed) throws Exception {
     CrashPlan plan = new CrashPlan(kills, seed, sync, CrashPlan.CONNECTIONS, 1_500, folder);
     CrashReport report = CrashTest.run(plan, Main.class, new PrintWriter(System.out, true, StandardCharsets.UTF_8));
-    assertEquals(List.of(), report.problems(), plan::replay);
+    // The folder is gone after the test, and with it what the node has said.
+    String output = Files.readString(folder.resolve("node.log"));
+    assertEquals(List.of(), report.problems(), () -> plan.replay() + "\n" + output);
     assertEquals(kills, report.kills());
     assertTrue(report.acknowledged() >= 100L * report.rounds(), report::toString);
     assertTrue(report.unknown() > 0, "no kill fell within a pipeline: " + report);
