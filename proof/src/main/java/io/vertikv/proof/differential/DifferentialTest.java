@@ -1,6 +1,8 @@
 package io.vertikv.proof.differential;
 
 import io.vertikv.proof.differential.generate.RoundGenerator;
+import io.vertikv.proof.run.PeerProgram;
+import io.vertikv.proof.run.RedisProcess;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -50,7 +52,9 @@ public final class DifferentialTest {
   }
 
   private boolean run() throws IOException, InterruptedException {
-    Optional<Path> installed = plan.redis().isPresent() || plan.newer() ? Optional.empty() : RedisProcess.installed();
+    Optional<Path> installed = plan.redis().isPresent() || plan.newer()
+        ? Optional.empty()
+        : PeerProgram.REDIS_7_2.installed();
     try (RedisProcess redis = installed.isPresent() ? RedisProcess.start(installed.get()) : null) {
       List<Server> lasting = new ArrayList<>();
       if (redis != null) lasting.add(new Server("redis", List.of(redis.address()), true));

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.proof.run.Installed;
+import io.vertikv.proof.run.PeerProgram;
+import io.vertikv.proof.run.RedisProcess;
 import io.vertikv.resp.eval.Scripts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -11,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,10 +27,9 @@ class ScriptLibrariesTest {
   @Test
   void anyScriptAnswersWhatRedisAnswers() throws IOException, InterruptedException {
     assumeTrue(Scripts.missing().isEmpty(), Scripts.missing());
-    Optional<Path> program = RedisProcess.installed();
-    assumeTrue(program.isPresent(), "no redis-server 7.2 on the PATH");
+    Path program = Installed.orSkip(PeerProgram.REDIS_7_2);
     long seed = Long.getLong("libraries.seed", 1);
-    try (RedisProcess process = RedisProcess.start(program.get());
+    try (RedisProcess process = RedisProcess.start(program);
         RunningNode node = RunningNode.start(Map.of());
         ServerClients redis = new ServerClients(List.of(process.address()), PATIENCE_MILLIS);
         ServerClients ours = new ServerClients(List.of(new InetSocketAddress(node.host(), node.port())),

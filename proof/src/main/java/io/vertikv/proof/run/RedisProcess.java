@@ -1,22 +1,19 @@
-package io.vertikv.proof.differential;
+package io.vertikv.proof.run;
 
 import io.vertikv.proof.chaos.cluster.ChaosPorts;
 import io.vertikv.tools.folder.Folders;
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A redis-server of this machine, started on throw-away data. */
-final class RedisProcess implements AutoCloseable {
-  private static final String VERSION = "7.2";
+/** A Redis or Valkey server of this machine, started on throw-away data. */
+public final class RedisProcess implements AutoCloseable {
   private static final int START_SECONDS = 20;
   private static final int LOOK_MILLIS = 20;
 
@@ -30,26 +27,18 @@ final class RedisProcess implements AutoCloseable {
     this.address = address;
   }
 
-  /** The first on the PATH that is of the version which this server follows: others answer other things. */
-  static Optional<Path> installed() throws IOException {
-    for (String folder : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)) {
-      Path program = Path.of(folder, "redis-server");
-      if (Files.isExecutable(program) && version(program).contains(" v=" + VERSION + ".")) return Optional.of(program);
-    }
-    return Optional.empty();
-  }
-
-  private static String version(Path program) throws IOException {
-    Process asked = new ProcessBuilder(program.toString(), "--version").redirectErrorStream(true).start();
-    return new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-  }
-
-  /** Returns when it takes connections. */
-  static RedisProcess start(Path program) throws IOException, InterruptedException {
+  /**
+   * Returns when it takes connections.
+   *
+   * @param options further words of its command line; they override the defaults
+   */
+  public static RedisProcess start(Path program, String... options) throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory("vertikv-redis");
     int port = ChaosPorts.free(1).getFirst().redis();
-    List<String> command = List.of(program.toString(), "--port", "" + port, "--bind", "127.0.0.1", "--save", "",
-        "--appendonly", "no", "--dir", folder.toString());
+    List<String> command = new ArrayList<>(
+        List.of(program.toString(), "--port", "" + port, "--bind", "127.0.0.1", "--save", "",
+            "--appendonly", "no", "--dir", folder.toString()));
+    command.addAll(List.of(options));
     Process process = new ProcessBuilder(command).redirectErrorStream(true)
         .redirectOutput(folder.resolve("output").toFile()).start();
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroy, "redis-stop")); // Ctrl-C closes nothing
@@ -72,7 +61,12 @@ final class RedisProcess implements AutoCloseable {
     }
   }
 
-  InetSocketAddress address() { return address; }
+  public InetSocketAddress address() { return address; }
+
+  public int port() { return address.getPort(); }
+
+  /** Where it writes its RDB and append only files. */
+  public Path folder() { return folder; }
 
   @Override
   public void close() throws IOException {
