@@ -42,7 +42,9 @@ public enum Feature {
   /** Users are among the data, stores tell each other of changes, and scripts travel with their user's rules. */
   USERS(4),
   /** Regions have retention leases and log their changes; leaders read snapshots and run RESTORE-PART and REPLAY. */
-  RETENTION(5);
+  RETENTION(5),
+  /** Stores that have a secret accept only peers that prove that they know it. */
+  PEER_AUTHENTICATION(6);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;
