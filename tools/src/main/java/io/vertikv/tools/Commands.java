@@ -104,9 +104,20 @@ final class Commands implements Runnable {
           + " is not part of the distribution: run it with bin/vertikv of a source checkout");
       return ExitCode.USAGE;
     }
-    err.println("vertikv: " + refused.getMessage());
+    err.println("vertikv: " + withoutValues(refused));
     if (!CommandLine.UnmatchedArgumentException.printSuggestions(refused, err))
       err.println("`" + command.getCommandSpec().qualifiedName() + " --help` says what there is.");
     return ExitCode.USAGE;
+  }
+
+  /** Picocli quotes every word that it could not place. After a mistyped option, one of them may be a password. */
+  private static String withoutValues(CommandLine.ParameterException refused) {
+    if (!(refused instanceof CommandLine.UnmatchedArgumentException unmatched) || unmatched.getUnmatched().isEmpty())
+      return refused.getMessage();
+    String first = unmatched.getUnmatched().getFirst();
+    if (first.startsWith("-")) return "Unknown option: '" + first.split("=", 2)[0] + "'";
+    if (refused.getCommandLine().getCommandSpec().findOption(ConfigLoader.CONFIG) != null)
+      return "An argument belongs to no option. Quote a value that has spaces, and name a file with --config.";
+    return unmatched.getUnmatched().size() == 1 ? refused.getMessage() : "Unmatched argument: '" + first + "'";
   }
 }

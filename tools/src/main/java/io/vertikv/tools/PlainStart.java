@@ -17,8 +17,9 @@ final class PlainStart {
   /** The values by flag; empty when this is not a plain start. */
   static Optional<Map<String, String>> flags(String[] arguments) {
     if (arguments.length == 0 || !arguments[0].equals("start")) return Optional.empty();
-    Map<String, String> known = new HashMap<>(Map.of(ConfigLoader.CONFIG, ""));
-    for (Setting<?> setting : NodeConfig.settings()) known.put(setting.flag(), "");
+    Map<String, String> known = new HashMap<>(Map.of(ConfigLoader.CONFIG, ConfigLoader.CONFIG));
+    for (Setting<?> setting : NodeConfig.settings())
+      for (String spelling : setting.flags()) known.put(spelling, setting.flag());
     Map<String, String> flags = new HashMap<>();
     for (int i = 1; i < arguments.length; i++) {
       int equals = arguments[i].indexOf('=');
@@ -27,7 +28,7 @@ final class PlainStart {
       if (equals >= 0) value = arguments[i].substring(equals + 1);
       else if (i + 1 < arguments.length) value = arguments[++i];
       boolean plain = known.containsKey(name) && !value.isEmpty() && !value.startsWith("-") && value.indexOf('"') < 0;
-      if (!plain || flags.put(name, value) != null) return Optional.empty();
+      if (!plain || flags.put(known.get(name), value) != null) return Optional.empty();
     }
     return Optional.of(flags);
   }

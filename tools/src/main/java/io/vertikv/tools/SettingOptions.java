@@ -29,9 +29,9 @@ final class SettingOptions {
   }
 
   private static OptionSpec option(Setting<?> setting) {
-    String name = setting.path().substring(setting.path().lastIndexOf('.') + 1);
     String byDefault = setting.defaultText().isEmpty() ? "none" : setting.defaultText();
-    return OptionSpec.builder(setting.flag()).paramLabel(name.toUpperCase(Locale.ROOT)).type(String.class)
+    return OptionSpec.builder(setting.flags().toArray(String[]::new))
+        .paramLabel(setting.name().toUpperCase(Locale.ROOT)).type(String.class)
         .hidden(!setting.everyday())
         .description(String.join(" ", setting.doc()).replace("%", "%%") + " Default: " + byDefault + ".").build();
   }

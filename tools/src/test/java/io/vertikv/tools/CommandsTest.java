@@ -1,6 +1,7 @@
 package io.vertikv.tools;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.server.config.ReferenceConfig;
@@ -10,6 +11,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class CommandsTest {
@@ -39,6 +42,20 @@ class CommandsTest {
     assertTrue(
         out.toString().lines().anyMatch(line -> line.matches("limits.bulk-length = 1MiB +# --limits-bulk-length")),
         out.toString());
+  }
+
+  @Test
+  void requirepassSetsThePassword() {
+    assertEquals(ExitCode.OK, run("config", "--requirepass", "opensesame"));
+    assertTrue(out.toString().contains("server.requirepass = \"(hidden)\""), out.toString());
+    assertFalse(out.toString().contains("sesame"), out.toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"config --requirepas sesame", "config --requirepas=sesame", "config --requirepass open sesame", "config --requirepass sesame --server-requirepass sesame", "config --masterauth sesame", "--requirepass sesame config", "confg --requirepass sesame", "ctl --pasword sesame stores"})
+  void aSlipOnTheCommandLineDoesNotShowAPassword(String line) {
+    assertEquals(ExitCode.USAGE, run(line.split(" ")));
+    assertFalse((out.toString() + err).contains("sesame"), err.toString());
   }
 
   @Test

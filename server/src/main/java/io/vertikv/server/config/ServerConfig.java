@@ -11,7 +11,8 @@ public record ServerConfig(String requirepass, int databases, int eventLoops, Tr
     long idleMillis, long drainMillis, String advertise, ClusterMode clusterMode, boolean eventBus,
     long keepAliveMillis, String keyspaceEvents, long busyReplyMillis) {
   static final Setting<String> REQUIREPASS = Setting.of("server.requirepass", TextFormats.PASSWORD, "",
-      "Password that clients must give with AUTH or HELLO. Empty: none.").asSecret();
+      "Password that clients must give with AUTH or HELLO. Empty: none.",
+      "As a flag it shows in the list of processes; the environment and the file do not.").asSecret().withShortFlag();
   static final Setting<Integer> DATABASES = Setting.of("server.databases", SettingType.integer(1, 16384), "16",
       "Number of databases for SELECT.");
   static final Setting<Integer> EVENT_LOOPS = Setting.of("server.event-loops",
