@@ -99,12 +99,14 @@ public final class NodeProcess implements AutoCloseable {
 
   /** SIGKILL; returns when the process is gone. */
   public void kill() throws InterruptedException {
-    process.destroyForcibly().waitFor();
+    // Through the handle: Process would close the pipe, and the node's last lines would be lost.
+    process.toHandle().destroyForcibly();
+    process.waitFor();
   }
 
   /** SIGTERM; returns the exit code. */
   public int terminate() throws InterruptedException {
-    process.destroy();
+    process.toHandle().destroy();
     if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS))
       throw new TrialFailed("SIGTERM did not end the node in " + STOP_SECONDS + " s");
     return process.exitValue();

@@ -8,6 +8,7 @@ import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.BoundCommand;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.client.ClientInfo;
+import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.client.Subscriptions;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -45,7 +46,7 @@ public final class Login {
     reset();
     if (session.isLocal() || !access.turnsStrangersAway()) return;
     access.audit("denied", User.DEFAULT, session.peerAddress(), Map.of("reason", "protected-mode"));
-    session.turnAway(RespReply.error(PROTECTED));
+    session.turnAway(RespReply.error(PROTECTED), CloseReason.PROTECTED_MODE);
   }
 
   /** As a new connection is. */
@@ -69,8 +70,8 @@ public final class Login {
     }
     User next = now.user(user.name());
     if (next == null || next.since() != user.since() || !hearsOnlyAllowed(next)) {
-      if (session.isBlocked()) session.close();
-      else session.closeAfterReplies();
+      if (session.isBlocked()) session.close(CloseReason.USER_CHANGED);
+      else session.closeAfterReplies(CloseReason.USER_CHANGED);
       return false;
     }
     user = next;

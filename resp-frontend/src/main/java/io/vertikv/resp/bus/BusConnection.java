@@ -7,6 +7,7 @@ import io.vertikv.client.bus.BusMessage;
 import io.vertikv.client.bus.Request;
 import io.vertikv.resp.session.Connection;
 import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.store.loop.Loop;
 import io.vertx.core.buffer.Buffer;
 
@@ -65,7 +66,7 @@ final class BusConnection implements Connection {
       flush();
       return;
     }
-    in(REQUEST_MILLIS_MAX, session::close);
+    in(REQUEST_MILLIS_MAX, this::timeOut);
     session.received(Unpooled.wrappedBuffer(request.commands().getBytes()));
     if (last) session.drain();
   }
@@ -75,11 +76,13 @@ final class BusConnection implements Connection {
     timer = home.loop().loop().schedule(millis, task);
   }
 
+  private void timeOut() { session.close(CloseReason.BUS_TIMEOUT); }
+
   private void answer() {
     boolean listened = listens;
     listens = false;
     answer(new Answer(home.address(), name, collected()));
-    in(SILENCE_MILLIS_MAX, session::close);
+    in(SILENCE_MILLIS_MAX, this::timeOut);
     // There is room for messages that wait.
     if (listened) session.sent();
   }
@@ -114,7 +117,7 @@ final class BusConnection implements Connection {
       replies.writeBytes(bytes);
       bytes.release();
     }
-    if (isTooMuch()) session.outputExceeded();
+    if (isTooMuch()) session.outputExceeded(CloseReason.BUS_REPLIES);
   }
 
   private boolean isTooMuch() { return replies != null && replies.readableBytes() > BusMessage.BYTES_MAX; }

@@ -13,23 +13,22 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import io.netty.channel.socket.ChannelOutputShutdownException;
 import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.vertikv.resp.session.Connection;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.client.CloseReason;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One socket. Bytes in go to the session, which copies them; what it sends leaves when it says so. */
 final class RespChannel extends ChannelInboundHandlerAdapter implements Connection {
-  private static final Logger LOG = LoggerFactory.getLogger(RespChannel.class);
   private static final int FIRST_BUFFER_BYTES = 512;
   /**
    * A connection that we end stays half open for so long: closing it with input unread would reset it, and the client might
@@ -110,9 +109,15 @@ final class RespChannel extends ChannelInboundHandlerAdapter implements Connecti
     // A reply that could not be sent. What the client had sent before is still read.
     if (failure instanceof ClosedChannelException || failure instanceof ChannelOutputShutdownException) return;
     // What TLS has to say comes wrapped.
-    boolean ofTheNetwork = failure instanceof IOException || failure.getCause() instanceof IOException;
-    if (!ofTheNetwork) LOG.error("connection of {} closed", peerAddress(), failure);
+    Throwable cause = failure instanceof DecoderException && failure.getCause() != null ? failure.getCause() : failure;
+    frontLoop.closeLog().closed(peerAddress(), reasonFor(cause), cause);
     context.close();
+  }
+
+  /** Neither Java nor Netty has a type for a reset. */
+  private static CloseReason reasonFor(Throwable cause) {
+    if (!(cause instanceof IOException)) return CloseReason.DEFECT;
+    return String.valueOf(cause.getMessage()).contains("Connection reset") ? CloseReason.RESET : CloseReason.NETWORK;
   }
 
   @Override

@@ -5,6 +5,8 @@ import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.RegionFacts;
 import io.vertikv.resp.session.RespConfig;
+import io.vertikv.resp.session.client.CloseReason;
+import io.vertikv.store.loop.LogThrottle;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.VertxLoop;
 import io.vertikv.txn.region.RegionGateway;
@@ -47,8 +49,7 @@ public final class RespServer extends VerticleBase {
   private final Optional<SecurePort> secure;
   private final List<NetServer> servers = new ArrayList<>();
   private final KeepAlive keepAlive = new KeepAlive();
-  private long complainedNanos;
-  private int complaintsHeld;
+  private final LogThrottle handshakes = new LogThrottle(COMPLAINT_NANOS);
 
   /** @param gateways makes the loop's door to the regions; called once, on the loop, when the verticle starts */
   public RespServer(FrontEnd frontEnd, Function<Loop, RegionGateway> gateways) {
@@ -73,7 +74,6 @@ public final class RespServer extends VerticleBase {
     loop = VertxLoop.of(context);
     frontLoop = new FrontLoop(frontEnd, loop, gateways.apply(loop), regions);
     frontLoop.start();
-    complainedNanos = loop.nanoTime() - COMPLAINT_NANOS;
     List<Future<?>> listening = new ArrayList<>();
     if (secure.map(SecurePort::plainToo).orElse(true))
       listening.add(listen(new NetServerOptions(), frontEnd.config().port()));
@@ -96,17 +96,10 @@ public final class RespServer extends VerticleBase {
 
   /** A handshake that came to nothing. A line for each would let strangers fill the log. */
   private void refused(Throwable failure) {
-    long now = loop.nanoTime();
-    if (now - complainedNanos < COMPLAINT_NANOS) {
-      complaintsHeld++;
-      return;
-    }
+    if (!handshakes.admits(loop.nanoTime())) return;
     Throwable cause = failure;
     while (cause.getCause() != null) cause = cause.getCause();
-    LOG.warn("refused a TLS connection of a client: {}{}", cause.getMessage(),
-        complaintsHeld == 0 ? "" : ", and " + complaintsHeld + " before");
-    complainedNanos = now;
-    complaintsHeld = 0;
+    LOG.warn("refused a TLS connection of a client: {}{}", cause.getMessage(), handshakes.takeSuffix());
   }
 
   /** Accepts nobody any more, and completes when the sessions have answered what they had read and are closed. */
@@ -134,7 +127,10 @@ public final class RespServer extends VerticleBase {
   }
 
   private void accept(NetSocket socket) {
-    socket.exceptionHandler(failure -> socket.close());
+    socket.exceptionHandler(failure -> {
+      frontLoop.closeLog().closed(String.valueOf(socket.remoteAddress()), CloseReason.NETWORK, failure);
+      socket.close();
+    });
     // Vert.x would close it at once; its session knows better when.
     socket.shutdownHandler(shutdown -> {});
     ChannelHandlerContext last = ((NetSocketInternal) socket).channelHandlerContext();

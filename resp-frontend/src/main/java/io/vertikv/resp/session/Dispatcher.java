@@ -7,6 +7,7 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.client.ClientRegistry;
+import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.operation.BlockingOperation;
 import io.vertikv.resp.session.operation.DataOperation;
 import io.vertikv.resp.session.operation.ExecOperation;
@@ -160,7 +161,7 @@ final class Dispatcher {
   private void refuseUnknown(Session session, Args args) {
     if (args.is(0, "HOST:") || args.is(0, "POST")) {
       // A browser was made to send a form to this port (cross protocol scripting): nobody reads an answer.
-      session.close();
+      session.close(CloseReason.HTTP_REQUEST);
       return;
     }
     refuse(session, null, Errors.unknownCommand(args));

@@ -5,6 +5,7 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.protocol.ProtocolError;
 import io.vertikv.resp.protocol.RespDecoder;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.operation.PostponedReads;
 import io.vertikv.resp.session.output.ReplyForecast;
 import io.vertikv.resp.session.output.ReplyWriter;
@@ -83,8 +84,7 @@ public final class FlowControl {
     } catch (ProtocolError error) {
       frontLoop.statistics().protocolErrors++;
       frontLoop.statistics().error(error.text());
-      delivery.reply(RespReply.error(error.text()));
-      session.closeAfterReplies();
+      session.turnAway(RespReply.error(error.text()), CloseReason.PROTOCOL_ERROR);
     } finally {
       proceeding = false;
       if (delivery.pace().hasUnparsed()) delivery.pace().parsed(frontLoop.loop().nanoTime());

@@ -5,6 +5,8 @@ import io.vertikv.resp.command.CommandSpec.Flag;
 import io.vertikv.resp.pubsub.LoopChannels;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.client.ClientRegistry;
+import io.vertikv.resp.session.client.CloseLog;
+import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.client.Monitors;
 import io.vertikv.resp.session.output.SubscriberBacklog;
 import io.vertikv.resp.session.stats.LoopStatistics;
@@ -25,13 +27,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One event loop's part of the front end: its sessions, its door to the regions, its counters. Only for its loop. */
 public final class FrontLoop {
-  private static final Logger LOG = LoggerFactory.getLogger(FrontLoop.class);
-
   private static final long SWEEP_MILLIS = 1000;
   private static final long NANOS_PER_SECOND = 1_000_000_000L;
   private static final long STUCK_NANOS_MAX = 10 * NANOS_PER_SECOND;
@@ -46,6 +44,7 @@ public final class FrontLoop {
   private final TurnBatcher turn;
   private final LoopLoad load;
   private final SubscriberBacklog backlog;
+  private final CloseLog closeLog;
   private final Monitors monitors = new Monitors(this);
   private final LoopChannels channels;
   private final TrackingLoop tracking;
@@ -74,6 +73,7 @@ public final class FrontLoop {
     load = new LoopLoad(frontEnd);
     turn = new TurnBatcher(loop, gateway, stageTimes);
     backlog = new SubscriberBacklog(frontEnd);
+    closeLog = new CloseLog(loop);
     channels = new LoopChannels(frontEnd.channels(), loop, turn::leaving);
     tracking = new TrackingLoop(frontEnd.tracking(), loop);
   }
@@ -98,7 +98,7 @@ public final class FrontLoop {
 
   private void cutOff() {
     cutOff = sessions.size();
-    for (Session session : List.copyOf(sessions.values())) session.close();
+    for (Session session : List.copyOf(sessions.values())) session.close(CloseReason.STOPPING);
   }
 
   private void endDrainWhenEmpty() {
@@ -111,11 +111,13 @@ public final class FrontLoop {
   /** A connection was accepted. It was refused when null comes back: an error may be on its way, and it will be closed. */
   public Session open(Connection connection) {
     if (drained != null) {
+      closeLog.closed(connection.peerAddress(), CloseReason.STOPPING);
       connection.close();
       return null;
     }
     statistics.connections++;
     if (!frontEnd.clients().admit(frontEnd.config().limits().connectionsMax())) {
+      closeLog.closed(connection.peerAddress(), CloseReason.TOO_MANY_CLIENTS);
       connection.send(Session.encoded(connection, RespReply.error(Errors.TOO_MANY_CLIENTS.text())));
       connection.flush();
       connection.closeAfterSending();
@@ -152,6 +154,8 @@ public final class FrontLoop {
   LoopLoad load() { return load; }
 
   public SubscriberBacklog backlog() { return backlog; }
+
+  public CloseLog closeLog() { return closeLog; }
 
   public Monitors monitors() { return monitors; }
 
@@ -262,15 +266,15 @@ public final class FrontLoop {
   private void cutOffStuck() {
     long now = loop.nanoTime();
     for (Session session : List.copyOf(sessions.values())) {
-      if (!session.delivery().isStuck(STUCK_NANOS_MAX, now)) continue;
-      LOG.warn("{} is cut off: it has taken nothing of a long reply for {} s, and others wait for the memory",
-          session.peerAddress(), STUCK_NANOS_MAX / NANOS_PER_SECOND);
-      session.outputExceeded();
+      if (session.delivery().isStuck(STUCK_NANOS_MAX, now)) session.outputExceeded(CloseReason.UNREAD_REPLY);
     }
   }
 
   private void sweep() {
+    // First, so that a sweep that fails is not the last one.
+    sweep = loop.schedule(SWEEP_MILLIS, this::sweep);
     statistics.secondPassed();
+    closeLog.summarize();
     backlog.sweep();
     // A reply that was given up has left its room again, and would lack it again.
     long refusals = frontEnd.replyMemory().refusals();
@@ -282,9 +286,8 @@ public final class FrontLoop {
       for (Session session : List.copyOf(sessions.values())) {
         if (now - session.client().activeNanos() > idleSeconds * NANOS_PER_SECOND && session.isIdle()
             && !session.state().listens())
-          session.close();
+          session.close(CloseReason.IDLE);
       }
     }
-    sweep = loop.schedule(SWEEP_MILLIS, this::sweep);
   }
 }

@@ -8,6 +8,7 @@ import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.client.Client;
+import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.client.Subscriptions;
 import io.vertikv.resp.session.operation.DataReply;
 import io.vertikv.resp.session.operation.WorkOperation;
@@ -78,8 +79,7 @@ public final class Session {
   /** A request that cannot be finished cannot be skipped either. */
   private void overloaded() {
     frontLoop.statistics().error(Errors.OVERLOADED.text());
-    reply(RespReply.error(Errors.OVERLOADED.text()));
-    closeAfterReplies();
+    turnAway(RespReply.error(Errors.OVERLOADED.text()), CloseReason.INPUT_MEMORY);
   }
 
   /** The kernel took bytes. */
@@ -351,10 +351,16 @@ public final class Session {
     else delivery.toSend();
   }
 
-  /** Says why it is not served, and closes. */
-  public void turnAway(RespReply why) {
-    reply(why);
+  /** The same when the client has not asked for it: the log says why. */
+  public void closeAfterReplies(CloseReason reason) {
+    if (!closing && !closed) frontLoop.closeLog().closed(peerAddress(), reason);
     closeAfterReplies();
+  }
+
+  /** Says why it is not served, and closes. */
+  public void turnAway(RespReply why, CloseReason reason) {
+    reply(why);
+    closeAfterReplies(reason);
   }
 
   /** The same from a session command whose own reply is not to be sent. */
@@ -382,10 +388,16 @@ public final class Session {
     end();
   }
 
-  /** More replies than the connection can hold: {@link #close}. */
-  public void outputExceeded() {
-    frontLoop.statistics().outputLimitCloses++;
+  /** The same when the client has not asked for it: the log says why. */
+  public void close(CloseReason reason) {
+    if (!closed) frontLoop.closeLog().closed(peerAddress(), reason);
     close();
+  }
+
+  /** More replies than the connection can hold: closes at once. */
+  public void outputExceeded(CloseReason reason) {
+    frontLoop.statistics().outputLimitCloses++;
+    close(reason);
   }
 
   /** Nobody hears the replies any more. */

@@ -1,5 +1,6 @@
 package io.vertikv.resp.session;
 
+import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.stats.StageTimes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.RegionGateway;
@@ -75,12 +76,24 @@ public final class TurnBatcher implements Runnable {
     ArrayList<Session> now = replying;
     replying = spare;
     spare = now;
-    for (int i = 0, n = now.size(); i < n; i++) now.get(i).flush();
+    for (int i = 0, n = now.size(); i < n; i++) flush(now.get(i));
     long leftNanos = loop.nanoTime();
     for (int i = 0, n = now.size(); i < n; i++) now.get(i).delivery().pace().left(leftNanos, times);
     now.clear();
     if (leftNanos - yieldedNanos < DEAF_NANOS_MAX) return;
     yields = true;
     yieldedNanos = leftNanos;
+  }
+
+  /** The sessions behind a failing one would never get another turn. The loop logs the defect. */
+  private void flush(Session session) {
+    try {
+      session.flush();
+    } catch (RuntimeException defect) {
+      loop.execute(() -> {
+        throw defect;
+      });
+      session.close(CloseReason.DEFECT);
+    }
   }
 }

@@ -82,7 +82,7 @@ public final class UserCopyFile implements SharedUsers.Copy {
     vertx.executeBlocking(() -> {
       store(table);
       return null;
-    }, false).onComplete(outcome -> done.run());
+    }, false).onFailure(defect -> LOG.error("{} could not be written", file, defect)).onComplete(outcome -> done.run());
   }
 
   /** A full disk must not keep a user from being shut out. Without room for the new copy the old one is emptied: it would let him in again. */

@@ -358,7 +358,8 @@ public final class ClusterNode implements AutoCloseable {
   private void guarded(Runnable task) {
     try {
       task.run();
-    } catch (RuntimeException defect) {
+    } catch (RuntimeException | Error defect) {
+      // The executor would keep either in a future that is never read.
       thread.shutdown();
       fatal.accept(defect);
     }

@@ -1,6 +1,9 @@
 package io.vertikv.store.loop;
 
-/** One thread of execution that never blocks. The only source of time and concurrency that a decision may use. */
+/**
+ * One thread of execution that never blocks. The only source of time and concurrency that a decision may use. What a task throws is logged, and the
+ * loop goes on.
+ */
 public interface Loop {
   /** Runs the task later on this loop, after what is already queued; callable from any thread; never lost. */
   void execute(Runnable task);

@@ -5,10 +5,16 @@ import io.vertx.core.Context;
 import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The event loop of a Vert.x context, with the clocks of the machine. A shell: the only place where they are read. */
 public final class VertxLoop implements Loop {
+  private static final Logger LOG = LoggerFactory.getLogger(VertxLoop.class);
+  private static final long LOG_INTERVAL_NANOS = 1_000_000_000;
+
   private final EventLoop loop;
+  private final LogThrottle failures = new LogThrottle(LOG_INTERVAL_NANOS);
   private final SystemClock clock = new SystemClock();
 
   private VertxLoop(EventLoop loop) { this.loop = loop; }
@@ -19,17 +25,27 @@ public final class VertxLoop implements Loop {
     return new VertxLoop(((ContextInternal) context).nettyEventLoop());
   }
 
+  /** Netty logs what such a task throws. */
   @Override
   public void execute(Runnable task) { loop.execute(task); }
 
   /** Netty takes up timers once after each look at its sockets. */
   @Override
-  public void executeAfterIo(Runnable task) { loop.schedule(task, 0, TimeUnit.NANOSECONDS); }
+  public void executeAfterIo(Runnable task) { loop.schedule(() -> runTimer(task), 0, TimeUnit.NANOSECONDS); }
 
   @Override
   public Cancellable schedule(long delayMillis, Runnable task) {
-    Future<?> timer = loop.schedule(task, delayMillis, TimeUnit.MILLISECONDS);
+    Future<?> timer = loop.schedule(() -> runTimer(task), delayMillis, TimeUnit.MILLISECONDS);
     return () -> timer.cancel(false);
+  }
+
+  /** Netty would keep a timer's exception in its future, which is never read. */
+  private void runTimer(Runnable task) {
+    try {
+      task.run();
+    } catch (RuntimeException | Error defect) {
+      if (failures.admits(nanoTime())) LOG.error("a task of an event loop has failed{}", failures.takeSuffix(), defect);
+    }
   }
 
   @Override

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.junit5.VertxExtension;
@@ -12,9 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.slf4j.LoggerFactory;
 
 @ExtendWith(VertxExtension.class)
 class VertxLoopTest {
@@ -58,6 +63,38 @@ class VertxLoopTest {
     assertEquals(List.of("soon", "late"), ran);
     assertTrue(loop.nanoTime() - start >= 20_000_000);
     assertTrue(loop.wallMillis() > 1_700_000_000_000L);
+  }
+
+  @Test
+  void whatATimerThrowsIsLoggedAndTheLoopGoesOn() throws InterruptedException {
+    assertEquals(List.of("of a timer"), logged(then -> loop.schedule(0, () -> {
+      loop.execute(then);
+      throw new IllegalStateException("of a timer");
+    })));
+  }
+
+  @Test
+  void whatATaskAfterIoThrowsIsLoggedAndTheLoopGoesOn() throws InterruptedException {
+    assertEquals(List.of("after I/O"), logged(then -> loop.executeAfterIo(() -> {
+      loop.execute(then);
+      throw new AssertionError("after I/O");
+    })));
+  }
+
+  /** The messages of the exceptions that the loop logs until the scenario runs its argument. */
+  private List<String> logged(Consumer<Runnable> scenario) throws InterruptedException {
+    Logger logger = (Logger) LoggerFactory.getLogger(VertxLoop.class);
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    logger.addAppender(lines);
+    try {
+      CountDownLatch done = new CountDownLatch(1);
+      loop.execute(() -> scenario.accept(done::countDown));
+      assertTrue(done.await(10, TimeUnit.SECONDS));
+      return lines.list.stream().map(line -> line.getThrowableProxy().getMessage()).toList();
+    } finally {
+      logger.detachAppender(lines);
+    }
   }
 
   @Test

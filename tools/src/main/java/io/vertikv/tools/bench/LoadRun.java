@@ -109,7 +109,9 @@ final class LoadRun {
       byLoop.computeIfAbsent(channels.get(i).eventLoop(), loop -> new ArrayList<>()).add((OpenLoop) connections.get(i));
     byLoop.forEach((loop, ofLoop) -> loop.scheduleWithFixedDelay(() -> {
       for (OpenLoop connection : ofLoop) connection.pump(System.nanoTime());
-    }, 0, OpenLoop.TICK_NANOS, TimeUnit.NANOSECONDS));
+    }, 0, OpenLoop.TICK_NANOS, TimeUnit.NANOSECONDS).addListener(over -> {
+      if (!over.isCancelled()) events.failed(new BenchFailed("requests could not be sent", over.cause()));
+    }));
   }
 
   /** Shows progress until then; true when the test ended before. */

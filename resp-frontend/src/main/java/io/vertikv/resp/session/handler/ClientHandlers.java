@@ -11,6 +11,7 @@ import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.client.ClientFilter;
 import io.vertikv.resp.session.client.ClientInfo;
 import io.vertikv.resp.session.client.ClientType;
+import io.vertikv.resp.session.client.CloseReason;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -146,7 +147,7 @@ public final class ClientHandlers {
   /** The caller is closed later, by himself: he still has to get his reply. */
   private static Long killed(Session each, ClientFilter filter, Session caller) {
     if (!filter.matches(each, caller.id())) return null;
-    if (each != caller) each.close();
+    if (each != caller) each.close(CloseReason.KILLED);
     return each.id();
   }
 

@@ -4,6 +4,7 @@ import io.vertikv.resp.pubsub.Message;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.client.CloseReason;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,7 @@ public final class SubscriberBacklog {
     }
     Debt debt = behind.computeIfAbsent(session, any -> new Debt());
     measure(session, debt);
-    if (isTooSlow(debt, owed, session.loop().nanoTime())) session.outputExceeded();
+    if (isTooSlow(debt, owed, session.loop().nanoTime())) session.outputExceeded(CloseReason.SLOW_SUBSCRIBER);
     else if (keptBytes + copiedBytes > part()) shrink();
   }
 
@@ -69,7 +70,8 @@ public final class SubscriberBacklog {
   /** Some may have taken much since they were measured. */
   private void shrink() {
     behind.forEach(this::measure);
-    while (keptBytes + copiedBytes > part() && !behind.isEmpty()) furthest().outputExceeded();
+    while (keptBytes + copiedBytes > part() && !behind.isEmpty())
+      furthest().outputExceeded(CloseReason.SUBSCRIBER_MEMORY);
   }
 
   private Session furthest() {

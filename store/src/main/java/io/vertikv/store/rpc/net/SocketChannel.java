@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.codec.DecoderException;
 import io.vertikv.store.rpc.link.LinkConnection;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -76,7 +77,8 @@ final class SocketChannel extends ChannelInboundHandlerAdapter implements LinkCo
   public void exceptionCaught(ChannelHandlerContext from, Throwable failure) {
     end = SocketDialer.reason(failure);
     // What TLS has to say comes wrapped.
-    boolean ofTheNetwork = failure instanceof IOException || failure.getCause() instanceof IOException;
+    boolean ofTheNetwork = failure instanceof IOException
+        || failure instanceof DecoderException && failure.getCause() instanceof IOException;
     if (!ofTheNetwork) LOG.error("connection with {} closed", remote, failure);
     from.close();
   }

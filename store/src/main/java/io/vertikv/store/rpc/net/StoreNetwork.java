@@ -201,8 +201,14 @@ public final class StoreNetwork {
   private Future<Void> onLoop(int loop, Consumer<LoopTransport> task) {
     Promise<Void> done = Promise.promise();
     contexts.get(loop).runOnContext(now -> {
-      task.accept(transports.get(loop));
-      done.complete();
+      try {
+        task.accept(transports.get(loop));
+        done.complete();
+      } catch (RuntimeException defect) {
+        // A start or a stop would wait for ever. Vert.x logs it.
+        done.tryFail(defect);
+        throw defect;
+      }
     });
     return done.future();
   }
