@@ -80,7 +80,7 @@ final class LargeValue implements Closeable {
 
   /** Its type in the file. */
   int code() {
-    return !fieldsExpire() ? code : forValkey ? RdbReader.VALKEY_HASH_WITH_TIMES : RdbDecoder.HASH_WITH_TIMES;
+    return !fieldsExpire() ? code : forValkey ? RdbDecoder.VALKEY_HASH_WITH_TIMES : RdbDecoder.HASH_WITH_TIMES;
   }
 
   /** What follows the key. */

@@ -39,6 +39,8 @@ final class RdbDecoder {
   static final int STREAM_2 = 19;
   static final int SET_LISTPACK = 20;
   static final int STREAM_3 = 21;
+  /** The codes of Valkey and Redis differ from here on. */
+  static final int VALKEY_HASH_WITH_TIMES = 22;
   static final int HASH_WITH_TIMES = 24;
   static final int HASH_LISTPACK_WITH_TIMES = 25;
   static final int STREAM_4 = 26;
@@ -57,9 +59,11 @@ final class RdbDecoder {
     this.budget = bytesMax;
   }
 
-  static RdbValue decode(LittleEndian in, int bytesMax) {
+  static RdbValue decode(LittleEndian in, boolean ofValkey, int bytesMax) {
     RdbDecoder decoder = new RdbDecoder(in, bytesMax);
-    RdbValue value = decoder.value(in.u8());
+    int type = in.u8();
+    if (ofValkey && type > VALKEY_HASH_WITH_TIMES) throw BadPayload.content("type " + type + " of Valkey");
+    RdbValue value = ofValkey && type == VALKEY_HASH_WITH_TIMES ? decoder.valkeyHashWithTimes() : decoder.value(type);
     in.expectEnd();
     return value;
   }
@@ -219,6 +223,24 @@ final class RdbDecoder {
     return expiringHash(flat, times);
   }
 
+  /** Field, value, time; -1: no TTL. */
+  private RdbValue valkeyHashWithTimes() {
+    List<byte[]> flat = new ArrayList<>();
+    List<Long> times = new ArrayList<>();
+    for (long left = length(); left > 0; left--) {
+      Collections.addAll(flat, string(), string());
+      times.add(valkeyFieldTime());
+    }
+    return expiringHash(flat, times);
+  }
+
+  /** Unix milliseconds; 0: no TTL. */
+  long valkeyFieldTime() {
+    long millis = in.i64();
+    if (millis < -1) throw BadPayload.content("a time before 1970");
+    return millis == -1 ? 0 : Math.max(1, millis);
+  }
+
   /** The least time, then field, value, time. */
   private RdbValue packedHashWithTimes() {
     in.i64();
@@ -237,7 +259,9 @@ final class RdbDecoder {
   private static RdbValue expiringHash(List<byte[]> flat, List<Long> times) {
     if (times.stream().anyMatch(millis -> millis < 0)) throw BadPayload.content("a time before 1970");
     expectDifferent(flat, 2);
-    return new RdbValue.ExpiringHash(flat, times);
+    return times.stream().allMatch(millis -> millis == 0)
+        ? new RdbValue.Hash(flat)
+        : new RdbValue.ExpiringHash(flat, times);
   }
 
   @FunctionalInterface

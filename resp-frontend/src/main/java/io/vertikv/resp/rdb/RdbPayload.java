@@ -19,6 +19,8 @@ public final class RdbPayload {
   private static final int VERSION_OF_FIELD_TIMES = 12;
   /** Redis 8.8's. */
   static final int VERSION_READ_MAX = 14;
+  /** Valkey 9's. Valkey leaves the versions from 12 to 79 to Redis. */
+  static final int VERSION_OF_VALKEY_9 = 80;
   static final int FOOTER = 10;
 
   private RdbPayload() {}
@@ -32,7 +34,7 @@ public final class RdbPayload {
 
   /** By a payload's first byte: it holds a stream, or fields that expire. */
   public static boolean isOfNewerType(byte first) {
-    return RdbDecoder.isStream(first) || RdbDecoder.hasFieldTimes(first);
+    return RdbDecoder.isStream(first) || RdbDecoder.hasFieldTimes(first) || first == RdbDecoder.VALKEY_HASH_WITH_TIMES;
   }
 
   static byte[] framed(byte[] body, int version) {
@@ -48,7 +50,11 @@ public final class RdbPayload {
    * @throws BadPayload when it is not one
    */
   public static RdbValue decode(byte[] payload, int bytesMax) {
-    return RdbDecoder.decode(body(payload), bytesMax);
+    return RdbDecoder.decode(body(payload), version(payload) == VERSION_OF_VALKEY_9, bytesMax);
+  }
+
+  private static int version(byte[] payload) {
+    return new LittleEndian(payload, payload.length - FOOTER, FOOTER).u16();
   }
 
   /** What is inside of the frame. */
@@ -57,7 +63,8 @@ public final class RdbPayload {
     if (end < 0) throw new BadPayload(Kind.FRAME, "too short");
     LittleEndian footer = new LittleEndian(payload, end, FOOTER);
     int version = footer.u16();
-    if (version > VERSION_READ_MAX) throw new BadPayload(Kind.FRAME, "version " + version);
+    if (version > VERSION_READ_MAX && version != VERSION_OF_VALKEY_9)
+      throw new BadPayload(Kind.FRAME, "version " + version);
     if (footer.i64() != Crc64.of(payload, 0, end + 2)) throw new BadPayload(Kind.FRAME, "checksum");
     return new LittleEndian(payload, 0, end);
   }

@@ -33,7 +33,6 @@ public final class RdbReader {
   static final int EXPIRY_MILLIS = 0xFC;
   static final int DATABASE = 0xFE;
   static final int END = 0xFF;
-  static final int VALKEY_HASH_WITH_TIMES = 22;
   private static final int KEY_OF_MODULES = 0xF3;
   private static final int SLOT_SIZES = 0xF4;
   private static final int OF_MODULE = 0xF7;
@@ -177,8 +176,8 @@ public final class RdbReader {
   }
 
   private ValueType typeOf(int code) {
-    if (ofValkey && code == VALKEY_HASH_WITH_TIMES) return ValueType.HASH;
-    ValueType type = ofValkey && code > VALKEY_HASH_WITH_TIMES ? null : RdbDecoder.typeOf(code);
+    if (ofValkey && code == RdbDecoder.VALKEY_HASH_WITH_TIMES) return ValueType.HASH;
+    ValueType type = ofValkey && code > RdbDecoder.VALKEY_HASH_WITH_TIMES ? null : RdbDecoder.typeOf(code);
     if (type == null) throw BadPayload.content("type " + code + " is unknown, and so is where its value ends");
     return type;
   }
@@ -190,7 +189,8 @@ public final class RdbReader {
       case RdbDecoder.ZSET_AS_TEXT -> repeat(() -> parts.member(rdb.string(), rdb.scoreAsText()));
       case RdbDecoder.ZSET -> repeat(() -> parts.member(rdb.string(), Double.longBitsToDouble(in.i64())));
       case RdbDecoder.HASH -> repeat(() -> parts.field(rdb.string(), rdb.string(), 0));
-      case VALKEY_HASH_WITH_TIMES -> repeat(() -> parts.field(rdb.string(), rdb.string(), Math.max(0, in.i64())));
+      case RdbDecoder.VALKEY_HASH_WITH_TIMES ->
+        repeat(() -> parts.field(rdb.string(), rdb.string(), rdb.valkeyFieldTime()));
       case RdbDecoder.HASH_WITH_TIMES -> {
         long least = in.i64();
         repeat(() -> {

@@ -44,6 +44,27 @@ class RdbPayloadTest {
   }
 
   @Test
+  void payloadsOfValkey9AreRead() {
+    byte[] hash = HEX.parseHex("16020161c001ffffffffffffffff0162c00200409452a3030000500048d4d11769d0f205");
+    RdbValue.ExpiringHash read = (RdbValue.ExpiringHash) RdbPayload.decode(hash, BYTES_MAX);
+    assertEquals(List.of("61", "31", "62", "32"), hex(read.flat()));
+    assertEquals(List.of(0L, 4_000_000_000_000L), read.expireAtMillis());
+    byte[] string = HEX.parseHex("000178");
+    assertEquals("text 78", shown(RdbPayload.decode(RdbPayload.framed(string, 80), BYTES_MAX)));
+    for (int unknown : List.of(79, 81))
+      assertThrows(BadPayload.class, () -> RdbPayload.decode(RdbPayload.framed(string, unknown), BYTES_MAX));
+  }
+
+  @Test
+  void aTypeIsReadOnlyUnderTheVersionOfTheServerThatDefinesIt() {
+    byte[] ofValkey = HEX.parseHex("16010162c00200409452a3030000");
+    assertThrows(BadPayload.class, () -> RdbPayload.decode(RdbPayload.framed(ofValkey, 12), BYTES_MAX));
+    byte[] ofRedis = HEX.parseHex("1800409452a303000001010162c002");
+    assertTrue(RdbPayload.decode(RdbPayload.framed(ofRedis, 12), BYTES_MAX) instanceof RdbValue.ExpiringHash);
+    assertThrows(BadPayload.class, () -> RdbPayload.decode(RdbPayload.framed(ofRedis, 80), BYTES_MAX));
+  }
+
+  @Test
   void aWrongFrameIsRefused() {
     byte[] payload = RdbPayload.encode(text("hello"));
     for (int i = 0; i < payload.length; i++) {
