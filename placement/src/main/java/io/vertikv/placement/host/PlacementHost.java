@@ -1,5 +1,6 @@
 package io.vertikv.placement.host;
 
+import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterLog;
 import io.vertikv.placement.cluster.ClusterState;
@@ -32,6 +33,10 @@ import org.slf4j.LoggerFactory;
 public final class PlacementHost implements ClusterWatcher {
   private static final Logger LOG = LoggerFactory.getLogger(PlacementHost.class);
   private static final long NANOS_PER_MILLI = 1_000_000;
+  /** Refused here and not in the record, which all versions must apply alike. */
+  private static final ClusterCommand RESUME_MERGE = new ClusterCommand.SwitchScheduler(SchedulerName.MERGE, true);
+  private static final ClusterCommand PAUSE_MERGE = new ClusterCommand.SwitchScheduler(SchedulerName.MERGE, false);
+  private static final String NO_MERGE = "regions cannot merge yet, and the operators of the scheduler merge would block repairs";
 
   private final Loop loop;
   private final ClusterLog log;
@@ -105,7 +110,8 @@ public final class PlacementHost implements ClusterWatcher {
 
   /** For what an operator wants on record. */
   public void propose(ClusterCommand command, Consumer<CommandOutcome> done) {
-    log.propose(command, done);
+    if (command.equals(RESUME_MERGE)) done.accept(new CommandOutcome.Decided(new CommandResult.Refused(NO_MERGE)));
+    else log.propose(command, done);
   }
 
   /** What an operator wants done with a region; empty where the group is not led. */
@@ -121,8 +127,13 @@ public final class PlacementHost implements ClusterWatcher {
   /** @param send takes what is to be done to the stores that lead the regions */
   public void everySecond(Consumer<List<Order>> send) {
     if (driver == null) return;
-    TickResult turn = driver.tick(nowMillis());
     PlacementDriver asking = driver;
+    // Older programs let it be resumed. Operators live only in the leader's memory, so waiting for the pause leaves none.
+    if (record.config().runs(SchedulerName.MERGE)) {
+      log.propose(PAUSE_MERGE, outcome -> LOG.info("{}; pausing it: {}", NO_MERGE, outcome));
+      return;
+    }
+    TickResult turn = driver.tick(nowMillis());
     for (ClusterCommand wish : turn.commands()) log.propose(wish, outcome -> heardBack(asking, wish, outcome));
     if (!turn.orders().isEmpty()) send.accept(turn.orders());
   }

@@ -122,7 +122,11 @@ final class HostedCluster {
     return said[0];
   }
 
-  void switchOn(SchedulerName scheduler) { command(new ClusterCommand.SwitchScheduler(scheduler, true)); }
+  /** Past the host's checks, as an older program would. */
+  void switchOn(SchedulerName scheduler) {
+    node(placementLeader()).replica.oracle.commands().propose(new ClusterCommand.SwitchScheduler(scheduler, true), _ -> {});
+    group.settle();
+  }
 
   private record SmallRegion(long id, FlowMeter flow) implements RegionReplica {
     private static final RegionEpoch EPOCH = new RegionEpoch(2, 1);

@@ -119,6 +119,20 @@ class PlacementHostTest {
   }
 
   @Test
+  void mergeCannotBeResumedAndIsPausedWhereItRuns() {
+    HostedCluster cluster = new HostedCluster(4);
+    cluster.seconds(5);
+    CommandOutcome outcome = cluster.command(new ClusterCommand.SwitchScheduler(SchedulerName.MERGE, true));
+    assertTrue(outcome instanceof CommandOutcome.Decided(CommandResult.Refused(String why))
+        && why.startsWith("regions cannot merge yet"), outcome::toString);
+    assertFalse(cluster.overview().record().config().runs(SchedulerName.MERGE));
+    cluster.switchOn(SchedulerName.MERGE);
+    assertTrue(cluster.overview().record().config().runs(SchedulerName.MERGE));
+    cluster.seconds(1);
+    assertFalse(cluster.overview().record().config().runs(SchedulerName.MERGE));
+  }
+
+  @Test
   void reportsGoToTheNextLeaderAndNothingIsMovedByMistake() {
     HostedCluster cluster = new HostedCluster(4);
     cluster.seconds(5);

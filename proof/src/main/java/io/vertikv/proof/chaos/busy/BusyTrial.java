@@ -38,7 +38,7 @@ public final class BusyTrial {
   private static final String ENDLESS = "while true do end";
   private static final String KILLED = "ERR Script killed by user";
   /** They would change whose node a region is on while that is measured. */
-  private static final List<String> MOVING = List.of("split", "merge", "hot-regions", "balance-leaders",
+  private static final List<String> MOVING = List.of("split", "hot-regions", "balance-leaders",
       "balance-regions");
 
   /**
