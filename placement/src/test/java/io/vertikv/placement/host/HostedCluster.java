@@ -124,7 +124,8 @@ final class HostedCluster {
 
   /** Past the host's checks, as an older program would. */
   void switchOn(SchedulerName scheduler) {
-    node(placementLeader()).replica.oracle.commands().propose(new ClusterCommand.SwitchScheduler(scheduler, true), _ -> {});
+    node(placementLeader()).replica.oracle.commands().propose(new ClusterCommand.SwitchScheduler(scheduler, true),
+        _ -> {});
     group.settle();
   }
 

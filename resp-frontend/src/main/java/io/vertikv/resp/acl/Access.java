@@ -40,7 +40,9 @@ public final class Access {
   }
 
   /** What comes of a request to the admin port. */
-  public enum Verdict { ALLOWED, UNKNOWN_USER, NOT_ALLOWED, NOT_YET }
+  public enum Verdict {
+    ALLOWED, UNKNOWN_USER, NOT_ALLOWED, PROTECTED, NOT_YET
+  }
 
   private final CommandCatalog catalog;
   private final DenialLog denials = new DenialLog();
@@ -106,6 +108,12 @@ public final class Access {
   /** The configured password is that of the default user no more. */
   public boolean definesDefault() {
     return state.table != null && state.table.users().containsKey(User.DEFAULT);
+  }
+
+  /** The default user needs a password that only this node knows of: a node that joins does not learn it. */
+  public boolean hasOwnPassword() {
+    State now = state;
+    return !now.byDefault.isOpen() && (now.byDefault == ofPassword() || now.table.number() == 0);
   }
 
   /** Redis' protected mode: while the default user has no password, only this machine's clients are served. */
@@ -181,19 +189,23 @@ public final class Access {
   }
 
   /**
-   * For the admin port, which is open until a user is defined. Who may say CONFIG GET may look, and who may say CONFIG SET may change.
+   * For the admin port: reading needs a user who may run CONFIG GET, and changing one who may run CONFIG SET.
    *
-   * @param name null: nobody has said who he is
+   * @param name    null: the request has no credentials
+   * @param isLocal the client is on this machine
    */
-  public Verdict administer(byte[] name, byte[] password, boolean changes, String client, long nowMillis) {
+  public Verdict administer(byte[] name, byte[] password, boolean changes, String client, boolean isLocal,
+      long nowMillis) {
     State now = state;
     if (now.table == null) return Verdict.NOT_YET;
-    if (now.table.users().isEmpty()) return Verdict.ALLOWED;
+    boolean isProtected = !isLocal && turnsStrangersAway();
+    if (now.table.users().isEmpty() && now.byDefault.isOpen()) return isProtected ? Verdict.PROTECTED : Verdict.ALLOWED;
     Attempt attempt = new Attempt("admin", client, () -> "addr=" + client, nowMillis);
     User user = name != null
         ? authenticate(now, RuleText.of(name), password, attempt)
         : now.byDefault.isOpen() ? now.byDefault : null;
     if (user == null) return Verdict.UNKNOWN_USER;
+    if (isProtected && user.isOpen()) return Verdict.PROTECTED;
     Args as = Args.of(0, RuleText.bytes("CONFIG"), RuleText.bytes(changes ? "SET" : "GET"));
     return refusal(user, catalog.find(as), as, () -> attempt) == null ? Verdict.ALLOWED : Verdict.NOT_ALLOWED;
   }

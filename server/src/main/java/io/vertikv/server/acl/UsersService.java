@@ -34,7 +34,6 @@ public final class UsersService implements Service {
   /** Before the store is opened. Blocks. */
   public UsersService(NodeContext context, boolean isAlone) {
     this.context = context;
-    context.door().close();
     copy = new UserCopyFile(context.vertx(), context.data(), isAlone);
     String named = context.config().acl().file();
     file = named.isEmpty() ? null : new OperatorAclFile(context.vertx(), Path.of(named));
@@ -54,7 +53,7 @@ public final class UsersService implements Service {
           .warn("server.requirepass is not used: ACL rules define the default user");
     context.readiness().check("users",
         () -> users.isKnown() ? Readiness.Check.pass("known") : Readiness.Check.fail("not known yet"));
-    context.door().open(access);
+    context.door().guardWith(access::administer);
   }
 
   private void configure(Access access) {

@@ -4,11 +4,16 @@ import io.vertikv.resp.acl.Access;
 
 /** Where the admin server, which starts first, finds whom to ask, who are there when the store is. Any thread. */
 public final class AdminBackend {
+  /** Decides who is served; see {@link Access#administer}. */
+  @FunctionalInterface
+  public interface Guard {
+    Access.Verdict admit(byte[] name, byte[] password, boolean changes, String client, boolean isLocal, long nowMillis);
+  }
+
   private volatile ClusterAdmin admin;
   private volatile PlacementPages placement;
   private volatile FollowPage follow;
-  private volatile Access access;
-  private volatile boolean closed;
+  private volatile Guard guard = (_, _, _, _, _, _) -> Access.Verdict.NOT_YET;
 
   public void open(ClusterAdmin admin) { this.admin = admin; }
 
@@ -25,14 +30,8 @@ public final class AdminBackend {
   /** Null: not yet. */
   FollowPage follow() { return follow; }
 
-  /** Nobody is let in until it is known who may be. */
-  public void close() { closed = true; }
+  /** Until then only health checks and metrics are served. */
+  public void guardWith(Guard guard) { this.guard = guard; }
 
-  public void open(Access access) { this.access = access; }
-
-  /** @see Access#administer */
-  Access.Verdict admit(byte[] name, byte[] password, boolean changes, String client) {
-    if (access != null) return access.administer(name, password, changes, client, System.currentTimeMillis());
-    return closed ? Access.Verdict.NOT_YET : Access.Verdict.ALLOWED;
-  }
+  Guard guard() { return guard; }
 }

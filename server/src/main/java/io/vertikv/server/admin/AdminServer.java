@@ -1,5 +1,8 @@
 package io.vertikv.server.admin;
 
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
+import io.vertikv.server.config.Variables;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.server.config.EffectiveConfig;
@@ -41,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * is in force, secrets masked), /cluster (stores and groups), /placement/… (what the placement leader knows and does). All of
  * this is read-only; {@code vertikv ctl} changes the members with POST /cluster/add-peer and its like, and what placement does
  * with POST /placement/…; /follow is the {@link FollowPage}. It starts first and stops last, so that a node which starts or
- * drains can be seen.
+ * drains can be seen. Credentials are checked before the path is looked at, so a new route needs them by default.
  */
 public final class AdminServer implements Service {
   private static final Logger log = LoggerFactory.getLogger(AdminServer.class);
@@ -52,6 +55,10 @@ public final class AdminServer implements Service {
   private static final int IDLE_SECONDS = 60;
   /** Probes and scrapers have no password. */
   private static final Set<String> OPEN = Set.of("/healthz", "/readyz", "/metrics");
+  private static final String LOGIN = ". For vertikv ctl, put the password into " + Variables.CTL_PASSWORD
+      + " and name a user other than default with --user; for curl, use -u default\n";
+  private static final String PROTECTED = "protected mode: while the default user has no password, only this machine is served. "
+      + "Set server.requirepass, or acl.protected-mode = false in a trusted network\n";
   private static final Pattern BASIC = Pattern
       .compile("(?i:basic) +((?:[A-Za-z0-9+/]{4})*+(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?)");
   private static final String CLUSTER = "/cluster";
@@ -130,18 +137,29 @@ public final class AdminServer implements Service {
   /** Null: it may be answered. */
   private Page refusal(HttpServerRequest request, boolean change) {
     if (request.path() != null && OPEN.contains(request.path())) return null;
+    // Browsers add this header to every POST, and a cached password too. No page is served from here, so it is another site's.
+    if (change && request.getHeader("origin") != null)
+      return new Page(403, TEXT, "web pages may not change anything\n");
     String credentials = credentials(request.getHeader("authorization"));
     int colon = credentials.indexOf(':');
     byte[] name = colon < 0 ? null : credentials.substring(0, colon).getBytes(StandardCharsets.ISO_8859_1);
     byte[] password = credentials.substring(colon + 1).getBytes(StandardCharsets.ISO_8859_1);
-    return switch (door.admit(name, password, change, String.valueOf(request.remoteAddress()))) {
+    String client = String.valueOf(request.remoteAddress());
+    return switch (door.guard().admit(name, password, change, client, isLocal(request), System.currentTimeMillis())) {
       case ALLOWED -> null;
       case NOT_YET -> new Page(503, TEXT, "the store has not started\n");
       case UNKNOWN_USER ->
-        new Page(401, TEXT, "a user and his password are needed: ctl --user NAME, with VERTIKV_CTL_PASSWORD\n");
+        new Page(401, TEXT, (name == null ? "a password is needed" : "wrong user or password") + LOGIN);
+      case PROTECTED -> new Page(403, TEXT, PROTECTED);
       case NOT_ALLOWED ->
         new Page(403, TEXT, "this needs a user who may run CONFIG " + (change ? "SET" : "GET") + "\n");
     };
+  }
+
+  private static boolean isLocal(HttpServerRequest request) {
+    String peer = request.remoteAddress() == null ? null : request.remoteAddress().hostAddress();
+    InetAddress address = peer == null ? null : NetUtil.createInetAddressFromIpAddressString(peer);
+    return address != null && address.isLoopbackAddress();
   }
 
   /** Of HTTP's basic scheme, a char for each byte; empty: there are none. */

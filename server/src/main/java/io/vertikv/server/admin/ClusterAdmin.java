@@ -44,11 +44,11 @@ import java.util.stream.Stream;
  */
 public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
   /** What may be asked for. */
-  enum Action {
+  public enum Action {
     ADD_PEER, REMOVE_PEER, TRANSFER_LEADER;
 
     /** As operators write it: {@code add-peer}. */
-    String word() {
+    public String word() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.resp.acl.Access;
 import io.vertikv.server.config.ConfigReader;
 import io.vertikv.server.config.ConfigSources;
 import io.vertikv.server.config.EffectiveConfig;
@@ -85,7 +86,10 @@ class NodeShellTest {
 
   @Test
   void theAdminPortAnswersWhatItShould() throws Exception {
-    start(Map.of("server.requirepass", "opensesame"), NodeServices.NONE);
+    start(Map.of("server.requirepass", "opensesame"), context -> {
+      context.door().guardWith((_, _, _, _, _, _) -> Access.Verdict.ALLOWED);
+      return List.of();
+    });
     assertEquals("200 text/plain; charset=utf-8 ok\n", get("/healthz"));
     assertEquals("200 text/plain; charset=utf-8 ready\n[+] node: serving\n", get("/readyz"));
     assertEquals("404 text/plain; charset=utf-8 not found; there are /healthz, /readyz, /metrics, /config, "
@@ -104,6 +108,13 @@ class NodeShellTest {
     assertFalse(config.contains("opensesame"));
     String metrics = get("/metrics");
     assertTrue(metrics.contains("\nvertikv_loop_lag_seconds_count "), metrics);
+  }
+
+  @Test
+  void untilTheUsersAreKnownOnlyHealthAndMetricsAreServed() throws Exception {
+    start(Map.of(), NodeServices.NONE);
+    assertEquals(503, status("GET", "/config"));
+    for (String open : List.of("/healthz", "/readyz", "/metrics")) assertEquals(200, status("GET", open), open);
   }
 
   @Test

@@ -24,7 +24,7 @@ public final class CtlCommand implements Callable<Integer> {
   private CommandSpec spec;
   @Option(names = {"--admin", "--endpoint"}, defaultValue = "127.0.0.1:9379", paramLabel = "HOST:PORT", scope = CommandLine.ScopeType.INHERIT, description = "Admin port of any node, by default ${DEFAULT-VALUE}.")
   private String admin;
-  @Option(names = "--user", paramLabel = "NAME", scope = CommandLine.ScopeType.INHERIT, description = "An ACL user. His password is taken from "
+  @Option(names = "--user", paramLabel = "NAME", scope = CommandLine.ScopeType.INHERIT, description = "An ACL user other than default. The password is read from "
       + Variables.CTL_PASSWORD + ".")
   private String user;
 

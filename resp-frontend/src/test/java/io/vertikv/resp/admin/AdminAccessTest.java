@@ -1,0 +1,51 @@
+package io.vertikv.resp.admin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.resp.acl.Access;
+import io.vertikv.resp.acl.Access.Verdict;
+import io.vertikv.resp.server.TestServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What the admin port is told about clients on other machines. */
+class AdminAccessTest {
+  private final TestServer server = TestServer.start();
+  private final Access access = server.frontEnd().access();
+
+  @AfterEach
+  void stop() { server.close(); }
+
+  @Test
+  void protectedModeKeepsOtherMachinesOutUntilThereIsAPassword() {
+    access.protect(true);
+    assertEquals(Verdict.ALLOWED, access.administer(null, new byte[0], true, "here", true, 0));
+    assertEquals(Verdict.PROTECTED, fromElsewhere(null, ""));
+    assertEquals(Verdict.PROTECTED, fromElsewhere("default", "any"));
+    access.protect(false);
+    assertEquals(Verdict.ALLOWED, fromElsewhere(null, ""));
+    access.protect(true);
+    assertFalse(access.hasOwnPassword());
+    access.password("secret");
+    assertTrue(access.hasOwnPassword());
+    assertEquals(Verdict.UNKNOWN_USER, fromElsewhere(null, ""));
+    assertEquals(Verdict.ALLOWED, fromElsewhere("default", "secret"));
+  }
+
+  @Test
+  void inProtectedModeOnlyUsersWithAPasswordAreServedFromElsewhere() {
+    access.protect(true);
+    access.configure("users.acl", "user root on >r +@all\nuser guest on nopass +@all\n".getBytes(UTF_8));
+    assertEquals(Verdict.PROTECTED, fromElsewhere(null, ""));
+    assertEquals(Verdict.PROTECTED, fromElsewhere("guest", ""));
+    assertEquals(Verdict.ALLOWED, fromElsewhere("root", "r"));
+  }
+
+  private Verdict fromElsewhere(String user, String password) {
+    return access.administer(user == null ? null : user.getBytes(UTF_8), password.getBytes(UTF_8), true, "there", false,
+        0);
+  }
+}
