@@ -36,6 +36,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
+    <!-- The quick tier. The profile "full" runs the rest. -->
+    <test.tags>!slow</test.tags>
     <test.jvm>-Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dio.netty.allocator.type=pooled --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.management/sun.management=ALL-UNNAMED --add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED</test.jvm>
 
     <netty.version>4.2.18.Final</netty.version>
@@ -203,6 +205,19 @@
         <configuration>
           <argLine>${test.jvm}</argLine>
           <trimStackTrace>false</trimStackTrace>
+          <groups>${test.tags}</groups>
+          <!-- Two classes at a time, in one Java: with two forks Surefire loads the tests into Maven's own Java, which may be older. -->
+          <properties>
+            <configurationParameters>
+              junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.execution.parallel.mode.classes.default = concurrent
+              junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
+              junit.jupiter.execution.parallel.config.strategy = fixed
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 2
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2
+              junit.jupiter.tempdir.cleanup.mode.default = on_success
+            </configurationParameters>
+          </properties>
         </configuration>
       </plugin>
       <plugin>
@@ -230,6 +245,16 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>full</id>
+      <properties><test.tags>slow</test.tags></properties>
+    </profile>
+    <!-- A test named by -Dtest runs, whatever its tier. -->
+    <profile>
+      <id>named-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><test.tags>slow | !slow</test.tags></properties>
+    </profile>
     <!-- Error Prone, on all sources. Not for the build of a first start, which skips the tests as well. -->
     <profile>
       <id>lint</id>

@@ -29,7 +29,8 @@ public final class ProofMain {
 
   public static void main(String[] arguments) { Main.main(arguments, new NodeAssembly(), ProofMain::commands); }
 
-  private static List<?> commands() {
+  /** Those that only a checkout has. */
+  public static List<?> commands() {
     return List.of(new CrashTestCommand(), new SimCommand(), new DifferentialCommand(), new ChaosCommand(),
         new FailoverCommand(), new RollingCommand(), new UpgradeCommand(), new AwayCommand(), new GrowCommand(),
         new HotCommand(), new BankCommand(), new BusyCommand(), new MemoryCommand(), new GrowthCommand(),

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 
 /** Every command that ships. */
 @Command(name = "vertikv", synopsisSubcommandLabel = "COMMAND")
-final class Commands implements Runnable {
+public final class Commands implements Runnable {
   private static final List<String> HEADER = List
       .of("VertiKV: a distributed, transactional key-value database that speaks the Redis protocol.", "");
   private static final List<String> FOOTER = List.of("", "Start with:", "  vertikv start", "  redis-cli", "",
@@ -45,7 +45,7 @@ final class Commands implements Runnable {
   private Commands() {}
 
   /** The services are what {@code start} runs. A new command is one more line here. */
-  static CommandLine of(NodeServices services, List<?> more) {
+  public static CommandLine of(NodeServices services, List<?> more) {
     CommandLine commands = new CommandLine(new Commands());
     Stream
         .of(withSettings(new StartCommand(services)), withSettings(new ConfigCommand()),

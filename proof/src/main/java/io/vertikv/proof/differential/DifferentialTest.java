@@ -55,6 +55,8 @@ public final class DifferentialTest {
     Optional<Path> installed = plan.redis().isPresent() || plan.newer()
         ? Optional.empty()
         : PeerProgram.REDIS_7_2.installed();
+    if (plan.redis().isEmpty() && installed.isEmpty())
+      say("NOT COMPARED WITH REDIS: %s", plan.newer() ? "--newer needs --redis" : PeerProgram.REDIS_7_2.missing());
     try (RedisProcess redis = installed.isPresent() ? RedisProcess.start(installed.get()) : null) {
       List<Server> lasting = new ArrayList<>();
       if (redis != null) lasting.add(new Server("redis", List.of(redis.address()), true));

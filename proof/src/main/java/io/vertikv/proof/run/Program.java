@@ -48,7 +48,7 @@ public record Program(String classPath, String mainClass, List<String> flags) {
   }
 
   /** @param javaFlags after its own */
-  List<String> command(List<String> javaFlags, List<String> arguments) {
+  public List<String> command(List<String> javaFlags, List<String> arguments) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(flags);

@@ -42,6 +42,8 @@ final class SimTotals {
     other.happened.forEach((what, count) -> happened.merge(what, count, Long::sum));
   }
 
+  long seeds() { return seeds; }
+
   /** How often, by what traces call it. */
   Map<String, Long> happened() {
     return happened;

@@ -12,18 +12,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Three real nodes, Jedis and Lettuce, for a minute, or as {@code -Dchaos.minutes}, {@code -Dchaos.nodes} and
  * {@code -Dchaos.seed} say. The seed is fixed, the moments vary anyway. {@code vertikv chaos} does the same with clients of its
  * own.
  */
-@Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class ChaosTest {
   private static final long LAST_MILLIS = TimeUnit.MINUTES.toMillis(Long.getLong("chaos.minutes", 1));
   private static final int NODES = Integer.getInteger("chaos.nodes", 3);

@@ -20,15 +20,14 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import picocli.CommandLine;
 
 /** Three real nodes whose regions are split by hand and by size, while somebody writes. */
-@Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class ClusterSplitTest {
   private static final int ANSWER_MILLIS = 20_000;
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);

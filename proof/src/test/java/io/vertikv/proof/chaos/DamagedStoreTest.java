@@ -21,15 +21,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import picocli.CommandLine;
 
 /** Three real nodes; bits of one node's log flip while it is stopped. What operations.md tells operators to do then. */
-@Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class DamagedStoreTest {
   private static final int KEYS = 200;
   private static final int ANSWER_MILLIS = 20_000;

@@ -19,15 +19,14 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import picocli.CommandLine;
 
 /** Three real nodes and an operator who types the wrong things, twice, and at the wrong moment. */
-@Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class OperatorsTest {
   private static final List<WireReply> OK = List.of(new WireReply.Text("OK"));
   private static final int ANSWER_MILLIS = 20_000;

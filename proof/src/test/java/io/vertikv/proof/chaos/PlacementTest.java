@@ -20,15 +20,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import picocli.CommandLine;
 
 /** What placement knows of three real nodes, as operators see it. */
-@Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class PlacementTest {
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 

@@ -25,11 +25,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that cache, each at another node than the one that writes: whichever node leads a key, they learn of each change, also when a leader dies. */
+@Tag("slow")
 class CachingClusterTest {
   private static final int REGIONS = 8;
   private static final int KEYS = 200;

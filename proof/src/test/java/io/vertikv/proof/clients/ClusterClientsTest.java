@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ class ClusterClientsTest {
 
   @Test
   @Timeout(240)
+  @Tag("slow")
   void clientsGoStraightToTheLeaderAndFindTheNextOne() throws Exception {
     try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder,
         List.of("--sync", "never", "--server-cluster-mode", "true"))) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.clients.OnNodeAndCluster.Address;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +20,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -40,12 +40,12 @@ import redis.clients.jedis.resps.Tuple;
 import redis.clients.jedis.util.SafeEncoder;
 
 /** Jedis as it comes: a single connection, and the client with a pool. */
-@ExtendWith(NodeExtension.class)
+@OnNodeAndCluster
 class JedisTest {
-  private final RunningNode node;
+  private final Address node;
   private Jedis jedis;
 
-  JedisTest(RunningNode node) { this.node = node; }
+  JedisTest(Address node) { this.node = node; }
 
   @BeforeEach
   void connect() {
@@ -76,9 +76,11 @@ class JedisTest {
   }
 
   @Test
-  void theClusterClientTakesOneNodeForAWholeCluster() {
+  void theClusterClientFindsAllNodesAlsoOfASingleOne() {
     try (RedisClusterClient cluster = RedisClusterClient.create(new HostAndPort(node.host(), node.port()))) {
-      assertEquals(Set.of(node.host() + ":" + node.port()), cluster.getClusterNodes().keySet());
+      Set<String> known = cluster.getClusterNodes().keySet();
+      if (node.nodes() == 1) assertEquals(Set.of(node.host() + ":" + node.port()), known);
+      else assertEquals(node.nodes(), known.size(), known::toString);
       cluster.set("{tag}a", "1");
       cluster.set("b", "2");
       assertEquals(List.of("1", "2"), jedis.mget("{tag}a", "b"));

@@ -22,6 +22,7 @@ import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.protocol.ProtocolVersion;
+import io.vertikv.proof.clients.OnNodeAndCluster.Address;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -33,17 +34,16 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Lettuce as it comes: HELLO 3, CLIENT SETINFO, one connection that everybody shares. */
-@ExtendWith(NodeExtension.class)
+@OnNodeAndCluster
 class LettuceTest {
   private final RedisURI uri;
   private RedisClient client;
   private StatefulRedisConnection<String, String> connection;
   private RedisCommands<String, String> redis;
 
-  LettuceTest(RunningNode node) {
+  LettuceTest(Address node) {
     uri = RedisURI.builder().withHost(node.host()).withPort(node.port()).withTimeout(Duration.ofSeconds(30)).build();
   }
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Gives tests a {@link RunningNode}: one for the whole run, emptied before each test. */
+/** Gives tests a {@link RunningNode}: one for each thread of the run, emptied before each test. */
 public final class NodeExtension implements ParameterResolver, BeforeEachCallback {
   private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(NodeExtension.class);
 
@@ -30,8 +30,9 @@ public final class NodeExtension implements ParameterResolver, BeforeEachCallbac
   public Object resolveParameter(ParameterContext parameter, ExtensionContext context) { return node(context); }
 
   /** Closed by JUnit with the root, at the end of the run. */
-  private static RunningNode node(ExtensionContext context) {
-    return context.getRoot().getStore(NAMESPACE).computeIfAbsent(RunningNode.class, type -> RunningNode.start(Map.of()),
+  static RunningNode node(ExtensionContext context) {
+    return context.getRoot().getStore(NAMESPACE).computeIfAbsent(Thread.currentThread(),
+        _ -> RunningNode.start(Map.of()),
         RunningNode.class);
   }
 }

@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keyspace notifications of a cluster: asked for at one node, heard at any, whichever node leads a key. */
+@Tag("slow")
 class NotifyingClusterTest {
   private static final Path EVENTS = Path.of("../resp-frontend/src/test/resources/events.txt");
   private static final int REGIONS = 8;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.vertikv.proof.clients.OnNodeAndCluster.Address;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,16 +14,15 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** redis-cli and redis-benchmark, where they are installed. */
-@ExtendWith(NodeExtension.class)
+@OnNodeAndCluster
 class RedisProgramsTest {
   private static final int TIMEOUT_SECONDS = 60;
 
-  private final RunningNode node;
+  private final Address node;
 
-  RedisProgramsTest(RunningNode node) { this.node = node; }
+  RedisProgramsTest(Address node) { this.node = node; }
 
   @Test
   void redisCliTalksBothProtocols() throws Exception {

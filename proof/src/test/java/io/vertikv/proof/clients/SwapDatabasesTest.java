@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * Databases of a cluster with several regions are swapped at one node and read at all others, while regions split and a leader dies. Each key says in which
  * database it was written.
  */
+@Tag("slow")
 class SwapDatabasesTest {
   private static final String[] KEYS = IntStream.range(0, 16).mapToObj(i -> "k" + i).toArray(String[]::new);
   private static final int SWAPS = 6;

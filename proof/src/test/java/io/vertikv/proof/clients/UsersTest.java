@@ -31,6 +31,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -161,6 +162,7 @@ class UsersTest {
 
   @Test
   @Timeout(300)
+  @Tag("slow")
   void aChangeHoldsAtAllNodesWhenItIsAnsweredAndAtOneThatStartsAlone() throws Exception {
     try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder, List.of("--sync", "never"))) {
       cluster.start();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.vertikv.proof.clients.OnNodeAndCluster.Address;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** vertx-redis-client as it comes: HELLO 3 on each pooled connection, replies of the server's own types. */
-@ExtendWith(NodeExtension.class)
+@OnNodeAndCluster
 @ExtendWith(VertxExtension.class)
 class VertxRedisClientTest {
   private final String url;
@@ -36,7 +37,7 @@ class VertxRedisClientTest {
   private Redis client;
   private RedisAPI redis;
 
-  VertxRedisClientTest(RunningNode node) { url = "redis://" + node.host() + ":" + node.port(); }
+  VertxRedisClientTest(Address node) { url = "redis://" + node.host() + ":" + node.port(); }
 
   @BeforeEach
   void connect(Vertx own) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import redis.clients.jedis.util.KeyValue;
 
 /** WAIT at all nodes of a cluster of three, while one of them is away. */
 @Timeout(240)
+@Tag("slow")
 class WaitForReplicasTest {
   private static final int ANSWER_MILLIS = 60_000;
   private static final long LONG_MILLIS = 30_000;

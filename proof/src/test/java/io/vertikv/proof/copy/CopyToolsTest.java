@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import redis.clients.jedis.resps.StreamEntry;
 
 /** Import, backup and restore as an operator types them. */
 @Timeout(240)
+@Tag("slow")
 class CopyToolsTest {
   @TempDir
   private Path folder;

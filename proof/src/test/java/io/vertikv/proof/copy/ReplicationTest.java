@@ -18,6 +18,7 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
@@ -27,6 +28,7 @@ import redis.clients.jedis.params.ClientKillParams;
 
 /** One node follows another: so the feed of changes, the RDB file and both ends of the replication meet all kinds of writes. */
 @Timeout(240)
+@Tag("slow")
 class ReplicationTest {
   private static final int PIPELINES = 1_500;
 

@@ -6,13 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.tools.Main;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A few kills with every build; {@code vertikv crash-test} does a hundred. The seed is fixed, the moments vary anyway. */
+@Tag("slow")
 class CrashTestTest {
   private static final int KILLS = 4;
 
@@ -28,9 +29,7 @@ class CrashTestTest {
   private void check(String sync, int kills, long seed) throws Exception {
     CrashPlan plan = new CrashPlan(kills, seed, sync, CrashPlan.CONNECTIONS, 1_500, folder);
     CrashReport report = CrashTest.run(plan, Main.class, new PrintWriter(System.out, true, StandardCharsets.UTF_8));
-    // The folder is gone after the test, and with it what the node has said.
-    String output = Files.readString(folder.resolve("node.log"));
-    assertEquals(List.of(), report.problems(), () -> plan.replay() + "\n" + output);
+    assertEquals(List.of(), report.problems(), () -> plan.replay() + "\nsee " + folder.resolve("node.log"));
     assertEquals(kills, report.kills());
     assertTrue(report.acknowledged() >= 100L * report.rounds(), report::toString);
     assertTrue(report.unknown() > 0, "no kill fell within a pipeline: " + report);

@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Always from the same seed: a build says something about a change. */
+@Tag("slow")
 class MemoryTrialTest {
   private static final int SECONDS = 12;
   private static final int CLIENTS = 2;

@@ -30,12 +30,14 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole nodes with certificates, and clients that have the right ones or not. */
+@Tag("slow")
 class EncryptedNodeTest {
   private static final int TIMEOUT_MILLIS = 20_000;
   private static final long RENEWAL_NANOS = TimeUnit.SECONDS.toNanos(30);

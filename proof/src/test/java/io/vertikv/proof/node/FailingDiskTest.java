@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import redis.clients.jedis.Jedis;
 
 /** A disk that fails ends the node at once and loudly: nothing is acknowledged after it, and nothing acknowledged is lost. */
 @Timeout(90)
+@Tag("slow")
 class FailingDiskTest {
   @TempDir
   private Path folder;

@@ -32,6 +32,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 
 /** A node that is a cluster by itself has as many regions as its data needs. */
 @Timeout(120)
+@Tag("slow")
 class RegionsAloneTest {
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 

@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import redis.clients.jedis.Jedis;
 
 /** Three whole nodes in this process, of which one is damaged, or two are lost for good. */
 @Timeout(180)
+@Tag("slow")
 class StoreLifeTest {
   private static final int KEYS = 3_000;
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.vertikv.proof.sim.fault.Mutation;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,9 +17,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SimRunTest {
   private static final int THREADS = 2;
   private static final int SEEDS = 420;
+  private static final int QUICK_SEEDS = 40;
   private static final int NEW_SEEDS_SECONDS = 20;
   /** No build waits for longer than this, whatever the machine. */
-  private static final int SECONDS_MAX = 300;
+  private static final int SECONDS_MAX = 900;
   /** More than any machine runs in a second, so that no two builds share new seeds. */
   private static final int SEEDS_PER_SECOND = 1_000;
 
@@ -36,28 +38,39 @@ class SimRunTest {
       "knows of a newer cluster version");
 
   @Test
+  void theFirstSeedsHold() throws InterruptedException { allHold(1, QUICK_SEEDS); }
+
+  @Test
+  @Tag("slow")
   void aFixedSetOfSeedsHolds() throws InterruptedException {
-    SeedSearch search = search(1, SEEDS, SECONDS_MAX);
-    mustHold(search);
-    Set<String> happened = search.totals().happened().keySet();
+    Set<String> happened = allHold(1 + QUICK_SEEDS, SEEDS - QUICK_SEEDS).happened().keySet();
     assertTrue(happened.containsAll(HAPPENS), () -> "in all seeds together there was only " + happened);
   }
 
   /** A deposed leader gives an element to one client, and the next leader to another who has asked later. */
   @Test
   void whatADeposedLeaderHasServedIsNotHeldAgainstALaterClient() throws InterruptedException {
-    mustHold(search(876_801_458, 1, SECONDS_MAX));
+    allHold(876_801_458, 1);
   }
 
   /** Other ones in every build; they are printed, and {@code -Dsim.seed=N} takes them back. */
   @Test
+  @Tag("slow")
   void newSeedsHold() throws InterruptedException {
     long first = Long.getLong("sim.seed", System.currentTimeMillis() / 1000 * SEEDS_PER_SECOND);
     long seconds = Math.min(SECONDS_MAX, Long.getLong("sim.seconds", NEW_SEEDS_SECONDS));
     System.out.println("new seeds of the simulator: from " + first + " on");
     SeedSearch search = search(first, Integer.MAX_VALUE, seconds);
     mustHold(search);
+    assertTrue(search.totals().seeds() > 0, "no seed ran");
     System.out.println(search.totals().text());
+  }
+
+  private static SimTotals allHold(long first, long count) throws InterruptedException {
+    SeedSearch search = search(first, count, SECONDS_MAX);
+    mustHold(search);
+    assertEquals(count, search.totals().seeds(), "seeds that ran in " + SECONDS_MAX + " s");
+    return search.totals();
   }
 
   private static SeedSearch search(long first, long count, long seconds) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.resp.server.TestServer;
 import io.vertikv.resp.server.Wire;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What sessions cannot show: figures, events, and the end. */
@@ -129,6 +130,7 @@ class AdminCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void aSleepingClientDoesNotStopTheOthers() {
     try (TestServer server = TestServer.sleeping(); Wire sleeper = server.connect(); Wire other = server.connect()) {
       sleeper.command("DEBUG", "SLEEP", "3600");

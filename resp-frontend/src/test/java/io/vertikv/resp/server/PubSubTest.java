@@ -9,6 +9,7 @@ import io.vertikv.resp.session.RespConfig.Subscribers;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Channels over the sockets and loops of one server; what single clients are told is in {@code pubsub.txt}. */
@@ -101,6 +102,7 @@ class PubSubTest {
   }
 
   @Test
+  @Tag("slow")
   void manyWhoAreBehindShareWhatTheyWaitFor() {
     close();
     server = TestServer.start(TestServer.config(), 0, 1);

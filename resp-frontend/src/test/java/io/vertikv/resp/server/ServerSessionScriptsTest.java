@@ -8,6 +8,7 @@ import io.vertikv.resp.script.TcpTarget;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,6 +25,7 @@ class ServerSessionScriptsTest {
 
   @ParameterizedTest
   @MethodSource("scripts")
+  @Tag("slow")
   void outcomesThatComeLateAndRunsThatAreRepeatedChangeNoSession(Path script) throws IOException {
     for (long seed = 1; seed <= 2; seed++) run(script, seed);
   }

@@ -9,9 +9,11 @@ import io.vertikv.resp.session.RespConfig.Load;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients that ask for much in few bytes, and do not take it: it is made as they take it, or refused. */
+@Tag("slow")
 class UntakenRepliesTest {
   private static final int VALUE_BYTES = 256 << 10;
   private static final String VALUE = "v".repeat(VALUE_BYTES);

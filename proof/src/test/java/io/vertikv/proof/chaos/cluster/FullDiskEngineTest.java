@@ -22,10 +22,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The engine on a file system that is really full. */
+@Tag("slow")
 class FullDiskEngineTest {
   private static final int VALUE_BYTES = 256 << 10;
   private static final int WRITES_MAX = 4_000;

@@ -9,14 +9,13 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Timestamps of three real nodes, one of which is killed. */
-@Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class OracleTrialTest {
   @TempDir
   private Path folder;

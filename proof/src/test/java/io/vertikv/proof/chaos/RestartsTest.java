@@ -1,0 +1,42 @@
+package io.vertikv.proof.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** {@code rolling-test} and {@code upgrade-test} under a light load: no request may fail. */
+@Tag("slow")
+@Timeout(900)
+class RestartsTest {
+  /** The latest release. */
+  private static final String RELEASED = "2d0ae65";
+
+  @TempDir
+  private Path folder;
+
+  @Test
+  void everyNodeIsRestartedInTurn() { holds(new RollingCommand()); }
+
+  @Test
+  void aClusterOfTheLatestReleaseIsUpgradedNodeByNode() throws IOException, InterruptedException {
+    Process git = new ProcessBuilder("sh", "-c", "git cat-file -e " + RELEASED).start();
+    assumeTrue(git.waitFor() == 0, "this checkout has no commit " + RELEASED + " to build the older program from");
+    holds(new UpgradeCommand(), "--from", RELEASED);
+  }
+
+  private void holds(Object trial, String... options) {
+    List<String> words = new ArrayList<>(
+        List.of("--clients", "2", "--rate", "50", "--seed", "1", "--folder", folder.resolve("trial").toString()));
+    words.addAll(List.of(options));
+    assertEquals(0, new CommandLine(trial).execute(words.toArray(String[]::new)), "see the output, and " + folder);
+  }
+}

@@ -1,0 +1,55 @@
+package io.vertikv.proof.pages;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A Markdown page of the project, and the commands in it. */
+record Page(String name, String text) {
+  private static final Path ROOT = Path.of("..");
+  private static final Pattern COMMAND = Pattern.compile("(\\w+=\\S+ )*(cat \\S+ \\| )?((bin/)?vertikv|redis-cli) .*");
+  /** What follows a command in its line is a comment after {@code #}, or after a gap. */
+  private static final Pattern COMMENT = Pattern.compile("( +#| {3}).*");
+  /** "vertikv data N" is the content of a file. */
+  private static final Pattern MENTION = Pattern.compile("`(?:(?:bin/)?vertikv (?!data N`)|(?=ctl ))([^`]+)`");
+
+  /** @param name relative to the project's root */
+  static Page of(String name) throws IOException {
+    return new Page(name, Files.readString(ROOT.resolve(name)));
+  }
+
+  static List<Page> all() throws IOException {
+    List<Page> pages = new ArrayList<>(List.of(of("README.md"), of("CHANGELOG.md")));
+    try (Stream<Path> files = Files.list(ROOT.resolve("docs"))) {
+      for (Path file : files.sorted().toList())
+        if (file.toString().endsWith(".md")) pages.add(of("docs/" + file.getFileName()));
+    }
+    return pages;
+  }
+
+  /** From this heading to the next one of its level. */
+  Page section(String heading) {
+    int start = text.indexOf("\n## " + heading + "\n");
+    if (start < 0) throw new IllegalArgumentException(name + " has no section " + heading);
+    int end = text.indexOf("\n## ", start + 1);
+    return new Page(name + ", " + heading, end < 0 ? text.substring(start) : text.substring(start, end));
+  }
+
+  /** The calls of vertikv and redis-cli that stand in lines of their own, without comments. */
+  List<String> commands() {
+    return text.lines().map(String::strip).filter(COMMAND.asMatchPredicate())
+        .map(line -> COMMENT.matcher(line).replaceFirst("")).toList();
+  }
+
+  /** The arguments of vertikv that sentences and tables name; they may be incomplete. */
+  List<String> mentions() {
+    return MENTION.matcher(text).results().map(found -> found.group(1)).toList();
+  }
+
+  @Override
+  public String toString() { return name; }
+}
