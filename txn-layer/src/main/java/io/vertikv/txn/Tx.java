@@ -2,6 +2,7 @@ package io.vertikv.txn;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.change.RetentionLeases;
 import io.vertikv.txn.region.wait.Waiter;
 import java.util.List;
@@ -50,6 +51,11 @@ public interface Tx {
   /** The clock that says whether a key's time is over; 0: none is, for who repeats what another server has done. */
   default long expiryMillis() {
     return nowMillis();
+  }
+
+  /** Whether records of this kind may be written: all nodes of the cluster understand them. */
+  default boolean supports(Feature feature) {
+    return false;
   }
 
   /** A number that no other call ever returns for keys of this region; rising. Names a collection's generation. */

@@ -1,6 +1,7 @@
 package io.vertikv.resp.change;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.AccessCounts;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
@@ -34,6 +35,9 @@ record WithoutExpiry(Tx tx) implements Tx {
 
   @Override
   public Cursor scan(KeyRange range, Direction direction) { return tx.scan(range, direction); }
+
+  @Override
+  public boolean supports(Feature feature) { return tx.supports(feature); }
 
   @Override
   public long nowMillis() { return tx.nowMillis(); }

@@ -1,5 +1,6 @@
 package io.vertikv.resp.type;
 
+import io.vertikv.resp.type.walk.RandomIndices;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.OverlayCursor;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -49,7 +51,6 @@ public final class Elements {
   private final Key key;
   private long generation;
   private long size;
-  private boolean resized;
   private boolean worn;
 
   private Elements(Tx tx, Key key, long generation, long size) {
@@ -72,11 +73,6 @@ public final class Elements {
   public long size() { return size; }
 
   public long generation() { return generation; }
-
-  /** True when the header in the keyspace tells another size, or nothing of these elements at all. */
-  boolean resized() {
-    return resized;
-  }
 
   public Header header(ValueType type, long expireAtMillis) {
     return Header.ofParts(type, Encoding.ELEMENTS, expireAtMillis, generation, size, NO_VALUE);
@@ -162,14 +158,19 @@ public final class Elements {
     resize(-1);
   }
 
-  private void resize(int change) {
-    size += change;
-    resized = true;
-  }
+  private void resize(int change) { size += change; }
 
   public void each(Element.Visitor visitor) {
     try (Cursor cursor = from(0)) {
       while (cursor.next()) visitor.element(name(cursor), value(cursor));
+    }
+  }
+
+  /** Reads up to the first record that matches. */
+  boolean hasRecord(Predicate<byte[]> wanted) {
+    try (Cursor cursor = from(0)) {
+      while (cursor.next()) if (wanted.test(cursor.value())) return true;
+      return false;
     }
   }
 

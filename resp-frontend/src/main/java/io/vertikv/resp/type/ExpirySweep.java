@@ -66,9 +66,7 @@ public final class ExpirySweep {
 
   private static void removeField(Tx tx, byte[] element) {
     Key key = RedisKeys.keyOf(element);
-    RedisHash hash = RedisHash.of(tx, key);
-    hash.erase(RedisKeys.subOf(key, element));
-    hash.save("hexpired");
+    RedisHash.removeExpired(tx, key, RedisKeys.subOf(key, element));
   }
 
   private static void remove(Tx tx, byte[] headerKey) {

@@ -15,16 +15,17 @@ public final class KeyEntry {
   private Header stored;
   private Header live;
 
-  private KeyEntry(Tx tx, Key key, Header stored) {
+  private KeyEntry(Tx tx, Key key, Header stored, boolean alive) {
     this.tx = tx;
     this.key = key;
     this.stored = stored;
-    this.live = stored != null && stored.expiredAt(tx.expiryMillis()) ? null : stored;
+    this.live = alive ? stored : null;
   }
 
   public static KeyEntry of(Tx tx, Key key) {
     byte[] bytes = tx.get(key.header());
-    KeyEntry entry = new KeyEntry(tx, key, bytes == null ? null : Header.decode(bytes));
+    Header stored = bytes == null ? null : Header.decode(bytes);
+    KeyEntry entry = new KeyEntry(tx, key, stored, stored != null && isAlive(tx, key.header(), stored));
     tx.tally().looked(entry.live != null);
     if (entry.live == null) EventKind.missed(tx, key);
     return entry;
@@ -35,6 +36,21 @@ public final class KeyEntry {
     KeyEntry entry = of(tx, key);
     if (entry.live != null && entry.live.type() != expected) throw CommandError.WRONG_TYPE;
     return entry;
+  }
+
+  /** Of a stored hash that has not expired itself: it exists here even if all its fields have. */
+  static KeyEntry withExpiredFields(Tx tx, Key key) {
+    return new KeyEntry(tx, key, Header.decode(tx.get(key.header())), true);
+  }
+
+  /**
+   * Whether a stored key exists for clients. It does not if it has expired, or is a hash whose fields all have.
+   *
+   * @param headerKey where the header is stored
+   */
+  public static boolean isAlive(Tx tx, byte[] headerKey, Header header) {
+    return !header.expiredAt(tx.expiryMillis())
+        && !(header.type() == ValueType.HASH && FieldDeadlines.allExpired(tx, headerKey, header));
   }
 
   public Key key() { return key; }
@@ -81,8 +97,12 @@ public final class KeyEntry {
   }
 
   private void expired() {
-    tx.tally().expired();
-    EventKind.EXPIRED.tell(tx, "expired", key);
+    if (stored.expiredAt(tx.expiryMillis())) {
+      tx.tally().expired();
+      EventKind.EXPIRED.tell(tx, "expired", key);
+    } else {
+      tell(EventKind.HASH, "hexpired");
+    }
   }
 
   /** {@link #remove}, and tells so. */

@@ -24,7 +24,6 @@ public final class KeyScan implements AutoCloseable {
 
   private final Tx tx;
   private final byte[] end;
-  private final long nowMillis;
   private Cursor cursor;
   private byte[] at;
   private Header header;
@@ -32,7 +31,6 @@ public final class KeyScan implements AutoCloseable {
   private KeyScan(Tx tx, KeyRange range) {
     this.tx = tx;
     this.end = range.end();
-    this.nowMillis = tx.nowMillis();
     this.cursor = tx.scan(range, Direction.FORWARD);
   }
 
@@ -87,7 +85,7 @@ public final class KeyScan implements AutoCloseable {
 
   /** False when the key has expired and only its record is left. */
   public boolean alive() {
-    return !header.expiredAt(nowMillis);
+    return KeyEntry.isAlive(tx, at, header);
   }
 
   /** What the client calls the key. */

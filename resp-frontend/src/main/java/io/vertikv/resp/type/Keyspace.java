@@ -1,9 +1,11 @@
 package io.vertikv.resp.type;
 
 import io.vertikv.resp.type.raw.RawKeys;
-import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Tx;
+import java.util.HashSet;
+import java.util.Set;
 
 /** The databases as a whole. */
 public final class Keyspace {
@@ -14,14 +16,13 @@ public final class Keyspace {
   /** Number of living keys: those stored, without the expired ones that the sweep has not yet come to. Of more than {@value #EXPIRED_MAX} the rest counts, as all do in Redis. */
   public static long size(Tx tx, int db) {
     long size = tx.counter(KeyEntry.keysCounter(db));
-    // Of several regions only the sum of the counters is true.
-    boolean alone = tx.range().equals(KeyRange.ALL);
-    if (alone && tx.counter(KeyEntry.expiresCounter(db)) == 0) return size;
+    Set<Bytes> seen = new HashSet<>();
     try (Cursor due = Reminder.expiring(tx)) {
       for (int looked = 0; looked < EXPIRED_MAX && due.next(); looked++) {
-        if (RawKeys.isRaw(due.key()) || !RedisKeys.isHeader(due.key())) continue;
-        Key key = RedisKeys.keyOf(due.key());
-        if (key.db() == db && Reminder.of(due).isOfExpired(tx)) size--;
+        byte[] header = Reminder.of(due).header();
+        if (RawKeys.isRaw(header) || RedisKeys.keyOf(header).db() != db || !seen.add(Bytes.of(header))) continue;
+        byte[] stored = tx.get(header);
+        if (stored != null && !KeyEntry.isAlive(tx, header, Header.decode(stored))) size--;
       }
     }
     return size;

@@ -1,5 +1,7 @@
 package io.vertikv.resp.type;
 
+import io.vertikv.resp.type.walk.RandomIndices;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,7 +16,7 @@ import java.util.random.RandomGenerator;
  * in the header with {@link #save}.
  *
  * <p>Only the large layout has room for a field's time to die ({@link FieldRecord}). A field whose time is over is absent at once, and counts for
- * {@link #size} until {@link ExpirySweep} has removed it, as in Redis.
+ * {@link #size} until {@link ExpirySweep} has removed it, as in Redis. Once all fields have expired the hash does not exist ({@link FieldDeadlines}).
  */
 public final class RedisHash {
   /** Of a field that is not there, as its time to die. */
@@ -26,12 +28,14 @@ public final class RedisHash {
   /** The pairs of a small hash; null when {@link #elements} holds them. */
   private Packed packed;
   private Elements elements;
+  private FieldDeadlines deadlines;
   private boolean changed;
 
   private RedisHash(Tx tx, KeyEntry entry) {
     this.tx = tx;
     this.entry = entry;
     Header header = entry.header();
+    deadlines = header == null ? FieldDeadlines.NONE : FieldDeadlines.of(header);
     if (header == null) packed = Packed.EMPTY;
     else if (header.encoding() == Encoding.INLINE) packed = Packed.of(header);
     else elements = Elements.of(tx, entry.key(), header);
@@ -40,6 +44,13 @@ public final class RedisHash {
   /** An absent hash is an empty one. */
   public static RedisHash of(Tx tx, Key key) {
     return new RedisHash(tx, KeyEntry.of(tx, key, ValueType.HASH));
+  }
+
+  /** For the sweep: removes a field that is stored and has expired, and the hash if no other field is alive. */
+  static void removeExpired(Tx tx, Key key, byte[] field) {
+    RedisHash hash = new RedisHash(tx, KeyEntry.withExpiredFields(tx, key));
+    hash.erase(field);
+    hash.save("hexpired");
   }
 
   /** Number of fields. */
@@ -103,9 +114,18 @@ public final class RedisHash {
     byte[] key = elements.keyOf(field);
     byte[] before = tx.get(key);
     elements.put(key, FieldRecord.of(Slice.of(value), expireAtMillis), before == null);
-    if (FieldRecord.expireAtMillis(before) != expireAtMillis)
-      tx.remind(key, FieldRecord.expireAtMillis(before), expireAtMillis);
+    moveDeadline(key, FieldRecord.expireAtMillis(before), expireAtMillis);
     return !isAlive(before);
+  }
+
+  /** 0: none. */
+  private void moveDeadline(byte[] key, long oldMillis, long newMillis) {
+    if (oldMillis == newMillis) return;
+    tx.remind(key, oldMillis, newMillis);
+    if (oldMillis != 0) deadlines = deadlines.without(oldMillis);
+    // An older node would change TTLs and leave the summary as it is. One that is there proves that there is no such node.
+    if (newMillis != 0 && (deadlines.count() > 0 || tx.supports(Feature.FIELD_DEADLINES)))
+      deadlines = deadlines.with(newMillis);
   }
 
   /** Null when it would not fit. */
@@ -137,10 +157,9 @@ public final class RedisHash {
   }
 
   /** Removes a field of a large hash that is stored, alive or not. */
-  boolean erase(byte[] field) {
+  private boolean erase(byte[] field) {
     byte[] key = elements.keyOf(field);
-    long dueMillis = FieldRecord.expireAtMillis(tx.get(key));
-    if (dueMillis != 0) tx.remind(key, dueMillis, 0);
+    moveDeadline(key, FieldRecord.expireAtMillis(tx.get(key)), 0);
     changed = true;
     return elements.remove(field);
   }
@@ -151,20 +170,19 @@ public final class RedisHash {
     entry.tell(EventKind.HASH, event);
   }
 
-  /** Brings the header up to date after changes; an empty hash is removed. */
+  /** Brings the header up to date after changes; a hash without a live field is removed. */
   public void save() {
     if (!changed) return;
     changed = false;
-    if (size() == 0) {
+    if (size() == 0 || deadlines.provesExpired(size(), tx.expiryMillis())) {
       entry.remove();
     } else if (elements == null) {
       entry.write(packed.header(ValueType.HASH, entry.expireAtMillis()));
-    } else if (elements.resized()) {
-      elements.shedDead();
-      entry.write(elements.header(ValueType.HASH, entry.expireAtMillis()));
     } else {
-      // Only values changed, and not the header. It is written all the same: its version is what WATCH looks at.
-      entry.write(entry.header());
+      elements.shedDead();
+      // Also if only values have changed: WATCH looks at the header's version.
+      entry.write(Header.ofParts(ValueType.HASH, Encoding.ELEMENTS, entry.expireAtMillis(), elements.generation(),
+          size(), deadlines.encode()));
     }
   }
 

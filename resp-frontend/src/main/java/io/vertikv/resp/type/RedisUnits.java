@@ -41,9 +41,12 @@ public final class RedisUnits implements KeyUnits {
   @Override
   public KeyRange walkable() { return RedisKeys.databases(); }
 
-  /** A header without its body. */
+  /** A header without its body, unless that says whether the key exists. */
   @Override
-  public byte[] outline(byte[] value) { return Arrays.copyOf(value, Header.decode(value).bodyOffset()); }
+  public byte[] outline(byte[] value) {
+    Header header = Header.decode(value);
+    return FieldDeadlines.of(header).count() > 0 ? value : Arrays.copyOf(value, header.bodyOffset());
+  }
 
   /** The least of all. */
   @Override

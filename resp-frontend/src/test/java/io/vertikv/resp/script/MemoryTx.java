@@ -2,6 +2,7 @@ package io.vertikv.resp.script;
 
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.AccessCounts;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
@@ -39,6 +40,7 @@ public final class MemoryTx implements Tx {
   private final List<byte[]> written = new ArrayList<>();
   private final List<KeyRange> deleted = new ArrayList<>();
   private long writes;
+  private int clusterVersion = Feature.NEWEST;
   private SharedSettings settings = SharedSettings.NONE;
   private byte[] held;
   private boolean awaits;
@@ -189,6 +191,14 @@ public final class MemoryTx implements Tx {
     @Override
     public void close() {}
   }
+
+  /** Acts as a cluster of this version from here on. */
+  public void clusterVersion(int number) {
+    clusterVersion = number;
+  }
+
+  @Override
+  public boolean supports(Feature feature) { return feature.since() <= clusterVersion; }
 
   @Override
   public long nowMillis() { return nowMillis; }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.resp.type.walk.RandomIndices;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

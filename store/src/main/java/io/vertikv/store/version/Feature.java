@@ -43,6 +43,8 @@ public enum Feature {
   USERS(4),
   /** Regions have retention leases and log their changes; leaders read snapshots and run RESTORE-PART and REPLAY. */
   RETENTION(5),
+  /** The header of a hash summarizes the TTLs of its fields. */
+  FIELD_DEADLINES(6),
   /** Stores that have a secret accept only peers that prove that they know it. */
   PEER_AUTHENTICATION(6);
 

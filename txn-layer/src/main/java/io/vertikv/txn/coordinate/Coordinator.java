@@ -126,7 +126,7 @@ public final class Coordinator implements CrossRegionExecutor {
   /** @param leastMillis of a clock that was read before */
   GatheredTx gather(long leastMillis) {
     return new GatheredTx(environment.units, environment.routes.settings(), Math.max(leastMillis, loop.wallMillis()),
-        random.nextLong(), environment.version.supports(Feature.PAGED_READS));
+        random.nextLong(), environment.version);
   }
 
   /** The first so many regions that have some of the range, as far as is known. */

@@ -4,6 +4,8 @@ import io.vertikv.placement.tso.Timestamps;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.ChainedCursor;
 import io.vertikv.txn.Cursor;
@@ -82,6 +84,7 @@ final class GatheredTx extends BufferedTx {
   /** By unit. */
   private final Map<Bytes, ReadUnits.Wanted> wanted = new LinkedHashMap<>();
   private final long seed;
+  private final ClusterVersion version;
   /** All regions answer with pages. */
   private final boolean paged;
   private RandomGenerator random;
@@ -97,8 +100,9 @@ final class GatheredTx extends BufferedTx {
   private final BitSet resetCounters = new BitSet();
 
   /** @param nowMillis by the clock here; those of the regions may be ahead */
-  GatheredTx(KeyUnits units, SharedSettings settings, long nowMillis, long seed, boolean paged) {
-    this.paged = paged;
+  GatheredTx(KeyUnits units, SharedSettings settings, long nowMillis, long seed, ClusterVersion version) {
+    this.version = version;
+    this.paged = version.supports(Feature.PAGED_READS);
     this.units = units;
     this.settings = settings;
     this.nowMillis = nowMillis;
@@ -318,6 +322,9 @@ final class GatheredTx extends BufferedTx {
 
   @Override
   public KeyRange range() { return overview == null ? NOWHERE : units.walkable(); }
+
+  @Override
+  public boolean supports(Feature feature) { return version.supports(feature); }
 
   @Override
   public long nowMillis() { return nowMillis; }

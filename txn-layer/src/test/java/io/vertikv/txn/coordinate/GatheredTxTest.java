@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.ReadUnits;
@@ -15,7 +16,7 @@ class GatheredTxTest {
   private static final byte[] UNIT = {'a'};
   private static final long DELETED_TS = 7;
 
-  private final GatheredTx tx = new GatheredTx(null, SharedSettings.NONE, 0, 0, false);
+  private final GatheredTx tx = new GatheredTx(null, SharedSettings.NONE, 0, 0, ClusterVersion.newest());
 
   /** What a region answers of a unit that is not there. */
   private static ReadUnits absent(long commitTs, boolean withRows) {

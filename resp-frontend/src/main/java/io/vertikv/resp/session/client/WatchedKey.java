@@ -3,6 +3,7 @@ package io.vertikv.resp.session.client;
 import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Key;
+import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 
@@ -25,7 +26,7 @@ public record WatchedKey(Key named, int stored, long since, Version version, boo
     int stored = databases.stored(named.db());
     byte[] header = new Key(stored, named.name()).header();
     byte[] record = tx.get(header);
-    boolean expired = record != null && Header.decode(record).expiredAt(tx.nowMillis());
+    boolean expired = record != null && !KeyEntry.isAlive(tx, header, Header.decode(record));
     return new WatchedKey(named, stored, databases.since(named.db()), tx.version(header), record != null, expired);
   }
 

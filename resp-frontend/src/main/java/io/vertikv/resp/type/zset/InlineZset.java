@@ -2,9 +2,9 @@ package io.vertikv.resp.type.zset;
 
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Packed;
-import io.vertikv.resp.type.RandomIndices;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.ValueType;
+import io.vertikv.resp.type.walk.RandomIndices;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.OrderedBytes;

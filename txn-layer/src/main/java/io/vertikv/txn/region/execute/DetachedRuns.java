@@ -102,7 +102,7 @@ final class DetachedRuns {
             DuePartitions.read(snapshot, region.id(), region.range(), ReadTier.DISK));
         AppliedState state = AppliedState.read(snapshot, bounds.region().id(), ReadTier.DISK);
         DetachedTx.Moment moment = new DetachedTx.Moment(region, Math.max(wallMillis, state.clockMillis), 0,
-            random, state.counters, state.settings, 0, state.leases.at(wallMillis));
+            random, state.counters, state.settings, 0, state.leases.at(wallMillis), parts.version());
         for (RegionOperation operation : operations) {
           if (operation.asOf() != 0) outcomes.add(readPast(operation, snapshot, state, moment));
           else
@@ -147,7 +147,7 @@ final class DetachedRuns {
     EngineSnapshot snapshot = parts.engine().snapshot();
     SplittableRandom random = new SplittableRandom(parts.random().nextLong());
     DetachedTx.Moment moment = new DetachedTx.Moment(bounds.region(), tx.nowMillis(), tx.uniqueId(), random,
-        tx.counters().clone(), tx.agreed(), tx.locks().closedSince(), tx.leasesNow());
+        tx.counters().clone(), tx.agreed(), tx.locks().closedSince(), tx.leasesNow(), parts.version());
     return new Detached(new DetachedTx(snapshot, pending, unreadable, moment, parts.work()), snapshot);
   }
 

@@ -4,6 +4,8 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.region.Region;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
@@ -32,7 +34,7 @@ final class DetachedTx extends BufferedTx {
 
   /** What only the region's loop can hand out; taken before the operation leaves it. */
   record Moment(Region region, long nowMillis, long firstUniqueId, RandomGenerator random, long[] counters,
-      SharedSettings settings, long closedSince, RetentionLeases leases) {}
+      SharedSettings settings, long closedSince, RetentionLeases leases, ClusterVersion version) {}
 
   private final EngineReader engine;
   private final NavigableMap<byte[], PendingRow> pending;
@@ -163,6 +165,9 @@ final class DetachedTx extends BufferedTx {
   String busy() {
     return busy;
   }
+
+  @Override
+  public boolean supports(Feature feature) { return moment.version().supports(feature); }
 
   @Override
   public long nowMillis() { return moment.nowMillis(); }

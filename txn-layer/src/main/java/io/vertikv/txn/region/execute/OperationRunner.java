@@ -98,7 +98,7 @@ public final class OperationRunner {
     this.table = new KeyTable(parts.cache(), parts.random().nextLong());
     this.memory = new WorkMemory(parts.work());
     this.tx = new RegionTx(bounds, table, index, parts.engine(), parts.random(),
-        config.retentionMillis() > 0, memory);
+        config.retentionMillis() > 0, memory, parts.version());
     this.detached = new DetachedRuns(parts, bounds, index);
     this.batches = new BatchQueue(parts, bounds, config, reads, flush);
     this.once = new Deduplicator(batches, outcomes);

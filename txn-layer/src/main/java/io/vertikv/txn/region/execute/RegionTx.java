@@ -5,6 +5,8 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.AccessCounts;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
@@ -90,6 +92,7 @@ public final class RegionTx implements Tx {
   private final RegionBounds bounds;
   private final boolean keepsHistory;
   private final WorkMemory memory;
+  private final ClusterVersion version;
   private final LockTable locks = new LockTable(this::row, this::raiseUniqueId);
   /** From {@link #undoCount} on they hold nothing. */
   private final ArrayList<Undo> undo = new ArrayList<>();
@@ -131,7 +134,8 @@ public final class RegionTx implements Tx {
 
   /** @param keepsHistory what is replaced can be read for a while */
   RegionTx(RegionBounds bounds, KeyTable table, PendingIndex index, EngineReader engine, RandomGenerator random,
-      boolean keepsHistory, WorkMemory memory) {
+      boolean keepsHistory, WorkMemory memory, ClusterVersion version) {
+    this.version = version;
     this.memory = memory;
     this.keepsHistory = keepsHistory;
     this.bounds = bounds;
@@ -612,6 +616,9 @@ public final class RegionTx implements Tx {
     Batch youngest = youngest();
     if (youngest != null) raiseGate(youngest);
   }
+
+  @Override
+  public boolean supports(Feature feature) { return version.supports(feature); }
 
   @Override
   public long nowMillis() { return nowMillis; }

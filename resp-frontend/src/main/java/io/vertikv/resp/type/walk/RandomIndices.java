@@ -1,4 +1,4 @@
-package io.vertikv.resp.type;
+package io.vertikv.resp.type.walk;
 
 import java.util.Arrays;
 import java.util.List;
