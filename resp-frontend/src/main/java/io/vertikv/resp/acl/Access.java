@@ -5,6 +5,7 @@ import io.vertikv.resp.command.Caller;
 import io.vertikv.resp.command.generic.SortCommands;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.session.BoundCommand;
+import io.vertikv.resp.session.client.ClientInfo;
 import io.vertikv.store.bytes.ByteReader;
 import java.util.Arrays;
 import java.util.Collection;
@@ -182,10 +183,17 @@ public final class Access {
   public void checkCall(User user, Caller caller, Args args, long nowMillis) {
     BoundCommand command = catalog.find(args);
     String refusal = refusal(user, command, args,
-        () -> new Attempt("lua", caller.client(), () -> "addr=" + caller.client(), nowMillis));
+        () -> attempt(user, caller, nowMillis));
     if (refusal != null) throw new CommandError("ERR ACL failure in script: " + refusal);
     CommandError ofPattern = patternRefusal(user, command, args);
     if (ofPattern != null) throw ofPattern;
+  }
+
+  private static Attempt attempt(User user, Caller caller, long nowMillis) {
+    String line = caller.client().startsWith("id=")
+        ? caller.client()
+        : ClientInfo.of(caller.client(), user.shownName());
+    return new Attempt("lua", ClientInfo.address(line), () -> line, nowMillis);
   }
 
   /**
@@ -200,7 +208,7 @@ public final class Access {
     if (now.table == null) return Verdict.NOT_YET;
     boolean isProtected = !isLocal && turnsStrangersAway();
     if (now.table.users().isEmpty() && now.byDefault.isOpen()) return isProtected ? Verdict.PROTECTED : Verdict.ALLOWED;
-    Attempt attempt = new Attempt("admin", client, () -> "addr=" + client, nowMillis);
+    Attempt attempt = new Attempt("admin", client, () -> ClientInfo.of(client, ""), nowMillis);
     User user = name != null
         ? authenticate(now, RuleText.of(name), password, attempt)
         : now.byDefault.isOpen() ? now.byDefault : null;

@@ -20,36 +20,56 @@ public final class CommandCatalog {
       "string", "bitmap", "hyperloglog",
       "geo", "stream", "pubsub", "admin", "fast", "slow", "blocking", "dangerous", "connection", "transaction",
       "scripting");
+  /** Of Redis 8 and its modules. No command here belongs to them, so a rule that names one changes nothing. */
+  private static final List<String> EMPTY_CATEGORIES = List.of("array", "bloom", "cms", "cuckoo", "json", "search",
+      "tdigest", "timeseries", "topk");
   static final int READ = 1;
   static final int WRITE = 2;
   private static final Set<String> PUBLISHING = Set.of("publish", "spublish");
   private static final Set<String> SUBSCRIBING = Set.of("subscribe", "ssubscribe", "psubscribe");
+  private static final Set<String> READING_ALL_KEYS = Set.of("changes", "snapshot|scan");
+  private static final Set<String> FEEDING_REPLICAS = Set.of("psync", "sync");
+  /** COMMAND GETKEYS does not report this key, as in Redis. */
+  private static final Keys OF_DEBUG = (args, position) -> {
+    if (args.count() == 3 && args.is(1, "OBJECT")) position.accept(2);
+  };
 
   /** What has to be checked of a command's arguments. */
   enum Subject {
     NOTHING, KEYS,
+    /** As {@link #KEYS}, but only for a user who may write: a lock delays all other writers. */
+    LOCKED_KEYS,
     /** Keys that it does not name. */
-    ALL_KEYS, CHANNEL, CHANNELS, CHANNEL_PATTERNS
+    ALL_KEYS,
+    /** As {@link #ALL_KEYS}, unless a rule names the command: the user of a Redis replica has +psync and no keys. */
+    ALL_KEYS_OR_NAMED,
+    /** As {@link #ALL_KEYS}, and each command that it carries. */
+    REPLAYED_COMMANDS, CHANNEL, CHANNELS, CHANNEL_PATTERNS
   }
 
   /** @param access what it does with each of its keys; negative: that differs */
-  record Line(Subject subject, int access) {}
+  record Line(Subject subject, int access, Keys keys) {
+    Line(Subject subject, int access) { this(subject, access, Keys.NONE); }
+  }
 
   private final BoundCommands commands;
   private final CommandHints hints = CommandHints.load();
   private final Map<String, BoundCommand> byName = new HashMap<>();
   private final Map<String, BitSet> byCategory = new HashMap<>();
   private final Line[] lines;
+  private final BitSet writingKeys = new BitSet();
 
   public CommandCatalog(BoundCommands commands) {
     this.commands = commands;
     lines = new Line[commands.count()];
     for (String category : CATEGORIES) byCategory.put(category, new BitSet());
+    for (String category : EMPTY_CATEGORIES) byCategory.put(category, new BitSet());
     for (int i = 0; i < lines.length; i++) {
       BoundCommand command = commands.at(i);
       byName.put(command.name, command);
       for (String category : hints.categories(command.name, command.command)) byCategory.get(category).set(i);
       lines[i] = describe(command);
+      writingKeys.set(i, command.command.is(CommandSpec.Flag.WRITE) && lines[i].subject == Subject.KEYS);
     }
   }
 
@@ -57,11 +77,17 @@ public final class CommandCatalog {
     if (PUBLISHING.contains(command.name)) return new Line(Subject.CHANNEL, 0);
     if (SUBSCRIBING.contains(command.name))
       return new Line(command.name.startsWith("p") ? Subject.CHANNEL_PATTERNS : Subject.CHANNELS, 0);
+    if (READING_ALL_KEYS.contains(command.name)) return new Line(Subject.ALL_KEYS, READ);
+    if (FEEDING_REPLICAS.contains(command.name)) return new Line(Subject.ALL_KEYS_OR_NAMED, READ);
+    if (command.name.equals("replay")) return new Line(Subject.REPLAYED_COMMANDS, READ | WRITE);
+    if (command.name.equals("debug")) return new Line(Subject.KEYS, READ, OF_DEBUG);
     if (command.onRange) return new Line(Subject.ALL_KEYS, command.mayWrite() ? WRITE : READ);
     if (command.command.keys() == Keys.NONE || command.command.doc().group() == CommandSpec.Group.PUBSUB)
       return new Line(Subject.NOTHING, 0);
     List<String> flags = hints.flagsOfAllKeys(command.name);
-    return new Line(Subject.KEYS, flags == null ? -1 : access(flags));
+    return new Line(command.name.equals("lock") ? Subject.LOCKED_KEYS : Subject.KEYS,
+        flags == null ? -1 : access(flags),
+        command.command.keys());
   }
 
   private static int access(List<String> flags) {
@@ -86,12 +112,17 @@ public final class CommandCatalog {
 
   /** Redis has it, and this server has not: rules that come from there may name it. */
   boolean isMissing(String name) {
-    return hints.isMissing(name);
+    return hints.isMissing(name) || LaterCommands.contains(name);
   }
 
   /** Null: there is no such category. Not to be changed. */
   BitSet inCategory(String category) {
     return byCategory.get(category);
+  }
+
+  /** The commands that write keys which they name. Not to be changed. */
+  BitSet writingKeys() {
+    return writingKeys;
   }
 
   BoundCommand at(int index) { return commands.at(index); }

@@ -77,6 +77,13 @@ final class CommandRules {
 
   boolean allowsAll() { return beganWithAll && allowed.cardinality() == catalog.count(); }
 
+  boolean allowsWritingKeys() { return allowed.intersects(catalog.writingKeys()); }
+
+  /** True if a rule allows the command by its name, rather than by a category. */
+  boolean names(BoundCommand command) {
+    return said.contains("+" + command.name);
+  }
+
   boolean allows(BoundCommand command, Args args) {
     if (allowed.get(command.index) || command.openToStrangers) return true;
     Set<String> first = firstArguments.get(command.index);

@@ -11,6 +11,7 @@ import java.util.Locale;
  */
 record Denial(Reason reason, int position) {
   static final Denial OF_COMMAND = new Denial(Reason.COMMAND, 0);
+  static final Denial OF_ALL_KEYS = new Denial(Reason.KEY, 0);
 
   /** In the order in which they are checked. */
   enum Reason {
@@ -27,7 +28,8 @@ record Denial(Reason reason, int position) {
 
   /** The command, key or channel. */
   String object(BoundCommand command, Args args) {
-    return position == 0 ? command.name : RuleText.of(args, position);
+    if (position > 0) return RuleText.of(args, position);
+    return reason == Reason.KEY ? "*" : command.name;
   }
 
   /** For an error, which names no key or channel. */

@@ -10,6 +10,8 @@ import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.client.ClientInfo;
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.client.Subscriptions;
+import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.raw.RawKeys;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -128,11 +130,18 @@ public final class Login {
     return denial == null ? refusal : new CommandError(NO_LONGER + denial.inGeneral());
   }
 
+  /** Whether a transaction may lock the stored key: only one that the user may write. */
+  public boolean mayLock(byte[] unit) {
+    if (user.isUnrestricted()) return true;
+    if (RawKeys.isRaw(unit)) return user.mayLock(RawKeys.keyOf(unit));
+    return RedisKeys.isOfKey(unit) && user.mayLock(RedisKeys.keyOf(unit).name());
+  }
+
   /** The arguments, with the user's rules where the command calls others. */
   public Args sign(BoundCommand command, Args args) {
     return user.isUnrestricted() || !command.command.runsScript()
         ? args
-        : args.by(new Caller(session.peerAddress(), user.encoded()));
+        : args.by(new Caller(ClientInfo.of(session), user.encoded()));
   }
 
   private Access.Attempt attempt(boolean inBlock) {

@@ -1,5 +1,6 @@
 package io.vertikv.resp.acl;
 
+import io.vertikv.resp.change.CopyCommands;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.ReplyFields;
 import io.vertikv.resp.session.BoundCommand;
@@ -44,12 +45,15 @@ final class Selector {
         channels.clear();
       }
       case "allcommands" -> commands.apply("+@all", trusted);
+      // Valkey's. Every user may use all databases here, so a limit is refused rather than ignored.
+      case "alldbs" -> {}
+      case "resetdbs" -> throw BadRule.DATABASES;
       case "nocommands" -> commands.apply("-@all", trusted);
       default -> {
         if (rule.startsWith("~") || rule.startsWith("%")) addKeys(rule);
         else if (rule.startsWith("&")) addChannels(rule.substring(1));
         else if (rule.startsWith("+") || rule.startsWith("-")) commands.apply(rule, trusted);
-        else throw BadRule.SYNTAX;
+        else throw word.startsWith("db=") ? BadRule.DATABASES : BadRule.SYNTAX;
       }
     }
   }
@@ -99,18 +103,31 @@ final class Selector {
     CommandCatalog.Line line = catalog.line(command);
     return switch (line.subject()) {
       case NOTHING -> null;
-      case KEYS -> allKeys ? null : checkKeys(command, line.access(), args);
-      case ALL_KEYS -> allowsAllKeys(line.access()) ? null : new Denial(Denial.Reason.KEY, 1);
+      case KEYS -> checkKeys(command, line, args);
+      case LOCKED_KEYS -> commands.allowsWritingKeys() ? checkKeys(command, line, args) : Denial.OF_COMMAND;
+      case ALL_KEYS -> allowsAllKeys(line.access()) ? null : Denial.OF_ALL_KEYS;
+      case ALL_KEYS_OR_NAMED -> allowsAllKeys(line.access()) || commands.names(command) ? null : Denial.OF_ALL_KEYS;
+      case REPLAYED_COMMANDS -> allowsAllKeys(line.access()) ? checkReplayed(args) : Denial.OF_ALL_KEYS;
       case CHANNEL -> checkChannels(args, 2, false);
       case CHANNELS -> checkChannels(args, args.count(), false);
       case CHANNEL_PATTERNS -> checkChannels(args, args.count(), true);
     };
   }
 
-  private Denial checkKeys(BoundCommand command, int ofAll, Args args) {
+  private Denial checkReplayed(Args args) {
+    for (Args each : CopyCommands.replayed(args)) {
+      BoundCommand command = catalog.find(each);
+      if (command != null && !commands.allows(command, each)) return Denial.OF_COMMAND;
+    }
+    return null;
+  }
+
+  private Denial checkKeys(BoundCommand command, CommandCatalog.Line line, Args args) {
+    if (allKeys) return null;
+    int ofAll = line.access();
     IntUnaryOperator access = ofAll < 0 ? catalog.access(command, args) : null;
     int[] denied = {0};
-    command.command.keys().each(args, at -> {
+    line.keys().each(args, at -> {
       if (denied[0] == 0 && !allowsKey(args, at, ofAll < 0 ? access.applyAsInt(at) : ofAll)) denied[0] = at;
     });
     return denied[0] == 0 ? null : new Denial(Denial.Reason.KEY, denied[0]);
@@ -123,6 +140,10 @@ final class Selector {
         return true;
     }
     return false;
+  }
+
+  boolean allowsLock(byte[] key) {
+    return commands.allowsWritingKeys() && (allKeys || allowsKey(Args.of(0, key), 0, CommandCatalog.WRITE));
   }
 
   boolean allowsAllKeys(int access) {

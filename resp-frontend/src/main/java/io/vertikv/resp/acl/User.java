@@ -203,6 +203,8 @@ public final class User {
         .anyMatch(each -> each.allowsAllKeys(CommandCatalog.READ) && each.check(command, args) == null);
   }
 
+  boolean mayLock(byte[] key) { return selectors.stream().anyMatch(each -> each.allowsLock(key)); }
+
   boolean mayHear(byte[] channel, boolean isPattern) {
     return selectors.stream().anyMatch(each -> each.allowsChannel(channel, isPattern));
   }

@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Users as the text of Redis' ACL files: {@code user NAME RULE...} on each line. Empty lines and those that begin with # say nothing. */
 final class UserText {
   private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
+  private static final Pattern PASSWORD_IN_SELECTOR = Pattern.compile("(^\\(| )[><#!]");
 
   private UserText() {}
 
@@ -37,13 +39,19 @@ final class UserText {
         throw new CommandError(place + "should start with user keyword followed by the username");
       List<String> rules = User.rulesOf(words.subList(2, words.size()),
           open -> new CommandError(place + "Unmatched parenthesis in selector definition"));
-      // A word that is no rule may be a part of a password.
-      User user = blank.apply(words.get(1)).with(rules, (rule, bad) -> new CommandError(
-          place + (bad == BadRule.UNKNOWN ? "Error in applying operation '" + RuleText.shown(rule) + "': " : "")
-              + bad.getMessage()));
+      User user = blank.apply(words.get(1)).with(rules,
+          (rule, bad) -> new CommandError(place + naming(rule, bad, rules) + ": " + bad.getMessage()));
       if (users.put(user.name(), user) != null)
         throw new CommandError(place + "Duplicate user '" + user.shownName() + "' found");
     }
     return users;
+  }
+
+  /** A word that does not look like a permission may be a password without its sign, or the rest of one with a space. */
+  private static String naming(String rule, BadRule bad, List<String> rules) {
+    boolean isPermission = "+-~%&(".indexOf(rule.charAt(0)) >= 0 && !PASSWORD_IN_SELECTOR.matcher(rule).find();
+    return bad == BadRule.DATABASES && !rule.startsWith("(") || isPermission
+        ? "Error in applying operation '" + RuleText.shown(rule) + "'"
+        : "Error in rule " + (rules.indexOf(rule) + 1) + ", which is not shown because it may hold a password";
   }
 }

@@ -71,6 +71,11 @@ public final class CopyCommands {
     return CommandSpec.session(name, arity).with(Flag.ADMIN, Flag.NOSCRIPT, Flag.NO_MULTI);
   }
 
+  /** The commands that a REPLAY carries, without their databases. */
+  public static List<Args> replayed(Args replay) {
+    return ReplayCommand.inAnyDatabase(replay);
+  }
+
   public static Map<String, SessionCommand> code() {
     return Map.of("RETENTION|CREATE", CopyCommands::create, "RETENTION|RENEW", CopyCommands::renew, "RETENTION|DROP",
         CopyCommands::drop,

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.IntUnaryOperator;
 
 /**
  * {@code REPLAY name [from to (db count word...)...]}: repeats what another server has done. The commands run in one transaction, {@link WithoutExpiry},
@@ -47,7 +48,7 @@ final class ReplayCommand implements Keys {
 
   private ReplayCommand() {}
 
-  /** Its keys are no matter of permissions: it is for those who may do everything. */
+  /** None for the check of permissions, which demands all keys: the checkpoints are shared, and nothing expires. */
   @Override
   public void each(Args args, IntConsumer position) {}
 
@@ -73,17 +74,26 @@ final class ReplayCommand implements Keys {
 
   /** Empty: they are not well-formed. */
   private static Optional<List<Args>> commands(Args args) {
+    return commands(args, args.databaseCount(), args::stored);
+  }
+
+  /** For a check before the run, when the number of databases is not known. A malformed REPLAY runs none. */
+  static List<Args> inAnyDatabase(Args args) {
+    return commands(args, Integer.MAX_VALUE, _ -> 0).orElse(List.of());
+  }
+
+  private static Optional<List<Args>> commands(Args args, int databases, IntUnaryOperator stored) {
     List<Args> commands = new ArrayList<>();
     for (int at = FIRST_COMMAND; at < args.count();) {
       long db = number(args, at++);
       long count = number(args, at++);
-      if (db < 0 || db >= args.databaseCount() || count < 1 || count > args.count() - at) return Optional.empty();
+      if (db < 0 || db >= databases || count < 1 || count > args.count() - at) return Optional.empty();
       int[] bounds = new int[2 * (int) count];
       for (int i = 0; i < count; i++, at++) {
         bounds[2 * i] = args.offset(at);
         bounds[2 * i + 1] = args.offset(at) + args.length(at);
       }
-      commands.add(args.another(args.buffer(), bounds, (int) count, args.stored((int) db)));
+      commands.add(args.another(args.buffer(), bounds, (int) count, stored.applyAsInt((int) db)));
     }
     return Optional.of(commands);
   }

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -44,6 +45,29 @@ public final class MemoryTx implements Tx {
   private SharedSettings settings = SharedSettings.NONE;
   private byte[] held;
   private boolean awaits;
+  private volatile BiConsumer<byte[], Touch> observer = (_, _) -> {};
+
+  /** What was done with a stored key. */
+  public enum Touch {
+    READ, WRITE, LOCK
+  }
+
+  public void observe(BiConsumer<byte[], Touch> observer) { this.observer = observer; }
+
+  /** Returns what puts the data back as it is now, any number of times. */
+  public Runnable remember() {
+    NavigableMap<byte[], byte[]> rows = new TreeMap<>(data);
+    NavigableMap<byte[], Long> due = new TreeMap<>(reminders);
+    long[] counted = counters.clone();
+    return () -> {
+      data.clear();
+      data.putAll(rows);
+      reminders.clear();
+      reminders.putAll(due);
+      orphans.clear();
+      System.arraycopy(counted, 0, counters, 0, counted.length);
+    };
+  }
 
   /** Moves the clock. */
   private boolean keepsHistory;
@@ -113,7 +137,7 @@ public final class MemoryTx implements Tx {
       public void awaitUnlocked(List<byte[]> units) {}
 
       @Override
-      public void lock(List<byte[]> units) {}
+      public void lock(List<byte[]> units) { units.forEach(unit -> observer.accept(unit, Touch.LOCK)); }
 
       @Override
       public void unlock() {}
@@ -136,7 +160,10 @@ public final class MemoryTx implements Tx {
   }
 
   @Override
-  public byte[] get(byte[] key) { return data.get(key); }
+  public byte[] get(byte[] key) {
+    observer.accept(key, Touch.READ);
+    return data.get(key);
+  }
 
   @Override
   public void put(byte[] key, byte[] value) { change(key, value); }
@@ -146,6 +173,7 @@ public final class MemoryTx implements Tx {
 
   private void change(byte[] key, byte[] value) {
     if (value == null && !data.containsKey(key)) return;
+    observer.accept(key, Touch.WRITE);
     written.add(key);
     byte[] before = value == null ? data.remove(key) : data.put(key, value);
     Long version = versions.put(key, ++writes);
@@ -167,6 +195,7 @@ public final class MemoryTx implements Tx {
             : data.subMap(range.start(), true, range.end(), false);
     NavigableMap<byte[], byte[]> copy = new TreeMap<>(Arrays::compareUnsigned);
     copy.putAll(part);
+    copy.keySet().forEach(key -> observer.accept(key, Touch.READ));
     return new MapCursor((direction == Direction.FORWARD ? copy : copy.descendingMap()).entrySet().iterator());
   }
 
@@ -254,6 +283,7 @@ public final class MemoryTx implements Tx {
 
   @Override
   public Version version(byte[] key) {
+    observer.accept(key, Touch.READ);
     long version = versions.getOrDefault(key, 0L);
     return () -> version;
   }

@@ -5,6 +5,7 @@ import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.type.RedisUnits;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.coordinate.Coordinator;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.coordinate.TransactionCounters;
@@ -181,16 +182,25 @@ public final class MemoryGateway {
       List<RegionOperation> batch = waiting;
       waiting = new ArrayList<>();
       for (RegionOperation operation : batch) {
-        RegionFailure failure = failing.apply(operation);
-        List<Runnable> following = failure == null ? run(operation) : List.of();
-        Runnable end = failure != null ? () -> operation.failed(failure) : () -> {
-          operation.completed();
-          following.forEach(Runnable::run);
-        };
+        Runnable end = outcome(operation);
         int fate = seed == 0 ? 0 : random.nextInt(4);
         if (fate == 0) end.run();
         else if (fate == 1) loop.execute(end);
         else loop.schedule(random.nextInt(3), end);
+      }
+    }
+
+    private Runnable outcome(RegionOperation operation) {
+      RegionFailure failure = failing.apply(operation);
+      if (failure != null) return () -> operation.failed(failure);
+      try {
+        List<Runnable> following = run(operation);
+        return () -> {
+          operation.completed();
+          following.forEach(Runnable::run);
+        };
+      } catch (SharedSettings.Differ differ) {
+        return () -> operation.failed(new RegionFailure.OtherSettings(differ.there()));
       }
     }
 

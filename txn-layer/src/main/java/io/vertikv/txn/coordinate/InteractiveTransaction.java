@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /**
  * A transaction whose operations are answered at once. It reads from the leaders and writes to itself; that all is as it
@@ -37,6 +38,7 @@ final class InteractiveTransaction implements OpenTransaction {
   private long begun;
   /** From this operation on it locks first: those before it may still wait to be run. */
   private long locksFrom = Long.MAX_VALUE;
+  private Predicate<byte[]> lockable = _ -> true;
   private RegionOperation running;
   /** What is done when all are answered; null: it stays open. */
   private Runnable end;
@@ -54,6 +56,9 @@ final class InteractiveTransaction implements OpenTransaction {
 
   @Override
   public void lockFirst() { locksFrom = Math.min(locksFrom, submitted + 1); }
+
+  @Override
+  public void lockOnly(Predicate<byte[]> units) { lockable = units; }
 
   @Override
   public void readAsOf(long moment, LongConsumer told) {
@@ -132,7 +137,7 @@ final class InteractiveTransaction implements OpenTransaction {
       read(wanted);
       return;
     }
-    locks.take(wanted.stream().map(ReadUnits.Wanted::unit).toList(), failure -> {
+    locks.take(wanted.stream().map(ReadUnits.Wanted::unit).filter(lockable).toList(), failure -> {
       if (failure == null) read(wanted);
       else answer(failure);
     });

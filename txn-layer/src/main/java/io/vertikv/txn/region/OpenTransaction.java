@@ -2,6 +2,7 @@ package io.vertikv.txn.region;
 
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /**
  * A transaction that stays open while its operations are answered, one after the other: each sees what the earlier ones have
@@ -16,6 +17,9 @@ public interface OpenTransaction extends RegionGateway {
    * the transaction ends. It fails with {@link RegionFailure.LockTimeout} or {@link RegionFailure.Deadlock}.
    */
   void lockFirst();
+
+  /** Limits {@link #lockFirst} to some units, by their first keys. The others are read without a lock, and checked at the commit. */
+  void lockOnly(Predicate<byte[]> units);
 
   /**
    * Before anything is submitted: it reads the state of one moment, the same in all regions, and waits for nobody who has only locked. Whoever has

@@ -32,7 +32,7 @@ class CoverageTest {
         .toList());
   }
 
-  private static Stream<Argument> values(List<Argument> arguments) {
+  static Stream<Argument> values(List<Argument> arguments) {
     return arguments.stream().filter(each -> each.type() != Argument.Type.PURE_TOKEN)
         .flatMap(each -> each.arguments().isEmpty() ? Stream.of(each) : values(each.arguments()));
   }

@@ -35,6 +35,18 @@ public final class ClientInfo {
         + client.libraryVersion();
   }
 
+  /** For a client without a session here, such as one of the admin port. Client libraries expect every field. */
+  public static String of(String address, String user) {
+    return "id=0 addr=" + address + " laddr= fd=0 name= age=0 idle=0 flags=N db=0 sub=0 psub=0 ssub=0 multi=-1 qbuf=0"
+        + " qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl=0 oll=0 omem=0 tot-mem=0 events= cmd=NULL user=" + user
+        + " redir=-1 resp=2 lib-name= lib-ver=";
+  }
+
+  /** The field addr of a line. */
+  public static String address(String line) {
+    return line.substring(line.indexOf(" addr=") + " addr=".length(), line.indexOf(" laddr="));
+  }
+
   private static String subscriptions(Subscriptions all) {
     if (all == null) return " sub=0 psub=0 ssub=0";
     return " sub=" + all.count(ChannelKind.CHANNEL) + " psub=" + all.count(ChannelKind.PATTERN) + " ssub="

@@ -64,6 +64,7 @@ public final class TransactionHandlers {
   /** It reads from the regions, past the connection's order there: so all that was sent before is done. */
   private static RespReply open(Session session, boolean locksFirst) {
     OpenTransaction begun = session.frontLoop().begin();
+    begun.lockOnly(session.login()::mayLock);
     if (locksFirst) begun.lockFirst();
     session.open(begun);
     return RespReply.OK;

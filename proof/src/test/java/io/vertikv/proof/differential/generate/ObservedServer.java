@@ -1,0 +1,141 @@
+package io.vertikv.proof.differential.generate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.vertikv.proof.differential.TestCommand;
+import io.vertikv.resp.script.MemoryTx.Touch;
+import io.vertikv.resp.server.TestServer;
+import io.vertikv.resp.server.Wire;
+import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.RedisUnits;
+import io.vertikv.resp.type.raw.RawKeys;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** A server in memory that holds the keys which {@link WordGenerator} draws, and reports which of them a request touches in storage. */
+final class ObservedServer implements AutoCloseable {
+  /** What a user may do with one key. Each of these users may run all commands, and do everything with all other keys. */
+  enum Access {
+    NONE, READ, WRITE
+  }
+
+  /** @param touched by the key's name, in any database or among the raw keys */
+  record Outcome(String replies, Map<String, Set<Touch>> touched) {}
+
+  private static final int SETTLING_TURNS = 8;
+  /** A commit keeps its record beside one of its keys, which it may only have read. See {@link RedisKeys}. */
+  private static final byte COMMIT_RECORD = 5;
+  private static final String SECRET = "secret-of-";
+  private static final Map<Character, List<String>> CONTENTS = Map.of(
+      's', List.of("SET KEY VALUE"),
+      'w', List.of("SET KEY VALUE"),
+      'h', List.of("HSET KEY f1 VALUE f2 VALUE 1 1 VALUE 2"),
+      'l', List.of("RPUSH KEY VALUE 1 2 3 VALUE"),
+      't', List.of("SADD KEY VALUE 1 2 3"),
+      'z', List.of("ZADD KEY 0 VALUE 1 1 2 2 3 3"),
+      'g', List.of("GEOADD KEY 13 38 VALUE 13.1 38 1 13 38.1 2"),
+      'p', List.of("PFADD KEY 1 2"),
+      'x', List.of("XADD KEY 1-1 f VALUE", "XADD KEY 2-1 f VALUE", "XGROUP CREATE KEY g1 0",
+          "XREADGROUP GROUP g1 c1 COUNT 1 STREAMS KEY >"));
+
+  private final TestServer server = TestServer.start();
+  private final List<String> keys = new ArrayList<>(List.of("w_1", "w_2", "w_3"));
+  private final Map<String, Set<Touch>> touched = new HashMap<>();
+  private final Runnable restore;
+
+  ObservedServer() {
+    for (char type : "shltzxgp".toCharArray()) keys.addAll(List.of(type + "1", type + "2", "{a}" + type, "{b}" + type));
+    try (Wire wire = server.connect()) {
+      for (String key : keys) {
+        fill(wire, key);
+        for (Access access : Access.values()) addUser(wire, key, access);
+      }
+      assertEquals("OK", wire.ask("ACL", "SETUSER", "reader", "on", "nopass", "~*", "&*", "+@all", "-@write"));
+      wire.ask("SET", "s2", "5");
+      wire.ask("FUNCTION", "LOAD",
+          "#!lua name=fixed\nredis.register_function{function_name='peek', flags={'no-writes'},"
+              + " callback=function(keys, names) return redis.call('GET', names[1]) end}");
+    }
+    restore = server.region().tx().remember();
+    server.region().tx().observe(this::note);
+  }
+
+  /** Part of the key's value, and of no other. */
+  static String secret(String key) {
+    return SECRET + key;
+  }
+
+  static String user(String key, Access access) { return access + "-" + key; }
+
+  private static void fill(Wire wire, String key) {
+    List<String> commands = new ArrayList<>(CONTENTS.get(key.charAt(key.startsWith("{") ? 3 : 0)));
+    commands.add("RAW.SET KEY VALUE");
+    for (String command : commands)
+      assertFalse(wire.ask(command.replace("KEY", key).replace("VALUE", secret(key)).split(" ")).startsWith("(error)"));
+  }
+
+  private static void addUser(Wire wire, String key, Access access) {
+    List<String> words = new ArrayList<>(
+        List.of("ACL", "SETUSER", user(key, access), "on", "nopass", "&*", "+@all", "~" + key + "?*"));
+    // Together these patterns match every name but the key.
+    for (int i = 0; i < key.length(); i++)
+      words.addAll(List.of("~" + key.substring(0, i), "~" + key.substring(0, i) + "[^" + key.charAt(i) + "]*"));
+    if (access != Access.NONE) words.add((access == Access.READ ? "%R~" : "%W~") + key);
+    assertEquals("OK", wire.ask(words.toArray(String[]::new)));
+  }
+
+  private void note(byte[] stored, Touch touch) {
+    byte[] unit = RedisUnits.INSTANCE.startOf(stored);
+    boolean raw = RawKeys.isRaw(unit);
+    if (!raw && !RedisKeys.isOfKey(unit) || stored.length >= unit.length && stored[unit.length - 1] == COMMIT_RECORD)
+      return;
+    String key = new String(raw ? RawKeys.keyOf(unit) : RedisKeys.keyOf(unit).name(), StandardCharsets.ISO_8859_1);
+    if (keys.contains(key)) touched.computeIfAbsent(key, _ -> EnumSet.noneOf(Touch.class)).add(touch);
+  }
+
+  /** Sends the commands over a new connection. Every request finds the same data. */
+  Outcome run(String user, List<TestCommand> commands) {
+    whenIdle(() -> {
+      restore.run();
+      touched.clear();
+      return null;
+    });
+    try (Wire wire = server.connect()) {
+      String replies = wire.send(TestCommand.of("AUTH", user, "any").encoded()
+          + commands.stream().map(TestCommand::encoded).collect(Collectors.joining()) + "QUIT\r\n").untilClosed();
+      assertEquals("+OK\r\n", replies.substring(0, 5), user);
+      return whenIdle(() -> new Outcome(replies.substring(5), new TreeMap<>(touched)));
+    }
+  }
+
+  /** Whether the last request has copied the secret of the key into another one. */
+  boolean hasCopied(String key) {
+    return whenIdle(() -> server.region().tx().data().entrySet().stream().anyMatch(row -> {
+      String name = new String(RedisUnits.INSTANCE.startOf(row.getKey()), StandardCharsets.ISO_8859_1);
+      return !name.contains(key) && (new String(row.getKey(), StandardCharsets.ISO_8859_1)
+          + new String(row.getValue(), StandardCharsets.ISO_8859_1)).contains(secret(key));
+    }));
+  }
+
+  /** On the server's loop, after the turns in which a transaction releases its locks behind its reply. */
+  private <T> T whenIdle(Supplier<T> work) {
+    Executor loop = server.loops().getFirst().loop()::execute;
+    CompletableFuture<Void> idle = CompletableFuture.completedFuture(null);
+    for (int turn = 0; turn < SETTLING_TURNS; turn++) idle = idle.thenRunAsync(() -> {}, loop);
+    return TestServer.await(idle.thenApplyAsync(_ -> work.get(), loop));
+  }
+
+  @Override
+  public void close() { server.close(); }
+}

@@ -1,0 +1,2 @@
+/** Tests of users and their permissions. */
+package io.vertikv.resp.acl;
