@@ -71,6 +71,7 @@ public final class Commands implements Runnable {
       if (failure instanceof RuntimeException unchecked) return Main.explain(unchecked, command.getErr());
       throw failure;
     });
+    HelpRequests.guard(commands);
     return commands;
   }
 

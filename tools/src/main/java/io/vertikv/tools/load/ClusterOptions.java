@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 public final class ClusterOptions {
   private static final Pattern NODE = Pattern.compile("(?m)^\\S+ (\\S+:[1-9]\\d*)@");
 
-  @Option(names = "--host", defaultValue = "127.0.0.1", description = "Of any node, by default ${DEFAULT-VALUE}.")
+  @Option(names = "--host", defaultValue = "127.0.0.1", description = "Of any node, by default ${DEFAULT-VALUE}. Also -h HOST.")
   private String host;
 
   @Option(names = {"-p", "--port"}, defaultValue = "6379", description = "Its Redis port, by default ${DEFAULT-VALUE}.")
