@@ -39,8 +39,9 @@ final class HelpRequests {
     // The path has the root in place of the option.
     if (!asks || parsed.originalArgs().size() <= path.size()) return code;
     CommandSpec command = path.getLast().getCommandSpec();
-    command.commandLine().getErr().println("vertikv: nothing was done: -h, --help and --version take no other arguments."
-        + (command.findOption("--admin") == null ? "" : " A node is named with --admin HOST:PORT."));
+    command.commandLine().getErr()
+        .println("vertikv: nothing was done: -h, --help and --version take no other arguments."
+            + (command.findOption("--admin") == null ? "" : " A node is named with --admin HOST:PORT."));
     return ExitCode.USAGE;
   }
 }

@@ -61,7 +61,8 @@ class HelpRequestsTest {
         String name = String.join(" ", line(command, flag));
         assertEquals(ExitCode.OK, root.execute(line(command, flag)), name);
         assertEquals(ExitCode.USAGE, root.execute(line(command, flag, "--port", "1")), name);
-        if (option(command, "--host") == null) assertNotEquals(ExitCode.OK, root.execute(line(command, flag, HOST)), name);
+        if (option(command, "--host") == null)
+          assertNotEquals(ExitCode.OK, root.execute(line(command, flag, HOST)), name);
         asked++;
       }
     }

@@ -6,7 +6,7 @@ import java.util.HexFormat;
 
 /** The cryptographic hashes that every Java platform has. Any thread. */
 public enum Digest {
-  SHA_1("SHA-1"), SHA_256("SHA-256");
+  MD5("MD5"), SHA_1("SHA-1"), SHA_256("SHA-256");
 
   private final String algorithm;
 

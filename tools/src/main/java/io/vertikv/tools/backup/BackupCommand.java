@@ -1,18 +1,14 @@
 package io.vertikv.tools.backup;
 
 import io.vertikv.server.copy.ClusterLink;
-import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.copy.RespLink;
 import io.vertikv.tools.ctl.Table;
 import io.vertikv.tools.load.ClusterOptions;
 import io.vertikv.tools.load.Report;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,8 +20,6 @@ import picocli.CommandLine.Spec;
 public final class BackupCommand implements Callable<Integer> {
   private static final int THREADS_MAX = 64;
   private static final int HOURS_MAX = 31 * 24;
-  /** A younger set without a manifest may still be written. */
-  private static final Duration ABANDONED = Duration.ofDays(1);
 
   /** How data is read. */
   static final class Reading {
@@ -38,13 +32,14 @@ public final class BackupCommand implements Callable<Integer> {
     @Option(names = "--keep-changes", paramLabel = "HOURS", defaultValue = "48", description = "For a new chain: so long the cluster keeps its changes for the next increment. By default ${DEFAULT-VALUE}.")
     private int hours;
 
-    BackupWriter writer(RespLink.Opener cluster, BackupStorage storage, Report report) {
+    BackupChain chain(RespLink.Opener cluster, ClusterLink link, BackupStorage storage, Report report) {
       if (threads < 1 || threads > THREADS_MAX)
         throw new IllegalArgumentException("--threads must be from 1 to " + THREADS_MAX);
       if (!(rate >= 0)) throw new IllegalArgumentException("--mib-per-second must not be negative");
       if (hours < 1 || hours > HOURS_MAX)
         throw new IllegalArgumentException("--keep-changes must be from 1 to " + HOURS_MAX);
-      return new BackupWriter(cluster, storage, threads, new ReadThrottle(rate * (1 << 20)), report);
+      BackupWriter writer = new BackupWriter(cluster, storage, threads, new ReadThrottle(rate * (1 << 20)), report);
+      return new BackupChain(writer, storage, link, Duration.ofHours(hours), report);
     }
   }
 
@@ -63,11 +58,10 @@ public final class BackupCommand implements Callable<Integer> {
       @Mixin Reading reading, @Mixin ClusterOptions options) {
     return Report.of(spec.commandLine(), report -> {
       RespLink.Opener cluster = options.connect();
-      try (BackupStorage storage = where.open(); ClusterLink link = new ClusterLink(cluster)) {
-        BackupWriter writer = reading.writer(cluster, storage, report);
-        Optional<BackupWriter.ChainEnd> end = writer.livingChain(link);
-        if (incremental) goOn(writer, link, end, reading, report, true);
-        else writer.full(link, end.map(BackupWriter.ChainEnd::chain).orElseGet(BackupSet::newChain));
+      try (BackupStorage storage = where.open(report); ClusterLink link = new ClusterLink(cluster)) {
+        BackupChain chain = reading.chain(cluster, link, storage, report);
+        if (incremental) chain.increment();
+        else chain.full();
       }
     });
   }
@@ -79,92 +73,59 @@ public final class BackupCommand implements Callable<Integer> {
     return Report.of(spec.commandLine(), report -> {
       if (seconds < 1) throw new IllegalArgumentException("--interval must be at least 1");
       RespLink.Opener cluster = options.connect();
-      try (BackupStorage storage = where.open(); ClusterLink link = new ClusterLink(cluster)) {
-        BackupWriter writer = reading.writer(cluster, storage, report);
-        for (BackupWriter.ChainEnd end = goOn(writer, link, writer.livingChain(link), reading, report, true);;) {
-          ClusterLink.pause(TimeUnit.SECONDS.toMillis(seconds));
-          end = goOn(writer, link, Optional.of(end), reading, report, false);
-        }
+      try (BackupStorage storage = where.open(report); ClusterLink link = new ClusterLink(cluster)) {
+        reading.chain(cluster, link, storage, report).archive(Duration.ofSeconds(seconds));
       }
     });
-  }
-
-  /** @param tells also where nothing has changed */
-  private static BackupWriter.ChainEnd goOn(BackupWriter writer, ClusterLink link, Optional<BackupWriter.ChainEnd> end,
-      Reading reading, Report report,
-      boolean tells) throws IOException {
-    if (end.isPresent()) {
-      try {
-        BackupManifest written = writer.changes(link, end.get());
-        if (tells || written.count() > 0)
-          report.say("changes " + written.id() + ": " + Report.count(written.count()) + " commands until "
-              + BackupSet.time(written.untilTs()) + ", "
-              + Table.size(written.bytes()));
-        return new BackupWriter.ChainEnd(end.get().chain(), written.untilTs());
-      } catch (Refusal refusal) {
-        if (!refusal.is("TOOOLD")) throw refusal;
-        link.call("RETENTION", "DROP", BackupSet.lease(end.get().chain()));
-      }
-    }
-    report.say("the cluster has not kept the changes since any backup here, so this is a full one");
-    return writer.beginChain(link, Duration.ofHours(reading.hours));
   }
 
   @Command(name = "list", description = "Print the full backups, and until when each can be carried on.")
   int list(@Mixin StorageOptions where) {
     return Report.of(spec.commandLine(), report -> {
-      try (BackupStorage storage = where.open()) {
-        List<BackupSet> all = BackupSet.allIn(storage);
-        Table table = new Table("backup", "as of", "size", "any moment until", "sets of changes", "their size");
-        for (BackupSet set : all) {
-          if (!set.isComplete())
-            table.row(set.id(), BackupSet.time(set.fromTs()), Table.size(set.bytes()), "incomplete");
-          if (!set.isComplete() || !set.full()) continue;
-          RestorePlan plan = RestorePlan.from(set, all, Long.MAX_VALUE);
-          table.row(set.id(), BackupSet.time(set.fromTs()), Table.size(set.bytes()), BackupSet.time(plan.untilTs()),
-              plan.changes().size(),
-              Table.size(plan.changes().stream().mapToLong(BackupSet::bytes).sum()));
-        }
-        table.print(report.out());
-        report.out().flush();
+      try (BackupStorage storage = where.open(report)) {
+        list(storage, report);
       }
     });
+  }
+
+  private static void list(BackupStorage storage, Report report) throws IOException {
+    List<BackupSet> all = BackupSet.atLeastOneIn(storage);
+    Table table = new Table("backup", "as of", "size", "any moment until", "sets of changes", "their size", "cluster");
+    for (BackupSet set : all) {
+      if (!set.isComplete()) table.row(set.id(), BackupSet.time(set.fromTs()), Table.size(set.bytes()), "incomplete");
+      if (!set.isComplete() || !set.full()) continue;
+      RestorePlan plan = RestorePlan.from(set, all, Long.MAX_VALUE);
+      try {
+        table.row(set.id(), BackupSet.time(set.fromTs()), Table.size(set.bytes()), BackupSet.time(plan.untilTs()),
+            plan.changes().size(), Table.size(plan.changes().stream().mapToLong(BackupSet::bytes).sum()),
+            BackupManifest.of(set, storage).cluster());
+        plan.gap(all, Long.MAX_VALUE).ifPresent(gap -> report.warn("after " + set.id() + ", " + gap));
+      } catch (DamagedBackup damage) {
+        table.row(set.id(), BackupSet.time(set.fromTs()), Table.size(set.bytes()), "damaged");
+        report.warn(damage.getMessage());
+      }
+    }
+    table.print(report.out());
+    report.out().flush();
   }
 
   @Command(name = "verify", description = "Read all complete backups, and check their checksums, their values and that no changes are missing between them.")
   int verify(@Mixin StorageOptions where) {
     return Report.of(spec.commandLine(), report -> {
-      try (BackupStorage storage = where.open()) {
+      try (BackupStorage storage = where.open(report)) {
         BackupCheck.run(storage, report);
       }
     });
   }
 
-  @Command(name = "prune", description = "Delete all but the newest full backups and the changes behind them, and what was broken off a day ago.")
+  @Command(name = "prune", description = "Verify the newest full backups and the changes after them; then delete older ones, and what was broken off a day ago.")
   int prune(@Mixin StorageOptions where,
-      @Option(names = "--keep", required = true, paramLabel = "N", description = "How many full backups stay.") int keep) {
+      @Option(names = "--keep", required = true, paramLabel = "N", description = "How many intact full backups stay, of each cluster.") int keep) {
     return Report.of(spec.commandLine(), report -> {
       if (keep < 1) throw new IllegalArgumentException("--keep must be at least 1");
-      try (BackupStorage storage = where.open()) {
-        List<BackupSet> all = BackupSet.allIn(storage);
-        List<BackupSet> kept = RestorePlan.fullOnes(all).reversed().stream().limit(keep).toList();
-        List<BackupSet> gone = all.stream().filter(set -> !isNeeded(set, kept)).toList();
-        // The manifest sorts first: what is left of a set is never taken for all of it.
-        for (BackupSet set : gone) for (String file : set.files()) storage.delete(file);
-        report.say(gone.size() + " sets deleted, " + Table.size(gone.stream().mapToLong(BackupSet::bytes).sum()) + "; "
-            + kept.size() + " full backups stay");
+      try (BackupStorage storage = where.open(report)) {
+        BackupPrune.run(storage, keep, report);
       }
     });
-  }
-
-  private static boolean isNeeded(BackupSet set, List<BackupSet> kept) {
-    if (!set.isComplete())
-      return BackupSet.time(set.fromTs()).isAfter(Instant.now().minus(ABANDONED))
-          || !set.full() && follows(set, Long.MAX_VALUE, kept);
-    return set.full() ? kept.contains(set) : follows(set, set.untilTs(), kept);
-  }
-
-  private static boolean follows(BackupSet set, long untilTs, List<BackupSet> kept) {
-    return kept.stream().anyMatch(full -> full.chain().equals(set.chain()) && full.untilTs() < untilTs);
   }
 }

@@ -59,6 +59,13 @@ record BackupSet(String id, long fromTs, boolean full, String chain, long untilT
     return sets;
   }
 
+  /** The same for commands that only read or delete: to them an empty storage is a mistyped one. */
+  static List<BackupSet> atLeastOneIn(BackupStorage storage) throws IOException {
+    List<BackupSet> all = allIn(storage);
+    if (all.isEmpty()) throw new IOException("there are no backups in " + storage);
+    return all;
+  }
+
   boolean isComplete() { return untilTs != 0; }
 
   /** The name of the lease that keeps a chain's changes. */

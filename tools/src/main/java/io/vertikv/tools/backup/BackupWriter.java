@@ -1,6 +1,7 @@
 package io.vertikv.tools.backup;
 
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.server.copy.BackupMarks;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.LeaseKeeper;
 import io.vertikv.server.copy.PastReader;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -50,8 +52,7 @@ final class BackupWriter {
   }
 
   /** Of the newest chain whose changes this cluster keeps; empty: there is none. */
-  Optional<ChainEnd> livingChain(ClusterLink link) throws IOException {
-    List<BackupSet> all = BackupSet.allIn(storage);
+  Optional<ChainEnd> livingChain(ClusterLink link, List<BackupSet> all) throws IOException {
     List<BackupSet> full = RestorePlan.fullOnes(all);
     for (String chain : full.reversed().stream().map(BackupSet::chain).distinct().toList()) {
       OptionalLong keptFrom = LeaseKeeper.find(link, BackupSet.lease(chain));
@@ -86,9 +87,11 @@ final class BackupWriter {
       try (LeaseKeeper snapshot = LeaseKeeper.create(cluster, LeaseKeeper.newName("backup-snapshot"), LeaseKeeper.SHORT,
           RetentionLease.Kind.SNAPSHOT)) {
         String id = BackupSet.newId(snapshot.ts(), true, chain);
-        BackupManifest manifest = new BackupManifest(id, snapshot.ts(), scanRegions(link, id, snapshot.ts()),
-            users(link));
+        BackupManifest manifest = new BackupManifest(id, snapshot.ts(), clusterId(link),
+            scanRegions(link, id, snapshot.ts()), users(link));
+        requireParts(manifest);
         manifest.writeTo(storage);
+        markBackedUp(link, snapshot.ts());
         report.say("full backup " + id + ": " + Report.count(manifest.count()) + " keys as of "
             + BackupSet.time(snapshot.ts()) + ", "
             + Table.size(manifest.bytes()) + ", after " + report.seconds() + " s");
@@ -97,6 +100,32 @@ final class BackupWriter {
         if (!refusal.is("TOOOLD") || attempt == ATTEMPTS) throw refusal;
         report.warn("the snapshot has ended, and the backup begins again: " + refusal.getMessage());
       }
+    }
+  }
+
+  /** A prune takes a backup that has run for more than a day for one that was broken off. */
+  private void requireParts(BackupManifest manifest) throws IOException {
+    Set<String> present = storage.list().keySet();
+    for (BackupManifest.Part part : manifest.parts())
+      if (!present.contains(manifest.id() + "/" + part.name()))
+        throw new IOException(manifest.id() + "/" + part.name() + " was deleted while the backup ran");
+  }
+
+  /** A cluster with a full disk refuses this, and needs its backup all the more. */
+  private String clusterId(ClusterLink link) throws IOException {
+    try {
+      return BackupMarks.clusterId(link);
+    } catch (Refusal refusal) {
+      report.warn("the backup will not name its cluster: " + refusal.getMessage());
+      return "";
+    }
+  }
+
+  private void markBackedUp(ClusterLink link, long ts) throws IOException {
+    try {
+      BackupMarks.backedUp(link, ts);
+    } catch (Refusal refusal) {
+      report.warn("the cluster's metrics will not show this backup: " + refusal.getMessage());
     }
   }
 
@@ -141,7 +170,7 @@ final class BackupWriter {
     return users;
   }
 
-  /** All that was committed from the chain's end until now. Only then the cluster may drop it. */
+  /** Stores the parts of all that was committed from the chain's end until now. They count once the manifest is written. */
   BackupManifest changes(ClusterLink link, ChainEnd from) throws IOException {
     String id = BackupSet.newId(from.untilTs, false, from.chain);
     PartFile file = new PartFile(storage, id, 0, false);
@@ -151,10 +180,17 @@ final class BackupWriter {
       for (PastReader.Commit commit : changes.commits()) throttle.pass(file.add(commit));
       reached = changes.untilTs();
     }
-    BackupManifest manifest = new BackupManifest(id, reached, file.finish(), users(link));
-    manifest.writeTo(storage);
-    if (!LeaseKeeper.renew(link, BackupSet.lease(from.chain), reached))
-      report.warn("the lease has ended; the next backup will be a full one");
-    return manifest;
+    return new BackupManifest(id, reached, "", file.finish(), users(link));
+  }
+
+  /**
+   * Lets the cluster drop the changes that the storage has. False: the lease has ended.
+   *
+   * @param checkedTs nothing was committed between the chain's end and this timestamp
+   */
+  boolean release(ClusterLink link, ChainEnd stored, long checkedTs) throws IOException {
+    boolean renewed = LeaseKeeper.renew(link, BackupSet.lease(stored.chain), stored.untilTs);
+    markBackedUp(link, checkedTs);
+    return renewed;
   }
 }

@@ -97,7 +97,7 @@ final class PartFile {
   static void read(byte[] file, PastReader.Sink each) throws IOException {
     try (InputStream gzip = new GZIPInputStream(new ByteArrayInputStream(file))) {
       ByteReader in = new ByteReader(gzip.readAllBytes());
-      if (in.u8() != VERSION) throw new IOException("a part was written by a later version of VertiKV");
+      if (in.u8() != VERSION) throw new DamagedBackup("a part was written by a later version of VertiKV");
       while (in.remaining() > 0) {
         PastReader.Commit commit = new PastReader.Commit(in.u64(), new ArrayList<>());
         for (long left = in.varint(); left > 0; left--) commit.commands().add(WriteCommand.readFrom(in));

@@ -57,8 +57,10 @@ public final class RestoreCommand implements Callable<Integer> {
     return Report.of(spec.commandLine(), report -> {
       if (moment != null && id != null) throw new IllegalArgumentException("--at and --backup exclude each other");
       long wanted = moment == null ? Long.MAX_VALUE : timestamp(moment);
-      try (BackupStorage storage = where.open()) {
-        RestorePlan plan = plan(BackupSet.allIn(storage), wanted);
+      try (BackupStorage storage = where.open(report)) {
+        List<BackupSet> all = BackupSet.atLeastOneIn(storage);
+        RestorePlan plan = plan(all, wanted);
+        if (id == null) warnOfAlternatives(storage, all, plan, wanted, report);
         restore(storage, plan, Math.min(wanted, plan.untilTs()), options.connect(), report);
       }
     });
@@ -83,6 +85,17 @@ public final class RestoreCommand implements Callable<Integer> {
     if (id == null) return RestorePlan.to(ts, all);
     return new RestorePlan(RestorePlan.fullOnes(all).stream().filter(set -> set.id().equals(id)).findFirst()
         .orElseThrow(() -> new IOException("there is no complete full backup " + id)), List.of());
+  }
+
+  private static void warnOfAlternatives(BackupStorage storage, List<BackupSet> all, RestorePlan plan, long wanted,
+      Report report) throws IOException {
+    if (BackupOrigins.byCluster(storage, all).size() > 1)
+      report
+          .warn(storage + " has backups of several clusters; this restores " + plan.full().id() + ". See backup list");
+    if (wanted != Long.MAX_VALUE) return;
+    for (BackupSet set : all)
+      if (!set.isComplete() && set.fromTs() >= plan.untilTs())
+        report.warn(set.id() + " is later, but has no manifest and is not restored");
   }
 
   private void restore(BackupStorage storage, RestorePlan plan, long ts, RespLink.Opener cluster, Report report)

@@ -1,18 +1,31 @@
 package io.vertikv.tools.backup;
 
+import io.vertikv.store.bytes.Digest;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
+import java.util.Base64;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
+import software.amazon.awssdk.profiles.ProfileProperty;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 
 /** Backups in a bucket of S3 or of a server like it. Credentials and region are found as by Amazon's own tools. */
 final class S3Storage implements BackupStorage {
@@ -22,55 +35,84 @@ final class S3Storage implements BackupStorage {
   /** Empty, or ending with a slash. */
   private final String prefix;
   private final S3Client client;
+  private final S3Requests requests;
 
-  /** @param endpoint null: Amazon's, or what AWS_ENDPOINT_URL says */
-  S3Storage(String location, URI endpoint) throws IOException {
+  /**
+   * @param endpoint null: Amazon's, or what AWS_ENDPOINT_URL says
+   * @param region null: that of the environment
+   */
+  S3Storage(String location, URI endpoint, String region, S3Requests requests) throws IOException {
     String[] parts = location.substring(SCHEME.length()).split("/", 2);
     bucket = parts[0];
+    if (bucket.isEmpty()) throw new IllegalArgumentException(location + " is not s3://BUCKET/PREFIX");
     prefix = parts.length == 1 || parts[1].isEmpty() ? "" : parts[1].replaceAll("/*$", "") + "/";
+    this.requests = requests;
     boolean elsewhere = endpoint != null || System.getenv("AWS_ENDPOINT_URL") != null
         || System.getenv("AWS_ENDPOINT_URL_S3") != null;
-    // Many servers lack the newer checksums; ours are in the manifest.
-    S3ClientBuilder builder = S3Client.builder().httpClientBuilder(UrlConnectionHttpClient.builder())
+    // Many servers lack the newer checksums. All know Content-MD5, and ours are in the manifest.
+    S3ClientBuilder builder = S3Client.builder()
+        .httpClientBuilder(
+            Apache5HttpClient.builder().connectionTimeout(requests.timeout()).socketTimeout(requests.timeout()))
+        .overrideConfiguration(
+            config -> config.retryStrategy(AwsRetryStrategy.doNotRetry()).addExecutionInterceptor(new PlainErrors()))
         .endpointOverride(endpoint).forcePathStyle(elsewhere)
         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
         .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED);
-    if (elsewhere && System.getenv("AWS_REGION") == null) builder.region(Region.US_EAST_1);
-    client = call(builder::build);
-  }
-
-  private <T> T call(Supplier<T> request) throws IOException {
+    // Without one the SDK asks the EC2 metadata service, which knows nothing about another server.
+    configuredRegion(region).map(Region::of).or(() -> elsewhere ? Optional.of(Region.US_EAST_1) : Optional.empty())
+        .ifPresent(builder::region);
     try {
-      return request.get();
+      client = builder.build();
     } catch (SdkException failure) {
       throw new IOException(this + ": " + failure.getMessage(), failure);
     }
   }
 
+  private static Optional<String> configuredRegion(String given) {
+    return Stream
+        .of(given, SdkSystemSetting.AWS_REGION.getStringValue().orElse(null), System.getenv("AWS_DEFAULT_REGION"))
+        .filter(Objects::nonNull).filter(name -> !name.isBlank()).findFirst()
+        .or(() -> ProfileFile.defaultProfileFile().profile(ProfileFileSystemSetting.AWS_PROFILE.getStringValueOrThrow())
+            .flatMap(profile -> profile.property(ProfileProperty.REGION)));
+  }
+
+  /** With a checksum header: a bucket with Object Lock takes no upload without one. */
   @Override
   public void put(String name, byte[] content) throws IOException {
-    call(() -> client.putObject(request -> request.bucket(bucket).key(prefix + name), RequestBody.fromBytes(content)));
+    String md5 = Base64.getEncoder().encodeToString(Digest.MD5.of(content));
+    requests.send("PUT " + this + name,
+        progress -> client.putObject(request -> request.bucket(bucket).key(prefix + name).contentMD5(md5),
+            RequestBody.fromContentProvider(() -> progress.of(new ByteArrayInputStream(content)), content.length,
+                "application/octet-stream")));
   }
 
   @Override
   public byte[] get(String name) throws IOException {
-    return call(
-        () -> client.getObjectAsBytes(request -> request.bucket(bucket).key(prefix + name)).asByteArrayUnsafe());
-  }
-
-  @Override
-  public NavigableMap<String, Long> list() throws IOException {
-    return call(() -> {
-      NavigableMap<String, Long> files = new TreeMap<>();
-      client.listObjectsV2Paginator(request -> request.bucket(bucket).prefix(prefix)).contents()
-          .forEach(file -> files.put(file.key().substring(prefix.length()), file.size()));
-      return files;
+    return requests.send("GET " + this + name, progress -> {
+      try (InputStream body = client.getObject(request -> request.bucket(bucket).key(prefix + name))) {
+        return progress.of(body).readAllBytes();
+      }
     });
   }
 
   @Override
+  public NavigableMap<String, Long> list() throws IOException {
+    NavigableMap<String, Long> files = new TreeMap<>();
+    String token = null;
+    do {
+      ListObjectsV2Request request = ListObjectsV2Request.builder().bucket(bucket).prefix(prefix)
+          .continuationToken(token).build();
+      ListObjectsV2Response page = requests.send("LIST " + this, _ -> client.listObjectsV2(request));
+      page.contents().forEach(file -> files.put(file.key().substring(prefix.length()), file.size()));
+      token = page.nextContinuationToken();
+    } while (token != null && !token.isEmpty());
+    return files;
+  }
+
+  @Override
   public void delete(String name) throws IOException {
-    call(() -> client.deleteObject(request -> request.bucket(bucket).key(prefix + name)));
+    requests.send("DELETE " + this + name,
+        _ -> client.deleteObject(request -> request.bucket(bucket).key(prefix + name)));
   }
 
   @Override

@@ -1,26 +1,44 @@
 package io.vertikv.tools.backup;
 
+import io.vertikv.tools.load.Report;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The arguments that name where backups lie. */
 final class StorageOptions {
+  private static final int TIMEOUT_SECONDS_MAX = 3_600;
+
   @Parameters(index = "0", paramLabel = "STORAGE", description = "A folder, or s3://BUCKET/PREFIX.")
   private String location;
 
   @Option(names = "--s3-endpoint", paramLabel = "URL", description = "Of a server that is not Amazon's. Credentials come from AWS_ACCESS_KEY_ID and "
-      + "AWS_SECRET_ACCESS_KEY, a profile or the machine's role.")
+      + "AWS_SECRET_ACCESS_KEY, a profile, a web identity or the machine's role.")
   private URI endpoint;
 
-  BackupStorage open() throws IOException {
+  @Option(names = "--s3-region", paramLabel = "NAME", description = "By default AWS_REGION, AWS_DEFAULT_REGION or the profile's.")
+  private String region;
+
+  @Option(names = "--s3-timeout", paramLabel = "SECONDS", defaultValue = "30", description = "A request that makes no progress for so long is sent again. By default ${DEFAULT-VALUE}.")
+  private int timeoutSeconds;
+
+  @Option(names = "--s3-retry-for", paramLabel = "SECONDS", defaultValue = "120", description = "So long a request is repeated while the server is down or busy. By default ${DEFAULT-VALUE}.")
+  private int retrySeconds;
+
+  BackupStorage open(Report report) throws IOException {
+    if (timeoutSeconds < 1 || timeoutSeconds > TIMEOUT_SECONDS_MAX)
+      throw new IllegalArgumentException("--s3-timeout must be from 1 to " + TIMEOUT_SECONDS_MAX);
+    if (retrySeconds < 0) throw new IllegalArgumentException("--s3-retry-for must not be negative");
     if (endpoint != null && (endpoint.getHost() == null || !endpoint.toString().matches("https?://.*")))
       throw new IllegalArgumentException("--s3-endpoint " + endpoint + ": must begin with http:// or https://");
-    if (location.toLowerCase(Locale.ROOT).startsWith(S3Storage.SCHEME)) return new S3Storage(location, endpoint);
-    if (endpoint != null || location.contains("://"))
+    if (location.toLowerCase(Locale.ROOT).startsWith(S3Storage.SCHEME))
+      return new S3Storage(location, endpoint, region,
+          new S3Requests(Duration.ofSeconds(timeoutSeconds), Duration.ofSeconds(retrySeconds), report::warn));
+    if (endpoint != null || region != null || location.contains("://"))
       throw new IllegalArgumentException(location + " is not s3://BUCKET/PREFIX");
     return new FolderStorage(Path.of(location));
   }
