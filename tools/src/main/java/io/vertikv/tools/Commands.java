@@ -63,6 +63,8 @@ public final class Commands implements Runnable {
     commands.getCommandSpec().usageMessage().header(lines(HEADER)).optionListHeading("%n")
         .commandListHeading("%nCommands:%n")
         .footer(lines(FOOTER));
+    commands.setOut(TerminalWriter.around(commands.getOut())).setErr(TerminalWriter.around(commands.getErr()));
+    commands.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
     commands.setUsageHelpWidth(HELP_COLUMNS);
     commands.setExpandAtFiles(false); // a password may begin with @
     commands.getCommandSpec().versionProvider(new VersionCommand());

@@ -5,6 +5,7 @@ import io.vertikv.server.config.ConfigRefused;
 import io.vertikv.server.node.ExitCode;
 import io.vertikv.server.node.NodeServices;
 import io.vertikv.server.node.StartRefused;
+import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class Main {
     boolean warmUp = arguments.length == 1 && arguments[0].equals(WarmUp.NAME);
     if (plainStart.isEmpty() && !warmUp) return Commands.of(services, more.get()).execute(arguments);
     PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
-    PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
+    PrintWriter err = TerminalWriter.around(new OutputStreamWriter(System.err, StandardCharsets.UTF_8));
     try {
       return warmUp ? WarmUp.run(services, out) : StartCommand.run(plainStart.get(), services, out);
     } catch (ConfigRefused | StartRefused refused) {

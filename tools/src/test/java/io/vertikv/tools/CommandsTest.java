@@ -87,6 +87,12 @@ class CommandsTest {
         err.toString());
   }
 
+  @Test
+  void whatCommandsPrintCannotSteerTheTerminal() {
+    TerminalWriter.around(out).println("key\t\u001b]0;title\u0007\r");
+    assertEquals("key\t\\u001b]0;title\\u0007\\r\n", out.toString());
+  }
+
   private int run(String... arguments) {
     CommandLine commands = Commands.of(NodeServices.NONE, List.of());
     commands.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));

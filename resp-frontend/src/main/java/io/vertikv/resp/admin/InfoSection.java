@@ -6,6 +6,7 @@ import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.Channels;
 import io.vertikv.resp.session.stats.Statistics;
 import io.vertikv.resp.tracking.TrackingFigures;
+import io.vertikv.store.bytes.Printable;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
@@ -37,7 +38,7 @@ enum InfoSection {
     Lines(StringBuilder text) { this.text = text; }
 
     Lines put(String name, Object value) {
-      text.append(name).append(':').append(value).append("\r\n");
+      text.append(Printable.line(name + ':' + value)).append("\r\n");
       return this;
     }
 

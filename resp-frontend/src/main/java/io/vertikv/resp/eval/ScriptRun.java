@@ -16,6 +16,7 @@ import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.type.Numbers;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.Printable;
 import io.vertikv.txn.Tx;
 import java.nio.charset.StandardCharsets;
 import java.util.function.IntSupplier;
@@ -37,6 +38,8 @@ final class ScriptRun implements LuaHost {
   private static final RespReply PONG = RespReply.simple("PONG");
   /** Up to here a double holds every integer. */
   private static final double INTEGER_MAX = 1L << 52;
+  /** Of one redis.log, as in Redis. */
+  private static final int LOGGED_CHARS_MAX = 1024;
 
   private final ScriptBudget budget;
   private final ScriptCalls calls;
@@ -133,7 +136,9 @@ final class ScriptRun implements LuaHost {
     };
   }
 
-  private static int log(int level, String text) {
+  private static int log(int level, String said) {
+    // Escaped here as well, for an operator's own configuration of logback.
+    String text = Printable.line(said.substring(0, Math.min(said.length(), LOGGED_CHARS_MAX)));
     switch (level) {
       case 0 -> LOG.debug("a script says: {}", text);
       case 1, 2 -> LOG.info("a script says: {}", text);

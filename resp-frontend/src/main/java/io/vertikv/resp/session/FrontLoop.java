@@ -224,7 +224,9 @@ public final class FrontLoop {
     frontEnd.latencyEvents().executed(route.command.is(Flag.FAST), loop, nanos);
     if (failure != null) {
       statistics.failed[index]++;
-      statistics.error(((RespReply.Failure) failure).text());
+      String text = ((RespReply.Failure) failure).text();
+      if (route.command.runsScript()) statistics.scriptError(text);
+      else statistics.error(text);
     }
   }
 

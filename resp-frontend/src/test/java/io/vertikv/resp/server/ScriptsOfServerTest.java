@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vertikv.resp.eval.Scripts;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,23 @@ class ScriptsOfServerTest {
 
   @BeforeEach
   void whereLuaIs() { assumeTrue(Scripts.missing().isEmpty(), Scripts.missing()); }
+
+  @Test
+  void errorCodesOfScriptsAreHarmlessAndLeaveRoomForThoseOfTheServer() {
+    try (TestServer own = TestServer.start(); Wire wire = own.connect()) {
+      String fail = "return redis.error_reply(ARGV[1])";
+      wire.ask("EVAL", fail, "0", "A\u001b[2J:# b");
+      wire.ask("EVAL", fail, "0", "L".repeat(1_000) + " b");
+      assertEquals(Map.of("A_[2J__", 1L, "ERR", 1L), own.frontEnd().statistics().byErrorCode());
+      for (int i = 0; i < 200; i++) wire.ask("EVAL", fail, "0", "CODE" + i + " b");
+      wire.ask("EVALSHA", "0".repeat(40), "0");
+      wire.ask("AUTH", "stranger", "any");
+      Map<String, Long> codes = own.frontEnd().statistics().byErrorCode();
+      assertEquals(129, codes.size());
+      assertEquals(1, codes.get("WRONGPASS"));
+      assertEquals(204, codes.values().stream().mapToLong(Long::longValue).sum());
+    }
+  }
 
   @Test
   void whatAScriptRepeatsCountsEachTime() {

@@ -14,6 +14,7 @@ import ch.qos.logback.core.spi.LifeCycle;
 import ch.qos.logback.core.status.Status;
 import ch.qos.logback.core.util.FileSize;
 import io.vertikv.resp.acl.AuditLog;
+import io.vertikv.store.bytes.Printable;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -88,7 +89,7 @@ final class AuditFile implements AuditLog, AutoCloseable {
     new TreeMap<>(event.details()).forEach(line::put);
     long missed = leftOut.getAndSet(0);
     if (missed > 0) line.put("left-out", missed);
-    lines.info("{}", line.encode());
+    lines.info("{}", Printable.line(line.encode()));
   }
 
   /** Writes what is queued, for a second at most. */

@@ -11,7 +11,9 @@ import io.prometheus.metrics.model.snapshots.InfoSnapshot;
 import io.prometheus.metrics.model.snapshots.InfoSnapshot.InfoDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.vertikv.store.bytes.Printable;
 import io.vertikv.store.loop.Durations;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -26,6 +28,9 @@ import java.util.stream.IntStream;
  */
 record MetricFamily<V>(String name, String help, String label, Kind<V> kind,
     Function<ServerReadings, Map<String, V>> read) {
+  /** Of one metric; well above the number of commands. */
+  static final int SERIES_MAX = 1_000;
+  private static final int LABEL_CHARS_MAX = 256;
   private static final double NANOS_PER_SECOND = 1e9;
   private static final double[] BOUNDS_SECONDS = IntStream.range(0, Durations.BUCKETS).boxed()
       .flatMapToDouble(bucket -> DoubleStream.of(upperSeconds(bucket))).toArray();
@@ -69,7 +74,17 @@ record MetricFamily<V>(String name, String help, String label, Kind<V> kind,
     return new MetricFamily<>(name, help, label, MetricFamily::histograms, read);
   }
 
-  MetricSnapshot snapshot(ServerReadings readings) { return kind.snapshot(this, read.apply(readings)); }
+  MetricSnapshot snapshot(ServerReadings readings) { return kind.snapshot(this, printable(read.apply(readings))); }
+
+  /** A label may be a name that a client chose. Of two that become equal the first is kept: a duplicate would fail the whole scrape. */
+  static <V> Map<String, V> printable(Map<String, V> figures) {
+    Map<String, V> shown = new LinkedHashMap<>();
+    figures.forEach((label, figure) -> {
+      if (shown.size() < SERIES_MAX)
+        shown.putIfAbsent(Printable.line(label.substring(0, Math.min(label.length(), LABEL_CHARS_MAX))), figure);
+    });
+    return shown;
+  }
 
   private Labels labels(String value) { return label.isEmpty() ? Labels.EMPTY : Labels.of(label, value); }
 

@@ -2,14 +2,19 @@ package io.vertikv.server.node;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.encoder.JsonEncoder;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
+import ch.qos.logback.classic.pattern.ClassicConverter;
+import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import io.vertikv.store.bytes.Printable;
+import java.nio.charset.StandardCharsets;
 
 /**
  * The log: to standard output, a line of text or a JSON object for each event. Logback finds this class as a service. It
@@ -21,7 +26,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
   static final String LEVEL_PROPERTY = "vertikv.log.level";
   static final String JSON_PROPERTY = "vertikv.log.json";
   private static final String OWN_FILE_PROPERTY = "logback.configurationFile";
-  private static final String PATTERN = "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %-20.20logger{0} %msg%n";
+  private static final String PATTERN = "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %-20.20logger{0} %msg%n%ex";
 
   @Override
   public ExecutionStatus configure(LoggerContext logging) {
@@ -39,16 +44,38 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 
-  private static Encoder<ILoggingEvent> text(LoggerContext logging) {
-    PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+  /** Only the first line of an event begins with a time, whatever a client has put into a message or an exception. */
+  static Encoder<ILoggingEvent> text(LoggerContext logging) {
+    PatternLayout layout = new PatternLayout();
+    layout.setContext(logging);
+    layout.getInstanceConverterMap().put("msg", () -> new ClassicConverter() {
+      @Override
+      public String convert(ILoggingEvent event) { return Printable.line(String.valueOf(event.getFormattedMessage())); }
+    });
+    layout.getInstanceConverterMap().put("ex", () -> new ThrowableProxyConverter() {
+      @Override
+      public String convert(ILoggingEvent event) {
+        return Printable.lines(super.convert(event)).replaceAll("\n(?!\t|Caused by: |\\z)", "\n\t");
+      }
+    });
+    layout.setPattern(PATTERN);
+    layout.start();
+    LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
     encoder.setContext(logging);
-    encoder.setPattern(PATTERN);
+    encoder.setLayout(layout);
     encoder.start();
     return encoder;
   }
 
-  private static Encoder<ILoggingEvent> json(LoggerContext logging) {
-    JsonEncoder encoder = new JsonEncoder();
+  /** JSON itself escapes only the controls below the space. */
+  static Encoder<ILoggingEvent> json(LoggerContext logging) {
+    JsonEncoder encoder = new JsonEncoder() {
+      @Override
+      public byte[] encode(ILoggingEvent event) {
+        return Printable.lines(new String(super.encode(event), StandardCharsets.UTF_8))
+            .getBytes(StandardCharsets.UTF_8);
+      }
+    };
     encoder.setContext(logging);
     encoder.setWithSequenceNumber(false);
     encoder.setWithNanoseconds(false);

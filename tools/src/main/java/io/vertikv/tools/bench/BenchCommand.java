@@ -5,6 +5,7 @@ import io.vertikv.tools.bench.keys.BenchKeys;
 import io.vertikv.tools.bench.keys.KeyGenerator;
 import java.io.Console;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -107,8 +108,12 @@ public final class BenchCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     try {
-      return run(out, new ProgressLine(spec.commandLine().getErr(), quiet,
-          System.console() instanceof Console console && console.isTerminal()));
+      boolean terminal = System.console() instanceof Console console && console.isTerminal();
+      // The command's own writer escapes the carriage return by which the line is redrawn.
+      PrintWriter err = terminal
+          ? new PrintWriter(System.err, true, StandardCharsets.UTF_8)
+          : spec.commandLine().getErr();
+      return run(out, new ProgressLine(err, quiet, terminal));
     } catch (IllegalArgumentException refused) {
       throw new CommandLine.ParameterException(spec.commandLine(), refused.getMessage(), refused);
     } catch (BenchFailed failure) {

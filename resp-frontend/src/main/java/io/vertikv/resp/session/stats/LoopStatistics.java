@@ -9,8 +9,11 @@ import org.HdrHistogram.Histogram;
  * all that INFO needs; nothing is decided by them.
  */
 public final class LoopStatistics {
-  /** Codes counted on their own; Redis stops there as well, since a client can make up codes only through scripts. */
+  /** With so many codes, the further ones that scripts make up count as ERR. Redis has the same limit. */
   private static final int ERROR_CODES_MAX = 128;
+  /** A longer first word is no code, as in Redis. */
+  private static final int CODE_CHARS_MAX = 30;
+  private static final String GENERAL_CODE = "ERR";
   /** What Redis' latency tracking covers: a nanosecond to a second, two digits. */
   private static final long TRACKED_NANOS_MAX = 1_000_000_000L;
 
@@ -98,12 +101,29 @@ public final class LoopStatistics {
 
   /** Counts an error reply by its code, the text's first word. */
   public void error(String text) {
-    errors++;
+    count(code(text));
+  }
+
+  /** The same for a script, which can make up any number of codes. They must not crowd out those of the server. */
+  public void scriptError(String text) {
+    String code = code(text);
+    count(errorCodes.size() < ERROR_CODES_MAX || errorCodes.containsKey(code) ? code : GENERAL_CODE);
+  }
+
+  /** It becomes a name in INFO and a label of a metric. */
+  private static String code(String text) {
     int space = text.indexOf(' ');
-    String code = space < 0 ? text : text.substring(0, space);
+    if (space < 1 || space > CODE_CHARS_MAX) return GENERAL_CODE;
+    char[] code = text.substring(0, space).toCharArray();
+    for (int i = 0; i < code.length; i++)
+      if (code[i] < '!' || code[i] > '~' || code[i] == ':' || code[i] == '#') code[i] = '_';
+    return new String(code);
+  }
+
+  private void count(String code) {
+    errors++;
     long[] counter = errorCodes.get(code);
     if (counter == null) {
-      if (errorCodes.size() >= ERROR_CODES_MAX) return;
       Map<String, long[]> more = new HashMap<>(errorCodes);
       counter = new long[1];
       more.put(code, counter);

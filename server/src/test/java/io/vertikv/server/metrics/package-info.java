@@ -1,0 +1,2 @@
+/** Tests of the metrics. */
+package io.vertikv.server.metrics;
