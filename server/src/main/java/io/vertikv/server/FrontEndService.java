@@ -1,5 +1,6 @@
 package io.vertikv.server;
 
+import io.vertikv.resp.cluster.ClusterClients;
 import io.vertikv.resp.command.DatabaseMap;
 import io.vertikv.resp.server.RespServer;
 import io.vertikv.resp.server.SecurePort;
@@ -9,13 +10,17 @@ import io.vertikv.resp.session.RegionFacts;
 import io.vertikv.resp.session.SwapMigration;
 import io.vertikv.resp.session.operation.SessionOperationReader;
 import io.vertikv.server.cluster.ClientAddress;
+import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.config.TlsConfig;
 import io.vertikv.server.node.Certificates;
+import io.vertikv.server.node.ClusterClientPorts;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.OpenPort;
 import io.vertikv.server.node.Ports;
 import io.vertikv.server.node.Service;
+import io.vertikv.server.store.StoreDisk;
 import io.vertikv.server.store.StoreHousekeeping;
+import io.vertikv.server.store.StoreMembership;
 import io.vertikv.server.store.StoreReplicas;
 import io.vertikv.server.store.StoreService;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -23,6 +28,7 @@ import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.net.NetServerOptions;
+import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,13 +40,16 @@ final class FrontEndService implements Service {
   private final FrontEnd frontEnd;
   private final StoreService store;
   private final String host;
+  private final StoreMembership member;
   private final List<RespServer> servers = new ArrayList<>();
   private final StoreHousekeeping housekeeping;
   private final RegionFacts regions;
   private final SwapMigration oldSwaps;
   private String deployment;
+  private int clusterClientOffset;
 
-  FrontEndService(NodeContext context, FrontEnd frontEnd, StoreService store) {
+  FrontEndService(NodeContext context, FrontEnd frontEnd, StoreService store, StoreMembership member) {
+    this.member = member;
     this.context = context;
     this.frontEnd = frontEnd;
     this.store = store;
@@ -49,17 +58,42 @@ final class FrontEndService implements Service {
     store.tell(new ReplicaListener());
     regions = new RegionFacts(store.routes(), new SecureRandom());
     host = ClientAddress.hostOf(context.config());
+    frontEnd.serve(new ClusterClients(store.facts()::cluster));
     frontEnd.regionFollowed();
     frontEnd.lookAt(store.routes());
     oldSwaps = new SwapMigration(store.loop(), store.home(), frontEnd.databases());
     store.serve(loop -> new SessionOperationReader(frontEnd, loop));
   }
 
+  /**
+   * Before the store is opened. Tells the other nodes that this one does not serve clients yet, which ends the seniority of its last
+   * run, and which ports for cluster clients it wants, so that nodes that join meanwhile can follow. Blocks.
+   */
+  static void announceStart(NodeContext context, StoreMembership member) {
+    NodeConfig config = context.config();
+    ClusterClientPorts ports = new ClusterClientPorts(config, context.data());
+    boolean founds = member.isFounder() && !Files.exists(context.data().resolve(StoreDisk.ENGINE_FOLDER));
+    if (founds) ports.enable();
+    if (config.listen().port() == 0 && config.tls().plainPort()) return;
+    int port = config.tls().plainPort() ? config.listen().port() : config.tls().port();
+    ClientAddress address = ClientAddress.of(config, ClientAddress.hostOf(config), port);
+    member.clients().open().accept(address.with(ports.wanted(), ClientAddress.NOT_YET));
+  }
+
   @Override
   public String name() { return "front end"; }
 
   @Override
-  public Future<?> start() { return settleOldSwaps().compose(tried -> open()); }
+  public Future<?> start() {
+    return settleOldSwaps().compose(tried -> chooseClusterClientPorts()).compose(chosen -> open());
+  }
+
+  private Future<?> chooseClusterClientPorts() {
+    if (member.isAlone()) return Future.succeededFuture();
+    ClusterClientPorts ports = new ClusterClientPorts(context.config(), context.data());
+    return context.vertx()
+        .executeBlocking(() -> clusterClientOffset = ports.choose(member.clients().known().get().values()));
+  }
 
   /** Who is alone has nobody to wait for: no client comes before. */
   private Future<Void> settleOldSwaps() {
@@ -77,7 +111,8 @@ final class FrontEndService implements Service {
           // Any free one was taken: clients that ask are told which.
           if (context.config().listen().port() == 0 && context.config().tls().plainPort())
             frontEnd.configure(config -> config.listeningOn(config.host(), port));
-          store.openTo(ClientAddress.of(context.config(), host, port));
+          store.openTo(
+              ClientAddress.of(context.config(), host, port).with(clusterClientOffset, System.currentTimeMillis()));
         });
     return Ports.explain(deployed, "port", context.config().listen().bind(), context.config().listen().port());
   }
@@ -102,7 +137,7 @@ final class FrontEndService implements Service {
   }
 
   private RespServer server() {
-    RespServer server = new RespServer(frontEnd, store::gateway, regions, secure());
+    RespServer server = new RespServer(frontEnd, store::gateway, regions, secure(), clusterClientOffset);
     servers.add(server);
     return server;
   }

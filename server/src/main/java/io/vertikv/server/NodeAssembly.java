@@ -55,6 +55,7 @@ public final class NodeAssembly implements NodeServices {
     StoreMembership member = cluster == null
         ? StoreMembership.alone(context.config().cluster().name())
         : cluster.member();
+    if (cluster != null) FrontEndService.announceStart(context, member);
     UsersService users = new UsersService(context, member.isAlone());
     StoreService store = StoreService.open(context, volume, member);
     if (cluster != null) cluster.admitThrough(store);
@@ -94,7 +95,7 @@ public final class NodeAssembly implements NodeServices {
     services.add(store);
     services.add(users);
     services.add(new RunningScripts(scripts));
-    FrontEndService clients = new FrontEndService(context, frontEnd, store);
+    FrontEndService clients = new FrontEndService(context, frontEnd, store, member);
     services.add(clients);
     ReplicationService replication = new ReplicationService(context, clients::loops);
     frontEnd.replicateWith(replication);

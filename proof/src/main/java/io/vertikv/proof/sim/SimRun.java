@@ -129,7 +129,8 @@ public final class SimRun {
 
   /** Until nothing is left to be done. */
   private void rest(long until) {
-    while (!clients.idle() || !broadcasts.allHeard() || !replicas.restored() || !same() || !cluster.programs().risen()
+    while (!clients.idle() || !broadcasts.allHeard() || !broadcasts.allCounted() || !replicas.restored() || !same()
+        || !cluster.programs().risen()
         || !tidied()) {
       if (time.nowNanos() >= until) throw new SimViolation("not well again: " + complaint());
       step();
@@ -143,6 +144,7 @@ public final class SimRun {
   private String complaint() {
     if (!clients.idle()) return "a client still waits";
     if (!broadcasts.allHeard()) return "a subscriber does not hear what is published";
+    if (!broadcasts.allCounted()) return "PUBLISH does not count the subscribers of all stores";
     if (!replicas.restored()) return replicas.complaint();
     if (same()) return tidied() ? "the cluster's version has not risen" : "parts of deleted values are left";
     StringBuilder wanted = new StringBuilder("replicas differ:");

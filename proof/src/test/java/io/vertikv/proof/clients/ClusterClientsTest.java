@@ -46,12 +46,13 @@ class ClusterClientsTest {
   @TempDir
   private Path folder;
 
+  /** With the map of a cluster that has no ports for cluster clients, in which the only leader is the only master. */
   @Test
   @Timeout(240)
   @Tag("slow")
   void clientsGoStraightToTheLeaderAndFindTheNextOne() throws Exception {
     try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder,
-        List.of("--sync", "never", "--server-cluster-mode", "true"))) {
+        List.of("--sync", "never", "--server-cluster-mode", "true", "--server-cluster-client-offset", "0"))) {
       cluster.start();
       ChaosNode leader = cluster.node(cluster.awaitLeader());
       for (ChaosNode node : cluster.nodes())

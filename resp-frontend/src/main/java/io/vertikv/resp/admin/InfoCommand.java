@@ -72,7 +72,7 @@ final class InfoCommand implements SessionCommand {
 
   private static void databases(Session session, Set<InfoSection> wanted, Consumer<List<Database>> then,
       ReplyPromise otherwise) {
-    if (!wanted.contains(InfoSection.KEYSPACE)) {
+    if (!wanted.contains(InfoSection.KEYSPACE) || session.frontEnd().clusterClients().hidesKeys(session)) {
       then.accept(List.of());
       return;
     }

@@ -18,8 +18,9 @@ public final class ClusterHandlers {
 
   private ClusterHandlers(Supplier<ClusterMap> map) { this.map = map; }
 
-  /** By the names of the table. {@code map}: as of now; asked for with each command, on the connection's loop. */
-  public static Map<String, SessionCommand> all(Supplier<ClusterMap> map) {
+  /** By the names of the table. {@code current}: as of now; asked for with each command, on the connection's loop. */
+  public static Map<String, SessionCommand> all(Supplier<ClusterMap> current) {
+    Supplier<ClusterMap> map = () -> current.get().shown();
     ClusterHandlers handlers = new ClusterHandlers(map);
     return Map.ofEntries(
         Map.entry("ASKING", (session, args) -> RespReply.OK),
@@ -28,7 +29,7 @@ public final class ClusterHandlers {
           return RespReply.integer(0);
         }),
         Map.entry("CLUSTER|HELP", (session, args) -> HELP),
-        Map.entry("CLUSTER|INFO", (session, args) -> text(ClusterText.info(map.get()))),
+        Map.entry("CLUSTER|INFO", (session, args) -> text(ClusterText.info(current.get()))),
         Map.entry("CLUSTER|KEYSLOT", (session, args) -> RespReply.integer(KeyHash.slot(args.bytes(2)))),
         Map.entry("CLUSTER|LINKS", (session, args) -> RespReply.EMPTY_ARRAY),
         Map.entry("CLUSTER|MYID", (session, args) -> RespReply.bulk(map.get().own().id())),
@@ -56,7 +57,9 @@ public final class ClusterHandlers {
 
   /** In replies with one port for each node, who has come over TLS is told the other one. */
   private static boolean overTls(Session session, ClusterMap map) {
-    return session.localAddress().endsWith(":" + map.own().tlsPort());
+    Node own = map.own();
+    int port = session.isClusterClient() ? own.forClusterClients(own.tlsPort()) : own.tlsPort();
+    return session.localAddress().endsWith(":" + port);
   }
 
   private static Node node(ClusterMap map, Args args) {

@@ -35,10 +35,20 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
    * @param busPort where the other nodes reach it; 0: not known
    * @param reached whether the node that tells hears of it; itself it always does
    * @param offset how far its log is known to be; 0: not known
+   * @param clusterClientOffset its ports for cluster clients lie this far above the others; 0: it has none
+   * @param sinceMillis when it began to serve clients, by its own clock; 0: it runs a program that does not say
    */
   public record Node(long store, String id, String host, int port, int tlsPort, int busPort, boolean reached,
-      long offset) {
-    int port(boolean overTls) { return port == 0 || overTls && tlsPort != 0 ? tlsPort : port; }
+      long offset, int clusterClientOffset, long sinceMillis) {
+    /** Where it serves plain clients. */
+    int port(boolean overTls) {
+      return port == 0 || overTls && tlsPort != 0 ? tlsPort : port;
+    }
+
+    /** The port to name in place of one for plain clients. */
+    int forClusterClients(int plain) {
+      return plain + clusterClientOffset;
+    }
 
     /** Not by an address. */
     boolean named() {
@@ -68,6 +78,14 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
     }
 
     int slots() { return last - first + 1; }
+
+    /** One of its slots, with the node as its master and all other holders as replicas. */
+    private Range lend(int slot, Node master) {
+      List<Long> others = new ArrayList<>(replicas);
+      others.add(leader);
+      others.removeIf(store -> store == NOBODY || store == master.store());
+      return new Range(slot, slot, master.store(), others);
+    }
 
     private boolean continues(Range before) {
       return first == before.last + 1 && leader == before.leader && replicas.equals(before.replicas);
@@ -100,6 +118,36 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
   Optional<Node> node(String id) { return nodes.stream().filter(node -> node.id().equals(id)).findFirst(); }
 
   Node own() { return node(self).orElseThrow(); }
+
+  boolean hasClusterClientPorts() { return nodes.stream().anyMatch(node -> node.clusterClientOffset() != 0); }
+
+  /** The reachable nodes, the longest-running first. */
+  private List<Node> bySeniority() {
+    return nodes.stream().filter(Node::reached).sorted(Comparator.comparingLong(Node::sinceMillis)).toList();
+  }
+
+  /** The node that answers cluster clients' questions about all keys; see {@link ClusterClients}. */
+  Node senior() {
+    return bySeniority().getFirst();
+  }
+
+  /**
+   * The map that clients are given. With ports for cluster clients, each reachable node is the master of one of the first slots,
+   * the senior of slot 0, whichever node leads them. Clients keep a map for as long as no connection fails, and know only the
+   * masters in it; a node that leads nothing today may be the senior, or publish notifications, tomorrow. Clients that ask a single
+   * node about all keys, such as redis-py, take the first one.
+   */
+  ClusterMap shown() {
+    if (!hasClusterClientPorts()) return this;
+    List<Node> masters = bySeniority();
+    List<Range> shown = new ArrayList<>();
+    for (Range range : ranges) {
+      int slot = range.first();
+      for (; slot < masters.size() && slot <= range.last(); slot++) shown.add(range.lend(slot, masters.get(slot)));
+      if (slot <= range.last()) shown.add(new Range(slot, range.last(), range.leader(), range.replicas()));
+    }
+    return new ClusterMap(epoch, self, nodes, shown);
+  }
 
   /** Stores to go to for some slots. */
   Set<Long> leaders() {

@@ -20,7 +20,7 @@ final class ClusterText {
       else if (!map.node(range.leader()).map(Node::reached).orElse(true)) doubted += range.slots();
     }
     boolean ok = failed == 0 && assigned == KeyHash.SLOTS;
-    long size = Shard.of(map).stream().filter(shard -> !shard.ranges().isEmpty()).count();
+    long size = Shard.of(map.shown()).stream().filter(shard -> !shard.ranges().isEmpty()).count();
     StringBuilder text = new StringBuilder();
     line(text, "cluster_state", ok ? "ok" : "fail");
     line(text, "cluster_slots_assigned", assigned);
@@ -52,17 +52,21 @@ final class ClusterText {
     return text.toString();
   }
 
-  /** Under ids of their own: one for each master whose slots they have. */
+  /**
+   * Under ids of their own: one for each master whose slots they have. With the port for plain clients, since Lettuce may send its
+   * SCAN to these instead of the masters, and so never reach the senior.
+   */
   private static void leadersAsReplicas(ClusterMap map, Shard shard, boolean overTls, StringBuilder text) {
     for (Node node : shard.leadersWithCopies(map))
-      text.append(shard.idAsReplica(node)).append(' ').append(address(node, overTls)).append(" slave ")
+      text.append(shard.idAsReplica(node)).append(' ').append(address(node, node.port(overTls))).append(" slave ")
           .append(shard.master().id()).append(" 0 0 ").append(map.epoch()).append(" connected\n");
   }
 
   /** {@code id host:port@bus-port[,hostname] flags master ping pong epoch link slot-slot …} */
   static String line(ClusterMap map, Shard shard, Node node, boolean overTls) {
     boolean leads = node.equals(shard.master());
-    StringBuilder text = new StringBuilder(node.id()).append(' ').append(address(node, overTls));
+    StringBuilder text = new StringBuilder(node.id()).append(' ')
+        .append(address(node, node.forClusterClients(node.port(overTls))));
     text.append(node.store() == map.self() ? " myself," : " ").append(leads ? "master" : "slave")
         .append(node.reached() ? " " : ",fail? ").append(leads ? "-" : shard.master().id()).append(" 0 0 ")
         .append(map.epoch()).append(node.reached() ? " connected" : " disconnected");
@@ -74,8 +78,8 @@ final class ClusterText {
     return text.toString();
   }
 
-  private static String address(Node node, boolean overTls) {
-    String address = node.host() + ":" + node.port(overTls) + "@" + node.busPort();
+  private static String address(Node node, int port) {
+    String address = node.host() + ":" + port + "@" + node.busPort();
     return node.named() ? address + "," + node.host() : address;
   }
 }

@@ -4,6 +4,7 @@ import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.cluster.ClusterMap.Range;
 import io.vertikv.resp.reply.RespReply;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -11,17 +12,23 @@ import java.util.Set;
 final class ShardReplies {
   private ShardReplies() {}
 
-  /** Replicas that this node does not hear of are left out, as in Redis; the leader never is. */
+  /**
+   * Replicas that this node does not hear of are left out, as in Redis; the leader never is. redis-py keeps the role in which it
+   * meets a node first, and scans only masters: with ports for cluster clients, a node is a replica only after it was a master.
+   */
   static RespReply slots(ClusterMap map, boolean overTls, ClientView reader) {
     Set<Long> leaders = reader == ClientView.NODE_REDIS ? map.leaders() : Set.of();
+    Set<Long> listedAsMaster = new HashSet<>();
     List<RespReply> ranges = new ArrayList<>();
     for (Range range : map.ranges()) {
       Node entry = map.entry(range);
+      listedAsMaster.add(entry.store());
       List<RespReply> items = new ArrayList<>(List.of(RespReply.integer(range.first()), RespReply.integer(range.last()),
           endpoint(entry, overTls)));
       for (Node node : map.nodes())
         if (node != entry && node.reached() && range.replicas().contains(node.store())
-            && !leaders.contains(node.store()))
+            && !leaders.contains(node.store())
+            && (!map.hasClusterClientPorts() || listedAsMaster.contains(node.store())))
           items.add(endpoint(node, overTls));
       ranges.add(RespReply.array(items));
     }
@@ -30,7 +37,7 @@ final class ShardReplies {
 
   /** The last item is for what else is known of a node's address: nothing. */
   private static RespReply endpoint(Node node, boolean overTls) {
-    return RespReply.array(RespReply.bulk(node.host()), RespReply.integer(node.port(overTls)),
+    return RespReply.array(RespReply.bulk(node.host()), RespReply.integer(node.forClusterClients(node.port(overTls))),
         RespReply.bulk(node.id()),
         RespReply.map(List.of()));
   }
@@ -54,8 +61,8 @@ final class ShardReplies {
   private static RespReply node(Node node, String role) {
     List<RespReply> flat = new ArrayList<>();
     put(flat, "id", RespReply.bulk(node.id()));
-    if (node.port() != 0) put(flat, "port", RespReply.integer(node.port()));
-    if (node.tlsPort() != 0) put(flat, "tls-port", RespReply.integer(node.tlsPort()));
+    if (node.port() != 0) put(flat, "port", RespReply.integer(node.forClusterClients(node.port())));
+    if (node.tlsPort() != 0) put(flat, "tls-port", RespReply.integer(node.forClusterClients(node.tlsPort())));
     put(flat, "ip", RespReply.bulk(node.host()));
     put(flat, "endpoint", RespReply.bulk(node.host()));
     if (node.named()) put(flat, "hostname", RespReply.bulk(node.host()));

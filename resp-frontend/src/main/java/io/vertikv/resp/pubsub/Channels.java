@@ -3,7 +3,9 @@ package io.vertikv.resp.pubsub;
 import io.vertikv.store.bytes.Bytes;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,8 +44,7 @@ public final class Channels {
   private void change(ChannelKind kind, Bytes name, int loop, int change) {
     of(kind).compute(name, (key, old) -> {
       SubscriberCounts now = (old == null ? SubscriberCounts.none(kind, name.array()) : old).with(loop, change);
-      if (old == null && cluster != null) cluster.own().add(new ChannelInterest(kind, name));
-      if (now.total() == 0 && cluster != null) cluster.own().remove(new ChannelInterest(kind, name));
+      if (cluster != null) cluster.own().set(new ChannelInterest(kind, name), now.total());
       return now.total() == 0 ? null : now;
     });
   }
@@ -105,9 +106,23 @@ public final class Channels {
     return interest == null ? 0 : interest.total();
   }
 
-  /** How many subscriptions of this node hear what is published there. */
+  /** Names that have subscribers on any reachable node, each once. */
+  public Collection<Bytes> namesInCluster(ChannelKind kind) {
+    if (cluster == null) return names(kind);
+    Set<Bytes> all = new LinkedHashSet<>(names(kind));
+    cluster.others().names(kind, all::add);
+    return all;
+  }
+
+  /** On all reachable nodes. */
+  public long subscribersInCluster(ChannelKind kind, Bytes name) {
+    return subscribersOf(kind, name) + (cluster == null ? 0 : cluster.others().subscribersOf(kind, name));
+  }
+
+  /** How many subscriptions of the cluster hear what is published there. */
   public long receivers(ChannelKind kind, Bytes channel) {
     long receivers = subscribersOf(kind, channel);
+    if (cluster != null) receivers += cluster.others().each(kind, channel, store -> {});
     if (kind != ChannelKind.CHANNEL) return receivers;
     for (SubscriberCounts each : of(ChannelKind.PATTERN).values())
       if (each.pattern().matches(channel.array())) receivers += each.total();

@@ -45,7 +45,7 @@ public final class ClusterChannels implements RequestDispatcher.RequestHandler {
     this.transports = transports;
     this.life = life;
     transport = transports.apply(home);
-    own = new LocalInterests(home, transport, life);
+    own = new LocalInterests(home, transport, life, others::unreachable);
     outlet = new Publisher(channels, home, Publisher.NO_NUMBER, home::execute);
     channels.spread(this);
   }
@@ -54,11 +54,16 @@ public final class ClusterChannels implements RequestDispatcher.RequestHandler {
 
   RemoteInterests others() { return others; }
 
-  /** Now and then, on the home loop. @param members all other stores that understand this */
-  public void look(Collection<Long> members) {
+  /**
+   * Now and then, on the home loop.
+   *
+   * @param members all other stores that understand this
+   * @param withCounts whether they also understand subscriber counts
+   */
+  public void look(Collection<Long> members, boolean withCounts) {
     others.retain(members);
     heard.keySet().removeIf(origin -> !members.contains(origin.store));
-    own.tellAll(members);
+    own.tellAll(members, withCounts);
   }
 
   /** There is a new connection with the store; on the home loop. */

@@ -15,9 +15,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 
 /**
- * What this store wants to hear of, and how far the others know it. Each is told one thing after the other: all there is when a
+ * What this store wants to hear of, for how many subscribers, and how far the others know it. Each is told one thing after the other: all there is when a
  * connection is new or something got lost, then changes. When it has become too much to keep for the others, they are told to send
  * everything.
  *
@@ -33,41 +34,36 @@ final class LocalInterests {
   private final Loop home;
   private final Transport transport;
   private final long life;
-  /** For how many reasons: a name has subscribers, or somebody waits to become the first. */
-  private final Map<ChannelInterest, Integer> reasons = new ConcurrentHashMap<>();
+  private final LongConsumer unreachable;
+  private final Map<ChannelInterest, Integer> subscribers = new ConcurrentHashMap<>();
   private final AtomicLong weight = new AtomicLong();
   private final Set<ChannelInterest> changed = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean tells = new AtomicBoolean();
 
   private final Map<Long, Listener> listeners = new HashMap<>();
   private boolean everything;
+  /** Whether all stores understand subscriber counts. */
+  private boolean counted;
 
-  LocalInterests(Loop home, Transport transport, long life) {
+  /** @param unreachable is told on the home loop of each store that has failed to answer */
+  LocalInterests(Loop home, Transport transport, long life, LongConsumer unreachable) {
+    this.unreachable = unreachable;
     this.home = home;
     this.transport = transport;
     this.life = life;
   }
 
-  void add(ChannelInterest interest) {
-    if (reasons.merge(interest, 1, Integer::sum) > 1) return;
-    weight.addAndGet(interest.weight());
-    change(interest);
-  }
-
-  void remove(ChannelInterest interest) {
-    if (reasons.computeIfPresent(interest, (key, count) -> count == 1 ? null : count - 1) != null) return;
-    weight.addAndGet(-interest.weight());
-    change(interest);
-  }
-
-  private void change(ChannelInterest interest) {
+  /** Calls for the same name must not overlap. */
+  void set(ChannelInterest interest, int count) {
+    Integer before = count == 0 ? subscribers.remove(interest) : subscribers.put(interest, count);
+    if (before == null) weight.addAndGet(interest.weight());
+    if (count == 0) weight.addAndGet(-interest.weight());
     changed.add(interest);
     if (tells.compareAndSet(false, true)) home.execute(this::tell);
   }
 
-  /** Adds them, and runs the task on the loop once everybody knows who can be reached; the task removes them when they have other reasons. */
-  void announce(Collection<ChannelInterest> interests, Loop loop, Runnable then) {
-    interests.forEach(this::add);
+  /** Runs the task on the loop once every reachable store knows all that was set before this call. */
+  void whenKnown(Loop loop, Runnable then) {
     home.execute(() -> {
       collect();
       Latch latch = new Latch(loop, then);
@@ -81,7 +77,9 @@ final class LocalInterests {
    * From now on these are the others. Who did not answer is tried again, and who knows all is asked whether it still does: it may have
    * begun anew.
    */
-  void tellAll(Collection<Long> stores) {
+  void tellAll(Collection<Long> stores, boolean withCounts) {
+    if (withCounts != counted) listeners.values().forEach(each -> each.knows = false);
+    counted = withCounts;
     listeners.keySet().retainAll(stores);
     for (long store : stores) listeners.computeIfAbsent(store, Listener::new);
     collect();
@@ -151,10 +149,11 @@ final class LocalInterests {
       int form = everything ? PubSubWire.EVERYTHING : knows ? PubSubWire.CHANGES : PubSubWire.ALL;
       Collection<ChannelInterest> names = switch (form) {
         case PubSubWire.EVERYTHING -> List.of();
-        case PubSubWire.ALL -> List.copyOf(reasons.keySet());
+        case PubSubWire.ALL -> List.copyOf(subscribers.keySet());
         default -> news;
       };
-      byte[] payload = PubSubWire.interests(life, ++number, form, names, reasons::containsKey);
+      byte[] payload = PubSubWire.interests(life, ++number, form, names,
+          name -> subscribers.getOrDefault(name, 0), counted);
       news.clear();
       underWay = true;
       knows = true;
@@ -183,6 +182,7 @@ final class LocalInterests {
       underWay = false;
       knows = false;
       lost = true;
+      unreachable.accept(store);
       asked.addAll(waiting);
       waiting = new ArrayList<>();
       heard();

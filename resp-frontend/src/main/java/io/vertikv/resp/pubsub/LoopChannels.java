@@ -64,19 +64,14 @@ public final class LoopChannels {
     return channels;
   }
 
-  /** Whether other stores send already what is published there under these names, or there are none. */
-  public boolean isAnnounced(ChannelKind kind, List<Bytes> names) {
-    return channels.cluster() == null || channels.of(kind).keySet().containsAll(names);
+  /** False: there are no other stores to tell of subscriptions. */
+  public boolean isShared() {
+    return channels.cluster() != null;
   }
 
-  /** Runs the task on this loop once they do. Who subscribes in it misses nothing that is published after his reply. */
-  public void announce(ChannelKind kind, List<Bytes> names, Runnable then) {
-    List<ChannelInterest> news = names.stream().distinct().map(name -> new ChannelInterest(kind, name)).toList();
-    LocalInterests own = channels.cluster().own();
-    own.announce(news, loop, () -> {
-      then.run();
-      news.forEach(own::remove);
-    });
+  /** Runs the task on this loop, later, once the other stores know of all subscriptions made and ended so far. Only if {@link #isShared}. */
+  public void whenKnown(Runnable then) {
+    channels.cluster().own().whenKnown(loop, then);
   }
 
   /** Once for each name that he has not subscribed to. */
@@ -101,15 +96,15 @@ public final class LoopChannels {
    * Tells everybody who wants to hear it.
    *
    * @param publisher hears it too, if he wants to, after his reply
-   * @return to how many subscriptions of this node it goes
+   * @return to how many subscriptions of the cluster it goes
    */
   public long publish(Publication publication, Subscriber publisher) {
     outlet.begin();
-    long receivers = outlet.toLoops(publication);
+    long here = outlet.toLoops(publication);
     ClusterChannels cluster = channels.cluster();
-    if (cluster != null) outlet.toStores(publication, cluster);
-    if (receivers > 0) deliver(publication, publisher);
-    return receivers;
+    long elsewhere = cluster == null ? 0 : outlet.toStores(publication, cluster);
+    if (here > 0) deliver(publication, publisher);
+    return here + elsewhere;
   }
 
   /** Asked after {@link #publish}: whether the publisher should wait until more has arrived of what he publishes. */
@@ -139,7 +134,7 @@ public final class LoopChannels {
     Message message = new Message(listeners.head, body);
     for (Subscriber each : listeners.array()) {
       if (each == publisher) each.hearOwn(message);
-      else each.hear(message);
+      else if (!publication.isRemoteNotification() || each.hearsRemoteNotifications()) each.hear(message);
     }
     return body;
   }

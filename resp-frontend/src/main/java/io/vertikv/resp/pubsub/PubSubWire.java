@@ -1,6 +1,5 @@
 package io.vertikv.resp.pubsub;
 
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
@@ -9,7 +8,7 @@ import io.vertikv.store.rpc.RequestKind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 /**
  * What stores say to each other about channels.
@@ -18,6 +17,7 @@ import java.util.function.Predicate;
  * request   kind u8 = 12 | version u8 = 1 | what u8 | life u64 of the sender | ...
  *   1 WISHES     number u64 | form u8: 1 changes, 2 all there are, 3 everything | count varint | (channel kind u8 | wanted u8 | name sized)*
  *   2 MESSAGES   loop u16 | number u64 | count varint | (channel kind u8 | channel sized | text sized)*
+ *   3 COUNTS     as WISHES, with subscribers varint in place of wanted; from cluster version 6 on
  * answer    version u8 = 1 | u8: 1 taken, 2 not understood without those before: send all
  * </pre>
  *
@@ -34,13 +34,15 @@ final class PubSubWire {
   private static final int VERSION = 1;
   private static final int INTERESTS = 1;
   private static final int MESSAGES = 2;
+  private static final int COUNTS = 3;
   private static final int HEAD_BYTES = 32;
   private static final int ITEM_BYTES = 12;
 
   /** One of the two requests. */
   sealed interface Body permits Interests, Messages {}
 
-  record Change(ChannelInterest interest, boolean wanted) {}
+  /** @param subscribers 0: not wanted any more; WISHES give 1 for any number */
+  record Change(ChannelInterest interest, int subscribers) {}
 
   /** @param number of the request since the sender's life began */
   record Interests(long life, long number, int form, List<Change> changes) implements Body {}
@@ -50,11 +52,15 @@ final class PubSubWire {
 
   private PubSubWire() {}
 
+  /** @param counted whether all stores understand COUNTS */
   static byte[] interests(long life, long number, int form, Collection<ChannelInterest> names,
-      Predicate<ChannelInterest> wanted) {
-    ByteWriter out = begin(INTERESTS, life, HEAD_BYTES).u64(number).u8(form).varint(names.size());
-    for (ChannelInterest each : names)
-      out.u8(each.kind().ordinal()).u8(wanted.test(each) ? 1 : 0).sized(each.name().array());
+      ToIntFunction<ChannelInterest> subscribers, boolean counted) {
+    ByteWriter out = begin(counted ? COUNTS : INTERESTS, life, HEAD_BYTES).u64(number).u8(form).varint(names.size());
+    for (ChannelInterest each : names) {
+      int count = subscribers.applyAsInt(each);
+      // The varints 0 and 1 are the bytes of WISHES.
+      out.u8(each.kind().ordinal()).varint(counted ? count : Math.min(count, 1)).sized(each.name().array());
+    }
     return out.toByteArray();
   }
 
@@ -80,7 +86,7 @@ final class PubSubWire {
     int what = in.u8();
     long life = in.u64();
     Body read = switch (what) {
-      case INTERESTS -> new Interests(life, in.u64(), in.u8(), changes(in));
+      case INTERESTS, COUNTS -> new Interests(life, in.u64(), in.u8(), changes(in));
       case MESSAGES -> new Messages(life, in.u16(), in.u64(), publications(in));
       default -> throw new MalformedBytes("unknown words about channels: " + what);
     };
@@ -92,8 +98,9 @@ final class PubSubWire {
     List<Change> changes = new ArrayList<>();
     for (long left = count(in); left > 0; left--) {
       ChannelKind kind = kind(in);
-      boolean wanted = in.u8() == 1;
-      changes.add(new Change(new ChannelInterest(kind, Bytes.of(in.sized())), wanted));
+      long subscribers = in.varint();
+      if (subscribers < 0 || subscribers > Integer.MAX_VALUE) throw new MalformedBytes(subscribers + " subscribers");
+      changes.add(new Change(new ChannelInterest(kind, Bytes.of(in.sized())), (int) subscribers));
     }
     return changes;
   }
@@ -103,8 +110,7 @@ final class PubSubWire {
     for (long left = count(in); left > 0; left--) {
       ChannelKind kind = kind(in);
       Bytes channel = Bytes.of(in.sized());
-      byte[] text = in.sized();
-      publications.add(new Publication(kind, channel, new RespReply.Bulk(text, 0, text.length)));
+      publications.add(Publication.remote(kind, channel, in.sized()));
     }
     return publications;
   }

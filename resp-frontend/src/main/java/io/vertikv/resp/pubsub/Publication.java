@@ -5,6 +5,8 @@ import io.netty.buffer.Unpooled;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.bytes.Bytes;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * What was published. Encoded once for all who hear it, as soon as somebody wants to: the channel and the text, each as a bulk
@@ -15,12 +17,15 @@ public final class Publication {
   private static final int OVERHEAD = 96;
   private static final int HEADS_BYTES_MAX = 40;
   private static final int LINE_END_BYTES = 2;
+  private static final List<Bytes> NOTIFICATION_PREFIXES = List.of(Bytes.utf8("__keyspace@"),
+      Bytes.utf8("__keyevent@"));
 
   private final ChannelKind kind;
   private final Bytes channel;
   private RespReply.Bulk text;
   private final int textLength;
   private byte[] encoded;
+  private boolean remoteNotification;
 
   /** @param kind {@link ChannelKind#CHANNEL} or {@link ChannelKind#SHARD} */
   public Publication(ChannelKind kind, Bytes channel, RespReply.Bulk text) {
@@ -28,6 +33,27 @@ public final class Publication {
     this.channel = channel;
     this.text = text;
     textLength = text.length();
+  }
+
+  /** One that has come from another store. */
+  static Publication remote(ChannelKind kind, Bytes channel, byte[] text) {
+    Publication publication = new Publication(kind, channel, new RespReply.Bulk(text, 0, text.length));
+    publication.remoteNotification = kind == ChannelKind.CHANNEL && isNotification(channel);
+    return publication;
+  }
+
+  private static boolean isNotification(Bytes channel) {
+    for (Bytes prefix : NOTIFICATION_PREFIXES) {
+      int length = prefix.length();
+      if (channel.length() >= length && Arrays.equals(channel.array(), 0, length, prefix.array(), 0, length))
+        return true;
+    }
+    return false;
+  }
+
+  /** A keyspace notification that another store has published. */
+  boolean isRemoteNotification() {
+    return remoteNotification;
   }
 
   /** Before another loop sees it. */

@@ -78,9 +78,9 @@ final class Publisher {
     return toLoops.get(other);
   }
 
-  /** To the other stores that want it. */
-  void toStores(Publication publication, ClusterChannels cluster) {
-    cluster.others().each(publication, store -> {
+  /** To the other stores that want it. Returns to how many of their subscriptions it goes. */
+  long toStores(Publication publication, ClusterChannels cluster) {
+    return cluster.others().each(publication.kind(), publication.channel(), store -> {
       publication.encode();
       send(publication, toStores.computeIfAbsent(store, to -> cluster.wayTo(to, loop, number)));
     });

@@ -3,7 +3,7 @@ package io.vertikv.resp.pubsub;
 import io.vertikv.resp.pubsub.PubSubWire.Change;
 import io.vertikv.resp.type.Glob;
 import io.vertikv.store.bytes.Bytes;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,31 +11,54 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 
-/** What other stores want to hear of. They tell it on the home loop; any loop asks for whom a publication is. */
+/**
+ * The subscriptions of the other stores. They are changed on the home loop, and read on any. The subscribers of a store that does
+ * not answer are not counted, since they may have reconnected to another; messages are still sent there.
+ */
 final class RemoteInterests {
-  /** @param pattern null for a channel */
-  private record Wanted(Glob pattern, long[] stores) {
-    Wanted with(long store) {
-      long[] more = Arrays.copyOf(stores, stores.length + 1);
-      more[stores.length] = store;
-      return new Wanted(pattern, more);
-    }
-
-    Wanted without(long store) { return new Wanted(pattern, Arrays.stream(stores).filter(s -> s != store).toArray()); }
-  }
-
   /** What one store has said. */
   private static final class Known {
+    final long store;
+    final Set<ChannelInterest> interests = new HashSet<>();
     long life;
     long number;
-    final Set<ChannelInterest> interests = new HashSet<>();
+    volatile boolean reachable;
+
+    Known(long store) { this.store = store; }
+  }
+
+  private record AtStore(Known known, int subscribers) {}
+
+  /** Immutable. @param pattern null for a channel */
+  private record Wanted(Glob pattern, List<AtStore> stores) {
+    /** Null: no store is left. */
+    Wanted with(Known known, int subscribers) {
+      List<AtStore> changed = new ArrayList<>(stores);
+      changed.removeIf(each -> each.known == known);
+      if (subscribers > 0) changed.add(new AtStore(known, subscribers));
+      return changed.isEmpty() ? null : new Wanted(pattern, List.copyOf(changed));
+    }
+
+    long subscribers() {
+      long sum = 0;
+      for (AtStore each : stores) if (each.known.reachable) sum += each.subscribers;
+      return sum;
+    }
+
+    long visit(LongConsumer store) {
+      for (AtStore each : stores) store.accept(each.known.store);
+      return subscribers();
+    }
   }
 
   private final Map<Bytes, Wanted> channels = new ConcurrentHashMap<>();
   private final Map<Bytes, Wanted> shards = new ConcurrentHashMap<>();
   private final Map<Bytes, Wanted> patterns = new ConcurrentHashMap<>();
+  /** Stores with too many subscriptions to list them. */
   private volatile long[] everything = {};
   private final Map<Long, Known> stores = new HashMap<>();
 
@@ -47,14 +70,26 @@ final class RemoteInterests {
     };
   }
 
-  /** Names the stores that want to hear it, perhaps one of them several times. */
-  void each(Publication publication, LongConsumer store) {
+  /** Names the stores that want a message on this channel, some perhaps several times. Returns the number of their subscriptions. */
+  long each(ChannelKind kind, Bytes channel, LongConsumer store) {
     for (long each : everything) store.accept(each);
-    Wanted wanted = of(publication.kind()).get(publication.channel());
-    if (wanted != null) for (long each : wanted.stores) store.accept(each);
-    if (publication.kind() != ChannelKind.CHANNEL || patterns.isEmpty()) return;
-    for (Wanted each : patterns.values())
-      if (each.pattern.matches(publication.channel().array())) for (long it : each.stores) store.accept(it);
+    Wanted wanted = of(kind).get(channel);
+    long receivers = wanted == null ? 0 : wanted.visit(store);
+    if (kind != ChannelKind.CHANNEL || patterns.isEmpty()) return receivers;
+    for (Wanted each : patterns.values()) if (each.pattern.matches(channel.array())) receivers += each.visit(store);
+    return receivers;
+  }
+
+  long subscribersOf(ChannelKind kind, Bytes name) {
+    Wanted wanted = of(kind).get(name);
+    return wanted == null ? 0 : wanted.subscribers();
+  }
+
+  /** Visits the names that have subscribers. */
+  void names(ChannelKind kind, Consumer<Bytes> each) {
+    of(kind).forEach((name, wanted) -> {
+      if (wanted.subscribers() > 0) each.accept(name);
+    });
   }
 
   /** False: something is missing before it, and all has to be told. */
@@ -64,41 +99,53 @@ final class RemoteInterests {
       return true; // of a connection that has ended since
     boolean follows = known != null && told.life() == known.life && told.number() == known.number + 1;
     if (told.form() == PubSubWire.CHANGES && !follows) return false;
-    if (told.form() != PubSubWire.CHANGES) {
-      forget(store);
-      known = new Known();
-      stores.put(store, known);
-    }
+    known = stores.computeIfAbsent(store, Known::new);
     known.life = told.life();
     known.number = told.number();
-    if (told.form() == PubSubWire.EVERYTHING) everything = new Wanted(null, everything).with(store).stores;
-    for (Change each : told.changes()) change(store, known, each);
+    if (told.form() == PubSubWire.CHANGES) for (Change each : told.changes()) change(known, each);
+    else replace(known, told.changes(), told.form() == PubSubWire.EVERYTHING);
+    known.reachable = true;
     return true;
   }
 
-  private void change(long store, Known known, Change change) {
-    ChannelInterest interest = change.interest();
-    if (change.wanted() && known.interests.add(interest)) {
-      Glob pattern = interest.kind() == ChannelKind.PATTERN ? Glob.of(interest.name().array()) : null;
-      of(interest.kind()).merge(interest.name(), new Wanted(pattern, new long[]{store}), (old, now) -> old.with(store));
-    } else if (!change.wanted() && known.interests.remove(interest)) {
-      drop(store, interest);
+  /** Adds before it removes: other loops publish meanwhile, and must find every subscription that stays. */
+  private void replace(Known known, List<Change> all, boolean wantsEverything) {
+    Set<ChannelInterest> ended = new HashSet<>(known.interests);
+    if (wantsEverything) wantsEverything(known.store, true);
+    for (Change each : all) {
+      change(known, each);
+      ended.remove(each.interest());
     }
+    for (ChannelInterest each : ended) change(known, new Change(each, 0));
+    if (!wantsEverything) wantsEverything(known.store, false);
   }
 
-  private void drop(long store, ChannelInterest interest) {
-    of(interest.kind()).computeIfPresent(interest.name(),
-        (name, old) -> old.stores.length == 1 ? null : old.without(store));
+  private void wantsEverything(long store, boolean wants) {
+    LongStream others = LongStream.of(everything).filter(each -> each != store);
+    everything = (wants ? LongStream.concat(others, LongStream.of(store)) : others).toArray();
   }
 
-  private void forget(long store) {
-    Known known = stores.remove(store);
-    if (known != null) known.interests.forEach(interest -> drop(store, interest));
-    everything = new Wanted(null, everything).without(store).stores;
+  private void change(Known known, Change change) {
+    ChannelInterest interest = change.interest();
+    if (change.subscribers() > 0) known.interests.add(interest);
+    else if (!known.interests.remove(interest)) return;
+    of(interest.kind()).compute(interest.name(),
+        (name, old) -> (old == null ? unwanted(interest) : old).with(known, change.subscribers()));
+  }
+
+  private static Wanted unwanted(ChannelInterest interest) {
+    return new Wanted(interest.kind() == ChannelKind.PATTERN ? Glob.of(interest.name().array()) : null, List.of());
+  }
+
+  /** Its subscribers are not counted until it is heard from again; a store that runs reports every second. */
+  void unreachable(long store) {
+    Known known = stores.get(store);
+    if (known != null) known.reachable = false;
   }
 
   /** All others are no longer in the cluster. */
   void retain(Collection<Long> members) {
-    for (long store : List.copyOf(stores.keySet())) if (!members.contains(store)) forget(store);
+    for (long store : List.copyOf(stores.keySet()))
+      if (!members.contains(store)) replace(stores.remove(store), List.of(), false);
   }
 }

@@ -38,6 +38,7 @@ final class RespChannel extends ChannelInboundHandlerAdapter implements Connecti
 
   private final FrontLoop frontLoop;
   private final RespConfig.Limits limits;
+  private final boolean clusterClient;
   private ChannelHandlerContext context;
   private Session session;
   private String peerAddress;
@@ -49,7 +50,8 @@ final class RespChannel extends ChannelInboundHandlerAdapter implements Connecti
   /** Nothing can be sent any more. */
   private boolean outputEnded;
 
-  RespChannel(FrontLoop frontLoop, RespConfig.Limits limits) {
+  RespChannel(FrontLoop frontLoop, RespConfig.Limits limits, boolean clusterClient) {
+    this.clusterClient = clusterClient;
     this.frontLoop = frontLoop;
     this.limits = limits;
   }
@@ -167,6 +169,9 @@ final class RespChannel extends ChannelInboundHandlerAdapter implements Connecti
   public boolean isLocal() {
     return context.channel().remoteAddress() instanceof InetSocketAddress peer && peer.getAddress().isLoopbackAddress();
   }
+
+  @Override
+  public boolean isClusterClient() { return clusterClient; }
 
   @Override
   public String peerAddress() {

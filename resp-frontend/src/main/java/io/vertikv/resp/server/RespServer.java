@@ -47,6 +47,7 @@ public final class RespServer extends VerticleBase {
   private Loop loop;
   private FrontLoop frontLoop;
   private final Optional<SecurePort> secure;
+  private final int clusterClientOffset;
   private final List<NetServer> servers = new ArrayList<>();
   private final KeepAlive keepAlive = new KeepAlive();
   private final LogThrottle handshakes = new LogThrottle(COMPLAINT_NANOS);
@@ -57,12 +58,16 @@ public final class RespServer extends VerticleBase {
   }
 
   public RespServer(FrontEnd frontEnd, Function<Loop, RegionGateway> gateways, Optional<SecurePort> secure) {
-    this(frontEnd, gateways, RegionFacts.one(), secure);
+    this(frontEnd, gateways, RegionFacts.one(), secure, 0);
   }
 
-  /** @param regions of the same gateways; any loop */
+  /**
+   * @param regions of the same gateways; any loop
+   * @param clusterClientOffset each port has a twin for cluster clients this far above it; 0: none
+   */
   public RespServer(FrontEnd frontEnd, Function<Loop, RegionGateway> gateways, RegionFacts regions,
-      Optional<SecurePort> secure) {
+      Optional<SecurePort> secure, int clusterClientOffset) {
+    this.clusterClientOffset = clusterClientOffset;
     this.frontEnd = frontEnd;
     this.regions = regions;
     this.gateways = gateways;
@@ -74,21 +79,26 @@ public final class RespServer extends VerticleBase {
     loop = VertxLoop.of(context);
     frontLoop = new FrontLoop(frontEnd, loop, gateways.apply(loop), regions);
     frontLoop.start();
+    Future<?> listening = listen(0);
+    return clusterClientOffset == 0 ? listening : Future.all(listening, listen(clusterClientOffset));
+  }
+
+  private Future<?> listen(int offset) {
     List<Future<?>> listening = new ArrayList<>();
     if (secure.map(SecurePort::plainToo).orElse(true))
-      listening.add(listen(new NetServerOptions(), frontEnd.config().port()));
+      listening.add(listen(new NetServerOptions(), frontEnd.config().port() + offset, offset != 0));
     secure.ifPresent(port -> {
-      listening.add(listen(new NetServerOptions(port.options()), port.port()));
+      listening.add(listen(new NetServerOptions(port.options()), port.port() + offset, offset != 0));
       port.renewals().accept(servers.getLast()::updateSSLOptions);
     });
     return Future.all(listening);
   }
 
-  private Future<?> listen(NetServerOptions options, int port) {
+  private Future<?> listen(NetServerOptions options, int port, boolean clusterClients) {
     RespConfig config = frontEnd.config();
     NetServer server = vertx.createNetServer(options.setHost(config.host()).setPort(port == 0 ? ANY_SHARED : port)
         .setAcceptBacklog(config.backlog()).setTcpNoDelay(true).setReuseAddress(true));
-    server.connectHandler(this::accept);
+    server.connectHandler(socket -> accept(socket, clusterClients));
     server.exceptionHandler(this::refused);
     servers.add(server);
     return server.listen();
@@ -126,7 +136,7 @@ public final class RespServer extends VerticleBase {
     return frontLoop;
   }
 
-  private void accept(NetSocket socket) {
+  private void accept(NetSocket socket, boolean clusterClient) {
     socket.exceptionHandler(failure -> {
       frontLoop.closeLog().closed(String.valueOf(socket.remoteAddress()), CloseReason.NETWORK, failure);
       socket.close();
@@ -135,6 +145,7 @@ public final class RespServer extends VerticleBase {
     socket.shutdownHandler(shutdown -> {});
     ChannelHandlerContext last = ((NetSocketInternal) socket).channelHandlerContext();
     keepAlive.set(last.channel(), frontEnd.config().keepAliveSeconds());
-    last.pipeline().addBefore(VERTX_HANDLER, "resp", new RespChannel(frontLoop, frontEnd.config().limits()));
+    last.pipeline().addBefore(VERTX_HANDLER, "resp",
+        new RespChannel(frontLoop, frontEnd.config().limits(), clusterClient));
   }
 }

@@ -37,6 +37,9 @@ public interface Connection {
   /** True: the client is a part of this node. */
   default boolean isInternal() { return false; }
 
+  /** True: it came to the port that the slot map names. */
+  default boolean isClusterClient() { return false; }
+
   /** False: the client may be on another machine. */
   default boolean isLocal() { return true; }
 

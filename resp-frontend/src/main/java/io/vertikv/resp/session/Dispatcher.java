@@ -48,6 +48,7 @@ final class Dispatcher {
         return;
       }
     }
+    if (session.defers(route, args)) return;
     session.client().lastCommand(route.name);
     CommandError refusal = route.command.accepts(args.count())
         ? refusal(session, login, route, args)
@@ -91,10 +92,19 @@ final class Dispatcher {
       inTransaction(session, route, args);
     } else if (waits) {
       session.enqueue(new BlockingOperation(session, route, args), args.totalBytes() + COMMAND_BYTES).begin();
-    } else {
+    } else if (!route.wholeKeyspace || !answerEmpty(session, route, args)) {
       frontLoop.submit(session.enqueue(new DataOperation(session, route, session.login().sign(route, args)),
           args.totalBytes() + COMMAND_BYTES));
     }
+  }
+
+  /** True: another node answers this cluster client for the keys, and the command has its reply. */
+  private boolean answerEmpty(Session session, BoundCommand route, Args args) {
+    RespReply empty = frontEnd.clusterClients().emptyShare(session, route, args);
+    if (empty == null) return false;
+    frontLoop.executed(session, route, args, 0, null);
+    session.reply(empty);
+    return true;
   }
 
   private void inTransaction(Session session, BoundCommand route, Args args) {

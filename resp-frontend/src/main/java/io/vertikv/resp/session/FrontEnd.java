@@ -2,6 +2,7 @@ package io.vertikv.resp.session;
 
 import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.acl.CommandCatalog;
+import io.vertikv.resp.cluster.ClusterClients;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
@@ -78,6 +79,7 @@ public final class FrontEnd {
   private volatile long busyReplyMillis = 5_000;
   private volatile Supplier<List<MemoryAccount>> storeAccounts = List::of;
   private RedisReplication replication = RedisReplication.NONE;
+  private ClusterClients clusterClients = ClusterClients.NONE;
   private volatile DiskRoom diskRoom = DiskRoom.ENOUGH;
   private volatile MapState mapState = MapState.KNOWN;
   /** Of the region, once this node has led it. */
@@ -151,6 +153,11 @@ public final class FrontEnd {
 
   /** Before the start. */
   public void replicateWith(RedisReplication node) { replication = node; }
+
+  public ClusterClients clusterClients() { return clusterClients; }
+
+  /** Before the start. */
+  public void serve(ClusterClients rules) { clusterClients = rules; }
 
   public ScriptReport scripts() { return scripts; }
 

@@ -49,6 +49,8 @@ public final class Session {
   private BoundCommand pausedRoute;
   /** Null: no command that may wait is under way. */
   private BlockedCommand blocking;
+  /** Null until it subscribes on a cluster. */
+  private Confirmations confirmations;
 
   Session(long id, FrontLoop frontLoop, Connection connection) {
     this.id = id;
@@ -264,6 +266,16 @@ public final class Session {
     return state.subscriptions();
   }
 
+  public Confirmations confirmations() {
+    if (confirmations == null) confirmations = new Confirmations(this);
+    return confirmations;
+  }
+
+  /** See {@link Confirmations#defers}. */
+  boolean defers(BoundCommand route, Args args) {
+    return confirmations != null && confirmations.defers(route, args);
+  }
+
   public void forgetEmptySubscriptions() {
     if (state.subscriptions() == null || !state.subscriptions().isEmpty()) return;
     state.subscriptions(null);
@@ -415,7 +427,8 @@ public final class Session {
     gone = true;
     stopListening();
     delivery.mute();
-    boolean ranAll = pausedArgs == null && intake.decoder().pendingBytes() == 0;
+    boolean ranAll = pausedArgs == null && intake.decoder().pendingBytes() == 0
+        && (confirmations == null || !confirmations.hasDeferred());
     if (closing || ranAll || isBlocked()) end();
     else drain();
   }
@@ -466,6 +479,11 @@ public final class Session {
   /** It is the node's own: no user stands behind it, and it writes while a Redis is followed. */
   public boolean isInternal() {
     return connection.isInternal();
+  }
+
+  /** See {@link Connection#isClusterClient}. */
+  public boolean isClusterClient() {
+    return connection.isClusterClient();
   }
 
   /** It has said PSYNC. */

@@ -22,9 +22,9 @@ class ClusterHandlersTest {
   private static final String A = "a".repeat(40);
   private static final String B = "b".repeat(40);
   private static final String C = "c".repeat(40);
-  private static final Node ONE = new Node(1, A, "10.0.0.1", 6379, 6380, 16379, true, 7);
-  private static final Node TWO = new Node(2, B, "10.0.0.2", 6379, 6380, 16379, true, 9);
-  private static final Node THREE = new Node(3, C, "three.example", 6379, 0, 16379, true, 0);
+  private static final Node ONE = new Node(1, A, "10.0.0.1", 6379, 6380, 16379, true, 7, 0, 0);
+  private static final Node TWO = new Node(2, B, "10.0.0.2", 6379, 6380, 16379, true, 9, 0, 0);
+  private static final Node THREE = new Node(3, C, "three.example", 6379, 0, 16379, true, 0, 0, 0);
 
   private static ClusterMap map(Range... ranges) {
     return new ClusterMap(4, 1, List.of(ONE, TWO, THREE), List.of(ranges));
@@ -122,7 +122,7 @@ class ClusterHandlersTest {
 
   @Test
   void whoIsNotHeardOfIsDoubtedAndNoReplicaToReadFrom() throws IOException {
-    Node silent = new Node(3, C, "10.0.0.3", 6379, 0, 16379, false, 0);
+    Node silent = new Node(3, C, "10.0.0.3", 6379, 0, 16379, false, 0, 0, 0);
     ClusterMap follows = new ClusterMap(4, 1, List.of(ONE, TWO, silent),
         List.of(new Range(0, 16383, 2, List.of(1L, 3L))));
     assertTrue(
@@ -152,9 +152,43 @@ class ClusterHandlersTest {
 
   /** Each leads a part and follows the others; and a fourth only follows. */
   private static ClusterMap mixed() {
-    Node four = new Node(4, "d".repeat(40), "10.0.0.4", 6379, 0, 16379, true, 0);
+    Node four = new Node(4, "d".repeat(40), "10.0.0.4", 6379, 0, 16379, true, 0, 0, 0);
     return new ClusterMap(4, 1, List.of(ONE, TWO, THREE, four), List.of(new Range(0, 99, 1, List.of(2L, 3L)),
         new Range(100, 199, 2, List.of(1L, 4L)), new Range(200, 16383, 3, List.of(1L, 2L))));
+  }
+
+  /** Store 2 leads everything. Store 3 has served longest, after store 4, which is gone. Store 2 has found its port taken. */
+  private static ClusterMap withClusterClientPorts() {
+    return new ClusterMap(4, 1, List.of(new Node(1, A, "10.0.0.1", 6379, 6380, 16379, true, 0, 5000, 30),
+        new Node(2, B, "10.0.0.2", 6379, 6380, 16379, true, 0, 0, 40),
+        new Node(3, C, "10.0.0.3", 6379, 6380, 16379, true, 0, 5000, 20),
+        new Node(4, "d".repeat(40), "10.0.0.4", 6379, 0, 16379, false, 0, 5000, 10)),
+        List.of(new Range(0, 16383, 2, List.of(1L, 3L))));
+  }
+
+  @Test
+  void withPortsForClusterClientsEveryReachableNodeIsAMasterAndTheSeniorComesFirst() {
+    ClusterMap map = withClusterClientPorts().shown();
+    assertEquals(3, map.senior().store());
+    assertEquals(List.of(A + " 10.0.0.1:11379@16379 myself,master - 0 0 4 connected 1",
+        B + " 10.0.0.2:6379@16379 master - 0 0 4 connected 2-16383",
+        C + " 10.0.0.3:11379@16379 master - 0 0 4 connected 0"),
+        ClusterText.nodes(map, false, ClientView.ANYBODY).lines().limit(3).toList());
+    assertTrue(ClusterText.nodes(map, true, ClientView.ANYBODY).contains(" 10.0.0.3:11380@"));
+    assertTrue(ClusterText.nodes(map, false, ClientView.LETTUCE).contains(" 10.0.0.1:6379@16379 slave " + C));
+  }
+
+  @Test
+  void slotsAndShardsNameThePortsForClusterClientsAndEachNodeFirstAsAMaster() {
+    try (TestServer server = TestServer.in(withClusterClientPorts()); Wire wire = server.connect()) {
+      List<String> slots = wire.command("CLUSTER", "SLOTS").replyLines().stream()
+          .filter(line -> line.matches(".*(integer|10\\.0).*")).map(line -> line.replaceAll(".* |\"", "")).toList();
+      assertEquals(
+          "0 0 10.0.0.3 11379 1 1 10.0.0.1 11379 10.0.0.3 11379 2 16383 10.0.0.2 6379 10.0.0.1 11379 10.0.0.3 11379",
+          String.join(" ", slots));
+      String shards = wire.ask("CLUSTER", "SHARDS");
+      assertTrue(shards.contains("(integer) 11379") && shards.contains("(integer) 11380"), shards);
+    }
   }
 
   @Test

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Messages go to the stores that want them, once, in order; and what a broken link has lost of interests is told again. */
@@ -24,10 +25,8 @@ class ClusterChannelsTest {
   private void subscribe(Store store, ChannelKind kind, String name, Ear who) {
     Bytes bytes = Bytes.utf8(name);
     boolean[] done = new boolean[1];
-    store.loop.announce(kind, List.of(bytes), () -> {
-      store.loop.subscribe(kind, bytes, who);
-      done[0] = true;
-    });
+    store.loop.subscribe(kind, bytes, who);
+    store.loop.whenKnown(() -> done[0] = true);
     stores.run();
     assertTrue(done[0]);
   }
@@ -37,7 +36,7 @@ class ClusterChannelsTest {
     subscribe(stores.store(1), ChannelKind.CHANNEL, "a", ear);
     subscribe(stores.store(1), ChannelKind.PATTERN, "p*", ear);
     subscribe(stores.store(1), ChannelKind.SHARD, "s", ear);
-    assertEquals(0, stores.store(2).publish(ChannelKind.CHANNEL, "a", "1"));
+    assertEquals(1, stores.store(2).publish(ChannelKind.CHANNEL, "a", "1"));
     stores.store(2).publish(ChannelKind.CHANNEL, "pa", "2");
     stores.store(2).publish(ChannelKind.SHARD, "s", "3");
     stores.store(2).publish(ChannelKind.SHARD, "a", "nobody");
@@ -90,6 +89,32 @@ class ClusterChannelsTest {
   }
 
   @Test
+  void subscribersOfAStoreThatDoesNotAnswerAreNotCounted() {
+    subscribe(stores.store(3), ChannelKind.CHANNEL, "a", ear);
+    Channels asked = stores.store(1).channels;
+    assertEquals(1, asked.receivers(ChannelKind.CHANNEL, Bytes.utf8("a")));
+    stores.deaf.add(3L);
+    stores.store(1).cluster.look(List.of(2L, 3L), true);
+    stores.run();
+    assertEquals(0, asked.receivers(ChannelKind.CHANNEL, Bytes.utf8("a")));
+    assertEquals(Set.of(), asked.namesInCluster(ChannelKind.CHANNEL));
+    stores.deaf.clear();
+    stores.look();
+    assertEquals(1, asked.subscribersInCluster(ChannelKind.CHANNEL, Bytes.utf8("a")));
+  }
+
+  @Test
+  void countsAreSentOnceTheClusterVersionHasThem() {
+    stores.counts = false;
+    stores.look();
+    for (int i = 0; i < 3; i++) subscribe(stores.store(3), ChannelKind.CHANNEL, "a", new Ear());
+    assertEquals(1, stores.store(1).publish(ChannelKind.CHANNEL, "a", ""));
+    stores.counts = true;
+    stores.look();
+    assertEquals(3, stores.store(1).publish(ChannelKind.CHANNEL, "a", ""));
+  }
+
+  @Test
   void whoHasTooManyWishesIsSentEverything() {
     Store many = stores.store(1);
     String name = "x".repeat(1 << 20);
@@ -127,7 +152,9 @@ class ClusterChannelsTest {
     private final List<Listener> listeners = new ArrayList<>();
     private int published;
 
-    private record Listener(Store store, ChannelKind kind, Bytes name, Ear ear) {}
+    private record Listener(Store store, ChannelKind kind, Bytes name, Ear ear) {
+      boolean hearsC1() { return kind != ChannelKind.SHARD && !name.equals(Bytes.utf8("c0")); }
+    }
 
     Life(long seed) {
       this.seed = seed;
@@ -146,11 +173,13 @@ class ClusterChannelsTest {
       stores.run();
       for (int i = 0; i < 3; i++) stores.look();
       for (Listener each : listeners) each.ear.heard.clear();
-      for (int from = 1; from <= 3; from++) stores.store(from).publish(ChannelKind.CHANNEL, "c1", from + ":0");
+      long receivers = listeners.stream().filter(Listener::hearsC1).count();
+      for (int from = 1; from <= 3; from++)
+        assertEquals(receivers, stores.store(from).publish(ChannelKind.CHANNEL, "c1", from + ":0"), "seed " + seed);
       stores.run();
       for (Listener each : listeners) {
-        boolean hears = each.kind != ChannelKind.SHARD && !each.name.equals(Bytes.utf8("c0"));
-        assertEquals(hears ? 3 : 0, each.ear.heard.size(), "seed " + seed + ", " + each.kind + " " + each.name);
+        assertEquals(each.hearsC1() ? 3 : 0, each.ear.heard.size(),
+            "seed " + seed + ", " + each.kind + " " + each.name);
       }
     }
 
@@ -163,11 +192,8 @@ class ClusterChannelsTest {
         ChannelKind kind = ChannelKind.values()[random.nextInt(3)];
         Bytes name = Bytes.utf8(kind == ChannelKind.PATTERN ? "c*" : "c" + random.nextInt(2));
         Listener listener = new Listener(store, kind, name, new Ear());
-        store.loop.announce(kind, List.of(name), () -> {
-          if (stores.store(store.id) != store) return;
-          store.loop.subscribe(kind, name, listener.ear);
-          listeners.add(listener);
-        });
+        store.loop.subscribe(kind, name, listener.ear);
+        listeners.add(listener);
       } else if (what < 17 && !listeners.isEmpty()) {
         Listener left = listeners.remove(random.nextInt(listeners.size()));
         requireOrder(left.ear.heard);
@@ -197,7 +223,11 @@ class ClusterChannelsTest {
   void requestsLookLikeThis() {
     ChannelInterest interest = new ChannelInterest(ChannelKind.PATTERN, Bytes.utf8("a*"));
     assertEquals("0c01010000000000000007000000000000000101010101" + "02612a",
-        hex(PubSubWire.interests(7, 1, PubSubWire.CHANGES, List.of(interest), any -> true)));
+        hex(PubSubWire.interests(7, 1, PubSubWire.CHANGES, List.of(interest), any -> 300, false)));
+    byte[] counts = PubSubWire.interests(7, 1, PubSubWire.CHANGES, List.of(interest), any -> 300, true);
+    assertEquals("0c010300000000000000070000000000000001010101" + "ac02" + "02612a", hex(counts));
+    assertEquals(List.of(new PubSubWire.Change(interest, 300)),
+        ((PubSubWire.Interests) PubSubWire.read(counts)).changes());
     Publication publication = new Publication(ChannelKind.SHARD, Bytes.utf8("ab"),
         new RespReply.Bulk(new byte[]{1, 2, 3}, 1, 2));
     publication.encode();

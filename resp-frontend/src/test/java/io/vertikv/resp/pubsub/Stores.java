@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Some stores in one thread, each with one loop for all, and links that keep their order until they break. */
 final class Stores {
@@ -40,6 +41,10 @@ final class Stores {
     }
 
     private void arrive(long store, byte[] payload, ReplyTarget reply) {
+      if (paused.contains(store)) {
+        held.add(() -> arrive(store, payload, reply));
+        return;
+      }
       if (deaf.contains(store)) {
         fail(reply);
         return;
@@ -62,12 +67,13 @@ final class Stores {
   /** One life of a store. */
   final class Store {
     final long id;
-    final Channels channels = new Channels();
+    final Channels channels;
     final ClusterChannels cluster;
     final LoopChannels loop;
     private final Link link;
 
-    Store(long id) {
+    Store(long id, Channels channels) {
+      this.channels = channels;
       this.id = id;
       link = new Link(id);
       cluster = new ClusterChannels(channels, one, any -> link, ++lives);
@@ -100,19 +106,34 @@ final class Stores {
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
   /** What lies in the buffers of links that broke. */
   private final ArrayDeque<Runnable> late = new ArrayDeque<>();
-  private final Loop one = new TaskLoop(tasks, () -> 0, () -> 0);
+  private final List<Runnable> held = new ArrayList<>();
+  final Loop one = new TaskLoop(tasks, () -> 0, () -> 0);
   private final Map<Long, Store> all = new LinkedHashMap<>();
   /** These take no requests. */
   final Set<Long> deaf = new HashSet<>();
+  /** These take their requests after {@link #resume}. */
+  final Set<Long> paused = new HashSet<>();
+  /** Whether the cluster version has subscriber counts. */
+  boolean counts = true;
   /** What was sent on a link that broke may come behind what is sent on the next one. */
   boolean arrivesLate;
   int requests;
   private int breaks;
   private long lives;
 
-  Stores(int count) {
-    for (long id = 1; id <= count; id++) all.put(id, new Store(id));
+  Stores(int count) { this(Stream.generate(Channels::new).limit(count).toList()); }
+
+  /** With the ids 1, 2 and so on. */
+  Stores(List<Channels> nodes) {
+    for (Channels each : nodes) all.put(all.size() + 1L, new Store(all.size() + 1L, each));
     look();
+  }
+
+  void resume() {
+    paused.clear();
+    tasks.addAll(held);
+    held.clear();
+    run();
   }
 
   Store store(long id) { return all.get(id); }
@@ -120,7 +141,7 @@ final class Stores {
   /** It begins anew, and knows nothing; its subscribers are gone. */
   Store restart(long id) {
     breakLinks();
-    all.put(id, new Store(id));
+    all.put(id, new Store(id, new Channels()));
     return store(id);
   }
 
@@ -131,7 +152,8 @@ final class Stores {
 
   /** What every store does once a second. */
   void look() {
-    for (Store each : all.values()) each.cluster.look(all.keySet().stream().filter(id -> id != each.id).toList());
+    for (Store each : all.values())
+      each.cluster.look(all.keySet().stream().filter(id -> id != each.id).toList(), counts);
     run();
   }
 

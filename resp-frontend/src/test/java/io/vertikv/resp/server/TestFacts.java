@@ -36,7 +36,7 @@ public record TestFacts(CompletableFuture<Void> asked, ClusterMap cluster) imple
   public Replication replication() { return new Replication(1, 1, 0, 1, 1, 1, 1, 0); }
 
   private static ClusterMap alone() {
-    Node only = new Node(1, "0123456789012345678901234567890123456789", "127.0.0.1", 6379, 0, 16379, true, 7);
+    Node only = new Node(1, "0123456789012345678901234567890123456789", "127.0.0.1", 6379, 0, 16379, true, 7, 0, 0);
     return new ClusterMap(3, 1, List.of(only), List.of(new Range(0, KeyHash.SLOTS - 1, 1, List.of())));
   }
 

@@ -61,11 +61,13 @@ final class MessageJson {
   }
 
   private static JsonObject clients(ClientAddress clients) {
-    return new JsonObject().put("host", clients.host()).put("port", clients.port()).put("tls-port", clients.tlsPort());
+    return new JsonObject().put("host", clients.host()).put("port", clients.port()).put("tls-port", clients.tlsPort())
+        .put("cluster-client-offset", clients.clusterClientOffset()).put("since", Formation.hex(clients.sinceMillis()));
   }
 
   private static ClientAddress clients(JsonObject json) {
-    return new ClientAddress(text(json, "host"), (int) number(json, "port"), (int) number(json, "tls-port"));
+    return new ClientAddress(text(json, "host"), (int) number(json, "port"), (int) number(json, "tls-port"),
+        json.getInteger("cluster-client-offset", 0), json.containsKey("since") ? id(json, "since") : 0);
   }
 
   private static JsonObject standing(FormationState standing) {

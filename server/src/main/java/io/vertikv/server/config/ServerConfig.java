@@ -5,11 +5,12 @@ import io.vertikv.server.config.setting.SettingType;
 import io.vertikv.server.config.setting.SettingValues;
 import io.vertikv.server.config.setting.TextFormats;
 import java.util.List;
+import java.util.OptionalInt;
 
 /** How Redis clients are served. */
 public record ServerConfig(String requirepass, int databases, int eventLoops, TransportChoice transport, int backlog,
     long idleMillis, long drainMillis, String advertise, ClusterMode clusterMode, boolean eventBus,
-    long keepAliveMillis, String keyspaceEvents, long busyReplyMillis) {
+    long keepAliveMillis, String keyspaceEvents, long busyReplyMillis, OptionalInt clusterClientOffset) {
   static final Setting<String> REQUIREPASS = Setting.of("server.requirepass", TextFormats.PASSWORD, "",
       "Password that clients must give with AUTH or HELLO. Empty: none.",
       "As a flag it shows in the list of processes; the environment and the file do not.").asSecret().withShortFlag();
@@ -35,6 +36,11 @@ public record ServerConfig(String requirepass, int databases, int eventLoops, Tr
   static final Setting<String> ADVERTISE = Setting.of("server.advertise", TextFormats.HOST_AND_PORT_OR_NOTHING, "",
       "host:port at which cluster-aware clients reach this node: what stands for port in CLUSTER SLOTS and the like, or for",
       "tls.port when tls.plain-port = false. Empty: the host at which other nodes reach it, with the port itself.");
+  static final Setting<String> CLUSTER_CLIENT_OFFSET = Setting.of("server.cluster-client-offset",
+      TextFormats.AUTO_OR_PORT_OFFSET, "auto",
+      "Cluster-aware clients are sent to ports this far above port, tls.port and the port of server.advertise. There they see each",
+      "key and notification once, and not once for each master (docs/programs.md). The same on all nodes. 0: no such ports.",
+      "auto: 5000 in a cluster that was founded with them or has them; 0 in an older one, and with server.advertise.");
   static final Setting<ClusterMode> CLUSTER_MODE = Setting.of("server.cluster-mode",
       SettingType.choice(ClusterMode.class),
       "auto",
@@ -53,7 +59,7 @@ public record ServerConfig(String requirepass, int databases, int eventLoops, Tr
       "When a script has run on this node for so long, clients wait no more for the data that it keeps to itself, but are told",
       "BUSY: Redis' setting of the same name. 0: they wait until it ends. The same on each node of a cluster.");
   static final List<Setting<?>> SETTINGS = List.of(REQUIREPASS, DATABASES, EVENT_LOOPS, TRANSPORT, BACKLOG,
-      TIMEOUT, KEEP_ALIVE, DRAIN, ADVERTISE, CLUSTER_MODE, EVENT_BUS, KEYSPACE_EVENTS,
+      TIMEOUT, KEEP_ALIVE, DRAIN, ADVERTISE, CLUSTER_CLIENT_OFFSET, CLUSTER_MODE, EVENT_BUS, KEYSPACE_EVENTS,
       BUSY_REPLY);
 
   public ServerConfig {
@@ -65,7 +71,12 @@ public record ServerConfig(String requirepass, int databases, int eventLoops, Tr
         values.get(TRANSPORT),
         values.get(BACKLOG), values.get(TIMEOUT), values.get(DRAIN), values.get(ADVERTISE),
         values.get(CLUSTER_MODE), values.get(EVENT_BUS), values.get(KEEP_ALIVE), values.get(KEYSPACE_EVENTS),
-        values.get(BUSY_REPLY));
+        values.get(BUSY_REPLY), offset(values.get(CLUSTER_CLIENT_OFFSET)));
+  }
+
+  /** Empty: auto. */
+  private static OptionalInt offset(String text) {
+    return text.equals("auto") ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(text));
   }
 
   /** Never the password: configurations end up in logs. */

@@ -41,13 +41,20 @@ public final class Ports {
   }
 
   private static void requireFree(String setting, String host, int port) {
+    try {
+      probe(host, port);
+    } catch (IOException failure) {
+      throw refused(failure, setting, host, port);
+    }
+  }
+
+  /** Opens the port and closes it again. Blocks. */
+  static void probe(String host, int port) throws IOException {
     try (ServerSocket socket = new ServerSocket()) {
       socket.setReuseAddress(true);
       InetSocketAddress address = new InetSocketAddress(host, port);
       if (address.isUnresolved()) throw new UnknownHostException(host);
       socket.bind(address);
-    } catch (IOException failure) {
-      throw refused(failure, setting, host, port);
     }
   }
 

@@ -75,11 +75,11 @@ final class SlotLeaders {
     Map<Long, StoreAddress> addresses = member.addresses().get();
     List<Node> nodes = new ArrayList<>();
     doors.forEach((store, door) -> {
-      boolean reached = store == member.store() || reaches.test(store);
+      boolean reached = store == member.store() || reaches.test(store) && door.serves();
       if (!reached && ranges.stream().noneMatch(range -> holds(range, store))) return;
       int busPort = addresses.containsKey(store) ? addresses.get(store).port() : 0;
       nodes.add(new Node(store, id(store), door.host(), door.port(), door.tlsPort(), busPort, reached,
-          offsets.getOrDefault(store, 0L)));
+          offsets.getOrDefault(store, 0L), door.clusterClientOffset(), door.sinceMillis()));
     });
     return nodes;
   }

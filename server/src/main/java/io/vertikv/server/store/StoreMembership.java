@@ -47,5 +47,5 @@ public record StoreMembership(String cluster, StoreIdentity identity, SortedSet<
     return new StoreRotation(store(), () -> addresses.get().keySet());
   }
 
-  boolean isFounder() { return founders.contains(store()); }
+  public boolean isFounder() { return founders.contains(store()); }
 }

@@ -257,7 +257,8 @@ public final class StoreService implements Service {
   private void lookAtChannels() {
     if (users != null) users.look(version.supports(Feature.USERS) ? others() : List.of());
     if (channels == null) return;
-    channels.look(version.supports(Feature.PUBSUB) ? others() : List.of());
+    channels.look(version.supports(Feature.PUBSUB) ? others() : List.of(),
+        version.supports(Feature.SUBSCRIBER_COUNTS));
     eventSetting.look(version.supports(Feature.KEYSPACE_EVENTS) ? others() : List.of());
     scripts.look(version.supports(Feature.SHARED_SCRIPTS) ? others() : List.of());
     tracking.look(version.supports(Feature.CLIENT_TRACKING) ? others() : List.of());

@@ -96,6 +96,19 @@ class ClusterFileTest {
   }
 
   @Test
+  void anAnnouncementNamesThePortsForClusterClientsUnlessAnOlderProgramSendsIt() {
+    Announcement said = new Announcement(1, 2, 3, new StoreAddress("a", 1), STANDINGS.getFirst(),
+        Optional.of(new ClientAddress("a", 6379, 0, 5000, 255)));
+    sameAfterTheWire(said);
+    JsonObject json = MessageJson.write(said);
+    assertEquals(
+        "{\"host\":\"a\",\"port\":6379,\"tls-port\":0,\"cluster-client-offset\":5000,\"since\":\"00000000000000ff\"}",
+        json.getJsonObject("clients").encode());
+    json.put("clients", new JsonObject("{\"host\":\"a\",\"port\":6379,\"tls-port\":0}"));
+    assertEquals(Optional.of(new ClientAddress("a", 6379, 0, 0, 0)), ((Announcement) MessageJson.read(json)).clients());
+  }
+
+  @Test
   void whatIsNoMessageIsRefused() {
     for (String text : List.of("{}", "{\"version\":2,\"is\":\"release\"}", "{\"version\":1,\"is\":\"nonsense\"}",
         "{\"version\":1,\"is\":\"release\",\"to\":\"xyz\",\"cluster\":\"1\"}", "{\"version\":1,\"is\":\"proposal\"}",

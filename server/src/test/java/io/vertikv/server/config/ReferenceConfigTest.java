@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,7 +50,7 @@ class ReferenceConfigTest {
         config.storage());
     assertEquals(
         new ServerConfig("", 16, 2, TransportChoice.AUTO, 1024, 0, 10_000, "", ClusterMode.AUTO, false, 300_000,
-            "", 5_000),
+            "", 5_000, OptionalInt.empty()),
         config.server());
     assertEquals(
         new LimitsConfig(10_000, 16 << 20, 4 << 20, 64 << 10, 16 << 10, 10, 10_000, 64 << 20, 256 << 20, 256 << 20,

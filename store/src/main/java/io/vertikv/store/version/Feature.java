@@ -45,6 +45,8 @@ public enum Feature {
   RETENTION(5),
   /** The header of a hash summarizes the TTLs of its fields. */
   FIELD_DEADLINES(6),
+  /** Stores tell each other how many subscribers each channel and pattern has. */
+  SUBSCRIBER_COUNTS(6),
   /** Stores that have a secret accept only peers that prove that they know it. */
   PEER_AUTHENTICATION(6);
 

@@ -1,8 +1,11 @@
 package io.vertikv.tools.load;
 
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.config.Variables;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.RedisServer;
+import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.server.copy.RespLink;
 import java.io.IOException;
@@ -80,7 +83,14 @@ public final class ClusterOptions {
   /** No database has a key. */
   public static boolean isEmpty(RespLink.Opener cluster) throws IOException {
     try (ClusterLink link = new ClusterLink(cluster)) {
-      return !ReplyParts.text(link.call("INFO", "keyspace")).contains("keys=");
+      // Outside a block, most nodes show no keys on their port for cluster clients.
+      RespReply info = link.patiently(() -> {
+        List<RespReply> replies = link.once(
+            List.of(WriteCommand.of(0, "MULTI"), WriteCommand.of(0, "INFO", "keyspace"), WriteCommand.of(0, "EXEC")));
+        for (RespReply reply : replies) Refusal.unless(reply);
+        return Refusal.unless(ReplyParts.items(replies.getLast()).getFirst());
+      });
+      return !ReplyParts.text(info).contains("keys=");
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.vertikv.proof.chaos.cluster;
 
 import io.vertikv.server.config.DiscoveryConfig;
+import io.vertikv.server.node.ClusterClientPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -11,11 +12,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
-/** The ports of a node, the same in all its lives. Those for discovery lie at a fixed distance from the node port. */
+/** The ports of a node, the same in all its lives. Those for discovery lie at a fixed distance from the node port, and that for cluster clients from the Redis port. */
 public record ChaosPorts(int redis, int node, int admin) {
   /** Below those that the system gives to outgoing connections, which would come and take them. */
   private static final int LOWEST = 10_000;
-  private static final int COUNT = 20_000;
+  private static final int COUNT = 17_000;
   private static final int TRIES_MAX = 10_000;
   /** By this process: the port of a node that is down looks free to a test that runs meanwhile. */
   private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
@@ -28,7 +29,8 @@ public record ChaosPorts(int redis, int node, int admin) {
       List<ChaosPorts> ports = new ArrayList<>();
       for (int i = 0; i < nodes; i++) {
         int node = hold(random, held, 0, DiscoveryConfig.PORT_OFFSET, DiscoveryConfig.BUS_PORT_OFFSET);
-        ports.add(new ChaosPorts(hold(random, held, 0), node, hold(random, held, 0)));
+        ports
+            .add(new ChaosPorts(hold(random, held, 0, ClusterClientPorts.DEFAULT_OFFSET), node, hold(random, held, 0)));
       }
       return ports;
     } finally {

@@ -268,7 +268,8 @@ public final class SimFront {
   void look() {
     replicas.look();
     if (channels != null)
-      channels.look(programs.version(store.id()).supports(Feature.PUBSUB) ? others : List.of());
+      channels.look(programs.version(store.id()).supports(Feature.PUBSUB) ? others : List.of(),
+          programs.version(store.id()).supports(Feature.SUBSCRIBER_COUNTS));
     if (users != null) users.look(programs.version(store.id()).supports(Feature.USERS) ? others : List.of());
     if (tracking != null)
       tracking.look(programs.version(store.id()).supports(Feature.CLIENT_TRACKING) ? others : List.of());

@@ -8,6 +8,7 @@ import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Clients that publish and clients that listen, each at any store. Whatever is lost: what one connection has published is heard at most once and in
- * its order; and when all is well again, everybody hears everybody.
+ * its order, and never before the subscription is confirmed; and when all is well again, everybody hears everybody, and PUBLISH counts them all.
  */
 public final class Broadcasts {
   private static final int SPEAKERS = 2;
@@ -28,9 +29,13 @@ public final class Broadcasts {
       List.of(List.of("PSUBSCRIBE", "c?")),
       List.of(List.of("SSUBSCRIBE", "c0", "c1")));
 
+  /** Of PUBLISH and of SPUBLISH, by those subscriptions. */
+  private static final long[] RECEIVERS = {2, 1};
+
   private final SimCluster cluster;
   private final RandomGenerator random;
   private final List<Listener> listeners = new ArrayList<>();
+  private final List<Speaker> speakers = new ArrayList<>();
   private boolean calm;
 
   public Broadcasts(SimCluster cluster, RandomGenerator random) {
@@ -39,7 +44,8 @@ public final class Broadcasts {
     if (!cluster.broadcasts()) return;
     for (int i = 0; i < LISTENERS; i++) listeners.add(new Listener(SUBSCRIPTIONS.get(i)));
     listeners.forEach(Client::later);
-    for (int i = 0; i < SPEAKERS; i++) new Speaker(i).later();
+    for (int i = 0; i < SPEAKERS; i++) speakers.add(new Speaker(i));
+    speakers.forEach(Client::later);
   }
 
   /** From here on nothing may keep anybody from hearing the others. */
@@ -49,6 +55,12 @@ public final class Broadcasts {
   public boolean allHeard() {
     return !cluster.programs().supported(Feature.PUBSUB)
         || listeners.stream().allMatch(listener -> listener.heardInCalm.size() == SPEAKERS);
+  }
+
+  /** The last replies to PUBLISH and SPUBLISH have counted the subscribers of all stores, and none that has left. */
+  public boolean allCounted() {
+    return !cluster.programs().supported(Feature.SUBSCRIBER_COUNTS)
+        || speakers.stream().allMatch(speaker -> Arrays.equals(speaker.counted, RECEIVERS));
   }
 
   /** Somebody with a connection, who makes another one when it breaks. */
@@ -119,6 +131,7 @@ public final class Broadcasts {
     private int said;
     /** Has the first of two answers. */
     private boolean halfAnswered;
+    final long[] counted = new long[RECEIVERS.length];
 
     Speaker(int number) { this.number = number; }
 
@@ -135,6 +148,7 @@ public final class Broadcasts {
     @Override
     void heard(WireReply answer) {
       SimViolation.check(answer instanceof WireReply.Number, "PUBLISH was answered %s", answer);
+      if (calm) counted[halfAnswered ? 1 : 0] = ((WireReply.Number) answer).value();
       if (halfAnswered) later();
       halfAnswered = !halfAnswered;
     }
@@ -143,6 +157,7 @@ public final class Broadcasts {
   private final class Listener extends Client {
     private final List<List<String>> subscriptions;
     private final Map<String, Integer> last = new HashMap<>();
+    private final Set<WireReply> confirmed = new HashSet<>();
     final Set<String> heardInCalm = new HashSet<>();
 
     Listener(List<List<String>> subscriptions) { this.subscriptions = subscriptions; }
@@ -150,6 +165,7 @@ public final class Broadcasts {
     @Override
     void begin(SimConnection connection) {
       last.clear();
+      confirmed.clear();
       connection.ask(RespClients.encode(subscriptions));
     }
 
@@ -157,7 +173,11 @@ public final class Broadcasts {
     void heard(WireReply answer) {
       List<WireReply> items = ((WireReply.Items) answer).values();
       String kind = ((WireReply.Text) items.getFirst()).value();
-      if (kind.endsWith("subscribe")) return;
+      if (kind.endsWith("subscribe")) {
+        confirmed.add(items.get(1));
+        return;
+      }
+      SimViolation.check(confirmed.contains(items.get(1)), "a subscriber heard %s before its confirmation", items);
       String[] words = ((WireReply.Text) items.getLast()).value().split(" ");
       int number = Integer.parseInt(words[2]);
       Integer before = last.put(words[0] + " " + words[1], number);

@@ -19,7 +19,7 @@ import java.util.Set;
 
 /**
  * What is told of keys that are set once and stay: of each once at most, at every store that listens, and of none that is not there in the end
- * ({@link KeySetters}). An event may be lost with the leader that would have told it.
+ * ({@link KeySetters}). An event may be lost with the leader that would have told it. A cluster client, which listens at all stores, hears of each once at most.
  */
 public final class NotifiedKeys {
   /** Others are set by others, more than once. */
@@ -28,6 +28,7 @@ public final class NotifiedKeys {
 
   private final SimTrace trace;
   private final Set<String> told = new LinkedHashSet<>();
+  private final Set<String> heardByClusterClient = new HashSet<>();
   private final List<String> again = new ArrayList<>();
 
   public NotifiedKeys(SimTrace trace) { this.trace = trace; }
@@ -36,7 +37,29 @@ public final class NotifiedKeys {
   public void listen(FrontEnd frontEnd, Loop regions, Loop ears) {
     frontEnd.events().leaveFrom(regions);
     frontEnd.events().tellOf(EventKind.parse("E$"));
-    new LoopChannels(frontEnd.channels(), ears, ears::execute).subscribe(ChannelKind.CHANNEL, CHANNEL, new Ear());
+    LoopChannels channels = new LoopChannels(frontEnd.channels(), ears, ears::execute);
+    channels.subscribe(ChannelKind.CHANNEL, CHANNEL, new Ear());
+    channels.subscribe(ChannelKind.CHANNEL, CHANNEL, new ClusterClient());
+  }
+
+  private static String key(Message message) {
+    String[] lines = message.body().toString(StandardCharsets.UTF_8).split("\r\n");
+    return lines[lines.length - 1];
+  }
+
+  /** Its connection with one store. */
+  private final class ClusterClient implements Subscriber {
+    @Override
+    public void hear(Message message) {
+      String key = key(message);
+      if (key.startsWith(PREFIX) && !heardByClusterClient.add(key)) again.add(key);
+    }
+
+    @Override
+    public void hearOwn(Message message) { hear(message); }
+
+    @Override
+    public boolean hearsRemoteNotifications() { return false; }
   }
 
   /** Of one life of a store. */
@@ -45,8 +68,7 @@ public final class NotifiedKeys {
 
     @Override
     public void hear(Message message) {
-      String[] lines = message.body().toString(StandardCharsets.UTF_8).split("\r\n");
-      String key = lines[lines.length - 1];
+      String key = key(message);
       if (!key.startsWith(PREFIX)) return;
       told.add(key);
       if (!heard.add(key)) again.add(key);

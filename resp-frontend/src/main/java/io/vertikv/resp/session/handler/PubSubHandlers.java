@@ -44,12 +44,16 @@ public final class PubSubHandlers {
       throw Errors.TOO_MUCH_SUBSCRIBED;
     if (session.frontEnd().channels().bytes() + more > session.frontEnd().config().limits().subscribers().totalBytes())
       throw Errors.SUBSCRIBERS_OVERLOAD;
+    return confirm(session, subscribed(session, kind, names(args)));
+  }
+
+  /** The subscriptions have changed already; the reply waits until the other nodes know, so that it holds for a PUBLISH at any of them. */
+  private static RespReply confirm(Session session, RespReply notices) {
     LoopChannels channels = session.frontLoop().channels();
-    List<Bytes> all = names(args);
-    if (channels.isAnnounced(kind, all)) return subscribed(session, kind, all);
+    if (!channels.isShared()) return notices;
+    if (!session.isInExec()) return session.confirmations().add(notices);
     ReplyPromise answer = session.later();
-    channels.announce(kind, all,
-        () -> answer.reply(session.isClosed() ? RespReply.NIL : subscribed(session, kind, all)));
+    channels.whenKnown(() -> answer.reply(notices));
     return SessionCommand.LATER;
   }
 
@@ -81,7 +85,7 @@ public final class PubSubHandlers {
     }
     if (names.isEmpty()) notices.add(notice(kind.unsubscribed(), RespReply.NIL, subscriptions.told(kind)));
     session.forgetEmptySubscriptions();
-    return new RespReply.Several(notices);
+    return confirm(session, new RespReply.Several(notices));
   }
 
   private static RespReply notice(byte[] what, RespReply name, int count) {
@@ -93,7 +97,7 @@ public final class PubSubHandlers {
     if (replyBytes > session.frontEnd().config().limits().outputBytesMax()) throw Errors.REPLY_TOO_LARGE;
   }
 
-  /** Answers, as Redis Cluster does, how many subscriptions of this node it goes to. */
+  /** Answers how many subscriptions of the whole cluster it goes to. */
   private static RespReply publish(Session session, Args args, ChannelKind kind) {
     LoopChannels channels = session.frontLoop().channels();
     RespReply receivers = RespReply.integer(channels.publish(new Publication(kind, Bytes.of(args.bytes(1)),

@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
  * only SELECT matters to the data commands, so it is looked up beforehand which database each command will find selected.
  */
 public final class ExecOperation extends DataReply {
-  /** Not a reply: EXEC has taken its place in the line of replies. Compared by identity, never sent. */
+  /** Not a reply: the command has taken its place in the line of replies. Compared by identity, never sent. */
   public static final RespReply IN_LINE = new RespReply.Simple("EXEC is under way");
 
   private final List<Queued> commands;

@@ -119,6 +119,9 @@ public final class ReplyWriter implements Subscriber {
     output.toSend();
   }
 
+  @Override
+  public boolean hearsRemoteNotifications() { return !session.isClusterClient(); }
+
   private void hearOwn() {
     List<Message> published = own;
     own = null;

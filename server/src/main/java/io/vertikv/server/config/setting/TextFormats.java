@@ -16,6 +16,8 @@ public final class TextFormats {
   public static final SettingType<String> HOST_AND_PORT_OR_NOTHING = SettingType.text(
       Pattern.compile("|[0-9A-Za-z._%-]{1,255}:[0-9]{1,5}|\\[[0-9A-Fa-f:.]+]:[0-9]{1,5}"),
       "host:port or [address]:port, or nothing");
+  public static final SettingType<String> AUTO_OR_PORT_OFFSET = SettingType.text(Pattern.compile("auto|[0-9]{1,5}"),
+      "auto or a whole number of up to five digits");
   public static final SettingType<String> LABEL = SettingType.text(
       Pattern.compile("[A-Za-z0-9._/:-]{1,63}=[A-Za-z0-9._/:-]{1,63}"),
       "name=value, both 1 to 63 of A-Z a-z 0-9 . _ / : -");
