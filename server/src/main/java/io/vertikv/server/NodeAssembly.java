@@ -17,6 +17,7 @@ import io.vertikv.resp.session.operation.Migration;
 import io.vertikv.resp.type.EventKind;
 import io.vertikv.server.acl.UsersService;
 import io.vertikv.server.admin.FollowPage;
+import io.vertikv.server.metrics.FollowMetrics;
 import io.vertikv.server.metrics.ServerMetrics;
 import io.vertikv.server.metrics.ServerReadings;
 import io.vertikv.server.node.ModuleConfigs;
@@ -97,7 +98,8 @@ public final class NodeAssembly implements NodeServices {
     services.add(new RunningScripts(scripts));
     FrontEndService clients = new FrontEndService(context, frontEnd, store, member);
     services.add(clients);
-    ReplicationService replication = new ReplicationService(context, clients::loops);
+    ReplicationService replication = new ReplicationService(context, member.store(), clients::loops);
+    context.meters().getPrometheusRegistry().register(new FollowMetrics(replication::masters));
     frontEnd.replicateWith(replication);
     context.door().open(new FollowPage(replication, () -> store.supports(Feature.RETENTION)));
     services.add(replication);

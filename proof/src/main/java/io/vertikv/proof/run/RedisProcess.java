@@ -33,11 +33,22 @@ public final class RedisProcess implements AutoCloseable {
    * @param options further words of its command line; they override the defaults
    */
   public static RedisProcess start(Path program, String... options) throws IOException, InterruptedException {
-    Path folder = Files.createTempDirectory("vertikv-redis");
+    return start(Files.createTempDirectory("vertikv-redis"), List.of(program.toString()), options);
+  }
+
+  /** The same program as a Sentinel, which watches nothing until it is sent SENTINEL MONITOR. */
+  public static RedisProcess sentinel(Path program) throws IOException, InterruptedException {
+    Path folder = Files.createTempDirectory("vertikv-sentinel");
+    return start(folder, List.of(program.toString(), Files.createFile(folder.resolve("sentinel.conf")).toString()),
+        "--sentinel");
+  }
+
+  private static RedisProcess start(Path folder, List<String> program, String... options)
+      throws IOException, InterruptedException {
     int port = ChaosPorts.free(1).getFirst().redis();
-    List<String> command = new ArrayList<>(
-        List.of(program.toString(), "--port", "" + port, "--bind", "127.0.0.1", "--save", "",
-            "--appendonly", "no", "--dir", folder.toString()));
+    List<String> command = new ArrayList<>(program);
+    command.addAll(List.of("--port", "" + port, "--bind", "127.0.0.1", "--save", "",
+        "--appendonly", "no", "--dir", folder.toString()));
     command.addAll(List.of(options));
     Process process = new ProcessBuilder(command).redirectErrorStream(true)
         .redirectOutput(folder.resolve("output").toFile()).start();
@@ -47,7 +58,7 @@ public final class RedisProcess implements AutoCloseable {
     long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS);
     while (!redis.answers()) {
       if (!process.isAlive() || System.nanoTime() - untilNanos > 0)
-        throw new IOException(program + " does not serve; see " + folder.resolve("output"));
+        throw new IOException(program.getFirst() + " does not serve; see " + folder.resolve("output"));
       Thread.sleep(LOOK_MILLIS);
     }
     return redis;

@@ -120,7 +120,8 @@ class ReplicationTest {
       replica.set("mine", "stays");
       replica.replicaof(one.host(), one.port());
       MoveTrial.await(() -> replica.info("replication").contains("vertikv_master_problem:NOAUTH"));
-      assertEquals("OK", replica.replicaofNoOne());
+      assertTrue(assertThrows(JedisDataException.class, replica::replicaofNoOne).getMessage()
+          .matches("INCOMPLETE .* nothing was copied from .*NOAUTH.*"));
       assertEquals("stays", replica.get("mine"));
       replica.configSet("masterauth", "secret");
       follow(replica, one);

@@ -111,6 +111,8 @@ final class InfoServer {
         .put("slave_read_repl_offset", masters.stream().mapToLong(RedisReplication.MasterLink::readOffset).sum())
         .put("slave_repl_offset", masters.stream().mapToLong(RedisReplication.MasterLink::offset).sum())
         .put("slave_priority", 0).put("slave_read_only", 1)
+        .put("vertikv_lineage", masters.getFirst().lineage())
+        .put("vertikv_master_losses", masters.stream().mapToLong(RedisReplication.MasterLink::losses).sum())
         .put("vertikv_master_problem",
             masters.stream().map(RedisReplication.MasterLink::problem).filter(text -> !text.isEmpty())
                 .findFirst().orElse("").replaceAll("\\p{Cntrl}", " "));

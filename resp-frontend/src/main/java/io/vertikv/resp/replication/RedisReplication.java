@@ -27,10 +27,12 @@ public interface RedisReplication {
    * @param offset       up to which its writes are committed here
    * @param readOffset   up to which they have arrived
    * @param silentMillis since anything has
+   * @param losses       how many writes and keys were left out
+   * @param lineage      this cluster's identity and the master's replication id, for other clusters to find loops
    * @param problem      the latest; empty: none
    */
   record MasterLink(String host, int port, LinkState state, long offset, long readOffset, long silentMillis,
-      String problem) {}
+      long losses, String lineage, String problem) {}
 
   /** @param lagMillis how old the moment is up to which it was sent all */
   record Replica(ReplicaConnection connection, boolean online, long sentOffset, long lagMillis) {}
@@ -56,11 +58,17 @@ public interface RedisReplication {
     if (!login.equals(login())) throw NOT_HERE;
   }
 
-  /** False: it does so already. */
-  default boolean follow(String host, int port) { throw NOT_HERE; }
+  /**
+   * @param force also if the cluster has switched from a master before
+   * @param done  hears the reply, once the order is accepted or refused
+   */
+  default void follow(String host, int port, boolean force, Consumer<RespReply> done) { throw NOT_HERE; }
 
-  /** @param done hears the reply, once all is committed that the master had when this was asked */
-  default void stopFollowing(Consumer<RespReply> done) {
+  /**
+   * @param force at a node that does not follow: accept what is missing
+   * @param done  hears the reply, once all is committed that the master had when this was asked
+   */
+  default void stopFollowing(boolean force, Consumer<RespReply> done) {
     throw NOT_HERE;
   }
 

@@ -37,9 +37,9 @@ public final class ReplicationCommands {
               "Sends a replica all data or what it has missed, then every change."),
           admin("SYNC", 1).with(Flag.NO_ASYNC_LOADING, Flag.NO_MULTI).doc(SERVER, "1.0.0", ALL_DATA,
               "PSYNC of replicas that cannot go on."),
-          following("REPLICAOF").doc(SERVER, "5.0.0", "O(1)",
+          following("REPLICAOF", -3, " [FORCE]").doc(SERVER, "5.0.0", "O(1)",
               "Replaces all data by that of a Redis and follows it, or ends that."),
-          following("SLAVEOF").doc(SERVER, "1.0.0", "O(1)", "The old name of REPLICAOF.")))).stream(),
+          following("SLAVEOF", 3, "").doc(SERVER, "1.0.0", "O(1)", "The old name of REPLICAOF.")))).stream(),
       Stream.of(admin("REPLCONF", -1).syntax("[(option value)...]").with(Flag.LOADING, Flag.STALE, Flag.ALLOW_BUSY).doc(
           SERVER, "3.0.0", "O(1)",
           "What a replica tells of itself.")))
@@ -51,8 +51,8 @@ public final class ReplicationCommands {
     return CommandSpec.session(name, arity).with(Flag.ADMIN, Flag.NOSCRIPT);
   }
 
-  private static CommandSpec following(String name) {
-    return admin(name, 3).syntax("<(host port) | (NO ONE)>").with(Flag.NO_ASYNC_LOADING, Flag.STALE);
+  private static CommandSpec following(String name, int arity, String options) {
+    return admin(name, arity).syntax("<(host port) | (NO ONE)>" + options).with(Flag.NO_ASYNC_LOADING, Flag.STALE);
   }
 
   public static Map<String, SessionCommand> code() {
@@ -87,12 +87,13 @@ public final class ReplicationCommands {
   }
 
   private static RespReply follow(Session session, Args args) {
-    if (args.is(1, "NO") && args.is(2, "ONE")) return later(session, of(session)::stopFollowing);
+    boolean force = args.count() == 4 && args.is(3, "FORCE");
+    if (args.count() > 3 && !force) throw Errors.arity(args.text(0));
+    if (args.is(1, "NO") && args.is(2, "ONE")) return later(session, done -> of(session).stopFollowing(force, done));
     long port = args.integer(2, BAD_PORT);
     if (port < 0 || port > PORT_MAX) throw BAD_PORT;
-    return of(session).follow(args.text(1), (int) port)
-        ? RespReply.OK
-        : RespReply.simple("OK Already connected to specified master");
+    String host = args.text(1);
+    return later(session, done -> of(session).follow(host, (int) port, force, done));
   }
 
   private static ReplicaConnection replica(Session session) {

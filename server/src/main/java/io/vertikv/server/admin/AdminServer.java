@@ -180,7 +180,8 @@ public final class AdminServer implements Service {
   private Future<Page> follow(HttpServerRequest request, boolean change) {
     FollowPage follow = door.follow();
     if (follow == null) return Future.succeededFuture(new Page(503, TEXT, "the store has not started\n"));
-    if (!change) return Future.succeededFuture(new Page(200, JSON, follow.status().encodePrettily() + "\n"));
+    if (!change)
+      return vertx.executeBlocking(() -> new Page(200, JSON, follow.report().encodePrettily() + "\n"), false);
     String length = Objects.requireNonNullElse(request.getHeader("content-length"), "");
     // A browser sends no such type to another site without asking it first.
     if (!JSON.equals(request.getHeader("content-type")) || !length.matches("\\d{1,9}")

@@ -6,17 +6,24 @@ import io.vertikv.resp.session.Errors;
 import io.vertikv.server.replication.ReplicationService;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /** /follow on the admin port: the masters that this node follows. POST changes that; the login comes in the body, so that no log has it. */
 public final class FollowPage {
   static final String PATH = "/follow";
   static final int BODY_BYTES_MAX = 16 << 10;
+  /** The reply to a stop that outlasts its "answerSeconds". The same order waits for it again. */
+  public static final String STILL_STOPPING = "TRYAGAIN the last writes of the master are still being applied";
 
   private final ReplicationService replication;
   private final BooleanSupplier understood;
+  private CompletableFuture<RespReply> stop = CompletableFuture.completedFuture(RespReply.OK);
 
   /** @param understood by all nodes */
   public FollowPage(ReplicationService replication, BooleanSupplier understood) {
@@ -31,8 +38,19 @@ public final class FollowPage {
           .put("state", link.state().name().toLowerCase(Locale.ROOT))
           .put("offset", link.offset()).put("lagBytes", link.readOffset() - link.offset())
           .put("silentMillis", link.silentMillis())
-          .put("problem", link.problem()));
+          .put("losses", link.losses()).put("problem", link.problem()));
     return new JsonObject().put("masters", masters);
+  }
+
+  /** The status, and at a node that does not follow what the cluster has on record as missing. Blocks. */
+  JsonObject report() {
+    JsonObject status = status();
+    if (!status.getJsonArray("masters").isEmpty() || !understood.getAsBoolean()) return status;
+    try {
+      return status.put("missing", replication.missing());
+    } catch (IOException failure) {
+      return status.put("missing", "not known: " + failure.getMessage());
+    }
   }
 
   /**
@@ -41,10 +59,28 @@ public final class FollowPage {
    */
   void change(JsonObject order, Consumer<RespReply> done) {
     if (!understood.getAsBoolean()) done.accept(RespReply.error(Errors.UNKNOWN_TO_SOME.text()));
-    else if (!order.containsKey("master")) replication.stopFollowing(done);
+    else if (!order.containsKey("master")) stop(order).thenAccept(done).exceptionally(FollowPage::unanswered);
     else
       replication.follow(new ReplicationService.FollowOrder(order.getString("master", ""), order.getString("user", ""),
           order.getString("password", ""),
-          Boolean.TRUE.equals(order.getValue("tls")), Boolean.TRUE.equals(order.getValue("cluster"))), done);
+          isSet(order, "tls"), isSet(order, "cluster"), isSet(order, "force")), done);
+  }
+
+  private static boolean isSet(JsonObject order, String flag) { return Boolean.TRUE.equals(order.getValue(flag)); }
+
+  /** The admin port, like most proxies, closes a connection that is silent for a minute; so a client may ask for an answer in time. */
+  private synchronized CompletableFuture<RespReply> stop(JsonObject order) {
+    if (stop.isDone()) {
+      stop = new CompletableFuture<>();
+      replication.stopFollowing(isSet(order, "force"), stop::complete);
+    }
+    return order.getValue("answerSeconds") instanceof Integer seconds
+        ? stop.copy().completeOnTimeout(RespReply.error(STILL_STOPPING), seconds, TimeUnit.SECONDS)
+        : stop;
+  }
+
+  private static Void unanswered(Throwable failure) {
+    LoggerFactory.getLogger(FollowPage.class).warn("the outcome of a stop was not sent", failure);
+    return null;
   }
 }

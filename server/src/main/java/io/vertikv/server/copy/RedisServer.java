@@ -49,13 +49,13 @@ public record RedisServer(String host, int port, String user, String password,
   }
 
   @Override
-  public RespLink open() throws IOException { return open(SILENCE_MILLIS); }
+  public RespLink open() throws IOException { return open(CONNECT_MILLIS, SILENCE_MILLIS); }
 
   /** @param silenceMillis so long a read waits */
-  public RespLink open(int silenceMillis) throws IOException {
+  public RespLink open(int connectMillis, int silenceMillis) throws IOException {
     Socket plain = new Socket();
     try {
-      plain.connect(new InetSocketAddress(host, port), CONNECT_MILLIS);
+      plain.connect(new InetSocketAddress(host, port), connectMillis);
       plain.setSoTimeout(silenceMillis);
       plain.setTcpNoDelay(true);
       Socket socket = tls == null ? plain : encrypted(plain);

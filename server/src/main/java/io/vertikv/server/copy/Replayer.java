@@ -1,6 +1,7 @@
 package io.vertikv.server.copy;
 
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.type.WriteCommand;
 import java.io.Closeable;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -26,15 +28,38 @@ public final class Replayer implements Closeable {
   private static final long TRANSACTION_BYTES_MAX = 16 << 20;
   /** They need more than their keys, or a machine of their own. */
   private static final Set<String> ALONE = Set.of("FLUSHALL", "FLUSHDB", "SWAPDB", "FUNCTION", "EVAL", "RAW.DELRANGE");
+  private static final Set<String> IN_ANY_DATABASE = Set.of("FLUSHALL", "SWAPDB", "FUNCTION");
   /** Follows a checkpoint while only a part of its transaction is done. */
   private static final String PARTLY = " #";
+  /** The same where a transaction had to be cut, before the index in the batch. */
+  private static final String CUT = " @";
+
+  /** Hears what cannot be repeated, and may take commands out. Called on the replayer's thread. */
+  @FunctionalInterface
+  public interface Observer {
+    /** Something that is left out for good. */
+    void lost(String what);
+
+    /** The command has left nothing; the others go on. */
+    default void failed(WriteCommand command, String why) {
+      lost(BulkLoader.shown(command) + ": " + why);
+    }
+
+    /** False: the command is skipped. Asked again, with no effect on them, for the commands that were batched after one that failed. */
+    default boolean admits(WriteCommand command) {
+      return true;
+    }
+
+    /** Appended to the checkpoint that is committed next. */
+    default String note() { return ""; }
+  }
 
   /** @param commands of the batch, up to there */
   private record Mark(int commands, String checkpoint) {}
 
   private final ClusterLink link;
   private final String name;
-  private final Consumer<String> lost;
+  private final Observer observer;
   private final long wordBytesMax;
   private final List<WriteCommand> batch = new ArrayList<>();
   /** Where the batch may be cut. */
@@ -42,16 +67,29 @@ public final class Replayer implements Closeable {
   private int batchCommands = BATCH_COMMANDS_MAX;
   private long bytes;
   private String committed;
+  /** Without its note; null before the first transaction. */
   private String next;
 
   /** @param lost hears of commands that fail; the others go on */
   public Replayer(RespLink.Opener cluster, String name, Consumer<String> lost) throws IOException {
-    this.link = new ClusterLink(cluster);
+    this(new ClusterLink(cluster), name, lost::accept);
+  }
+
+  private Replayer(ClusterLink link, String name, Observer observer) throws IOException {
+    this.link = link;
     this.name = name;
-    this.lost = lost;
+    this.observer = observer;
     wordBytesMax = BulkLoader.wordBytesMax(link);
     committed = stored();
-    next = committed;
+  }
+
+  public static Replayer observed(RespLink.Opener cluster, String name, Observer observer) throws IOException {
+    return new Replayer(new ClusterLink(cluster), name, observer);
+  }
+
+  /** It needs more than its keys, so it is no part of a batch. */
+  public static boolean runsAlone(WriteCommand command) {
+    return ALONE.contains(command.name());
   }
 
   private String stored() throws IOException { return ReplyParts.text(link.call("REPLAY", name)); }
@@ -59,18 +97,30 @@ public final class Replayer implements Closeable {
   /** The last one that is committed; empty: there is none. */
   public String checkpoint() { return committed; }
 
+  /** Whether a command has failed in the batch that was committed with {@link #checkpoint}. */
+  public boolean lastCommitHadFailures() throws IOException {
+    return !ReplyParts.items(link.call("REPLAY", name, committed, committed)).isEmpty();
+  }
+
   /** @param checkpoint another one than any before */
   public void add(List<WriteCommand> transaction, String checkpoint) throws IOException {
     if (batch.size() >= batchCommands || bytes >= BATCH_BYTES) flush();
     else if (batch.size() > (marks.isEmpty() ? 0 : marks.getLast().commands)) marks.add(new Mark(batch.size(), next));
     for (int i = 0; i < transaction.size(); i++) {
       WriteCommand command = transaction.get(i);
+      boolean alone = runsAlone(command);
+      // These do the same in whichever database was selected last, also in one that this cluster lacks.
+      if (IN_ANY_DATABASE.contains(command.name()))
+        command = new WriteCommand(WriteCommand.NO_DATABASE, command.words());
       String objection = BulkLoader.objection(command, link, wordBytesMax);
-      boolean alone = ALONE.contains(command.name());
       if (alone || bytes > TRANSACTION_BYTES_MAX) flush();
       next = i == transaction.size() - 1 ? checkpoint : checkpoint + PARTLY + i;
-      if (objection != null) {
-        lost.accept(BulkLoader.shown(command) + ": " + objection);
+      if (!link.hasDatabase(command.db())) {
+        observer.lost(BulkLoader.shown(command) + ": " + objection);
+      } else if (!observer.admits(command)) {
+        continue;
+      } else if (objection != null) {
+        observer.failed(command, objection);
       } else if (alone) {
         runAlone(command);
       } else {
@@ -83,7 +133,7 @@ public final class Replayer implements Closeable {
 
   /** Returns when all that was added is committed. */
   public void flush() throws IOException {
-    if (next.equals(committed)) return;
+    if (next == null || batch.isEmpty() && committed.equals(next + observer.note())) return;
     long beganNanos = System.nanoTime();
     if (!marks.isEmpty() && marks.getLast().checkpoint.equals(next)) marks.removeLast();
     marks.add(new Mark(batch.size(), next));
@@ -96,36 +146,62 @@ public final class Replayer implements Closeable {
     bytes = 0;
   }
 
-  /** The batch from that command to the last of the marks; in halves, if it is refused for now: it may never get through as a whole. */
+  /**
+   * The batch from that command to the last of the marks. If it is refused as a whole, it is committed in halves; a transaction that is too large by
+   * itself, command by command.
+   */
   private void commit(int from, List<Mark> ends) throws IOException {
-    List<WriteCommand> commands = batch.subList(from, ends.getLast().commands);
-    List<Object> words = new ArrayList<>();
-    for (WriteCommand command : commands)
-      Collections.addAll(words, Math.max(0, command.db()), command.words().size(), command.words());
-    WriteCommand replay = WriteCommand.of(WriteCommand.NO_DATABASE, "REPLAY", name, committed,
-        ends.getLast().checkpoint, words);
-    boolean[] mayCut = {ends.size() > 1};
-    RespReply reply = link.patiently(() -> {
-      // Only a first try is known to have left nothing.
-      boolean first = mayCut[0];
-      mayCut[0] = false;
-      RespReply said = link.once(List.of(replay)).getFirst();
-      return first && said instanceof RespReply.Failure(String text) && text.startsWith("TRYAGAIN ")
-          ? said
-          : Refusal.unless(said);
-    });
-    if (reply instanceof RespReply.Failure) {
+    Mark end = ends.getLast();
+    String checkpoint = end.checkpoint + observer.note();
+    RespReply reply = send(batch.subList(from, end.commands), checkpoint, ends.size() > 1);
+    if (!(reply instanceof RespReply.Failure(String refusal))) {
+      committed = checkpoint;
+      report(from, ReplyParts.items(reply));
+    } else if (ends.size() > 1) {
       int half = ends.size() / 2;
       commit(from, ends.subList(0, half));
       commit(ends.get(half - 1).commands, ends.subList(half, ends.size()));
-      return;
+    } else if (end.commands - from > 1) {
+      int middle = (from + end.commands) / 2;
+      commit(from, List.of(new Mark(middle, end.checkpoint.split(CUT, 2)[0] + CUT + middle)));
+      commit(middle, ends);
+    } else {
+      report(from, List.of(RespReply.array(RespReply.integer(0), RespReply.bulk(refusal))));
+      commit(end.commands, ends);
     }
-    for (RespReply failure : ReplyParts.items(reply)) {
+  }
+
+  /** Returns an error only if fewer commands may get through. @param mayCut between transactions */
+  private RespReply send(List<WriteCommand> commands, String checkpoint, boolean mayCut) throws IOException {
+    List<Object> words = new ArrayList<>();
+    for (WriteCommand command : commands)
+      Collections.addAll(words, Math.max(0, command.db()), command.words().size(), command.words());
+    WriteCommand replay = WriteCommand.of(WriteCommand.NO_DATABASE, "REPLAY", name, committed, checkpoint, words);
+    boolean[] isFirst = {true};
+    return link.patiently(() -> {
+      // Only a first try is known to have left nothing.
+      boolean first = isFirst[0];
+      isFirst[0] = false;
+      RespReply said = link.once(List.of(replay)).getFirst();
+      if (!(said instanceof RespReply.Failure(String text))) return said;
+      boolean ofCommands = !commands.isEmpty() && text.startsWith("ERR ")
+          && !text.equals(Errors.UNKNOWN_TO_SOME.text());
+      return ofCommands || mayCut && first && text.startsWith("TRYAGAIN ") ? said : Refusal.unless(said);
+    });
+  }
+
+  /** @param failures each is an index, counted from that command, and an error */
+  private void report(int from, List<RespReply> failures) throws IOException {
+    if (failures.isEmpty()) return;
+    TreeMap<Integer, String> errors = new TreeMap<>();
+    for (RespReply failure : failures) {
       List<RespReply> said = ReplyParts.items(failure);
-      lost.accept(BulkLoader.shown(commands.get((int) ReplyParts.integer(said.getFirst()))) + ": "
-          + ReplyParts.text(said.getLast()));
+      errors.put(from + (int) ReplyParts.integer(said.getFirst()), ReplyParts.text(said.getLast()));
     }
-    committed = ends.getLast().checkpoint;
+    for (int i = errors.firstKey(); i < batch.size(); i++) {
+      if (errors.containsKey(i)) observer.failed(batch.get(i), errors.get(i));
+      else observer.admits(batch.get(i));
+    }
   }
 
   /** In a block with the checkpoint, which tells after a failure whether it was done. */
@@ -134,16 +210,17 @@ public final class Replayer implements Closeable {
       link.deleteRawKeys(command.words().get(1), command.words().get(2));
       return;
     }
+    String checkpoint = next + observer.note();
     List<WriteCommand> block = List.of(WriteCommand.of(command.db(), "MULTI"), command,
-        WriteCommand.of(command.db(), "REPLAY", name, committed, next), WriteCommand.of(command.db(), "EXEC"));
+        WriteCommand.of(command.db(), "REPLAY", name, committed, checkpoint), WriteCommand.of(command.db(), "EXEC"));
     RespReply own = link.patiently(() -> {
       String now = stored();
-      if (now.equals(next)) return RespReply.OK;
+      if (now.equals(checkpoint)) return RespReply.OK;
       if (!now.equals(committed)) throw new Refusal("CHECKPOINT somebody else replays under the name " + name);
       return ReplyParts.items(Refusal.unless(link.once(block).getLast())).getFirst();
     });
-    if (own instanceof RespReply.Failure(String text)) lost.accept(BulkLoader.shown(command) + ": " + text);
-    committed = next;
+    committed = checkpoint;
+    if (own instanceof RespReply.Failure(String text)) observer.failed(command, text);
   }
 
   /** Commits what was added, and removes the checkpoint. */

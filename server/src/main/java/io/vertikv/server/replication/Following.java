@@ -1,53 +1,90 @@
 package io.vertikv.server.replication;
 
 import io.vertikv.resp.replication.RedisReplication;
+import io.vertikv.resp.replication.RedisReplication.LinkState;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.LeaseKeeper;
 import io.vertikv.server.copy.RedisServer;
 import io.vertikv.server.copy.Refusal;
-import io.vertikv.txn.change.RetentionLease;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The masters that this node follows at once: one, or those of a Redis Cluster. They share the lease that keeps expired keys. Blocks. */
+/** The masters that this node follows at once: one, or those of a Redis Cluster. They share a {@link FollowClaim}. Blocks. */
 final class Following implements MasterFollower.Source {
   static final String LEASE = "follow";
-  /** So long another node can go on without a full copy. */
-  private static final Duration LEASE_LASTS = Duration.ofHours(1);
+  private static final Logger LOG = LoggerFactory.getLogger(Following.class);
+  private static final Duration FAREWELL = Duration.ofSeconds(2);
 
   private final ReplicationService.Host node;
   private final List<MasterShard> shards;
   private final UnaryOperator<RedisServer> login;
   private final List<MasterFollower> followers;
-  private LeaseKeeper lease;
+  private final FollowClaim claim;
+  private final Thread heartbeat = Thread.ofPlatform().daemon().name("follow heartbeat").unstarted(this::beat);
 
-  /** @param login as it is at the time of a connection */
-  Following(ReplicationService.Host node, List<MasterShard> shards, UnaryOperator<RedisServer> login) {
+  /** @param login as it is at the time of a connection. @param admitted see {@link FollowGuard#admit} */
+  Following(ReplicationService.Host node, List<MasterShard> shards, UnaryOperator<RedisServer> login,
+      FollowRecord admitted) {
     this.node = node;
     this.shards = shards;
     this.login = login;
     followers = shards.stream().map(shard -> new MasterFollower(node, this, shard)).toList();
+    claim = new FollowClaim(node.store(),
+        Integer.toHexString(shards.stream().map(MasterShard::name).sorted().toList().hashCode()), admitted);
   }
 
-  void start() { followers.forEach(MasterFollower::start); }
+  void start() {
+    followers.forEach(MasterFollower::start);
+    heartbeat.start();
+  }
 
   /** Does not block. */
   List<RedisReplication.MasterLink> status() {
     return followers.stream().map(MasterFollower::status).toList();
   }
 
-  /** One that has lasted is taken over, and the checkpoints that name it hold. */
   @Override
-  public synchronized LeaseKeeper lease() throws IOException {
-    if (lease != null) return lease;
-    try (ClusterLink link = new ClusterLink(node.cluster())) {
-      if (!LeaseKeeper.renew(link, LEASE, 0)) LeaseKeeper.create(link, LEASE, LEASE_LASTS, RetentionLease.Kind.EXPIRED);
-      long ts = LeaseKeeper.find(link, LEASE).orElseThrow(() -> new IOException("the lease " + LEASE + " was dropped"));
-      return lease = LeaseKeeper.keep(node.cluster(), LEASE, ts);
+  public long leaseTs(ClusterLink cluster) throws IOException { return claim.leaseTs(cluster); }
+
+  @Override
+  public LeaseKeeper claim(ClusterLink cluster) throws IOException { return claim.take(node, cluster); }
+
+  @Override
+  public void publish(ClusterLink cluster) throws IOException {
+    // Under the claim's lock, so that an older state never replaces a newer one.
+    synchronized (claim) {
+      if (claim.isHeld())
+        claim.renew(cluster, followers.stream().allMatch(MasterFollower::isLinked), followers.getFirst().upstream(),
+            losses());
+    }
+  }
+
+  private String losses() {
+    return followers.stream().map(MasterFollower::losses).filter(text -> !text.isEmpty())
+        .collect(Collectors.joining("; "));
+  }
+
+  private void beat() {
+    while (!heartbeat.isInterrupted()) {
+      try (ClusterLink cluster = new ClusterLink(node.cluster())) {
+        while (true) {
+          ClusterLink.pause(FollowGuard.HEARTBEAT_MILLIS);
+          publish(cluster);
+        }
+      } catch (IOException failure) {
+        if (failure instanceof Refusal refusal && refusal.is("CHECKPOINT")) {
+          followers.forEach(follower -> follower.abandon(refusal.getMessage()));
+          return;
+        }
+        LOG.debug("the heartbeat of following was not written: {}", failure.toString());
+      }
     }
   }
 
@@ -70,26 +107,57 @@ final class Following implements MasterFollower.Source {
     throw failure;
   }
 
-  /** Lease and checkpoints stay, for whoever follows next. */
-  void pause() throws IOException, InterruptedException {
-    for (MasterFollower follower : followers) follower.stop();
-    synchronized (this) {
-      if (lease != null) lease.leave();
+  private void stopThreads() throws InterruptedException {
+    heartbeat.interrupt();
+    followers.forEach(MasterFollower::interrupt);
+    for (MasterFollower follower : followers) follower.join();
+    heartbeat.join();
+  }
+
+  /** Lease and checkpoints stay for the next order, here or at another node. */
+  void pause() throws InterruptedException {
+    stopThreads();
+    try (ClusterLink cluster = new ClusterLink(node.cluster(), FAREWELL)) {
+      claim.release(cluster, losses());
+    } catch (IOException failure) {
+      LOG.info("following has stopped, which could not be recorded: {}", failure.getMessage());
     }
   }
 
-  /** Returns what is missing of the masters' writes. */
-  List<String> finish() throws IOException, InterruptedException {
-    List<String> missing = new ArrayList<>();
-    for (MasterFollower follower : followers) follower.catchUp().ifPresent(missing::add);
-    boolean replaced = status().stream().anyMatch(link -> link.state() == RedisReplication.LinkState.FAILED);
+  /** Pauses for another order at this node, and returns the record that the new order may replace. */
+  FollowRecord makeWay(ClusterLink cluster, boolean force) throws IOException, InterruptedException {
     pause();
-    // Lease and checkpoints may be another node's by now.
-    if (replaced) return missing;
-    for (MasterFollower follower : followers) follower.forget();
-    try (ClusterLink link = new ClusterLink(node.cluster())) {
-      link.call("RETENTION", "DROP", LEASE);
+    try {
+      return FollowGuard.admit(cluster, node.store(), force);
+    } catch (IOException failure) {
+      followers.forEach(follower -> follower.abandon("the change of master has failed: " + failure.getMessage()));
+      throw failure;
     }
-    return missing;
+  }
+
+  /** Makes the switch. Returns what is missing of the masters' writes; empty: nothing. After a failure it may be called again. */
+  String finish() throws IOException, InterruptedException {
+    List<String> missing = new ArrayList<>();
+    List<MasterFollower.Goal> goals = new ArrayList<>();
+    for (MasterFollower follower : followers) goals.add(follower.catchUp());
+    stopThreads();
+    for (int i = 0; i < goals.size(); i++) missing.addAll(followers.get(i).missing(goals.get(i)));
+    if (!claim.inheritedLosses().isEmpty()) missing.add(claim.inheritedLosses());
+    String all = String.join("; ", missing).replaceAll("\\p{Cntrl}", " ");
+    try (ClusterLink cluster = new ClusterLink(node.cluster())) {
+      if (!claim.switchOver(cluster, all)) return all.isEmpty() ? "another node has taken over" : all;
+      for (MasterFollower follower : followers) follower.forget();
+      cluster.call("RETENTION", "DROP", LEASE);
+      return all;
+    } catch (IOException failure) {
+      followers.forEach(follower -> follower.abandon("the switch has failed: " + failure.getMessage()));
+      throw failure;
+    }
+  }
+
+  /** Does not block. */
+  boolean follows(String host, int port) {
+    return status().stream()
+        .anyMatch(link -> link.host().equals(host) && link.port() == port && link.state() != LinkState.FAILED);
   }
 }

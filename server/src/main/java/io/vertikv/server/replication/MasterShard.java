@@ -57,18 +57,22 @@ record MasterShard(RedisServer master, BitSet slots) {
     clearKeys(link);
   }
 
+  /** A Valkey cluster has several databases. */
   void clearKeys(ClusterLink link) throws IOException {
-    if (slots == null) {
-      link.call("FLUSHALL");
-      return;
-    }
+    if (slots == null) link.call("FLUSHALL");
+    else for (int db = 0; link.hasDatabase(db); db++) clearKeys(link, db);
+  }
+
+  /** Of a master of a cluster. */
+  void clearKeys(ClusterLink link, int db) throws IOException {
+    if (!link.hasDatabase(db)) return;
     String cursor = "0";
     do {
-      List<RespReply> page = ReplyParts.items(link.call(WriteCommand.of(0, "SCAN", cursor, "COUNT", SCAN_COUNT)));
+      List<RespReply> page = ReplyParts.items(link.call(WriteCommand.of(db, "SCAN", cursor, "COUNT", SCAN_COUNT)));
       List<WriteCommand> removals = new ArrayList<>();
       for (RespReply name : ReplyParts.items(page.getLast()))
         if (slots.get(KeyHash.slot(ReplyParts.bytes(name))))
-          removals.add(WriteCommand.of(0, "DEL", ReplyParts.bytes(name)));
+          removals.add(WriteCommand.of(db, "DEL", ReplyParts.bytes(name)));
       for (RespReply reply : link.pipeline(removals)) Refusal.unless(reply);
       cursor = ReplyParts.text(page.getFirst());
     } while (!cursor.equals("0"));

@@ -7,6 +7,7 @@ import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.LeaseKeeper;
 import io.vertikv.server.copy.PastReader;
+import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.copy.RespLink;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.change.RetentionLease;
@@ -15,9 +16,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -42,7 +41,6 @@ final class ReplicaFeed {
   private static final long UNSENT_BYTES_MAX = 1 << 20;
   private static final int CHUNK_BYTES = 256 << 10;
   private static final long DRAIN_MILLIS = 2;
-  private static final int ID_BYTES = 20;
   private static final byte[] NOTHING = new byte[0];
 
   /** @param offset how many bytes it has */
@@ -57,6 +55,7 @@ final class ReplicaFeed {
 
   private final ReplicationService.Host node;
   private final boolean resumable;
+  private final String offeredId;
   private final Thread thread;
   private final BlockingQueue<Return> returns = new ArrayBlockingQueue<>(1);
   private volatile String id;
@@ -67,13 +66,15 @@ final class ReplicaFeed {
   private volatile long sentTs;
   private ReplicationBacklog backlog;
   private int db;
+  private long checkedNanos = System.nanoTime();
   private long spokeNanos = System.nanoTime();
 
-  /** @param resumable it has said PSYNC. @param ended is told on the feed's thread */
-  ReplicaFeed(ReplicationService.Host node, ReplicaConnection replica, boolean resumable, Consumer<ReplicaFeed> ended) {
+  /** @param offeredId of its PSYNC; null: it has said SYNC. @param ended is told on the feed's thread */
+  ReplicaFeed(ReplicationService.Host node, ReplicaConnection replica, String offeredId, Consumer<ReplicaFeed> ended) {
     this.node = node;
     this.replica = replica;
-    this.resumable = resumable;
+    this.offeredId = offeredId;
+    resumable = offeredId != null;
     thread = Thread.ofPlatform().daemon().name("feed of " + replica.host()).unstarted(() -> {
       try {
         run();
@@ -119,9 +120,7 @@ final class ReplicaFeed {
 
   /** True: its replica is back, and needs all data. */
   private boolean feed() throws IOException {
-    byte[] random = new byte[ID_BYTES];
-    new SecureRandom().nextBytes(random);
-    id = HexFormat.of().formatHex(random);
+    id = replica.wantsOnlyFile() ? Lineage.randomId() : admittedId();
     online = false;
     backlog = new ReplicationBacklog();
     db = WriteCommand.NO_DATABASE;
@@ -139,12 +138,28 @@ final class ReplicaFeed {
       while (true) {
         try {
           sendChanges(link);
+          checkLineage(link);
           lease.release(sentTs);
         } catch (Gone gone) {
           if (!resume(gone)) return true;
         }
       }
     }
+  }
+
+  private String admittedId() throws IOException {
+    try (ClusterLink link = new ClusterLink(node.cluster())) {
+      return Lineage.feedId(link, offeredId);
+    } catch (Refusal refusal) {
+      say("-" + refusal.getMessage() + "\r\n");
+      throw refusal;
+    }
+  }
+
+  private void checkLineage(ClusterLink link) throws IOException {
+    if (System.nanoTime() - checkedNanos < KEEPALIVE_NANOS) return;
+    Lineage.checkFeed(link, id);
+    checkedNanos = System.nanoTime();
   }
 
   private void sendFile() throws IOException {

@@ -7,8 +7,8 @@ import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.server.config.ReplicationConfig;
 import io.vertikv.server.copy.ClusterLink;
-import io.vertikv.server.copy.LeaseKeeper;
 import io.vertikv.server.copy.RedisServer;
+import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.copy.RespLink;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.Service;
@@ -25,7 +25,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -46,10 +45,13 @@ public final class ReplicationService implements Service, RedisReplication {
 
     /** Where clients reach it. */
     int port();
+
+    /** The id of its store. */
+    long store();
   }
 
-  /** @param user and password: empty where there are none */
-  public record FollowOrder(String address, String user, String password, boolean tls, boolean cluster) {
+  /** @param user and password: empty where there are none. @param force also after a switch */
+  public record FollowOrder(String address, String user, String password, boolean tls, boolean cluster, boolean force) {
     @Override
     public String toString() { return "FollowOrder[" + address + "]"; }
   }
@@ -63,8 +65,8 @@ public final class ReplicationService implements Service, RedisReplication {
       "ERR this node feeds " + REPLICAS_MAX + " replicas, which is the limit");
   private static final CommandError TOO_MANY_ORDERS = new CommandError(
       "BUSY earlier changes of the master are still under way");
-  private static final String ELSEWHERE = "ERR this node follows nobody, but another does or did: say it there. "
-      + "If that node has ended, let this one follow first, or give up with RETENTION DROP " + Following.LEASE;
+  private static final RespReply ALREADY = RespReply.simple("OK Already connected to specified master");
+  private static final Duration GLANCE = Duration.ofSeconds(2);
 
   private final NodeContext context;
   private final ReplicationConfig config;
@@ -76,20 +78,11 @@ public final class ReplicationService implements Service, RedisReplication {
       new ArrayBlockingQueue<>(ORDERS_WAITING_MAX),
       Thread.ofPlatform().daemon().name("follow orders").factory());
   private volatile MasterLogin login;
-  /** What was asked for last; null: nobody is followed. */
-  private final AtomicReference<Wanted> wanted = new AtomicReference<>();
-  /** Of the thread of {@link #orders}. */
+  /** Null: this node follows no master. Written by the thread of {@link #orders}. */
   private volatile Following following;
 
-  /** Compared by identity: the same master may be wanted again while following it ends. */
-  private static final class Wanted {
-    final RedisServer master;
-
-    Wanted(RedisServer master) { this.master = master; }
-  }
-
   /** @param loops of the front end, once that has started */
-  public ReplicationService(NodeContext context, Supplier<List<FrontLoop>> loops) {
+  public ReplicationService(NodeContext context, long store, Supplier<List<FrontLoop>> loops) {
     this.context = context;
     config = context.config().replication();
     login = new MasterLogin(config.masteruser(), config.masterauth());
@@ -102,6 +95,9 @@ public final class ReplicationService implements Service, RedisReplication {
 
       @Override
       public int port() { return loops.get().getFirst().frontEnd().config().port(); }
+
+      @Override
+      public long store() { return store; }
     };
     saver = new RdbSaver(node, config.rdbFile());
   }
@@ -137,16 +133,19 @@ public final class ReplicationService implements Service, RedisReplication {
   // ---- as a replica
 
   @Override
-  public boolean isFollowing() { return wanted.get() != null; }
+  public boolean isFollowing() { return following != null; }
 
   @Override
   public List<MasterLink> masters() {
-    Wanted master = wanted.get();
     Following now = following;
-    if (master == null) return List.of();
-    return now != null
-        ? now.status()
-        : List.of(new MasterLink(master.master.host(), master.master.port(), LinkState.CONNECTING, 0, 0, 0, ""));
+    return now == null ? List.of() : now.status();
+  }
+
+  /** What the cluster has on record as missing, whichever node followed; empty: nothing. Blocks. */
+  public String missing() throws IOException {
+    try (ClusterLink cluster = new ClusterLink(node.cluster(), GLANCE)) {
+      return FollowRecord.read(cluster).missing();
+    }
   }
 
   @Override
@@ -156,22 +155,14 @@ public final class ReplicationService implements Service, RedisReplication {
   public void login(MasterLogin next) { login = next; }
 
   @Override
-  public boolean follow(String host, int port) {
-    RedisServer master = new RedisServer(host, port, "", "", null);
-    if (masters().stream().anyMatch(
-        link -> link.host().equals(host) && link.port() == port && link.state() != LinkState.FAILED))
-      return false;
-    Wanted next = new Wanted(master);
-    Wanted before = wanted.getAndSet(next);
+  public void follow(String host, int port, boolean force, Consumer<RespReply> done) {
     order(() -> {
+      if (following != null && following.follows(host, port)) return ALREADY;
       SSLContext tls = config.tls() ? tls() : null;
-      begin(List.of(new MasterShard(master, null)),
-          server -> new RedisServer(server.host(), server.port(), login.user(), login.password(), tls));
+      begin(List.of(new MasterShard(new RedisServer(host, port, "", "", null), null)),
+          server -> new RedisServer(server.host(), server.port(), login.user(), login.password(), tls), force);
       return RespReply.OK;
-    }, reply -> {
-      if (reply instanceof RespReply.Failure) wanted.compareAndSet(next, before);
-    });
-    return true;
+    }, done);
   }
 
   /** As REPLICAOF, with a login of its own. It is refused where the master cannot be reached. @param done hears the reply, on any thread */
@@ -188,8 +179,7 @@ public final class ReplicationService implements Service, RedisReplication {
       List<MasterShard> shards = order.cluster()
           ? MasterShard.ofCluster(master)
           : List.of(new MasterShard(master, null));
-      wanted.set(new Wanted(master));
-      begin(shards, UnaryOperator.identity());
+      begin(shards, UnaryOperator.identity(), order.force());
       return RespReply.OK;
     }, done);
   }
@@ -198,37 +188,31 @@ public final class ReplicationService implements Service, RedisReplication {
     return RedisServer.tls(config.tlsCa(), config.tlsCert(), config.tlsKey());
   }
 
-  private void begin(List<MasterShard> shards, UnaryOperator<RedisServer> withLogin)
+  /** A refused order leaves an earlier one running. */
+  private void begin(List<MasterShard> shards, UnaryOperator<RedisServer> withLogin, boolean force)
       throws IOException, InterruptedException {
-    if (following != null) following.pause();
-    following = new Following(node, shards, withLogin);
-    following.start();
+    try (ClusterLink cluster = new ClusterLink(node.cluster())) {
+      FollowRecord admitted = FollowGuard.admit(cluster, node.store(), force);
+      Lineage.refuseLoop(Lineage.identity(cluster), withLogin.apply(shards.getFirst().master()));
+      if (following != null) admitted = following.makeWay(cluster, force);
+      following = new Following(node, shards, withLogin, admitted);
+      following.start();
+    }
   }
 
   @Override
-  public void stopFollowing(Consumer<RespReply> done) {
-    Wanted ending = wanted.get();
+  public void stopFollowing(boolean force, Consumer<RespReply> done) {
     order(() -> {
-      try {
-        return finish();
-      } finally {
-        following = null;
-        wanted.compareAndSet(ending, null);
+      if (following == null) {
+        try (ClusterLink cluster = new ClusterLink(node.cluster())) {
+          return FollowGuard.stopIdle(cluster, node.store(), force);
+        }
       }
+      String missing = following.finish();
+      following = null;
+      LOG.info("nobody is followed any more{}", missing.isEmpty() ? "" : ", but " + missing);
+      return FollowGuard.outcome(missing);
     }, done);
-  }
-
-  private RespReply finish() throws IOException, InterruptedException {
-    if (following == null) {
-      try (ClusterLink link = new ClusterLink(node.cluster())) {
-        return LeaseKeeper.find(link, Following.LEASE).isPresent() ? RespReply.error(ELSEWHERE) : RespReply.OK;
-      }
-    }
-    List<String> missing = following.finish();
-    LOG.info("nobody is followed any more{}", missing.isEmpty() ? "" : ", but " + String.join("; ", missing));
-    return missing.isEmpty()
-        ? RespReply.OK
-        : RespReply.error("INCOMPLETE nobody is followed any more, but " + String.join("; ", missing));
   }
 
   private void order(Callable<RespReply> work, Consumer<RespReply> done) {
@@ -243,8 +227,10 @@ public final class ReplicationService implements Service, RedisReplication {
     try {
       return work.call();
     } catch (Exception failure) {
-      LOG.warn("the master cannot be changed: {}", failure.toString());
-      return RespReply.error("ERR " + failure.getMessage());
+      LOG.warn("the master cannot be changed: {}", failure.getMessage());
+      boolean hasCode = failure instanceof Refusal refusal
+          && Stream.of("ERR", "LOOP", "SWITCHED").anyMatch(refusal::is);
+      return RespReply.error(((hasCode ? "" : "ERR ") + failure.getMessage()).replaceAll("\\p{Cntrl}", " "));
     }
   }
 
@@ -263,7 +249,7 @@ public final class ReplicationService implements Service, RedisReplication {
       feeds.remove(waiting);
       waiting.stop();
     }
-    ReplicaFeed feed = new ReplicaFeed(node, connection, replicationId != null, feeds::remove);
+    ReplicaFeed feed = new ReplicaFeed(node, connection, replicationId, feeds::remove);
     feeds.add(feed);
     feed.start();
   }

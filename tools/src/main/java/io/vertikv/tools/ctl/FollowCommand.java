@@ -1,5 +1,6 @@
 package io.vertikv.tools.ctl;
 
+import io.vertikv.server.admin.FollowPage;
 import io.vertikv.server.config.Variables;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -16,6 +17,8 @@ import picocli.CommandLine.ParentCommand;
 @Command(name = "follow", description = "Replace all data by that of a Redis and follow it; without an address, print how far that is.")
 final class FollowCommand implements Callable<Integer> {
   private static final long LOOK_MILLIS = 500;
+  /** Well below the minute after which the admin port closes a silent connection. */
+  private static final long ANSWER_SECONDS_MAX = 20;
 
   @ParentCommand
   private CtlCommand ctl;
@@ -39,20 +42,41 @@ final class FollowCommand implements Callable<Integer> {
   @Option(names = "--stop", description = "Apply the last writes, then follow nobody: REPLICAOF NO ONE.")
   private boolean stops;
 
+  @Option(names = "--force", description = "With an address: erase the data although the cluster has switched before. With --stop, after one that was incomplete: accept what is missing.")
+  private boolean force;
+
   @Override
   public Integer call() throws InterruptedException {
     return ctl.run(client -> {
       if (stops && master != null) throw new CtlFailed("--stop takes no address");
-      JsonObject said = stops || master != null ? client.follow(order(), ctl.seconds()) : client.masters();
-      if (waits) said = await(client);
+      if (force && !stops && master == null) throw new CtlFailed("--force needs an address or --stop");
+      JsonObject said = stops
+          ? stop(client)
+          : master != null ? client.follow(order(), ctl.seconds()) : client.masters();
+      if (waits && !stops) said = await(client);
       if (ctl.json()) ctl.out().println(said.encodePrettily());
-      else print(said.getJsonArray("masters"));
+      else print(said);
     });
   }
 
+  private JsonObject stop(AdminClient client) throws InterruptedException {
+    for (long left = Math.max(1, ctl.seconds()); left > 0; left -= ANSWER_SECONDS_MAX) {
+      long seconds = Math.min(left, ANSWER_SECONDS_MAX);
+      try {
+        // A node of an older version answers only at the end.
+        return client.follow(new JsonObject().put("force", force).put("answerSeconds", seconds),
+            left + ANSWER_SECONDS_MAX);
+      } catch (CtlFailed failure) {
+        if (!failure.getMessage().endsWith(FollowPage.STILL_STOPPING)) throw failure;
+      }
+    }
+    throw new CtlFailed("the last writes are not applied after " + ctl.seconds()
+        + " s; the node stops following when they are, and the same command tells the outcome");
+  }
+
   private JsonObject order() {
-    if (stops) return new JsonObject();
     return new JsonObject().put("master", master).put("user", user).put("tls", tls).put("cluster", cluster)
+        .put("force", force)
         .put("password", Objects.requireNonNullElse(System.getenv(Variables.MASTER_PASSWORD), ""));
   }
 
@@ -61,10 +85,11 @@ final class FollowCommand implements Callable<Integer> {
     while (true) {
       JsonObject said = client.masters();
       List<JsonObject> masters = said.getJsonArray("masters").stream().map(JsonObject.class::cast).toList();
+      if (masters.isEmpty()) throw new CtlFailed("this node follows nobody");
       if (masters.stream().allMatch(FollowCommand::isNear)) return said;
       boolean failed = masters.stream().anyMatch(each -> each.getString("state").equals("failed"));
       if (failed || System.nanoTime() - deadlineNanos > 0) {
-        print(said.getJsonArray("masters"));
+        print(said);
         throw new CtlFailed(failed ? "it has failed" : "not there after " + ctl.seconds() + " s; it goes on by itself");
       }
       Thread.sleep(LOOK_MILLIS);
@@ -76,9 +101,11 @@ final class FollowCommand implements Callable<Integer> {
     return master.getString("state").equals("connected") && master.getLong("lagBytes") < 1 << 20;
   }
 
-  private void print(JsonArray masters) {
+  private void print(JsonObject status) {
+    JsonArray masters = status.getJsonArray("masters");
     if (masters.isEmpty()) {
       ctl.out().println("this node follows nobody");
+      if (!status.getString("missing", "").isEmpty()) ctl.out().println("missing: " + status.getString("missing"));
       return;
     }
     Table table = new Table("master", "state", "offset", "lag", "silent", "problem");

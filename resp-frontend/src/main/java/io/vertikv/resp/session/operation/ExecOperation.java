@@ -32,6 +32,7 @@ import java.util.stream.IntStream;
 public final class ExecOperation extends DataReply {
   /** Not a reply: the command has taken its place in the line of replies. Compared by identity, never sent. */
   public static final RespReply IN_LINE = new RespReply.Simple("EXEC is under way");
+  private static final RespReply NOT_KILLED = RespReply.error("ERR no client was killed, since SLAVEOF was refused");
 
   private final List<Queued> commands;
   /** Of the commands, those on data. */
@@ -156,6 +157,7 @@ public final class ExecOperation extends DataReply {
         int at = i;
         session.takeAnswer().then(reply -> {
           outcomes[at] = fitting(reply);
+          if (reply instanceof RespReply.Failure && queued.route().name.equals("slaveof")) skipKills(at + 1);
           finish(at + 1);
         });
         return;
@@ -163,6 +165,12 @@ public final class ExecOperation extends DataReply {
     }
     replies(run.replyBytes() + sessionReplyBytes);
     end(RespReply.array(Arrays.asList(outcomes)));
+  }
+
+  /** Sentinel sends SLAVEOF and CLIENT KILL in one block, and again every few seconds for as long as it is refused. */
+  private void skipKills(int from) {
+    for (int i = from; i < outcomes.length; i++)
+      if (outcomes[i] == null && commands.get(i).route().name.equals("client|kill")) outcomes[i] = NOT_KILLED;
   }
 
   /** Session commands with long replies have done nothing else. */
