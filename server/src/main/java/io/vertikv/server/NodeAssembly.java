@@ -76,6 +76,7 @@ public final class NodeAssembly implements NodeServices {
     code.put("MIGRATE", Migration.through(new NetDialer(context.vertx())));
     FrontEnd frontEnd = new FrontEnd(config, new CommandTable(commands), code, databases);
     users.serve(frontEnd.access(), store);
+    scripts.limit(context.config().memory().scriptBytes());
     scripts.serve(frontEnd);
     scripts.follow(store.loop(), store.home());
     scripts.clustered(store.facts().clustered() || config.clusterMode());

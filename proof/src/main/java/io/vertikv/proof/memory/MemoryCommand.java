@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv memory-test}. */
-@Command(name = "memory-test", hidden = true, sortOptions = false, header = "Use values of all sizes on a node with little memory.", description = "Values, elements, counts and pipelines have sizes from one byte to 16 MiB, and some clients do not take their replies. Fails when the node ends, or lacks anything that it has acknowledged.")
+@Command(name = "memory-test", hidden = true, sortOptions = false, header = "Use values of all sizes on a node with little memory.", description = "Values, elements, counts and pipelines have sizes from one byte to 16 MiB, and some clients do not take their replies. Others hoard subscriptions, watches and unread messages. Fails when the node ends, lacks anything that it has acknowledged, or turns away a client that holds little.")
 public final class MemoryCommand implements Callable<Integer> {
   private static final int MINUTES_MAX = 24 * 60;
   private static final int CLIENTS_MAX = 100;

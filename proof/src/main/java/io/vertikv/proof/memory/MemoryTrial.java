@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** One node with a small heap, and clients whose values, elements, counts and pipelines have any size; some do not take their replies. */
+/** One node with a small heap, and clients whose values, elements, counts and pipelines have any size; some do not take their replies. {@link Hoarders} fill the other accounts meanwhile. */
 public final class MemoryTrial {
   /** @param heapMegabytes of the node; it has half as much for buffers beside, as it has from its launcher */
   public record Plan(int seconds, int clients, int heapMegabytes, long seed) {}
@@ -49,6 +49,7 @@ public final class MemoryTrial {
         SizeClient client = new SizeClient(i, port, new Random(seeds.nextLong()), tally);
         threads.add(start("client " + i, client::run));
       }
+      threads.add(start("hoarders", new Hoarders(port, tally)::run));
       Thread watch = start("watch", () -> ask(port));
       await(node);
       tally.end();

@@ -11,7 +11,7 @@ final class SizeTally {
   private static final int PROBLEMS_MAX = 10;
   /** How a server says that it did nothing, since that would take too much. */
   private static final List<String> REFUSALS = List.of("BUSY ", "ERR the command would write",
-      "ERR the reply would be too long");
+      "ERR the reply would be too long", "ERR the channels subscribed to exceed", "ERR the keys watched exceed");
 
   private final LongAdder acknowledged = new LongAdder();
   private final LongAdder read = new LongAdder();

@@ -13,6 +13,7 @@ import java.util.Map;
  * before its own moment. Moments are milliseconds since 1970, and later than all that this node knew when it chose them.
  */
 final class ScriptTexts {
+  /** Unless {@link #limit} says otherwise. */
   static final long BYTES_MAX = 64L << 20;
   /** Objects of one. */
   private static final int SCRIPT_BYTES = 256;
@@ -24,7 +25,13 @@ final class ScriptTexts {
 
   private final Map<String, Kept> scripts = new LinkedHashMap<>(16, 0.75f, true);
   private long bytes;
+  private long bytesMax = BYTES_MAX;
   private long flushedMillis;
+
+  /** Before the first script. */
+  synchronized void limit(long most) { bytesMax = most; }
+
+  synchronized long bytesMax() { return bytesMax; }
 
   synchronized Script find(String hash) {
     Kept kept = scripts.get(hash);
@@ -63,7 +70,7 @@ final class ScriptTexts {
   private void put(Kept next) {
     if (scripts.put(next.script.hash(), next) != null) return;
     bytes += bytesOf(next);
-    for (Iterator<Kept> all = scripts.values().iterator(); bytes > BYTES_MAX && scripts.size() > 1;) {
+    for (Iterator<Kept> all = scripts.values().iterator(); bytes > bytesMax && scripts.size() > 1;) {
       bytes -= bytesOf(all.next());
       all.remove();
     }

@@ -9,6 +9,7 @@ import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.stats.MemoryAccount;
 import io.vertikv.resp.session.stats.ScriptReport;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.Transport;
@@ -67,6 +68,16 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport, Auto
   public void serve(FrontEnd frontEnd) {
     interpreter.serve(frontEnd);
     frontEnd.reportScripts(this);
+  }
+
+  /** Before the first script: how many bytes of heap the cached texts may take. */
+  public void limit(long bytesMax) {
+    texts.limit(bytesMax);
+  }
+
+  @Override
+  public List<MemoryAccount> memoryAccounts() {
+    return List.of(new MemoryAccount("scripts", texts.bytes(), texts.bytesMax()));
   }
 
   /** Makes the first interpreter. In a new process that takes hundreds of milliseconds, for which no loop should stand still. Blocks. */

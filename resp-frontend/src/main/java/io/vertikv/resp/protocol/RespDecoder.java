@@ -69,8 +69,10 @@ public final class RespDecoder {
   /** Bytes that came and do not belong to a command handed out. */
   public int pendingBytes() { return end - start; }
 
-  /** Bytes held for them. */
-  public int heldBytes() { return buffer.length; }
+  /** Bytes held for them, and for the positions of their arguments. */
+  public int heldBytes() {
+    return buffer.length + (bounds == null ? 0 : Integer.BYTES * bounds.length);
+  }
 
   /** Takes all readable bytes; the buffer stays the caller's. */
   public void append(ByteBuf in) {

@@ -74,6 +74,11 @@ public final class Channels {
     return bytes.get();
   }
 
+  /** What the subscriptions of other nodes take here. */
+  public long remoteBytes() {
+    return cluster == null ? 0 : cluster.others().bytes();
+  }
+
   /** One more connection has subscribed to something, or one less. */
   public void subscribers(int change) {
     subscribers.addAndGet(change);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
@@ -20,6 +21,9 @@ import java.util.stream.LongStream;
  * not answer are not counted, since they may have reconnected to another; messages are still sent there.
  */
 final class RemoteInterests {
+  /** What one store's interest takes here beside its name: two map entries and six small objects. */
+  private static final int INTEREST_BYTES = 300;
+
   /** What one store has said. */
   private static final class Known {
     final long store;
@@ -61,6 +65,10 @@ final class RemoteInterests {
   /** Stores with too many subscriptions to list them. */
   private volatile long[] everything = {};
   private final Map<Long, Known> stores = new HashMap<>();
+  private final AtomicLong bytes = new AtomicLong();
+
+  /** What they take in memory. */
+  long bytes() { return bytes.get(); }
 
   private Map<Bytes, Wanted> of(ChannelKind kind) {
     return switch (kind) {
@@ -127,8 +135,10 @@ final class RemoteInterests {
 
   private void change(Known known, Change change) {
     ChannelInterest interest = change.interest();
-    if (change.subscribers() > 0) known.interests.add(interest);
-    else if (!known.interests.remove(interest)) return;
+    long weight = INTEREST_BYTES + interest.name().length();
+    if (change.subscribers() > 0) bytes.addAndGet(known.interests.add(interest) ? weight : 0);
+    else if (known.interests.remove(interest)) bytes.addAndGet(-weight);
+    else return;
     of(interest.kind()).compute(interest.name(),
         (name, old) -> (old == null ? unwanted(interest) : old).with(known, change.subscribers()));
   }

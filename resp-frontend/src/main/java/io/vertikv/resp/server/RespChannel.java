@@ -60,8 +60,7 @@ final class RespChannel extends ChannelInboundHandlerAdapter implements Connecti
   public void handlerAdded(ChannelHandlerContext context) {
     this.context = context;
     Channel channel = context.channel();
-    channel.config().setWriteBufferWaterMark(
-        new WriteBufferWaterMark(limits.outputBytesHigh() / 2, limits.outputBytesHigh()));
+    window(limits.outputBytesHigh());
     // Who ends his side may still read, and what came before the end of a connection is run. So neither the end of the input
     // nor a write that fails may close the channel by itself: there may be more to read.
     channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
@@ -140,6 +139,11 @@ final class RespChannel extends ChannelInboundHandlerAdapter implements Connecti
   public long unsentBytes() {
     ChannelOutboundBuffer unsent = context.channel().unsafe().outboundBuffer();
     return unsent == null ? 0 : unsent.totalPendingWriteBytes();
+  }
+
+  @Override
+  public void window(int bytes) {
+    context.channel().config().setWriteBufferWaterMark(new WriteBufferWaterMark(bytes / 2, bytes));
   }
 
   @Override

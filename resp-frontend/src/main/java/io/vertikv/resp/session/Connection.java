@@ -18,6 +18,9 @@ public interface Connection {
   /** Bytes sent and not yet taken by the kernel. */
   long unsentBytes();
 
+  /** From the next {@link #send} on: when more than this is unsent, the session is told once half of it has left. */
+  default void window(int bytes) {}
+
   /** Closes once what was sent before has left; nothing is read any more. */
   void closeAfterSending();
 

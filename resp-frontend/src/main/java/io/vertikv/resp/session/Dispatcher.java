@@ -90,6 +90,8 @@ final class Dispatcher {
       answer(session, route, args);
     } else if (session.state().transaction() != null) {
       inTransaction(session, route, args);
+    } else if (waits && !session.intake().mayKeep(BlockingOperation.bytesOf(args))) {
+      refuse(session, route, Errors.OVERLOADED);
     } else if (waits) {
       session.enqueue(new BlockingOperation(session, route, args), args.totalBytes() + COMMAND_BYTES).begin();
     } else if (!route.wholeKeyspace || !answerEmpty(session, route, args)) {
@@ -108,22 +110,25 @@ final class Dispatcher {
   }
 
   private void inTransaction(Session session, BoundCommand route, Args args) {
-    if (route.wholeKeyspace || route.onSlot || route.onRange) refuse(session, route, Errors.IN_TRANSACTION);
+    CommandError refusal = refusalInTransaction(session, route);
+    if (refusal != null) refuse(session, route, refusal);
     else
-      if (route.mode != Mode.READ && session.state().transaction().onlyReads())
-        refuse(session, route, Errors.ONLY_READS);
-      else
-        if (session.state().transaction().bytes() > frontEnd.config().limits().blockBytesMax())
-          refuse(session, route, Errors.TRANSACTION_TOO_LARGE);
-        else
-          session.submit(session.enqueue(new DataOperation(session, route, session.login().sign(route, args)),
-              args.totalBytes() + COMMAND_BYTES));
+      session.submit(session.enqueue(new DataOperation(session, route, session.login().sign(route, args)),
+          args.totalBytes() + COMMAND_BYTES));
+  }
+
+  private CommandError refusalInTransaction(Session session, BoundCommand route) {
+    if (route.wholeKeyspace || route.onSlot || route.onRange) return Errors.IN_TRANSACTION;
+    if (route.mode != Mode.READ && session.state().transaction().onlyReads()) return Errors.ONLY_READS;
+    if (session.state().transaction().bytes() > frontEnd.config().limits().blockBytesMax())
+      return Errors.TRANSACTION_TOO_LARGE;
+    return !session.isInternal() && session.intake().isInputExhausted() ? Errors.OVERLOADED : null;
   }
 
   private void queue(Session session, MultiBlock block, BoundCommand route, Args args) {
     if (route.refusedInBlock) {
       refuse(session, route, Errors.IN_BLOCK);
-    } else if (frontLoop.load().inputExhausted(session.intake().inputBytes())) {
+    } else if (session.intake().isInputExhausted()) {
       refuse(session, route, Errors.OVERLOADED);
     } else if (!block.add(route, args, frontEnd.config().limits().blockBytesMax())) {
       refuse(session, route, Errors.BLOCK_TOO_LARGE);

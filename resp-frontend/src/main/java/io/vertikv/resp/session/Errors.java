@@ -34,10 +34,10 @@ public final class Errors {
   public static final CommandError TOO_MUCH_WATCHED = new CommandError(
       "ERR the keys watched exceed the limit of the server");
   public static final CommandError TOO_MUCH_SUBSCRIBED = new CommandError(
-      "ERR the channels subscribed to exceed the limit of the server");
+      "ERR the channels subscribed to exceed the limit of the server (limits.total-subscriber-output-buffer)");
   public static final CommandError SUBSCRIBERS_OVERLOAD = new CommandError(text(
       new RegionFailure.Busy("The subscriptions of all clients exceed the limit of the server.")));
-  static final CommandError OVERLOADED = new CommandError(text(
+  public static final CommandError OVERLOADED = new CommandError(text(
       new RegionFailure.Busy("The unfinished requests of all clients exceed the limit of the server.")));
   static final CommandError TOO_MANY_CLIENTS = new CommandError("ERR max number of clients reached");
 

@@ -35,6 +35,9 @@ public final class FlowControl {
   private long replyBytes;
   /** As counted in the loop's load. */
   private long inputBytes;
+  private boolean countedAsSmall;
+  /** Of the keys of a blocked command, or of a WATCH in flight. */
+  private long waitBytes;
   private int holds;
   private boolean full;
   private boolean reading = true;
@@ -95,8 +98,8 @@ public final class FlowControl {
 
   private boolean hasRoom() {
     full |= delivery.outstanding() >= limits.outstandingMax() || outstandingBytes > limits.load().pipelineBytesMax()
-        || delivery.unsentBytes() > limits.outputBytesHigh() || replyBytes > limits.outputBytesHigh()
-        || forecast.isFull() || !isModest() && !frontLoop.load().admits(session);
+        || delivery.unsentBytes() > delivery.window() || replyBytes > limits.outputBytesHigh()
+        || forecast.isFull(delivery.window()) || !isModest() && !frontLoop.load().admits(session);
     return !full;
   }
 
@@ -109,8 +112,8 @@ public final class FlowControl {
   void madeRoom() {
     postponed.proceed();
     if (full && !session.isClosed() && delivery.outstanding() <= limits.outstandingMax() / 2
-        && outstandingBytes <= limits.load().pipelineBytesMax() / 2 && !forecast.isFull()
-        && delivery.unsentBytes() <= limits.outputBytesHigh() && replyBytes <= limits.outputBytesHigh() / 2) {
+        && outstandingBytes <= limits.load().pipelineBytesMax() / 2 && !forecast.isFull(delivery.window())
+        && delivery.unsentBytes() <= delivery.window() && replyBytes <= limits.outputBytesHigh() / 2) {
       full = false;
       if (!session.isClosing()) proceed();
     }
@@ -164,11 +167,28 @@ public final class FlowControl {
   public void count() {
     long bytes = session.isClosed()
         ? 0
-        : Math.max(0, decoder.heldBytes() - limits.inputBytesMax()) + session.state().bytes() + postponed.bytes();
+        : Math.max(0, decoder.heldBytes() - limits.inputBytesMax()) + session.state().bytes() + postponed.bytes()
+            + waitBytes;
     if (bytes == inputBytes) return;
-    frontLoop.load().input(bytes - inputBytes);
+    countedAsSmall = frontLoop.load().input(inputBytes, countedAsSmall, bytes);
     inputBytes = bytes;
   }
 
-  long inputBytes() { return inputBytes; }
+  /** True: other clients hold so much that this one may not add to its block or transaction. */
+  public boolean isInputExhausted() {
+    count();
+    return frontLoop.load().inputExhausted(inputBytes);
+  }
+
+  /** Whether the client may keep so many bytes more until it lets go of them: watched keys, awaited keys, prefixes. */
+  public boolean mayKeep(long bytes) {
+    count();
+    return frontLoop.load().inputFits(inputBytes, bytes);
+  }
+
+  /** The command that holds the connection keeps so much; 0: it is over. */
+  public void waits(long bytes) {
+    waitBytes = bytes;
+    count();
+  }
 }

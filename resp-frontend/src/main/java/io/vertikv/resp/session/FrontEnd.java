@@ -256,8 +256,12 @@ public final class FrontEnd {
         new MemoryAccount("input", ofLoops(LoopLoad::inputBytes), limits.inputsBytesMax()),
         new MemoryAccount("pipelines", ofLoops(LoopLoad::outstandingBytes), limits.pipelinesBytesMax()),
         new MemoryAccount("replies", replyMemory.bytes(), limits.repliesBytesMax()),
-        new MemoryAccount("subscriptions", channels.bytes(), listenersMax),
+        new MemoryAccount("sockets", ofLoops(LoopLoad::unsentBytes), limits.socketsBytesMax()),
+        new MemoryAccount("messages", clients.loops().stream().mapToLong(loop -> loop.backlog().bytes()).sum(),
+            listenersMax),
+        new MemoryAccount("subscriptions", channels.bytes() + channels.remoteBytes(), listenersMax),
         new MemoryAccount("tracking", tracking.figures().bytes(), listenersMax)));
+    all.addAll(scripts.memoryAccounts());
     all.addAll(storeAccounts.get());
     return all;
   }

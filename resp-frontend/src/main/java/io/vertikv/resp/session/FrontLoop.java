@@ -151,7 +151,7 @@ public final class FrontLoop {
 
   public TurnBatcher turn() { return turn; }
 
-  LoopLoad load() { return load; }
+  public LoopLoad load() { return load; }
 
   public SubscriberBacklog backlog() { return backlog; }
 
@@ -264,7 +264,7 @@ public final class FrontLoop {
     for (Session session : List.copyOf(sessions.values())) if (!session.isClosing()) session.login().follow();
   }
 
-  /** Long replies fill the memory for them: whoever takes nothing of his keeps others from theirs. */
+  /** Unread replies fill their memory: a client that reads nothing keeps the others from theirs. */
   private void cutOffStuck() {
     long now = loop.nanoTime();
     for (Session session : List.copyOf(sessions.values())) {
@@ -280,7 +280,7 @@ public final class FrontLoop {
     backlog.sweep();
     // A reply that was given up has left its room again, and would lack it again.
     long refusals = frontEnd.replyMemory().refusals();
-    if (refusals != replyRefusalsSeen || !frontEnd.replyMemory().hasRoom()) cutOffStuck();
+    if (refusals != replyRefusalsSeen || !frontEnd.replyMemory().hasRoom() || load.socketsAreFull()) cutOffStuck();
     replyRefusalsSeen = refusals;
     int idleSeconds = frontEnd.config().idleSeconds();
     if (idleSeconds > 0) {

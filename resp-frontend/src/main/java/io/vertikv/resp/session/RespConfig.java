@@ -97,18 +97,25 @@ public record RespConfig(String host, int port, int backlog, int databases, Stri
   /**
    * @param pipelineBytesMax commands of one connection that wait for their outcome; then its socket is not read
    * @param pipelinesBytesMax the same of all connections; then each may have only one small command under way
-   * @param inputsBytesMax of all connections: unfinished requests, beyond inputBytesMax of each, and blocks that MULTI
-   * queues; then who wants more of that is told BUSY
+   * @param inputsBytesMax of all connections: unfinished requests, beyond inputBytesMax of each, transactions, watched and
+   * awaited keys, tracking prefixes; then clients that hold much are told BUSY
    * @param repliesBytesMax long replies of all connections that were not taken yet; then who asks for another one is told BUSY
+   * @param socketsBytesMax of all connections: encoded bytes that the kernel has not taken; then each may have only a few kilobytes of them
    */
-  public record Load(long pipelineBytesMax, long pipelinesBytesMax, long inputsBytesMax, long repliesBytesMax) {
+  public record Load(long pipelineBytesMax, long pipelinesBytesMax, long inputsBytesMax, long repliesBytesMax,
+      long socketsBytesMax) {
     public static final Load DEFAULT = new Load(64L << 20, 256L << 20, 256L << 20, 512L << 20);
+
+    public Load(long pipelineBytesMax, long pipelinesBytesMax, long inputsBytesMax, long repliesBytesMax) {
+      this(pipelineBytesMax, pipelinesBytesMax, inputsBytesMax, repliesBytesMax, 256L << 20);
+    }
 
     public Load {
       atLeast(1024, pipelineBytesMax, "pipelineBytesMax");
       atLeast(1024, pipelinesBytesMax, "pipelinesBytesMax");
       atLeast(1024, inputsBytesMax, "inputsBytesMax");
       atLeast(1024, repliesBytesMax, "repliesBytesMax");
+      atLeast(1024, socketsBytesMax, "socketsBytesMax");
     }
   }
 
@@ -117,7 +124,7 @@ public record RespConfig(String host, int port, int backlog, int databases, Stri
    *
    * @param hardBytes then he is cut off at once; 0: never
    * @param softBytes when he owes more for longer than softSeconds, too; 0: never
-   * @param totalBytes what all subscribers may owe, and as much again what they have subscribed to
+   * @param totalBytes what all subscribers may owe, and as much again for subscriptions and for tracked keys
    */
   public record Subscribers(long hardBytes, long softBytes, long softSeconds, long totalBytes) {
     /** As in Redis, which has no limit for all. */

@@ -86,6 +86,8 @@ public final class Session {
 
   /** The kernel took bytes. */
   public void sent() {
+    if (state.isToldUnasked()) frontLoop.backlog().progressed(this);
+    if (delivery.isFlushingEarly()) return;
     delivery.taken();
     intake.madeRoom();
   }
@@ -343,7 +345,7 @@ public final class Session {
       return;
     }
     if (!delivery.isEmpty()) delivery.sendAnswered();
-    if (state.isToldUnasked()) frontLoop.backlog().look(this);
+    if (state.isToldUnasked() || delivery.hasOverflowed()) frontLoop.backlog().look(this);
     intake.madeRoom();
   }
 
@@ -415,7 +417,7 @@ public final class Session {
   /** Nobody hears the replies any more. */
   public void unheard() {
     delivery.mute();
-    intake.madeRoom();
+    if (!delivery.isFlushingEarly()) intake.madeRoom();
   }
 
   /**

@@ -120,7 +120,8 @@ public final class SessionState {
 
   /** What the client has begun and not ended keeps so much in memory. */
   long bytes() {
-    return (block == null ? 0 : block.bytes()) + (transaction == null ? 0 : transaction.bytes());
+    return (block == null ? 0 : block.bytes()) + (transaction == null ? 0 : transaction.bytes()) + watches.bytes()
+        + (tracking == null ? 0 : tracking.prefixBytes());
   }
 
   public Lane lane() { return lane; }

@@ -64,10 +64,12 @@ public final class TrackingLoop {
 
   /** His read is about to set out. Returns a moment for {@link #isValid}. */
   public long reads(Tracker tracker, Collection<Bytes> some) {
-    for (Bytes each : some) keys.reads(tracker, each);
-    long now = keys.now();
-    keys.shrink();
-    return now;
+    for (Bytes each : some) {
+      keys.reads(tracker, each);
+      // One command may name more keys than the table holds.
+      keys.shrink();
+    }
+    return keys.now();
   }
 
   /** Whether he was told of nothing since then that makes invalid what he has read. */

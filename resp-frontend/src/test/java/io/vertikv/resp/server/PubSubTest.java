@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.session.RespConfig.Subscribers;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -148,24 +148,32 @@ class PubSubTest {
   }
 
   @Test
-  void subscriptionsAreBounded() {
-    RespConfig config = TestServer.config();
-    RespConfig.Limits d = config.limits();
-    close();
-    server = TestServer.start(config.withLimits(new RespConfig.Limits(d.connectionsMax(), d.bulkBytesMax(),
-        d.argumentsMax(), d.inlineBytesMax(), d.requestBytesMax(), 10_000, d.outstandingMax(), d.inputBytesMax(),
-        d.outputBytesHigh(), d.outputBytesMax()).withSubscribers(new Subscribers(0, 0, 0, 15_000))), 0, 1);
+  void subscriptionsAreBoundedAndALargeHolderLeavesRoomForSmallOnes() {
+    limit(new Subscribers(0, 0, 0, 80_000));
     Wire first = connect();
     first.ask("HELLO", "3");
-    for (int i = 0; i < 30; i++) assertTrue(first.ask("SUBSCRIBE", "channel" + i).contains("subscribe"));
-    assertEquals("(error) ERR the channels subscribed to exceed the limit of the server",
-        first.ask("SUBSCRIBE", "1", "2", "3", "4", "5", "6", "7", "8", "9", "10"));
+    for (int i = 10; i < 108; i++) assertTrue(first.ask("SUBSCRIBE", "channel" + i).contains("subscribe"));
+    assertEquals(
+        "(error) ERR the channels subscribed to exceed the limit of the server (limits.total-subscriber-output-buffer)",
+        first.ask("SUBSCRIBE", "1"));
     Wire second = connect();
-    assertTrue(second.ask("SUBSCRIBE", "1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11", "12", "13", "14", "15",
-        "16", "17", "18", "19", "20", "21", "22", "23", "24", "25", "26", "27", "28", "29", "30").startsWith(
-            "(error) BUSY"));
+    assertTrue(second.ask("SUBSCRIBE", "1", "2", "3").startsWith("(error) BUSY"));
+    for (int i = 0; i < 33; i++) assertTrue(connect().ask("SUBSCRIBE", "1").contains("\"subscribe\""));
+    assertTrue(connect().ask("SUBSCRIBE", "1").startsWith("(error) BUSY"));
     first.ask("RESET");
-    assertEquals(0, server.frontEnd().channels().bytes());
-    assertTrue(second.ask("SUBSCRIBE", "1", "2", "3", "4", "5", "6", "7", "8", "9", "10").contains("subscribe"));
+    assertEquals(33 * 601, server.frontEnd().channels().bytes());
+    assertTrue(second.ask("SUBSCRIBE", "1", "2", "3").contains("\"subscribe\""));
+  }
+
+  @Test
+  void aLongMessageCountsOnceForAllItsReadersAndMayExceedTheLimitAlone() {
+    limit(new Subscribers(0, 0, 0, 3 << 20));
+    List<Wire> readers = new ArrayList<>();
+    for (int i = 0; i < 6; i++) readers.add(subscriber("SUBSCRIBE", "a"));
+    String text = "x".repeat(8 << 20);
+    assertEquals("(integer) 6", connect().ask("PUBLISH", "a", text));
+    String message = new String(Wire.encoded("message", "a", text), StandardCharsets.ISO_8859_1);
+    for (Wire each : readers) assertTrue(message.equals(each.raw(message.length())));
+    assertEquals(0, server.frontEnd().statistics().outputLimitCloses());
   }
 }

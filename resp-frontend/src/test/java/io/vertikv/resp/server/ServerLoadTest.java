@@ -8,10 +8,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.session.RespConfig.Limits;
 import io.vertikv.resp.session.RespConfig.Load;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** More than the server wants to hold: sockets are not read first, and what cannot wait is told BUSY. */
 class ServerLoadTest {
@@ -89,6 +93,8 @@ class ServerLoadTest {
       assertEquals("-" + BUSY + "\r\n", second.untilClosed());
       assertEquals("OK", small.ask("SET", "s", "x"), "small ones are taken");
       assertEquals("OK", small.ask("MULTI"));
+      assertEquals("QUEUED", small.ask("SET", "s", "y"), "and so are small blocks");
+      assertEquals("QUEUED", small.ask("SET", "s", "y".repeat(1_900)));
       assertEquals("(error) " + BUSY, small.ask("SET", "s", "y"));
       assertTrue(small.ask("EXEC").startsWith("(error) EXECABORT"));
       first.send("x".repeat(200_000) + "\r\n");
@@ -96,6 +102,60 @@ class ServerLoadTest {
       try (Wire third = server.connect()) {
         assertEquals("OK", third.command("SET", "k", "x".repeat(500_000)).reply());
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"WATCH", "BLPOP", "PREFIX"})
+  void whatClientsKeepIsBoundedForAllTogetherAndSmallOnesAreServed(String kind) {
+    try (TestServer server = start(new Load(1 << 20, 1 << 20, 300_000, 64 << 20));
+        Wire second = server.connect();
+        Wire small = server.connect()) {
+      int count = kind.equals("WATCH") ? 800 : 400;
+      try (Wire first = server.connect()) {
+        first.command(keeping(kind, count));
+        while (inputBytes(server) < 150_000) Thread.onSpinWait();
+        assertEquals("(error) " + BUSY, second.ask(keeping(kind, count)));
+        assertEquals("OK", small.ask("WATCH", "k"));
+        assertEquals("(nil array)", small.ask("BLPOP", "k", "0.001"));
+        assertEquals("OK", small.ask("UNWATCH"));
+      }
+      while (inputBytes(server) != 0) Thread.onSpinWait();
+    }
+  }
+
+  private static String[] keeping(String kind, int count) {
+    List<String> words = new ArrayList<>(
+        kind.equals("PREFIX") ? List.of("CLIENT", "TRACKING", "ON", "BCAST") : List.of(kind));
+    for (int i = 0; i < count; i++) {
+      if (kind.equals("PREFIX")) words.add(kind);
+      words.add("key" + (1000 + i));
+    }
+    if (kind.equals("BLPOP")) words.add("0");
+    return words.toArray(String[]::new);
+  }
+
+  private static long inputBytes(TestServer server) { return server.usedBytes("input"); }
+
+  @Test
+  void clientsThatReadNothingGetANarrowWindowAndLoseNothing() {
+    int gets = 1_000;
+    String value = "x".repeat(10_000);
+    List<Wire> deaf = new ArrayList<>();
+    try (TestServer server = start(new Load(64 << 20, 64 << 20, 64 << 20, 64 << 20, 1 << 20));
+        Wire reader = server.connect()) {
+      reader.ask("SET", "k", value);
+      for (int i = 0; i < 8; i++) deaf.add(server.connect().send("GET k\r\n".repeat(gets)));
+      // Until the kernel takes no more for any of them.
+      long before = -1;
+      for (long now = 0; now != before || now == 0; now = server.usedBytes("sockets")) {
+        before = now;
+        for (int i = 0; i < 200; i++) assertEquals(value.length() + 2, reader.ask("GET", "k").length());
+        assertTrue(server.usedBytes("sockets") < 3 << 20, server.usedBytes("sockets") + " bytes are unsent");
+      }
+      for (Wire each : deaf) assertEquals(("$10000\r\n" + value + "\r\n").repeat(gets), each.raw(gets * 10_010));
+    } finally {
+      deaf.forEach(Wire::close);
     }
   }
 

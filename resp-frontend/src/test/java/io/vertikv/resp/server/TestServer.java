@@ -151,6 +151,12 @@ public final class TestServer implements AutoCloseable {
 
   public FrontEnd frontEnd() { return frontEnd; }
 
+  /** Of a memory account. */
+  public long usedBytes(String account) {
+    return frontEnd.memoryAccounts().stream().filter(each -> each.name().equals(account)).findFirst().orElseThrow()
+        .bytes();
+  }
+
   public List<FrontLoop> loops() { return servers.stream().map(RespServer::frontLoop).toList(); }
 
   public MemoryGateway region() { return region; }

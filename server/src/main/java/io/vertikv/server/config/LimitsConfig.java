@@ -16,9 +16,10 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
   /** No value can be larger: it has to fit into one Raft entry. */
   public static final long BULK_BYTES_HARD = 64L << 20;
 
-  static final Setting<Integer> CONNECTIONS = Setting.of("limits.connections", SettingType.integer(1, 1_000_000),
-      "10000",
-      "Open client connections; further ones get an error and are closed.");
+  static final Setting<Integer> CONNECTIONS = Setting.of("limits.connections",
+      SettingType.autoInteger(1, 1_000_000, machine -> machine.budget().connections()), "auto",
+      "Open client connections; further ones get an error and are closed.",
+      "auto: 10000 from 4GiB of memory on, fewer below.");
   static final Setting<Long> BULK = Setting.of("limits.bulk-length", SettingType.size(1024, BULK_BYTES_HARD), "16MiB",
       "Longest argument, and so longest key or value.");
   static final Setting<Integer> MULTIBULK = Setting.of("limits.multibulk-count", SettingType.integer(64, 16 << 20),
@@ -33,24 +34,25 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
   static final Setting<Integer> PIPELINE = Setting.of("limits.pipeline-commands", SettingType.integer(1, 1_000_000),
       "10000",
       "Commands of one client that may wait for their replies; beyond it the socket is not read.");
-  static final Setting<Long> PIPELINE_BYTES = Setting.of("limits.pipeline-bytes", SettingType.size(1 << 20, 1L << 30),
-      "64MiB",
-      "Bytes of commands of one client that may wait for their replies; beyond it the socket is not read.");
+  static final Setting<Long> PIPELINE_BYTES = Setting.of("limits.pipeline-bytes",
+      SettingType.autoSize(1 << 20, 1L << 30, machine -> machine.budget().pipeline()), "auto",
+      "Bytes of commands of one client that may wait for their replies; beyond it the socket is not read.",
+      "Also the largest request, MULTI block and transaction. auto: an eighth of the heap, from 17MiB to 64MiB.");
   static final Setting<Long> OUTPUT = Setting.of("limits.output-buffer",
       SettingType.autoSize(64 << 10, 1L << 30, machine -> Math.clamp(machine.heapBytes() / 8, 64L << 20, 1L << 30)),
       "auto",
       "The longest reply, never less than 1MiB; longer ones are refused. Beyond 1MiB that a client does not take, the next ones wait.",
       "auto: an eighth of the heap, at least 64MiB.");
   static final Setting<Long> PIPELINES_BYTES = Setting.of("limits.total-pipeline-bytes",
-      SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.heapBytes() / 8), "auto",
+      SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.budget().pipelines()), "auto",
       "Bytes of commands of all clients that may wait for their replies; beyond it each client's wait for one another.",
-      "auto: an eighth of the heap.");
+      "auto: about 3% of the heap.");
   static final Setting<Long> INPUTS_BYTES = Setting.of("limits.total-input-bytes",
-      SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.heapBytes() / 8), "auto",
-      "Bytes of unfinished large requests and of MULTI blocks of all clients; beyond it more of them are refused with BUSY.",
-      "auto: an eighth of the heap.");
+      SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.budget().input()), "auto",
+      "Bytes of unfinished large requests, transactions, watched and awaited keys and tracking prefixes of all clients.",
+      "Beyond it, clients that hold much are refused with BUSY. auto: about 8% of the heap.");
   static final Setting<Long> REPLIES_BYTES = Setting.of("limits.total-output-buffer",
-      SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.heapBytes() / 8), "auto",
+      SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.budget().replies()), "auto",
       "Bytes of long replies that all clients have not taken yet; beyond it who asks for another one is told BUSY.",
       "auto: an eighth of the heap.");
   static final Setting<Long> SUBSCRIBER_OUTPUT = Setting.of("limits.subscriber-output-buffer",
@@ -62,8 +64,9 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
       SettingType.time(1_000, 86_400_000), "60s",
       "So long a subscriber may owe more than limits.subscriber-output-buffer-soft.");
   static final Setting<Long> SUBSCRIBERS_OUTPUT = Setting.of("limits.total-subscriber-output-buffer",
-      SettingType.size(1 << 20, 1L << 40), "256MiB",
-      "Bytes of messages that all subscribers may owe, and as much again for the names that they have subscribed to.");
+      SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.budget().subscribers()), "auto",
+      "Bytes of messages that all subscribers may owe; as much again for subscriptions, and again for tracked keys.",
+      "auto: about 4% of the heap, at most 256MiB.");
   static final List<Setting<?>> SETTINGS = List.of(CONNECTIONS, BULK, MULTIBULK, INLINE, UNAUTHENTICATED_BULK,
       UNAUTHENTICATED_MULTIBULK, PIPELINE, PIPELINE_BYTES, OUTPUT, PIPELINES_BYTES, INPUTS_BYTES, REPLIES_BYTES,
       SUBSCRIBER_OUTPUT, SUBSCRIBER_SOFT_OUTPUT, SUBSCRIBER_SOFT_TIME, SUBSCRIBERS_OUTPUT);
@@ -82,9 +85,15 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
   static LimitsConfig from(SettingValues values) {
     return new LimitsConfig(values.get(CONNECTIONS), values.get(BULK), values.get(MULTIBULK), values.get(INLINE),
         values.get(UNAUTHENTICATED_BULK), values.get(UNAUTHENTICATED_MULTIBULK), values.get(PIPELINE),
-        values.get(PIPELINE_BYTES), values.get(OUTPUT), values.get(PIPELINES_BYTES), values.get(INPUTS_BYTES),
+        pipelineBytes(values), values.get(OUTPUT), values.get(PIPELINES_BYTES), values.get(INPUTS_BYTES),
         values.get(REPLIES_BYTES),
         new Subscribers(values.get(SUBSCRIBER_OUTPUT), values.get(SUBSCRIBER_SOFT_OUTPUT),
             values.get(SUBSCRIBER_SOFT_TIME), values.get(SUBSCRIBERS_OUTPUT)));
+  }
+
+  /** The default makes room for a limits.bulk-length that was raised. */
+  private static long pipelineBytes(SettingValues values) {
+    long least = values.isDefault(PIPELINE_BYTES) ? Math.min(BULK_BYTES_HARD, values.get(BULK) + (1 << 20)) : 0;
+    return Math.max(least, values.get(PIPELINE_BYTES));
   }
 }

@@ -10,7 +10,8 @@ import java.util.List;
  * parts of the heap that cache versions and run commands. Of the memory that the process may use, by default: a quarter heap, an eighth
  * direct, a quarter block cache, at most 64 MiB memtables; the remainder is the operating system's page cache.
  */
-public record MemoryConfig(long blockCacheBytes, long memtableBytes, long versionCacheBytes, long workBytes) {
+public record MemoryConfig(long blockCacheBytes, long memtableBytes, long versionCacheBytes, long workBytes,
+    long scriptBytes, long socketBytes) {
   private static final long MIB = 1 << 20;
   private static final long MOST = 1L << 42;
 
@@ -23,17 +24,24 @@ public record MemoryConfig(long blockCacheBytes, long memtableBytes, long versio
       "auto",
       "Written data that is not in files yet, outside of the heap. auto: a sixteenth of the memory, at most 64MiB: larger ones insert more slowly.");
   static final Setting<Long> VERSION_CACHE = Setting.of("memory.version-cache",
-      SettingType.autoSize(MIB, 1L << 40, machine -> wholeMib(machine.heapBytes() / 4)), "auto",
-      "Newest versions of hot keys, on the heap. auto: a quarter of the heap.");
+      SettingType.autoSize(MIB, 1L << 40, machine -> machine.budget().cache()), "auto",
+      "Newest versions of hot keys, on the heap. auto: what the other limits leave, 15 to 25% of the heap.");
   static final Setting<Long> WORK = Setting.of("memory.work",
-      SettingType.autoSize(MIB, 1L << 40, machine -> wholeMib(Math.max(machine.heapBytes() / 4, 32 * MIB))), "auto",
+      SettingType.autoSize(MIB, 1L << 40, machine -> machine.budget().work()), "auto",
       "What running commands gather and write, on the heap; one that needs more is refused and does nothing.",
       "auto: a quarter of the heap, at least 32MiB.");
-  static final List<Setting<?>> SETTINGS = List.of(BLOCK_CACHE, MEMTABLES, VERSION_CACHE, WORK);
+  static final Setting<Long> SCRIPTS = Setting.of("memory.scripts",
+      SettingType.autoSize(MIB, 1L << 40, machine -> machine.budget().scripts()), "auto",
+      "Texts of cached scripts, on the heap; the least recently used are evicted. auto: about 1% of the heap, at most 64MiB.");
+  static final Setting<Long> SOCKETS = Setting.of("memory.sockets",
+      SettingType.autoSize(MIB, 1L << 40, machine -> machine.budget().sockets()), "auto",
+      "Replies and messages that wait for the kernel, in direct memory; beyond it each client may have 8KiB instead of 1MiB.",
+      "auto: an eighth of the direct memory.");
+  static final List<Setting<?>> SETTINGS = List.of(BLOCK_CACHE, MEMTABLES, VERSION_CACHE, WORK, SCRIPTS, SOCKETS);
 
   static MemoryConfig from(SettingValues values) {
     return new MemoryConfig(values.get(BLOCK_CACHE), values.get(MEMTABLES), values.get(VERSION_CACHE),
-        values.get(WORK));
+        values.get(WORK), values.get(SCRIPTS), values.get(SOCKETS));
   }
 
   private static long wholeMib(long bytes) { return bytes / MIB * MIB; }

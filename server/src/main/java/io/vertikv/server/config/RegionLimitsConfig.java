@@ -7,12 +7,10 @@ import java.util.List;
 
 /** What may pile up inside of the node before sockets are paused (rule R10 of the region). */
 public record RegionLimitsConfig(long pendingBytes, long leaderWaitMillis) {
-  private static final long PENDING_MAX = 128L << 20;
-
   static final Setting<Long> PENDING = Setting.of("region.pending-bytes",
-      SettingType.autoSize(1 << 20, 1L << 32, machine -> Math.min(PENDING_MAX, machine.heapBytes() / 8)), "auto",
+      SettingType.autoSize(1 << 20, 1L << 32, machine -> machine.budget().pendingWrites()), "auto",
       "Writes that have run and are not yet committed and applied, for one region; for all together twice as much.",
-      "auto: an eighth of the heap, at most 128MiB.");
+      "auto: about 2% of the heap, at most 128MiB.");
   static final Setting<Long> LEADER_WAIT = Setting.of("region.leader-wait", SettingType.time(100, 60_000), "5s",
       "How long a command waits for a leader (then TRYAGAIN), and twice as long for a locked key (LOCKTIMEOUT).");
   static final List<Setting<?>> SETTINGS = List.of(PENDING, LEADER_WAIT);

@@ -29,7 +29,7 @@ public final class ModuleConfigs {
         new RespDecoder.UnauthenticatedLimits(limits.unauthenticatedMultibulkCount(),
             (int) limits.unauthenticatedBulkBytes()),
         new RespConfig.Load(limits.pipelineBytes(), limits.pipelinesBytes(), limits.inputsBytes(),
-            limits.repliesBytes()),
+            limits.repliesBytes(), node.memory().socketBytes()),
         subscribers(limits.subscribers()));
     return new RespConfig(node.listen().bind(), node.listen().port(), node.server().backlog(),
         node.server().databases(),

@@ -234,7 +234,7 @@ class NodeShellTest {
 
   @Test
   void fewerOpenFilesThanConnectionsAreWarnedAbout() {
-    NodeConfig config = NodeConfig.defaults(MACHINE);
+    NodeConfig config = NodeConfig.defaults(new Machine(2, 8L << 30, 2L << 30));
     assertEquals(List.of("limits.connections = 10000, but this process may open only 4096 files: see ulimit -n"),
         Banner.warnings(config, OptionalLong.of(4096)));
     assertEquals(List.of(), Banner.warnings(config, OptionalLong.of(1 << 20)));

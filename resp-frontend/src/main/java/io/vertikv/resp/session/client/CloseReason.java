@@ -4,26 +4,24 @@ import org.slf4j.event.Level;
 
 /** Why the server ends a connection whose client has not asked for that. {@link CloseLog} writes it down. */
 public enum CloseReason {
-  IDLE(Level.INFO, "it was idle for longer than server.timeout"), KILLED(Level.INFO, "CLIENT KILL"), PROTOCOL_ERROR(
-      Level.INFO, "it broke the protocol"), HTTP_REQUEST(Level.WARN,
-          "it sent an HTTP request, perhaps a browser that a web page has sent here"), PROTECTED_MODE(Level.INFO,
-              "protected mode admits only clients of this machine"), USER_CHANGED(Level.INFO,
-                  "its user was deleted, or has lost a channel that it subscribed to"), STOPPING(Level.INFO,
-                      "the node is stopping"), TOO_MANY_CLIENTS(Level.WARN,
-                          "limits.connections is reached"), INPUT_MEMORY(Level.WARN,
-                              "unfinished requests fill limits.total-input-bytes"), UNREAD_REPLY(Level.WARN,
-                                  "it does not read a long reply, and limits.total-output-buffer is full"), SLOW_SUBSCRIBER(
-                                      Level.WARN,
-                                      "its unread messages exceed limits.subscriber-output-buffer or the soft limit"), SUBSCRIBER_MEMORY(
-                                          Level.WARN,
-                                          "it is the furthest behind, and limits.total-subscriber-output-buffer is full"), BUS_TIMEOUT(
-                                              Level.INFO,
-                                              "its conversation on the event bus has timed out"), BUS_REPLIES(
-                                                  Level.WARN,
-                                                  "its replies do not fit into one message of the event bus"),
+  IDLE(Level.INFO, "it was idle for longer than server.timeout"), //
+  KILLED(Level.INFO, "CLIENT KILL"), //
+  PROTOCOL_ERROR(Level.INFO, "it broke the protocol"), //
+  HTTP_REQUEST(Level.WARN, "it sent an HTTP request, perhaps a browser that a web page has sent here"), //
+  PROTECTED_MODE(Level.INFO, "protected mode admits only clients of this machine"), //
+  USER_CHANGED(Level.INFO, "its user was deleted, or has lost a channel that it subscribed to"), //
+  STOPPING(Level.INFO, "the node is stopping"), //
+  TOO_MANY_CLIENTS(Level.WARN, "limits.connections is reached"), //
+  INPUT_MEMORY(Level.WARN, "unfinished requests fill limits.total-input-bytes"), //
+  UNREAD_REPLY(Level.WARN, "it reads nothing, and limits.total-output-buffer or memory.sockets is full"), //
+  SLOW_SUBSCRIBER(Level.WARN, "its unread messages exceed limits.subscriber-output-buffer or the soft limit"), //
+  SUBSCRIBER_MEMORY(Level.WARN, "it is the furthest behind, and limits.total-subscriber-output-buffer is full"), //
+  BUS_TIMEOUT(Level.INFO, "its conversation on the event bus has timed out"), //
+  BUS_REPLIES(Level.WARN, "its replies do not fit into one message of the event bus"), //
   /** Health checks and clients that exit do this all the time. */
-  RESET(Level.DEBUG, "the client has reset it"), NETWORK(Level.INFO,
-      "the network or TLS has failed"), DEFECT(Level.ERROR, "an internal error");
+  RESET(Level.DEBUG, "the client has reset it"), //
+  NETWORK(Level.INFO, "the network or TLS has failed"), //
+  DEFECT(Level.ERROR, "an internal error");
 
   final Level level;
   final String text;

@@ -19,7 +19,9 @@ import java.util.Set;
  * all loops where somebody watches. Should those not keep up, commands are left out, and the next line says how many. Only for its loop.
  */
 public final class Monitors {
-  private static final int UNDER_WAY_BYTES_MAX = 8 << 20;
+  private static final long UNDER_WAY_BYTES_MAX = 64 << 20;
+  /** Of one byte of an argument. */
+  private static final long QUOTED_BYTES_MAX = 4;
   private static final byte[] EXEC = "EXEC".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
 
@@ -53,7 +55,8 @@ public final class Monitors {
   /** A command has run, and somebody watches. */
   public void ran(Session session, BoundCommand route, Args args) {
     if (route.isAdministrative) return;
-    if (underWayBytes > UNDER_WAY_BYTES_MAX) {
+    if (underWayBytes + (lines == null ? 0 : lines.readableBytes())
+        + QUOTED_BYTES_MAX * args.totalBytes() > bytesMax()) {
       leftOut++;
       return;
     }
@@ -73,6 +76,11 @@ public final class Monitors {
       else quote(args, i);
     }
     text("\r\n");
+  }
+
+  /** Lines are messages, and are copied once on their way. */
+  private long bytesMax() {
+    return Math.min(UNDER_WAY_BYTES_MAX, home.frontEnd().config().limits().subscribers().totalBytes() / 2);
   }
 
   private String time() {

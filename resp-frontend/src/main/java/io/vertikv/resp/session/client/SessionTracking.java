@@ -24,6 +24,8 @@ public final class SessionTracking implements Tracker {
 
   /** Before anything was entered. */
   private static final long NEVER = -1;
+  /** What a prefix takes beside its bytes; measured: 383. */
+  private static final int PREFIX_BYTES = 400;
 
   private final Session session;
   private final TrackingLoop loop;
@@ -39,6 +41,7 @@ public final class SessionTracking implements Tracker {
   private int writing;
   /** What this connection has changed at another node, while the reply to that may yet come. */
   private List<List<Bytes>> heldBack = new ArrayList<>();
+  private long prefixBytes;
   private boolean ended;
 
   public SessionTracking(Session session) {
@@ -52,6 +55,7 @@ public final class SessionTracking implements Tracker {
     knowsOwn = noLoop;
     to = receiver;
     prefixes.addAll(more);
+    prefixBytes = bytesOf(prefixes);
     loop.add(this, more);
   }
 
@@ -61,6 +65,13 @@ public final class SessionTracking implements Tracker {
     loop.remove(this, prefixes);
     loop.leave();
   }
+
+  /** What the prefixes take in memory. */
+  public static long bytesOf(Collection<Bytes> prefixes) {
+    return prefixes.stream().mapToLong(each -> PREFIX_BYTES + each.length()).sum();
+  }
+
+  public long prefixBytes() { return prefixBytes; }
 
   public Choice choice() { return choice; }
 

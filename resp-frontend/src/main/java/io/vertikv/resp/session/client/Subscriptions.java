@@ -1,8 +1,11 @@
 package io.vertikv.resp.session.client;
 
 import io.vertikv.resp.pubsub.ChannelKind;
+import io.vertikv.resp.pubsub.Channels;
 import io.vertikv.resp.pubsub.LoopChannels;
 import io.vertikv.resp.pubsub.Subscriber;
+import io.vertikv.resp.session.Errors;
+import io.vertikv.resp.session.Session;
 import io.vertikv.store.bytes.Bytes;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -11,8 +14,12 @@ import java.util.Set;
 
 /** What one connection has subscribed to, in the order in which it did. */
 public final class Subscriptions {
-  /** Bytes that a subscription takes beside its name: in two sets, and with its share of what loops and stores know of it. */
-  private static final int OVERHEAD = 256;
+  /** Bytes that a subscription takes beside its name. Measured on a single node: 467 for a channel, 522 for a pattern; a cluster adds a map entry. */
+  private static final int OVERHEAD = 600;
+  /** A pattern is also kept in the head of its messages. */
+  private static final int PATTERN_COPIES = 2;
+  /** A connection with at most this fraction of the account holds little. */
+  private static final int SMALL_DIVISOR = 64;
 
   private final LoopChannels channels;
   private final Subscriber subscriber;
@@ -28,19 +35,36 @@ public final class Subscriptions {
   private Set<Bytes> of(ChannelKind kind) { return byKind.get(kind.ordinal()); }
 
   /** What subscribing takes. */
-  public static long bytesOf(int nameLength) {
-    return nameLength + OVERHEAD;
+  public static long bytesOf(ChannelKind kind, int names, long nameBytes) {
+    return (long) names * OVERHEAD + (kind == ChannelKind.PATTERN ? PATTERN_COPIES : 1) * nameBytes;
+  }
+
+  /**
+   * The last quarter of the account is for connections that hold little, so that one with very many subscriptions does not lock the others out, here or at
+   * another node.
+   *
+   * @throws io.vertikv.resp.reply.CommandError there is no room for so many bytes more
+   */
+  public static void requireRoom(Session session, long moreBytes) {
+    Subscriptions present = session.state().subscriptions();
+    long own = (present == null ? 0 : present.bytes) + moreBytes;
+    long total = session.frontEnd().config().limits().subscribers().totalBytes();
+    boolean small = own <= total / SMALL_DIVISOR;
+    long allowed = small ? total : total - total / 4;
+    if (own > allowed) throw Errors.TOO_MUCH_SUBSCRIBED;
+    Channels all = session.frontEnd().channels();
+    if (all.bytes() + (small ? 0 : all.remoteBytes()) + moreBytes > allowed) throw Errors.SUBSCRIBERS_OVERLOAD;
   }
 
   public void add(ChannelKind kind, Bytes name) {
     if (!of(kind).add(name)) return;
-    count(bytesOf(name.length()));
+    count(bytesOf(kind, 1, name.length()));
     channels.subscribe(kind, name, subscriber);
   }
 
   public void remove(ChannelKind kind, Bytes name) {
     if (!of(kind).remove(name)) return;
-    count(-bytesOf(name.length()));
+    count(-bytesOf(kind, 1, name.length()));
     channels.unsubscribe(kind, name, subscriber);
   }
 

@@ -9,8 +9,8 @@ import java.util.Map;
 
 /** The keys that a session watches, each as it was when it was first watched. */
 public final class Watches {
-  /** Bytes that a watched key takes beside its name. */
-  private static final int OVERHEAD = 160;
+  /** Bytes that a watched key takes beside its name; measured: 266. */
+  private static final int OVERHEAD = 272;
 
   /** By the database's number and the key's name, as the client says them. */
   private final Map<Key, WatchedKey> byKey = new LinkedHashMap<>();

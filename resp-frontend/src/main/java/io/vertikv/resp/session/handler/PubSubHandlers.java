@@ -38,12 +38,7 @@ public final class PubSubHandlers {
     if (!session.hearsMessages()) throw Errors.noMessages(args);
     long names = args.totalBytes();
     requireShort(session, names + (long) args.count() * NOTICE_BYTES);
-    long more = names + Subscriptions.bytesOf(0) * (args.count() - 1);
-    Subscriptions present = session.state().subscriptions();
-    if ((present == null ? 0 : present.bytes()) + more > session.frontEnd().config().limits().blockBytesMax())
-      throw Errors.TOO_MUCH_SUBSCRIBED;
-    if (session.frontEnd().channels().bytes() + more > session.frontEnd().config().limits().subscribers().totalBytes())
-      throw Errors.SUBSCRIBERS_OVERLOAD;
+    Subscriptions.requireRoom(session, Subscriptions.bytesOf(kind, args.count() - 1, names));
     return confirm(session, subscribed(session, kind, names(args)));
   }
 
@@ -75,7 +70,8 @@ public final class PubSubHandlers {
 
   private static RespReply unsubscribe(Session session, Args args, ChannelKind kind) {
     Subscriptions subscriptions = session.subscriptions();
-    requireShort(session, args.totalBytes() + (long) args.count() * NOTICE_BYTES + subscriptions.bytes());
+    requireShort(session,
+        args.totalBytes() + (long) args.count() * NOTICE_BYTES + (args.count() > 1 ? 0 : subscriptions.bytes()));
     List<Bytes> names = names(args);
     if (names.isEmpty()) names = subscriptions.all(kind);
     List<RespReply> notices = new ArrayList<>(Math.max(1, names.size()));

@@ -143,6 +143,7 @@ public final class TrackingHandlers {
     if (!session.hearsMessages()) throw Errors.noMessages(args);
     SessionTracking present = session.state().tracking();
     check(options, present);
+    if (!session.intake().mayKeep(SessionTracking.bytesOf(options.prefixes))) throw Errors.OVERLOADED;
     if (!session.frontEnd().tracking().isKnown()) throw Errors.UNKNOWN_TO_SOME;
     Invalidations to = new Invalidations(session, there == null ? 0 : options.redirect, there);
     if (present != null) {

@@ -145,15 +145,23 @@ public final class TransactionHandlers {
     if (session.state().block() != null) throw WATCH_INSIDE;
     if (session.state().transaction() != null) throw OPEN;
     List<Key> added = new ArrayList<>();
-    long bytes = session.state().watches().bytes();
+    long before = session.state().watches().bytes();
+    long bytes = before;
     for (int i = 1; i < args.count(); i++) {
       Key key = new Key(session.db(), args.bytes(i));
       if (session.state().watches().has(key)) continue;
       added.add(key);
       bytes += Watches.bytesOf(key);
       if (bytes > session.frontEnd().config().limits().blockBytesMax()) throw Errors.TOO_MUCH_WATCHED;
+      if (!session.intake().mayKeep(bytes - before)) throw Errors.OVERLOADED;
     }
-    session.frontLoop().submit(new WatchOperation(session, added, session.later()));
+    ReplyPromise answer = session.later();
+    // Counted from here on: many clients may ask before the first has its answer.
+    session.intake().waits(bytes - before);
+    session.frontLoop().submit(new WatchOperation(session, added, reply -> {
+      session.intake().waits(0);
+      answer.reply(reply);
+    }));
     return SessionCommand.LATER;
   }
 

@@ -37,6 +37,8 @@ import java.util.function.Consumer;
 public final class BlockingOperation extends DataReply implements BlockedCommand, WaitOperation.End {
   public static final CommandError UNBLOCKED = new CommandError("UNBLOCKED client unblocked via CLIENT UNBLOCK");
   private static final long AGAIN_MILLIS = 100;
+  /** What an awaited key takes here and at its leader, beside three copies of its name; measured: 584. */
+  private static final int KEY_BYTES = 600;
   public static final long TIMER_MILLIS_MAX = 86_400_000;
 
   private final Wait wait;
@@ -73,9 +75,16 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
     this.sinceNanos = session.loop().nanoTime();
   }
 
+  /** What the command keeps in memory while it waits. */
+  public static long bytesOf(Args args) {
+    // Nearly all arguments are keys, or belong to one.
+    return 3 * args.totalBytes() + (long) KEY_BYTES * (args.count() - 2);
+  }
+
   /** It has its place in the line of replies. */
   public void begin() {
     boolean alone = !session.hasEarlier();
+    session.intake().waits(bytesOf(args));
     session.blocks(this);
     // Its time may be over by now: then it must not be sent where nobody would withdraw it.
     if (alone && !wait.isOptional() && isTimed() && release == null) stay(WaitRun.WHOLE, 0);
@@ -340,6 +349,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
 
   private void close() {
     over = true;
+    session.intake().waits(0);
     if (timer != null) timer.cancel();
     if (blocked) {
       session.frontEnd().clients().blocked(-1);

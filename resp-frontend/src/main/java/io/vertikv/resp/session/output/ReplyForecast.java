@@ -33,9 +33,13 @@ public final class ReplyForecast {
     return replyBytes >= forecast ? replyBytes : forecast - (forecast - replyBytes + FORGETS - 1) / FORGETS;
   }
 
-  /** True: no more is to be asked for until one is there. Two may always be under way. */
-  public boolean isFull() {
-    return awaited > 1 && isTooMuch(awaited);
+  /**
+   * True: no more is to be asked for until one is there. Two may always be under way.
+   *
+   * @param windowBytes what the connection may have unsent
+   */
+  public boolean isFull(long windowBytes) {
+    return awaited > 1 && awaited * seenBytes > Math.min(AWAITED_BYTES_MAX, windowBytes);
   }
 
   public boolean isTooMuch(int replies) { return replies * seenBytes > AWAITED_BYTES_MAX; }

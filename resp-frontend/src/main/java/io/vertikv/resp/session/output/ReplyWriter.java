@@ -23,6 +23,8 @@ public final class ReplyWriter implements Subscriber {
   /** Messages in the line. */
   private int waiting;
   private long waitingBytes;
+  /** A message was dropped: no later one may follow, and the end of the turn closes the connection. */
+  private boolean overflowed;
   /** What the client has published himself in this turn; null: nothing. */
   private List<Message> own;
   /** Waits until the command that holds the connection is the first without an answer; null: none does. */
@@ -90,16 +92,18 @@ public final class ReplyWriter implements Subscriber {
    */
   @Override
   public void hear(Message message) {
-    if (session.isClosing()) return;
-    if (inOrder == 0 && output.hasRoom()) {
+    if (session.isClosing() || overflowed) return;
+    if (inOrder == 0 && (output.hasRoom() || output.flushEarly())) {
       output.write(message, session.state().protocol());
       return;
     }
+    output.toSend();
+    overflowed = session.frontLoop().backlog().overflows(session);
+    if (overflowed) return;
     PendingMessage pending = new PendingMessage(session, message);
     enqueue(pending);
     keepMessagesBehind(pending);
     waits(1, message.length());
-    output.toSend();
   }
 
   /**
@@ -135,6 +139,7 @@ public final class ReplyWriter implements Subscriber {
   void waits(int messages, long bytes) {
     waiting += messages;
     waitingBytes += bytes;
+    session.frontLoop().backlog().queued(messages);
   }
 
   /** Runs the task once only one reply is outstanding, which is that of who asks. */
@@ -185,7 +190,17 @@ public final class ReplyWriter implements Subscriber {
 
   /** What a subscriber has not taken, as far as it is in memory for him alone. */
   long copiedBytes() {
-    return output.unsentBytes();
+    return output.copiedBytes();
+  }
+
+  public boolean hasOverflowed() { return overflowed; }
+
+  /** How many bytes may be unsent; see {@link OutputBuffer}. */
+  public int window() { return output.window(); }
+
+  /** A message is being delivered: what the socket says meanwhile must not start the client's next command. The end of the turn does. */
+  public boolean isFlushingEarly() {
+    return output.isFlushingEarly();
   }
 
   /** Messages in the line. */

@@ -1,6 +1,7 @@
 package io.vertikv.resp.session.stats;
 
 import io.vertikv.txn.Tx;
+import java.util.List;
 
 /** What a node tells of its scripts and functions. Any thread. */
 public interface ScriptReport {
@@ -26,4 +27,6 @@ public interface ScriptReport {
   void look(Tx tx);
 
   Figures figures();
+
+  default List<MemoryAccount> memoryAccounts() { return List.of(); }
 }

@@ -15,6 +15,8 @@ public record Machine(int processors, long memoryBytes, long heapBytes) {
       throw new IllegalArgumentException("a machine has processors and memory: " + processors + ", " + memoryBytes);
   }
 
+  public MemoryBudget budget() { return new MemoryBudget(this); }
+
   /** The machine that this process runs on. */
   public static Machine measured() {
     Runtime runtime = Runtime.getRuntime();

@@ -15,6 +15,11 @@ public final class SettingValues {
     return (T) byPath.get(setting.path()).value();
   }
 
+  /** True: no flag, variable or file names it. */
+  public boolean isDefault(Setting<?> setting) {
+    return byPath.get(setting.path()).origin().source() == SettingOrigin.Source.DEFAULT;
+  }
+
   /** In the order of the tables. */
   public List<SettingValue<?>> all() { return List.copyOf(byPath.values()); }
 }
