@@ -1,5 +1,7 @@
 package io.vertikv.server;
 
+import io.vertikv.resp.acl.Access;
+import io.vertikv.store.version.Feature;
 import io.vertikv.placement.ids.IdOutcome;
 import io.vertikv.placement.ids.RequestKey;
 import io.vertikv.server.cluster.BusEndpoint;
@@ -70,14 +72,15 @@ final class ClusterService implements Service {
       ClusterIdentity identity = found.join();
       return new StoreMembership(identity.clusterName(), identity.store(), new TreeSet<>(identity.founders().keySet()),
           node.directory()::addresses, node.directory()::listen, node::forget,
-          new StoreMembership.Clients(node.directory()::clients, node::serves));
+          new StoreMembership.Clients(node.directory()::clients, node::serves), node.authentication());
     } catch (CompletionException failed) {
       throw new StartRefused("no place in the cluster: " + failed.getCause().getMessage(), failed);
     }
   }
 
   /** From now on others may join: they get ids from the placement group. */
-  void admitThrough(StoreService store) {
+  void admitThrough(StoreService store, Access access) {
+    node.watch(() -> store.supports(Feature.PEER_AUTHENTICATION), access::hasOwnPassword);
     node.admitThrough((nodeId, address) -> admit(store, nodeId, address));
   }
 

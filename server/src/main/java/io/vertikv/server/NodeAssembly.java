@@ -59,7 +59,6 @@ public final class NodeAssembly implements NodeServices {
     if (cluster != null) FrontEndService.announceStart(context, member);
     UsersService users = new UsersService(context, member.isAlone());
     StoreService store = StoreService.open(context, volume, member);
-    if (cluster != null) cluster.admitThrough(store);
     RespConfig config = ModuleConfigs.resp(context.config());
     Databases databases = new Databases(config.databases(), () -> store.supports(Feature.SETTINGS));
     List<CommandSpec> commands = new ArrayList<>(Stream.of(ConnectionCommands.TABLE, TransactionCommands.TABLE,
@@ -77,6 +76,7 @@ public final class NodeAssembly implements NodeServices {
     FrontEnd frontEnd = new FrontEnd(config, new CommandTable(commands), code, databases);
     users.serve(frontEnd.access(), store);
     scripts.limit(context.config().memory().scriptBytes());
+    if (cluster != null) cluster.admitThrough(store, frontEnd.access());
     scripts.serve(frontEnd);
     scripts.follow(store.loop(), store.home());
     scripts.clustered(store.facts().clustered() || config.clusterMode());

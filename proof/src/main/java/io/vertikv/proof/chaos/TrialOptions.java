@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 /** What the command lines of all trials have in common. */
 final class TrialOptions {
   /** Longer than any command may wait within the server. */
-  private static final int ANSWER_MILLIS = 15_000;
+  static final int ANSWER_MILLIS = 15_000;
   private static final int ERA_MILLIS = 5_000;
   private static final int CLIENTS_MAX = 1_000;
   private static final List<String> SYNC_MODES = List.of("always", "interval", "never");

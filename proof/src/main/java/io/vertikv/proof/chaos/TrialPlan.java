@@ -1,5 +1,7 @@
 package io.vertikv.proof.chaos;
 
+import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.chaos.load.LoadSession;
 import java.nio.file.Path;
@@ -21,6 +23,13 @@ public record TrialPlan(int nodes, Class<?> mainClass, List<String> settings, Lo
   /** Transactions that only read find their state, whoever writes meanwhile. */
   TrialPlan withHistory() {
     return with(List.of("--gc-retention", "30s"));
+  }
+
+  /** Nodes ask for it, and clients give it. */
+  TrialPlan withPassword(String password) {
+    return new TrialPlan(nodes, mainClass, settings, load, RespSession.within(TrialOptions.ANSWER_MILLIS, password),
+        folder, again)
+        .with(List.of(ChaosCluster.PASSWORD_FLAG, password));
   }
 
   TrialPlan with(List<String> further) {

@@ -34,14 +34,18 @@ public final class UpgradeCommand implements Callable<Integer> {
   @Option(names = "--downgrade", description = "Before the last node is upgraded all others go back once.")
   private boolean downgrade;
 
+  @Option(names = "--no-password", description = "The nodes have no password, and so no secret to prove to each other.")
+  private boolean noPassword;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     options.check(build == null || Files.isDirectory(build.resolve("lib")),
         "--from-build = " + build + ": is no unpacked distribution");
     PrintWriter out = spec.commandLine().getOut();
     String words = "upgrade-test " + (build == null ? "--from " + from : "--from-build " + build)
-        + (downgrade ? " --downgrade" : "");
+        + (downgrade ? " --downgrade" : "") + (noPassword ? " --no-password" : "");
     TrialPlan plan = options.plan(Main.class, WorkloadKind.BASIC, words);
+    if (!noPassword) plan = plan.withPassword("upgrade-test");
     boolean held;
     try {
       Path older = build == null ? OlderBuild.of(from, out) : build.toAbsolutePath();

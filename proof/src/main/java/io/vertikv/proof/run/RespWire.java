@@ -47,6 +47,19 @@ public final class RespWire implements AutoCloseable {
     }
   }
 
+  /** The same, logged in as the default user. @param password empty: none is sent */
+  public static RespWire connect(int port, int timeoutMillis, String password) throws IOException {
+    RespWire wire = connect(port, timeoutMillis);
+    try {
+      if (!password.isEmpty() && wire.ask("AUTH", password) instanceof WireReply.Failure refused)
+        throw new IOException("AUTH was refused: " + refused);
+      return wire;
+    } catch (IOException failed) {
+      wire.close();
+      throw failed;
+    }
+  }
+
   /** Stays in the buffer until {@link #flush}, or until that is full. */
   public void write(List<String> command) throws IOException {
     ascii("*" + command.size() + "\r\n");

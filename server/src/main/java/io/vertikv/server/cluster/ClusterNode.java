@@ -1,5 +1,9 @@
 package io.vertikv.server.cluster;
 
+import io.vertikv.store.rpc.ClusterSecret;
+import io.vertikv.store.rpc.link.PeerAuthentication;
+import java.util.function.BooleanSupplier;
+import io.vertx.core.json.JsonObject;
 import io.vertikv.server.cluster.ClusterMessage.AdmissionAsked;
 import io.vertikv.server.cluster.ClusterMessage.Announcement;
 import io.vertikv.server.cluster.FormationState.Formed;
@@ -48,11 +52,13 @@ public final class ClusterNode implements AutoCloseable {
   private static final int CLOSE_SECONDS = 5;
   /** What a single node leaves in its data folder. */
   private static final Set<String> SINGLE_NODE_DATA = Set.of("log", "engine");
+  private static final String LACKS_PASSWORD = "asks its clients for a password, and this node does not: set server.requirepass";
 
   private final NodeConfig config;
   private final ClusterFile file;
   private final StoreAddress address;
   private final Consumer<Throwable> fatal;
+  private final ClusterSecret secret;
   private final Formation formation;
   private final Directory directory;
   private final Promise<ClusterIdentity> identity = Promise.promise();
@@ -68,6 +74,10 @@ public final class ClusterNode implements AutoCloseable {
   private final Set<BusEndpoint> doors = new LinkedHashSet<>();
   private volatile ControlPlane plane;
   private volatile String hindrance = "";
+  /** As of the moment at which this node came to belong to its cluster, or started in it. */
+  private volatile PeerAuthentication authentication;
+  private volatile BooleanSupplier upgraded = () -> false;
+  private volatile BooleanSupplier ownPassword;
   private volatile StoreAdmission admission = (nodeId, at) -> Future
       .failedFuture("this node does not admit others yet");
 
@@ -77,6 +87,11 @@ public final class ClusterNode implements AutoCloseable {
     this.record = record;
     this.fatal = fatal;
     this.address = OwnAddress.of(config);
+    ClusterConfig.Secret configured = config.cluster().secret();
+    this.secret = ClusterSecret.of(config.cluster().name(), configured.texts(), configured.optional());
+    if (configured.optional())
+      LOG.warn("cluster-secret-optional = true: nodes without the cluster secret are accepted");
+    this.ownPassword = () -> !config.server().requirepass().isEmpty();
     RandomGenerator random = new SecureRandom();
     this.formation = new Formation(terms(config), new Founder(record.nodeId(), address), record.incarnation(),
         record.standing(), random);
@@ -112,7 +127,7 @@ public final class ClusterNode implements AutoCloseable {
     found.ifPresentOrElse(record -> checkSame(config, record, data), () -> checkNoOtherData(data));
     ClusterRecord record = found.map(ClusterRecord::startedAgain)
         .orElseGet(() -> new ClusterRecord(Formation.drawId(new SecureRandom()), 1, config.cluster().name(),
-            new Unformed(), new TreeMap<>()));
+            new Unformed(), new TreeMap<>(), false));
     ClusterNode node = new ClusterNode(config, file, record, fatal);
     file.write(record);
     if (record.standing() instanceof Formed formed) node.formed(formed);
@@ -138,6 +153,22 @@ public final class ClusterNode implements AutoCloseable {
 
   /** Where others reach this node. */
   public StoreAddress address() { return address; }
+
+  /** How the store checks its peers; once {@link #identity} is complete. */
+  public PeerAuthentication authentication() {
+    return authentication;
+  }
+
+  /**
+   * Once the store is open. Both are asked on this node's thread.
+   *
+   * @param upgraded    every member can prove the secret
+   * @param ownPassword clients need a password here that other nodes do not learn
+   */
+  public void watch(BooleanSupplier upgraded, BooleanSupplier ownPassword) {
+    this.upgraded = upgraded;
+    this.ownPassword = ownPassword;
+  }
 
   /** From now on this node serves clients there, and says so. It belongs to a cluster. */
   public void serves(ClientAddress at) {
@@ -261,6 +292,7 @@ public final class ClusterNode implements AutoCloseable {
 
   private void tick() {
     ticks++;
+    if (record.legacy() && upgraded.getAsBoolean()) remember(record.withLegacy(false));
     perform(formation.tick());
     if (record.standing() instanceof Formed ours && directory.dropReplaced(ours.storeId(), ticks)) addressesChanged();
     if (plane == null || !expectsOthers() || ++silentTicks < silentTicksMax) return;
@@ -279,14 +311,43 @@ public final class ClusterNode implements AutoCloseable {
   /** What arrives, on threads of others. */
   private final class Inbox implements ControlPlane.Listener {
     @Override
-    public void received(ClusterMessage message) { run(() -> on(message)); }
+    public void received(JsonObject message) {
+      SignedMessage signed = SignedMessage.open(message, secret);
+      run(() -> {
+        if (accepts(signed)) on(signed);
+      });
+    }
 
     @Override
     public void membersChanged() { run(formation::announceSoon); }
   }
 
-  private void on(ClusterMessage message) {
-    perform(formation.on(message));
+  /** False: the message is dropped, and health reports why. */
+  private boolean accepts(SignedMessage signed) {
+    boolean member = record.standing() instanceof Formed;
+    Announcement said = signed.message() instanceof Announcement announcement ? announcement : null;
+    boolean ofMember = said != null && said.standing() instanceof Formed;
+    // During the upgrade, members with another secret still need each other's addresses. No new program joins that way.
+    boolean tolerated = record.legacy() && (signed.sender().older() || member && ofMember);
+    String mismatch = tolerated ? null : signed.mismatch(secret);
+    boolean lacksPassword = signed.sender().ownPassword() && !ownPassword.getAsBoolean()
+        && config.acl().file().isEmpty()
+        && (!member || ofMember);
+    if (mismatch == null && !lacksPassword) return true;
+    Formation.Misfit kind = !ofMember
+        ? Formation.Misfit.REPORTED
+        : lacksPassword || !secret.isSet() ? Formation.Misfit.PREVENTS_JOINING : Formation.Misfit.PREVENTS_FOUNDING;
+    if (said != null) formation.heardMisfit(said, kind, mismatch == null ? LACKS_PASSWORD : mismatch);
+    // A member goes on: nodes get their first password one by one.
+    return mismatch == null && member;
+  }
+
+  private void on(SignedMessage signed) {
+    ClusterMessage message = signed.message();
+    FormationStep step = formation.on(message);
+    if (step.persist().filter(Formed.class::isInstance).isPresent())
+      record = record.withLegacy(record.legacy() || signed.sender().legacy());
+    perform(step);
     if (!(message instanceof Announcement said) || said.nodeId() == record.nodeId()) return;
     silentTicks = 0;
     silentTicksMax = SILENT_TICKS_MIN;
@@ -302,7 +363,9 @@ public final class ClusterNode implements AutoCloseable {
   private void perform(FormationStep step) {
     step.persist().ifPresent(this::persist);
     ControlPlane open = plane;
-    if (open != null) step.send().forEach(open::publish);
+    if (open != null)
+      step.send().forEach(
+          message -> open.publish(SignedMessage.seal(message, secret, record.legacy(), ownPassword.getAsBoolean())));
     step.ask().ifPresent(this::admit);
     hindrance = formation.hindrance();
     if (!hindrance.isEmpty() && !hindrance.equals(told)) LOG.info("{}: {}", config.cluster().name(), hindrance);
@@ -313,7 +376,7 @@ public final class ClusterNode implements AutoCloseable {
     SortedMap<Long, StoreAddress> addresses = standing instanceof Formed formed
         ? formed.manifest().addresses()
         : new TreeMap<>();
-    record = new ClusterRecord(record.nodeId(), record.incarnation(), record.clusterName(), standing, addresses);
+    record = record.with(standing).with(addresses);
     file.write(record);
     if (standing instanceof Formed formed) formed(formed);
   }
@@ -325,17 +388,22 @@ public final class ClusterNode implements AutoCloseable {
     LOG.info("store {} of the cluster {} ({}), founded by {}", formed.storeId(), record.clusterName(),
         Formation.hex(formed.manifest().clusterId()), formed.manifest().text());
     directory.tell();
+    authentication = new PeerAuthentication(secret, record.legacy(), new SecureRandom());
     identity.tryComplete(ClusterIdentity.of(record, formed));
   }
 
-  /** The addresses on disk are a convenience: where the disk is full, the node goes on without them. */
   private void addressesChanged() {
-    record = record.with(directory.addresses());
     directory.tell();
+    remember(record.with(directory.addresses()));
+  }
+
+  /** For what the node learns again after a restart: where the disk is full, it goes on without writing it. */
+  private void remember(ClusterRecord next) {
+    record = next;
     try {
       file.write(record);
     } catch (UncheckedIOException failed) {
-      LOG.warn("the addresses of the other stores could not be written down", failed);
+      LOG.warn("the file {} could not be updated", ClusterFile.NAME, failed);
     }
   }
 

@@ -11,21 +11,28 @@ import java.util.TreeMap;
  * @param nodeId drawn at the first start
  * @param incarnation how often it has been started
  * @param addresses where each store was reached when last heard of
+ * @param legacy the cluster may still have members whose programs cannot prove its secret, so they are accepted without it
  */
 record ClusterRecord(long nodeId, long incarnation, String clusterName, FormationState standing,
-    SortedMap<Long, StoreAddress> addresses) {
+    SortedMap<Long, StoreAddress> addresses, boolean legacy) {
   ClusterRecord {
     addresses = Collections.unmodifiableSortedMap(new TreeMap<>(addresses));
     if (incarnation <= 0) throw new IllegalArgumentException("an incarnation must be positive: " + incarnation);
   }
 
-  ClusterRecord startedAgain() { return new ClusterRecord(nodeId, incarnation + 1, clusterName, standing, addresses); }
+  ClusterRecord startedAgain() {
+    return new ClusterRecord(nodeId, incarnation + 1, clusterName, standing, addresses, legacy);
+  }
 
   ClusterRecord with(FormationState next) {
-    return new ClusterRecord(nodeId, incarnation, clusterName, next, addresses);
+    return new ClusterRecord(nodeId, incarnation, clusterName, next, addresses, legacy);
   }
 
   ClusterRecord with(SortedMap<Long, StoreAddress> next) {
-    return new ClusterRecord(nodeId, incarnation, clusterName, standing, next);
+    return new ClusterRecord(nodeId, incarnation, clusterName, standing, next, legacy);
+  }
+
+  ClusterRecord withLegacy(boolean next) {
+    return new ClusterRecord(nodeId, incarnation, clusterName, standing, addresses, next);
   }
 }

@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
  *
  * <pre>
  * vertikv cluster 1
- * node = 1f0c…            incarnation = 4         name = vertikv
+ * node = 1f0c…            incarnation = 4         name = vertikv          legacy = false
  * standing = formed       cluster = 62aa…         proposer = 1f0c…        store = 1
  * founder.1 = 1f0c… 10.0.0.1:16379                address.1 = 10.0.0.1:16379
  * checksum = 9e2b01ff
@@ -29,6 +29,8 @@ final class ClusterRecordText {
   private static final String CHECKSUM = "checksum = ";
   private static final String FOUNDER = "founder.";
   private static final String ADDRESS = "address.";
+  /** Left out while it is true, as older programs do. */
+  private static final String LEGACY = "legacy";
 
   private ClusterRecordText() {}
 
@@ -37,6 +39,7 @@ final class ClusterRecordText {
     line(text, "node", Formation.hex(record.nodeId()));
     line(text, "incarnation", record.incarnation());
     line(text, "name", record.clusterName());
+    if (!record.legacy()) line(text, LEGACY, false);
     switch (record.standing()) {
       case Unformed _ -> line(text, "standing", "unformed");
       case Reserved reserved -> {
@@ -77,7 +80,7 @@ final class ClusterRecordText {
       if (name.startsWith(ADDRESS)) addresses.put(Long.valueOf(name.substring(ADDRESS.length())), address(value));
     });
     return new ClusterRecord(id(lines, "node"), Long.parseLong(value(lines, "incarnation")), value(lines, "name"),
-        standing(lines), addresses);
+        standing(lines), addresses, !"false".equals(lines.get(LEGACY)));
   }
 
   private static FormationState standing(Map<String, String> lines) {

@@ -38,7 +38,8 @@ final class ControlPlane {
 
   /** What happens here, told on threads of Vert.x and Hazelcast. */
   interface Listener {
-    void received(ClusterMessage message);
+    /** @throws IllegalArgumentException when it is not understood */
+    void received(JsonObject message);
 
     void membersChanged();
   }
@@ -79,8 +80,8 @@ final class ControlPlane {
   }
 
   /** Tells everybody; may be lost. */
-  void publish(ClusterMessage message) {
-    vertx.eventBus().publish(address, MessageJson.write(message));
+  void publish(JsonObject message) {
+    vertx.eventBus().publish(address, message);
   }
 
   /** Something more is listened to; once, however often it is said. */
@@ -127,7 +128,7 @@ final class ControlPlane {
 
   private void received(Message<JsonObject> message) {
     try {
-      listener.received(MessageJson.read(message.body()));
+      listener.received(message.body());
     } catch (IllegalArgumentException notUnderstood) {
       LOG.warn("a message of another node is not understood and was dropped: {}", notUnderstood.getMessage());
     }

@@ -52,9 +52,24 @@ final class Formation {
   private static final int RIVAL_TICKS = 3 * FORMED_BEAT_TICKS;
   /** After so long without a word of the proposer, people should know. */
   private static final int PROPOSER_LATE_TICKS = 60;
+  /** Time enough for all members to answer a newcomer's announcement, those that would turn it away too. */
+  private static final int LISTEN_TICKS = 2;
+  private static final int ADDRESS_CHARS_MAX = 300;
 
   /** The last word of a node, and when it was heard. */
   private record Heard(Announcement said, long tick) {}
+
+  /** What follows from a node whose secret or password does not fit this one's. */
+  enum Misfit {
+    /** Operators are told. */
+    REPORTED,
+    /** It belongs to a cluster of this name, so no second one is founded. */
+    PREVENTS_FOUNDING,
+    /** Its cluster is better protected than this node, so this node does not join through another member either. */
+    PREVENTS_JOINING
+  }
+
+  private record HeardMisfit(long nodeId, Misfit misfit, String text, long tick) {}
 
   private final FoundingRules terms;
   private final Founder self;
@@ -63,6 +78,10 @@ final class Formation {
   private final Map<Long, Heard> others = new HashMap<>();
   /** Who has reserved the proposal of this node that stands. */
   private final Set<Long> promised = new HashSet<>();
+  /** The gravest one that was heard lately; null: none. Only one is kept, since anybody can claim to be any number of nodes. */
+  private HeardMisfit misfit;
+  /** For how many ticks members of a cluster have been seen. */
+  private long memberTicks;
   private FormationState standing;
   private long ticks;
   private long beat;
@@ -86,7 +105,17 @@ final class Formation {
 
   /** Why this node belongs to no cluster yet, or what is wrong around it, for people; empty when all is well. */
   String hindrance() {
-    return hindrance;
+    if (misfit == null) return hindrance;
+    return hindrance.isEmpty() ? misfit.text : hindrance + "; " + misfit.text;
+  }
+
+  /** @param why a sentence without its subject */
+  void heardMisfit(Announcement said, Misfit kind, String why) {
+    announceSoon |= !(said.standing() instanceof Formed); // the other side learns the cause from the answer
+    if (misfit != null && misfit.nodeId != said.nodeId() && kind.compareTo(misfit.misfit) <= 0) return;
+    String address = said.address().toString().replaceAll("[^\\p{Graph}]", "?");
+    misfit = new HeardMisfit(said.nodeId(), kind,
+        address.substring(0, Math.min(address.length(), ADDRESS_CHARS_MAX)) + " " + why, ticks);
   }
 
   /** The next announcement goes out with the next tick: somebody may have come who has not heard of this node. */
@@ -103,6 +132,7 @@ final class Formation {
   /** About twice a second. */
   FormationStep tick() {
     ticks++;
+    if (misfit != null && ticks - misfit.tick > RIVAL_TICKS) misfit = null;
     switch (standing) {
       case Unformed _ -> seekCluster();
       case Reserved reserved when mine(reserved.manifest()) -> pursue(reserved.manifest());
@@ -209,6 +239,12 @@ final class Formation {
   /** Joins what there is, or proposes to found it when this node is the one to do so. */
   private void seekCluster() {
     List<Announcement> members = members();
+    memberTicks = members.isEmpty() ? 0 : memberTicks + 1;
+    if (misfit != null
+        && misfit.misfit.compareTo(members.isEmpty() ? Misfit.PREVENTS_FOUNDING : Misfit.PREVENTS_JOINING) >= 0) {
+      hindrance = "cannot join the cluster " + terms.clusterName();
+      return;
+    }
     Set<Long> clusters = members.stream().map(member -> manifestOf(member).clusterId()).collect(Collectors.toSet());
     if (clusters.size() > 1)
       hindrance = "there are " + clusters.size() + " clusters named " + terms.clusterName() + ", "
@@ -227,7 +263,7 @@ final class Formation {
       return;
     }
     hindrance = "asking the cluster " + terms.clusterName() + " to be admitted";
-    if (ticks % ASK_TICKS != 0) return;
+    if (memberTicks % ASK_TICKS != LISTEN_TICKS + 1) return;
     Announcement one = members.get(random.nextInt(members.size()));
     send.add(new AdmissionAsked(self.nodeId(), self.address(), one.nodeId()));
   }
@@ -322,7 +358,10 @@ final class Formation {
 
   private void become(FormationState next) {
     standing = next;
-    if (next instanceof Formed) hindrance = ""; // whatever was waited for
+    if (next instanceof Formed) {
+      hindrance = ""; // whatever was waited for
+      misfit = null;
+    }
     persist = Optional.of(next);
   }
 

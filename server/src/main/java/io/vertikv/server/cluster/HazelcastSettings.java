@@ -1,5 +1,6 @@
 package io.vertikv.server.cluster;
 
+import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.MapConfig;
@@ -39,6 +40,7 @@ final class HazelcastSettings {
       Map.entry("hazelcast.clientengine.blocking.thread.count", "1"),
       Map.entry("hazelcast.wait.seconds.before.join", "0"),
       Map.entry("hazelcast.max.wait.seconds.before.join", "1"),
+      Map.entry("hazelcast.socket.client.bind.any", "true"), // otherwise to the advertised address, which may not be local
       Map.entry("hazelcast.tcp.join.port.try.count", "1"),
       // Who serves is decided elsewhere: these may be slow, and cost an idle node the less.
       Map.entry("hazelcast.max.no.heartbeat.seconds", "30"),
@@ -59,6 +61,10 @@ final class HazelcastSettings {
     config.setProperty("hazelcast.prefer.ipv4.stack", String.valueOf(self.host().indexOf(':') < 0));
     config.getMetricsConfig().setEnabled(false);
     config.getJetConfig().setEnabled(false);
+    // Hazelcast admits any program, and would deserialize any class for it. It adds its own classes and Java's to this list.
+    JavaSerializationFilterConfig classes = new JavaSerializationFilterConfig();
+    classes.getWhitelist().addPrefixes("io.vertx.");
+    config.getSerializationConfig().setJavaSerializationFilterConfig(classes);
     // What vertx-hazelcast keeps; as in its own default-cluster.xml.
     config.addMultiMapConfig(new MultiMapConfig("__vertx.subs").setBackupCount(1)
         .setValueCollectionType(MultiMapConfig.ValueCollectionType.SET));
@@ -75,9 +81,9 @@ final class HazelcastSettings {
     network.setPublicAddress(new StoreAddress(self.host(), node.discoveryPort()).toString());
     boolean everywhere = node.listen().everywhere();
     config.setProperty("hazelcast.socket.bind.any", String.valueOf(everywhere));
+    // Not by Hazelcast's list of interfaces, which also drops every host name in join that resolves to another address.
     if (!everywhere)
-      network.getInterfaces().setEnabled(true)
-          .addInterface(InetAddress.getByName(node.listen().bind()).getHostAddress());
+      config.setProperty("hazelcast.local.localAddress", InetAddress.getByName(node.listen().bind()).getHostAddress());
   }
 
   private static void join(JoinConfig join, NodeConfig node, Collection<StoreAddress> known) {

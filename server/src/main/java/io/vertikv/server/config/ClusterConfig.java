@@ -1,5 +1,6 @@
 package io.vertikv.server.config;
 
+import java.util.stream.Stream;
 import io.vertikv.server.config.setting.Setting;
 import io.vertikv.server.config.setting.SettingType;
 import io.vertikv.server.config.setting.SettingValues;
@@ -12,7 +13,29 @@ import java.util.List;
  * @param versionMax 0: none
  */
 public record ClusterConfig(String name, List<String> join, int founders, String advertise, List<NodeRole> roles,
-    int versionMax, DiscoveryConfig discovery) {
+    int versionMax, Secret secret, DiscoveryConfig discovery) {
+  /**
+   * What nodes prove to each other.
+   *
+   * @param texts the secret and perhaps the previous one; none: there is no secret
+   */
+  public record Secret(List<String> texts, boolean optional) {
+    public Secret { texts = List.copyOf(texts); }
+
+    private static Secret from(SettingValues values) {
+      String own = values.get(SECRET).isEmpty() ? values.get(ServerConfig.REQUIREPASS) : values.get(SECRET);
+      String previous = values.get(SECRET_PREVIOUS);
+      if (own.isEmpty() && !previous.isEmpty())
+        throw new IllegalArgumentException(
+            "cluster-secret-previous: must be empty unless cluster-secret or server.requirepass is set");
+      return new Secret(Stream.of(own, previous).filter(text -> !text.isEmpty()).distinct().toList(),
+          values.get(SECRET_OPTIONAL));
+    }
+
+    @Override
+    public String toString() { return texts.size() + " secrets" + (optional ? ", optional" : ""); }
+  }
+
   /** More replicas of the first data than this help nobody. */
   private static final int FOUNDERS_MAX = 64;
 
@@ -33,7 +56,15 @@ public record ClusterConfig(String name, List<String> join, int founders, String
   static final Setting<Integer> VERSION_MAX = Setting.of("cluster-version-max", SettingType.integer(0, 0xFFFF), "0",
       "The highest cluster version that this node agrees to; 0: the newest that its program understands.",
       "As long as one node holds it at the old one, all can go back to the program of before an upgrade.");
-  static final List<Setting<?>> SETTINGS = List.of(CLUSTER, JOIN, FOUNDERS, ADVERTISE, ROLES, VERSION_MAX);
+  static final Setting<String> SECRET = Setting.of("cluster-secret", TextFormats.PASSWORD, "",
+      "What nodes prove to each other; the same on all of them. Empty: server.requirepass, if that is set.",
+      "A long random one resists guessing, and lets the password of clients change independently.").asSecret();
+  static final Setting<String> SECRET_PREVIOUS = Setting.of("cluster-secret-previous", TextFormats.PASSWORD, "",
+      "A second secret that this node proves and accepts, while the secret is changed node by node.").asSecret();
+  static final Setting<Boolean> SECRET_OPTIONAL = Setting.of("cluster-secret-optional", SettingType.yesNo(), "false",
+      "Accept nodes without the secret too, while a running cluster gets its first one. This leaves the cluster open.");
+  static final List<Setting<?>> SETTINGS = List.of(CLUSTER, JOIN, FOUNDERS, ADVERTISE, ROLES, VERSION_MAX, SECRET,
+      SECRET_PREVIOUS, SECRET_OPTIONAL);
 
   public ClusterConfig {
     join = join.stream().distinct().toList();
@@ -59,7 +90,7 @@ public record ClusterConfig(String name, List<String> join, int founders, String
 
   static ClusterConfig from(SettingValues values) {
     return new ClusterConfig(values.get(CLUSTER), values.get(JOIN), values.get(FOUNDERS), values.get(ADVERTISE),
-        values.get(ROLES), values.get(VERSION_MAX), DiscoveryConfig.from(values));
+        values.get(ROLES), values.get(VERSION_MAX), Secret.from(values), DiscoveryConfig.from(values));
   }
 
   /** False for a node that is alone and stays so: nothing of what clusters need is even loaded then. */

@@ -1,5 +1,7 @@
 package io.vertikv.server.store;
 
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import io.vertikv.server.node.Readiness;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.cache.RouteCache;
@@ -13,11 +15,18 @@ import java.util.function.Supplier;
  *
  * @param removed        whether the store was taken out of the cluster
  * @param leadersReached whether some store that leads regions elsewhere can be reached
+ * @param troubles       why stores refuse this one, or are refused
  */
 record DataCheck(long store, RouteCache routes, StoreReplicas replicas, BooleanSupplier removed,
-    BooleanSupplier leadersReached) implements Supplier<Readiness.Check> {
+    BooleanSupplier leadersReached, Supplier<List<String>> troubles) implements Supplier<Readiness.Check> {
   @Override
   public Readiness.Check get() {
+    Readiness.Check data = data();
+    return new Readiness.Check(data.passes(),
+        Stream.concat(Stream.of(data.detail()), troubles.get().stream()).collect(Collectors.joining("; ")));
+  }
+
+  private Readiness.Check data() {
     if (removed.getAsBoolean())
       return Readiness.Check.fail("store " + store + " was removed from the cluster: stop it; to use the machine "
           + "again run `vertikv store reset`");

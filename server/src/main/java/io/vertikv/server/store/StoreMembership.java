@@ -1,5 +1,6 @@
 package io.vertikv.server.store;
 
+import io.vertikv.store.rpc.link.PeerAuthentication;
 import io.vertikv.server.cluster.ClientAddress;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.store.rpc.StoreIdentity;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
  */
 public record StoreMembership(String cluster, StoreIdentity identity, SortedSet<Long> founders,
     Supplier<Map<Long, StoreAddress>> addresses, Consumer<Consumer<Map<Long, StoreAddress>>> watch,
-    Consumer<Set<Long>> forget, Clients clients) {
+    Consumer<Set<Long>> forget, Clients clients, PeerAuthentication authentication) {
   /**
    * Where stores serve Redis clients.
    *
@@ -35,7 +36,7 @@ public record StoreMembership(String cluster, StoreIdentity identity, SortedSet<
   /** Of a node that is a cluster by itself, with no way to others. */
   public static StoreMembership alone(String cluster) {
     return new StoreMembership(cluster, new StoreIdentity(NO_CLUSTER, ONLY_STORE, 1), new TreeSet<>(Set.of(ONLY_STORE)),
-        Map::of, listener -> {}, departed -> {}, new Clients(Map::of, at -> {}));
+        Map::of, listener -> {}, departed -> {}, new Clients(Map::of, at -> {}), PeerAuthentication.none());
   }
 
   public long store() { return identity.store(); }

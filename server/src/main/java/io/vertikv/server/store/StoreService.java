@@ -155,7 +155,7 @@ public final class StoreService implements Service {
         this::lookAtSlots);
     this.departed = new DepartedStores(member, wire::reaches, placement.client());
     context.readiness().check("data",
-        new DataCheck(member.store(), routes, replicas, groups::isRemoved, elsewhere::leadersReached));
+        new DataCheck(member.store(), routes, replicas, groups::isRemoved, elsewhere::leadersReached, wire::troubles));
     context.readiness().check("replicas", this::whole);
     replicas.look();
     lookAtSlots();

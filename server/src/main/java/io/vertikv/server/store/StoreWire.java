@@ -55,7 +55,7 @@ final class StoreWire {
     for (int i = 0; i < count; i++) contexts.add(((VertxInternal) vertx).createEventLoopContext());
     if (member.isAlone()) return new StoreWire(contexts, member, config.listen(), Optional.empty());
     Exchange exchange = new Exchange(member.identity(), RpcConfig.defaults(), LoopPlacement.FIRST,
-        contexts.size(), version);
+        contexts.size(), version, member.authentication());
     Optional<Certificates> certificates = node.certificates()
         .filter(any -> config.tls().cluster().encrypts());
     StoreNetwork.Listen listen = new StoreNetwork.Listen(
@@ -84,6 +84,11 @@ final class StoreWire {
   /** What another store has said of its program; empty: it was not met yet. */
   Optional<NodeVersion> versionOf(long store) {
     return network.flatMap(net -> net.versionOf(store));
+  }
+
+  /** Why stores refuse this one, or are refused. Any thread. */
+  List<String> troubles() {
+    return network.map(StoreNetwork::troubles).orElse(List.of());
   }
 
   RpcCounters counters() { return network.map(StoreNetwork::counters).orElse(silent); }

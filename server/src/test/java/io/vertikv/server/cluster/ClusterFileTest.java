@@ -40,7 +40,8 @@ class ClusterFileTest {
     assertEquals(Optional.empty(), file.read());
     for (FormationState standing : STANDINGS) {
       ClusterRecord record = new ClusterRecord(-3, 7, "test", standing,
-          new TreeMap<>(Map.of(1L, new StoreAddress("::1", 16380), 9L, new StoreAddress("c.example", 1))));
+          new TreeMap<>(Map.of(1L, new StoreAddress("::1", 16380), 9L, new StoreAddress("c.example", 1))),
+          standing instanceof Reserved);
       file.write(record);
       assertEquals(Optional.of(record), file.read());
     }
@@ -48,7 +49,7 @@ class ClusterFileTest {
 
   @Test
   void theTextIsThis() {
-    ClusterRecord record = new ClusterRecord(-3, 7, "test", new Formed(2, MANIFEST), MANIFEST.addresses());
+    ClusterRecord record = new ClusterRecord(-3, 7, "test", new Formed(2, MANIFEST), MANIFEST.addresses(), true);
     assertEquals("""
                  vertikv cluster 1
                  node = fffffffffffffffd
@@ -63,12 +64,13 @@ class ClusterFileTest {
                  address.1 = [::1]:16380
                  address.2 = b:16379
                  """, ClusterRecordText.write(record).replaceFirst("checksum = [0-9a-f]{8}\n$", ""));
+    assertTrue(ClusterRecordText.write(record.withLegacy(false)).contains("name = test\nlegacy = false\nstanding"));
   }
 
   @Test
   void aFileThatIsDamagedOrForeignIsRefused() throws IOException {
     ClusterFile file = new ClusterFile(folder);
-    file.write(new ClusterRecord(3, 7, "test", new Unformed(), new TreeMap<>()));
+    file.write(new ClusterRecord(3, 7, "test", new Unformed(), new TreeMap<>(), false));
     String text = Files.readString(folder.resolve(ClusterFile.NAME));
     Map<String, String> refused = Map.of(text.replace("incarnation = 7", "incarnation = 8"), "its checksum is wrong",
         text.substring(0, text.length() - 3), "its checksum is wrong", "", "VertiKV did not write it",

@@ -16,6 +16,6 @@ public final class ClusterFiles {
     new ClusterFile(folder)
         .write(
             new ClusterRecord(1, 1, "test", new FormationState.Formed(store, manifest),
-                new TreeMap<>(manifest.addresses())));
+                new TreeMap<>(manifest.addresses()), false));
   }
 }

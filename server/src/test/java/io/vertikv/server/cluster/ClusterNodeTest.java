@@ -1,5 +1,12 @@
 package io.vertikv.server.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -30,7 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole nodes of this machine, found at the addresses of join. */
 class ClusterNodeTest {
   private static final Machine MACHINE = new Machine(2, 1L << 30, 1L << 28);
-  private static final int WAIT_SECONDS = 30;
+  private static final int WAIT_SECONDS = 90;
+  private static final long POLL_NANOS = 20_000_000;
 
   @TempDir
   private Path folder;
@@ -83,13 +91,71 @@ class ClusterNodeTest {
   }
 
   @Test
+  @Tag("slow")
+  void onlyANodeWithTheSecretAndAPasswordJoins() throws Exception {
+    List<Integer> ports = freePorts(5);
+    String join = "127.0.0.1:" + ports.getFirst();
+    Map<String, String> right = Map.of("server.requirepass", "secret");
+    ClusterNode member = start(0, ports.getFirst(), join, right);
+    assertFalse(legacy(member));
+    List<Integer> asked = new CopyOnWriteArrayList<>();
+    member.admitThrough((nodeId, address) -> {
+      asked.add(address.port());
+      return Future.succeededFuture(44L);
+    });
+    Map<String, ClusterNode> turnedAway = Map.of(
+        "requires a cluster secret, and this node has none", start(1, ports.get(1), join, Map.of()),
+        "has another cluster secret", start(2, ports.get(2), join, Map.of("server.requirepass", "other")),
+        "asks its clients for a password", start(3, ports.get(3), join, Map.of("cluster-secret", "secret")));
+    turnedAway.forEach((why, node) -> until(
+        () -> node.hindrance().startsWith("cannot join the cluster test; " + join + " " + why), node::hindrance));
+    assertFalse(legacy(start(4, ports.get(4), join, right)));
+    assertEquals(Set.of(ports.get(4)), Set.copyOf(asked));
+    turnedAway.values().forEach(node -> assertFalse(node.identity().isComplete()));
+  }
+
+  @Test
+  @Tag("slow")
+  void aNodeThatJoinsDuringTheUpgradeAcceptsOlderProgramsUntilItEndsAndNotAfterARestart() throws Exception {
+    List<Integer> ports = freePorts(2);
+    String join = "127.0.0.1:" + ports.getFirst();
+    Map<String, String> right = Map.of("server.requirepass", "secret");
+    ClusterFile file = new ClusterFile(Files.createDirectories(folder.resolve("0")));
+    file.write(new ClusterRecord(1, 1, "test", new FormationState.Unformed(), new TreeMap<>(), true));
+    ClusterNode member = start(0, ports.getFirst(), join, right);
+    assertTrue(legacy(member));
+    member.admitThrough((nodeId, address) -> Future.succeededFuture(44L));
+    assertTrue(legacy(start(1, ports.get(1), join, right)));
+    member.watch(() -> true, () -> true);
+    until(() -> !file.read().orElseThrow().legacy(), () -> "the file is not updated");
+    member.close();
+    ClusterNode again = ClusterNode.open(config(ports.getFirst(), join, right), folder.resolve("0"), fatal::complete);
+    open.add(again);
+    assertFalse(legacy(again));
+  }
+
+  /** Waits until it belongs to a cluster. */
+  private static boolean legacy(ClusterNode node) throws Exception {
+    await(node.identity());
+    return node.authentication().legacy();
+  }
+
+  private static void until(BooleanSupplier reached, Supplier<String> otherwise) {
+    long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
+    while (!reached.getAsBoolean()) {
+      assertTrue(System.nanoTime() - untilNanos < 0, otherwise);
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+  }
+
+  @Test
   void dataThatBelongsElsewhereIsRefused() throws IOException {
     NodeConfig config = config(17001, "127.0.0.1:17001");
     Files.createDirectories(folder.resolve("single/log"));
     assertTrue(refusal(config, "single").contains("is that of a single node"));
     Files.createDirectories(folder.resolve("0"));
     new ClusterFile(folder.resolve("0"))
-        .write(new ClusterRecord(1, 1, "other", new FormationState.Unformed(), new TreeMap<>()));
+        .write(new ClusterRecord(1, 1, "other", new FormationState.Unformed(), new TreeMap<>(), false));
     assertTrue(refusal(config, "0").contains("belongs to the cluster other, not to test: set cluster = other"));
   }
 
@@ -99,7 +165,11 @@ class ClusterNodeTest {
   }
 
   private ClusterNode start(int number, int port, String join) throws IOException {
-    ClusterNode node = ClusterNode.open(config(port, join),
+    return start(number, port, join, Map.of());
+  }
+
+  private ClusterNode start(int number, int port, String join, Map<String, String> more) throws IOException {
+    ClusterNode node = ClusterNode.open(config(port, join, more),
         Files.createDirectories(folder.resolve(String.valueOf(number))),
         fatal::complete);
     open.add(node);
@@ -107,19 +177,19 @@ class ClusterNodeTest {
     return node;
   }
 
-  private static NodeConfig config(int nodePort, String join) {
+  private static NodeConfig config(int nodePort, String join) { return config(nodePort, join, Map.of()); }
+
+  private static NodeConfig config(int nodePort, String join, Map<String, String> more) {
     Map<String, String> flags = new HashMap<>(
         Map.of("cluster", "test", "node-port", String.valueOf(nodePort), "port", "0", "admin-port", "0"));
+    flags.putAll(more);
     if (!join.isEmpty()) flags.put("join", join);
     return ConfigReader.read(new ConfigSources(flags, Map.of(), Optional.empty()), MACHINE).node();
   }
 
   private static void awaitClients(ClusterNode node, long store, ClientAddress clients) {
-    long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
-    while (!clients.equals(node.directory().clients().get(store))) {
-      assertTrue(System.nanoTime() - untilNanos < 0, "nobody said where store " + store + " serves clients");
-      Thread.onSpinWait();
-    }
+    until(() -> clients.equals(node.directory().clients().get(store)),
+        () -> "nobody said where store " + store + " serves clients");
   }
 
   private static <T> T await(Future<T> future) throws Exception {

@@ -1,5 +1,7 @@
 package io.vertikv.proof.chaos.cluster;
 
+import java.util.Base64;
+import java.nio.charset.StandardCharsets;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,20 +19,27 @@ public final class AdminPort implements AutoCloseable {
   private static final int UNAVAILABLE = 503;
 
   private final String address;
+  private final String password;
   private final HttpClient http = HttpClient.newBuilder().connectTimeout(PATIENCE).build();
 
-  public AdminPort(int port) { address = "http://127.0.0.1:" + port; }
+  public AdminPort(int port) { this(port, ""); }
+
+  /** @param password of the default user; empty: none */
+  public AdminPort(int port, String password) {
+    this.address = "http://127.0.0.1:" + port;
+    this.password = password;
+  }
 
   /** A figure of /metrics by its name with labels; 0 when there is none of that name. */
   public double figure(String name) throws IOException, InterruptedException {
-    String all = ask(HttpRequest.newBuilder(URI.create(address + "/metrics")).GET());
+    String all = ask(request("/metrics").GET());
     return all.lines().filter(line -> line.startsWith(name + " "))
         .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1))).findFirst().orElse(0);
   }
 
   /** What a GET of this path answers. */
   public String page(String path) throws IOException, InterruptedException {
-    return ask(HttpRequest.newBuilder(URI.create(address + path)).GET());
+    return ask(request(path).GET());
   }
 
   /** Asks until the goal is reached, as {@code vertikv ctl} does. */
@@ -47,14 +56,14 @@ public final class AdminPort implements AutoCloseable {
 
   /** Asks once: of the groups that have not reached the goal, the first makes a step. */
   public String step(String action, long store) throws IOException, InterruptedException {
-    return ask(HttpRequest.newBuilder(URI.create(address + "/cluster/" + action + "?store=" + store))
+    return ask(request("/cluster/" + action + "?store=" + store)
         .POST(HttpRequest.BodyPublishers.noBody()));
   }
 
   /** Changes something of placement, as {@code vertikv ctl} does; asks again as long as no placement leader is known. */
   public void change(String page) throws IOException, InterruptedException {
     long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(GOAL_SECONDS);
-    HttpRequest request = HttpRequest.newBuilder(URI.create(address + "/placement/" + page)).timeout(PATIENCE)
+    HttpRequest request = request("/placement/" + page).timeout(PATIENCE)
         .POST(HttpRequest.BodyPublishers.noBody()).build();
     while (true) {
       HttpResponse<String> said = http.send(request, HttpResponse.BodyHandlers.ofString());
@@ -63,6 +72,14 @@ public final class AdminPort implements AutoCloseable {
         throw new ChaosFailed(page + " was refused: " + said.body().strip());
       Thread.sleep(PAUSE_MILLIS);
     }
+  }
+
+  private HttpRequest.Builder request(String path) {
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path));
+    byte[] credentials = ("default:" + password).getBytes(StandardCharsets.UTF_8);
+    return password.isEmpty()
+        ? request
+        : request.header("authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
   }
 
   private String ask(HttpRequest.Builder request) throws IOException, InterruptedException {

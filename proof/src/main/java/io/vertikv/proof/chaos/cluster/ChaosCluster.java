@@ -14,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Three or five nodes, each reached by the others through its proxy. */
 public final class ChaosCluster implements AutoCloseable {
+  /** Where the settings have it, the cluster's own requests to its nodes carry the password. */
+  public static final String PASSWORD_FLAG = "--server-requirepass";
   private static final long LEADER_SECONDS = 60;
   private static final int LOOK_MILLIS = 20;
 

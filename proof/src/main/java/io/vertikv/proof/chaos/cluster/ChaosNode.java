@@ -50,13 +50,13 @@ public final class ChaosNode implements AutoCloseable {
 
   /** What it says of itself; empty when it is not up or does not answer. */
   public Optional<NodeState> state() {
-    return isUp() ? NodeState.of(ports.redis()) : Optional.empty();
+    return isUp() ? NodeState.of(ports.redis(), launcher.password()) : Optional.empty();
   }
 
   public String adminAddress() { return "127.0.0.1:" + ports.admin(); }
 
   /** For operators; close it. */
-  public AdminPort admin() { return new AdminPort(ports.admin()); }
+  public AdminPort admin() { return new AdminPort(ports.admin(), launcher.password()); }
 
   public FaultProxy proxy() { return proxy; }
 

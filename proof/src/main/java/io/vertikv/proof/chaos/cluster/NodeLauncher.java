@@ -27,6 +27,12 @@ record NodeLauncher(String join, int founders, List<String> settings) {
     return new NodeLauncher(String.join(",", listed), ports.size(), List.copyOf(settings));
   }
 
+  /** Empty: none. */
+  String password() {
+    int flag = settings.indexOf(ChaosCluster.PASSWORD_FLAG);
+    return flag < 0 ? "" : settings.get(flag + 1);
+  }
+
   NodeProcess launch(Program program, ChaosPorts ports, int proxyPort, Path data, Path output) throws IOException {
     List<String> all = new ArrayList<>();
     all.addAll(List.of("--cluster", CLUSTER, "--join", join, "--founders", text(founders), "--advertise",

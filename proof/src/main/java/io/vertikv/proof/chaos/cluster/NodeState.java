@@ -12,8 +12,8 @@ public record NodeState(long store, long leaderStore, long term, long applied) {
   private static final int ASK_MILLIS = 1_000;
 
   /** Empty when the node does not answer soon, or is no member of a cluster. */
-  static Optional<NodeState> of(int redisPort) {
-    try (RespWire wire = RespWire.connect(redisPort, ASK_MILLIS)) {
+  static Optional<NodeState> of(int redisPort, String password) {
+    try (RespWire wire = RespWire.connect(redisPort, ASK_MILLIS, password)) {
       return wire.ask("INFO", "replication") instanceof WireReply.Text(String text) ? parse(text) : Optional.empty();
     } catch (IOException noAnswer) {
       return Optional.empty();

@@ -14,7 +14,12 @@ public final class RespSession implements LoadSession {
 
   /** Waits so long for an answer: longer than a server may think about a command. */
   public static Opener within(int timeoutMillis) {
-    return port -> new RespSession(RespWire.connect(port, timeoutMillis));
+    return within(timeoutMillis, "");
+  }
+
+  /** @param password empty: none */
+  public static Opener within(int timeoutMillis, String password) {
+    return port -> new RespSession(RespWire.connect(port, timeoutMillis, password));
   }
 
   @Override

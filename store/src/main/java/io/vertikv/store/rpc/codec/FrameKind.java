@@ -17,7 +17,9 @@ public enum FrameKind {
   /** The same with the request's number. */
   RESPONSE,
   /** A sign of life. */
-  HEARTBEAT;
+  HEARTBEAT,
+  /** Proofs of the cluster secret, after greetings that both have a challenge. */
+  PROOF;
 
   private static final FrameKind[] KINDS = values();
 

@@ -1,5 +1,6 @@
 package io.vertikv.store.rpc.codec;
 
+import java.util.Optional;
 import io.vertikv.store.rpc.StoreIdentity;
 import io.vertikv.store.version.NodeVersion;
 
@@ -10,5 +11,12 @@ import io.vertikv.store.version.NodeVersion;
  * @param target the store that it wants to reach
  * @param loop which of its loops it is
  * @param version of its program
+ * @param challenge empty: it has no cluster secret
  */
-public record Hello(int protocol, StoreIdentity from, long target, int loop, NodeVersion version) {}
+public record Hello(int protocol, StoreIdentity from, long target, int loop, NodeVersion version,
+    Optional<Challenge> challenge) {
+  /** Without a challenge. */
+  public Hello(int protocol, StoreIdentity from, long target, int loop, NodeVersion version) {
+    this(protocol, from, target, loop, version, Optional.empty());
+  }
+}

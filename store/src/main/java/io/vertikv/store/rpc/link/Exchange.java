@@ -1,5 +1,8 @@
 package io.vertikv.store.rpc.link;
 
+import java.util.Map;
+import java.util.List;
+import java.util.concurrent.ConcurrentSkipListMap;
 import io.vertikv.store.rpc.LoopPlacement;
 import io.vertikv.store.rpc.RpcConfig;
 import io.vertikv.store.rpc.RpcCounters;
@@ -11,7 +14,7 @@ import java.util.Optional;
 
 /**
  * What the loops of one store share: who they are, and how to hand one another what arrived on the wrong loop. All transports
- * are attached before the first of them starts; nothing changes afterwards but the counters and the lives.
+ * are attached before the first of them starts; nothing changes afterwards but the counters, the lives and the troubles.
  */
 public final class Exchange {
   private final StoreIdentity self;
@@ -20,19 +23,24 @@ public final class Exchange {
   private final RpcCounters counters = new RpcCounters();
   private final Incarnations lives = new Incarnations();
   private final ClusterVersion version;
+  private final PeerAuthentication authentication;
+  private final Map<Long, String> troubles = new ConcurrentSkipListMap<>();
   private final LoopTransport[] loops;
 
-  /** Of a store that has not heard of any version. */
+  /** Of a store that has not heard of any version, and has no cluster secret. */
   public Exchange(StoreIdentity self, RpcConfig config, LoopPlacement placement, int loops) {
-    this(self, config, placement, loops, ClusterVersion.unheard(new NodeVersion("", Feature.NEWEST)));
+    this(self, config, placement, loops, ClusterVersion.unheard(new NodeVersion("", Feature.NEWEST)),
+        PeerAuthentication.none());
   }
 
-  public Exchange(StoreIdentity self, RpcConfig config, LoopPlacement placement, int loops, ClusterVersion version) {
+  public Exchange(StoreIdentity self, RpcConfig config, LoopPlacement placement, int loops, ClusterVersion version,
+      PeerAuthentication authentication) {
     if (loops < 1 || loops > 0xFFFF) throw new IllegalArgumentException("loops must be 1 to 65535: " + loops);
     this.self = self;
     this.config = config;
     this.placement = placement;
     this.version = version;
+    this.authentication = authentication;
     this.loops = new LoopTransport[loops];
   }
 
@@ -51,6 +59,41 @@ public final class Exchange {
   /** What another store has said of its program when it was met last; empty: it was not met since this one started. Any thread. */
   public Optional<NodeVersion> versionOf(long store) {
     return lives.version(store);
+  }
+
+  PeerAuthentication authentication() { return authentication; }
+
+  /** Why the peer may not take part at this moment, or null. Asked again with each heartbeat, since the cluster version may rise. */
+  String objection(Peer peer) {
+    String tooOld = version.objection(peer.identity().store(), peer.version());
+    if (tooOld != null) return tooOld;
+    boolean upgrading = authentication.legacy() && !version.supports(Feature.PEER_AUTHENTICATION);
+    return upgrading ? null : mismatch(peer);
+  }
+
+  String mismatch(Peer peer) { return authentication.mismatch(self.store(), peer); }
+
+  /**
+   * Records a peer that was accepted; false: a newer life of it is known. A peer that would be refused once proofs are required counts as
+   * an older program, so that it holds the cluster version back instead of being cut off by the upgrade.
+   */
+  boolean meet(Peer peer) {
+    NodeVersion told = peer.version();
+    int newest = mismatch(peer) == null
+        ? told.newest()
+        : Math.min(told.newest(), Feature.PEER_AUTHENTICATION.since() - 1);
+    return lives.meet(peer.identity().store(), peer.identity().incarnation(), new NodeVersion(told.program(), newest));
+  }
+
+  /** @param trouble null: none */
+  void noteTrouble(long store, String trouble) {
+    if (trouble == null) troubles.remove(store);
+    else troubles.put(store, trouble);
+  }
+
+  /** For operators: why stores that this one dials refuse it, are refused, or will be. Any thread. */
+  public List<String> troubles() {
+    return List.copyOf(troubles.values());
   }
 
   void attach(LoopTransport transport) { loops[transport.index()] = transport; }

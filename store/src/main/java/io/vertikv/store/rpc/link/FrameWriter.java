@@ -1,5 +1,6 @@
 package io.vertikv.store.rpc.link;
 
+import io.vertikv.store.rpc.ClusterSecret;
 import io.netty.buffer.ByteBuf;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.codec.FrameKind;
@@ -74,13 +75,19 @@ final class FrameWriter {
   void heartbeat() { begin(FrameKind.HEARTBEAT, 0, 0); }
 
   void hello(Hello hello) {
-    int bytes = HandshakeCodec.HELLO_BYTES + HandshakeCodec.versionBytes(hello.version());
+    int bytes = HandshakeCodec.HELLO_BYTES + HandshakeCodec.versionBytes(hello.version())
+        + HandshakeCodec.challengeBytes(hello.challenge());
     HandshakeCodec.write(begin(FrameKind.HELLO, bytes, 0), hello);
   }
 
   void welcome(Welcome welcome) {
-    int bytes = HandshakeCodec.WELCOME_BYTES + HandshakeCodec.versionBytes(welcome.version());
+    int bytes = HandshakeCodec.WELCOME_BYTES + HandshakeCodec.versionBytes(welcome.version())
+        + HandshakeCodec.challengeBytes(welcome.challenge());
     HandshakeCodec.write(begin(FrameKind.WELCOME, bytes, 0), welcome);
+  }
+
+  void proofs(List<byte[]> proofs) {
+    HandshakeCodec.writeProofs(begin(FrameKind.PROOF, 1 + proofs.size() * ClusterSecret.PROOF_BYTES, 0), proofs);
   }
 
   void refused(Refused refused) {

@@ -1,5 +1,8 @@
 package io.vertikv.store.rpc.link;
 
+import java.util.List;
+import java.util.OptionalInt;
+import io.vertikv.store.rpc.ClusterSecret;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.vertikv.store.bytes.MalformedBytes;
@@ -14,7 +17,6 @@ import io.vertikv.store.rpc.codec.MessageCodec;
 import io.vertikv.store.rpc.codec.Refused;
 import io.vertikv.store.rpc.codec.Welcome;
 import io.vertikv.store.rpc.codec.WireReader;
-import io.vertikv.store.version.NodeVersion;
 import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -40,8 +42,11 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
   private final AtomicLong handedBytes = new AtomicLong();
   private volatile boolean paused;
   private SilenceTimer silence;
+  private Hello hello;
+  private Welcome welcome;
+  private Peer peer;
+  /** Null until the peer is admitted. */
   private StoreIdentity from;
-  private NodeVersion version;
   private boolean wroteSinceBeat;
   /** Answers that have no room in the queue yet, in order. */
   private final ArrayDeque<ReceivedBatch.Question> held = new ArrayDeque<>();
@@ -82,9 +87,15 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
 
   @Override
   public boolean frame(FrameKind kind, WireReader body) {
-    if (from == null) {
+    if (hello == null) {
       if (kind != FrameKind.HELLO) throw new MalformedBytes(kind + " instead of a greeting");
       greeted(HandshakeCodec.readHello(body));
+      return !over;
+    }
+    if (from == null) {
+      if (kind == FrameKind.PROOF) check(HandshakeCodec.readProofs(body));
+      else if (kind == FrameKind.REFUSED) refuseStranger("it refused us: " + HandshakeCodec.readRefused(body).reason());
+      else throw new MalformedBytes(kind + " instead of a proof");
       return !over;
     }
     switch (kind) {
@@ -96,27 +107,57 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
             HandshakeCodec.readRefused(body).reason());
         end();
       }
-      case HELLO, WELCOME, RESPONSE -> throw new MalformedBytes(kind + " does not belong here");
+      case HELLO, WELCOME, PROOF, RESPONSE -> throw new MalformedBytes(kind + " does not belong here");
     }
     return !over;
   }
 
-  private void greeted(Hello hello) {
-    String objection = objection(hello);
+  private void greeted(Hello said) {
+    String objection = objection(said);
     if (objection != null) {
       refuse(objection);
       return;
     }
-    from = hello.from();
-    version = hello.version();
+    Exchange exchange = transport.exchange();
+    hello = said;
+    welcome = new Welcome(HandshakeCodec.PROTOCOL, exchange.self(), exchange.version().node(),
+        exchange.authentication().challenge());
+    boolean awaitsProof = hello.challenge().isPresent() && welcome.challenge().isPresent();
+    if (!awaitsProof && !admit(false)) return;
+    writer.welcome(welcome);
+    flush();
+  }
+
+  private void check(List<byte[]> proofs) {
+    ClusterSecret secret = transport.exchange().authentication().secret();
+    byte[] transcript = HandshakeCodec.transcript(hello, welcome);
+    OptionalInt key = secret.keyOf(proofs, ClusterSecret.Purpose.DIALER, transcript);
+    if (!admit(key.isPresent())) return;
+    writer
+        .proofs(key.stream().mapToObj(each -> secret.proof(each, ClusterSecret.Purpose.ACCEPTOR, transcript)).toList());
+    flush();
+  }
+
+  /** False: it was refused. Nothing that a greeting claims is recorded before this. */
+  private boolean admit(boolean proved) {
+    Exchange exchange = transport.exchange();
+    StoreIdentity other = hello.from();
+    peer = new Peer(other, hello.version(), hello.challenge(), proved);
+    String objection = exchange.objection(peer);
+    if (objection == null && !exchange.meet(peer))
+      objection = "store " + other.store() + " in life " + other.incarnation() + " is not its newest, "
+          + exchange.lives().newest(other.store());
+    if (objection != null) {
+      refuse(objection);
+      return false;
+    }
+    from = other;
     reader.bytesMax(config.limits().frameBytesMax());
     silence = silenceOf(config.intervals().silenceMillis());
-    writer.welcome(new Welcome(HandshakeCodec.PROTOCOL, transport.exchange().self(),
-        transport.exchange().version().node()));
-    flush();
-    transport.exchange().greeted(from);
+    exchange.greeted(from);
     LOG.debug("loop {} of store {} (life {}) connected from {}", hello.loop(), from.store(), from.incarnation(),
         connection.remote());
+    return true;
   }
 
   /** Why we do not want to hear more, or null. */
@@ -132,12 +173,7 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
           + self.store() + " to " + Long.toHexString(self.cluster());
     }
     if (hello.target() != self.store()) return "store " + hello.target() + " was wanted, this is " + self.store();
-    if (other.store() == self.store()) return "there are two stores " + self.store();
-    if (!transport.exchange().lives().meet(other.store(), other.incarnation(), hello.version())) {
-      return "store " + other.store() + " in life " + other.incarnation() + " is not its newest, "
-          + transport.exchange().lives().newest(other.store());
-    }
-    return transport.exchange().version().objection(other.store(), hello.version());
+    return other.store() == self.store() ? "there are two stores " + self.store() : null;
   }
 
   private void raft(WireReader body) {
@@ -272,8 +308,8 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
       LOG.info("store {} has begun a new life: the connection of its old one, {}, is closed", from.store(),
           connection.remote());
       end();
-    } else if (transport.exchange().version().objection(from.store(), version) != null) {
-      refuse(transport.exchange().version().objection(from.store(), version));
+    } else if (transport.exchange().objection(peer) != null) {
+      refuse(transport.exchange().objection(peer));
     } else if (!paused && silence.beat()) {
       LOG.warn("closed the connection of store {} from {}: no sign of life for {} ms", from.store(),
           connection.remote(), config.intervals().silenceMillis());

@@ -1,5 +1,7 @@
 package io.vertikv.store.rpc.link;
 
+import io.vertikv.store.rpc.ClusterSecret;
+import io.vertikv.store.version.Feature;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.vertikv.store.bytes.MalformedBytes;
@@ -19,7 +21,6 @@ import io.vertikv.store.rpc.codec.MessageCodec;
 import io.vertikv.store.rpc.codec.Refused;
 import io.vertikv.store.rpc.codec.Welcome;
 import io.vertikv.store.rpc.codec.WireReader;
-import io.vertikv.store.version.NodeVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -124,6 +125,7 @@ final class OutgoingLink {
     Attempt last = attempt;
     attempt = null;
     state = State.STOPPED;
+    transport.exchange().noteTrouble(store, null);
     if (last != null) last.close();
     requests.failAll();
   }
@@ -168,21 +170,32 @@ final class OutgoingLink {
       case OPEN -> {
         if (silence.beat()) end("no sign of life for " + config.intervals().silenceMillis() + " ms", false);
         else
-          if (transport.exchange().version().objection(store, attempt.version) != null)
-            attempt.refuse(transport.exchange().version().objection(store, attempt.version));
+          if (transport.exchange().objection(attempt.peer) != null)
+            attempt.refuse(transport.exchange().objection(attempt.peer));
           else
             attempt.beat();
       }
     }
   }
 
-  private void welcomed(Welcome welcome) {
+  private void welcomed(Peer peer) {
     state = State.OPEN;
     silence.heard();
     lastComplaint = "";
     counters.linksOpened.increment();
-    LOG.info("connected with store {} at {} (life {})", store, address, welcome.from().incarnation());
+    LOG.info("connected with store {} at {} (life {})", store, address, peer.identity().incarnation());
+    noteMismatch(peer);
     transport.connected(store);
+  }
+
+  /** An older program has no secret to be wrong about. */
+  private void noteMismatch(Peer peer) {
+    String mismatch = peer.version().newest() < Feature.PEER_AUTHENTICATION.since()
+        ? null
+        : transport.exchange().mismatch(peer);
+    String trouble = mismatch == null ? null : "the cluster version cannot rise while " + mismatch;
+    if (trouble != null) LOG.warn("{}", trouble);
+    transport.exchange().noteTrouble(store, trouble);
   }
 
   /** Why a welcome is not one, or null. */
@@ -194,11 +207,7 @@ final class OutgoingLink {
           + HandshakeCodec.PROTOCOL_OLDEST;
     }
     if (other.cluster() != self.cluster()) return "it belongs to cluster " + Long.toHexString(other.cluster());
-    if (other.store() != store) return "it is store " + other.store();
-    if (!transport.exchange().lives().meet(store, other.incarnation(), welcome.version())) {
-      return "it is life " + other.incarnation() + " of the store, and a newer one is known";
-    }
-    return transport.exchange().version().objection(store, welcome.version());
+    return other.store() != store ? "it is store " + other.store() : null;
   }
 
   /** The connection is over, or was never made; {@code refused}: and will hardly be better soon. */
@@ -208,6 +217,7 @@ final class OutgoingLink {
     attempt = null;
     state = State.WAITING;
     if (refused) backoff.slowDown();
+    transport.exchange().noteTrouble(store, refused ? "cannot reach store " + store + ": " + reason : null);
     redial = loop.schedule(backoff.nextMillis(), this::dial);
     if (!reason.equals(lastComplaint)) {
       LOG.warn("{} store {} at {}: {}", wasOpen ? "lost" : "cannot reach", store, address, reason);
@@ -225,7 +235,9 @@ final class OutgoingLink {
     private final FrameReader reader = new FrameReader(ByteBufAllocator.DEFAULT, FrameReader.HANDSHAKE_BYTES_MAX);
     private LinkConnection connection;
     private FrameWriter writer;
-    private NodeVersion version;
+    private Hello hello;
+    private Welcome welcome;
+    private Peer peer;
     private boolean wroteSinceBeat;
     private boolean settled;
     private boolean ending;
@@ -241,8 +253,9 @@ final class OutgoingLink {
       }
       writer = new FrameWriter(opened, config.limits().frameBytesTarget());
       state = State.GREETING;
-      writer.hello(new Hello(HandshakeCodec.PROTOCOL, transport.exchange().self(), store, transport.index(),
-          transport.exchange().version().node()));
+      hello = new Hello(HandshakeCodec.PROTOCOL, transport.exchange().self(), store, transport.index(),
+          transport.exchange().version().node(), transport.exchange().authentication().challenge());
+      writer.hello(hello);
       flush();
       return this;
     }
@@ -271,12 +284,14 @@ final class OutgoingLink {
       if (kind == FrameKind.REFUSED) {
         end("it refused us: " + HandshakeCodec.readRefused(body).reason(), true);
       } else if (state == State.GREETING) {
-        greeted(kind, body);
+        if (welcome == null) greeted(kind, body);
+        else check(kind, body);
       } else {
         switch (kind) {
           case RESPONSE -> response(body);
           case HEARTBEAT -> settle();
-          case HELLO, WELCOME, REFUSED, RAFT, REQUEST -> throw new MalformedBytes(kind + " does not belong here");
+          case HELLO, WELCOME, PROOF, REFUSED, RAFT, REQUEST ->
+            throw new MalformedBytes(kind + " does not belong here");
         }
       }
       return isCurrent();
@@ -284,16 +299,39 @@ final class OutgoingLink {
 
     private void greeted(FrameKind kind, WireReader body) {
       if (kind != FrameKind.WELCOME) throw new MalformedBytes(kind + " instead of a welcome");
-      Welcome welcome = HandshakeCodec.readWelcome(body);
+      welcome = HandshakeCodec.readWelcome(body);
       String objection = objection(welcome);
+      if (objection != null) {
+        counters.refusals.increment();
+        refuse(objection);
+      } else if (hello.challenge().isPresent() && welcome.challenge().isPresent()) {
+        writer.proofs(secret().proofs(ClusterSecret.Purpose.DIALER, HandshakeCodec.transcript(hello, welcome)));
+        flush();
+      } else {
+        admit(false);
+      }
+    }
+
+    private void check(FrameKind kind, WireReader body) {
+      if (kind != FrameKind.PROOF) throw new MalformedBytes(kind + " instead of a proof");
+      byte[] transcript = HandshakeCodec.transcript(hello, welcome);
+      admit(secret().keyOf(HandshakeCodec.readProofs(body), ClusterSecret.Purpose.ACCEPTOR, transcript).isPresent());
+    }
+
+    private ClusterSecret secret() { return transport.exchange().authentication().secret(); }
+
+    private void admit(boolean proved) {
+      peer = new Peer(welcome.from(), welcome.version(), welcome.challenge(), proved);
+      String objection = transport.exchange().objection(peer);
+      if (objection == null && !transport.exchange().meet(peer))
+        objection = "it is life " + peer.identity().incarnation() + " of the store, and a newer one is known";
       if (objection != null) {
         counters.refusals.increment();
         refuse(objection);
         return;
       }
       reader.bytesMax(config.limits().frameBytesMax());
-      version = welcome.version();
-      welcomed(welcome);
+      welcomed(peer);
     }
 
     private void response(WireReader body) {

@@ -116,6 +116,9 @@ public final class StoreNetwork {
     return exchange.versionOf(store);
   }
 
+  /** See {@link Exchange#troubles}. */
+  public List<String> troubles() { return exchange.troubles(); }
+
   /** Starts to listen on all loops; {@code mailboxes} in the order of the loops. */
   public Future<Void> start(List<? extends Mailbox> mailboxes) {
     List<Future<Void>> started = new ArrayList<>();

@@ -1,5 +1,8 @@
 package io.vertikv.store.rpc.codec;
 
+import java.util.List;
+import java.util.Optional;
+import io.vertikv.store.rpc.ClusterSecret;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -54,6 +57,29 @@ class HandshakeCodecTest {
     assertEquals(welcome, HandshakeCodec.readWelcome(reader(answer.writeLong(77))));
     assertThrows(MalformedBytes.class,
         () -> HandshakeCodec.readHello(reader(bytes.copy(0, HandshakeCodec.HELLO_BYTES + 4))));
+  }
+
+  /** Behind what programs of cluster version 5 read. The proof was computed with Python's hashlib and hmac. */
+  @Test
+  void aChallengeFollowsTheVersionAndProofsCoverBothGreetings() {
+    NodeVersion version = new NodeVersion("1", 6);
+    Hello hello = new Hello(1, STORE, 3, 4, version, Optional.of(new Challenge(true, 1, 2)));
+    Welcome welcome = new Welcome(1, STORE, version, Optional.of(new Challenge(false, 3, 4)));
+    byte[] transcript = HandshakeCodec.transcript(hello, welcome);
+    String store = "0001" + "0000000000c0ffee" + "0000000000000002" + "0000000000000009";
+    assertEquals("56455254494b5657" + store + "0000000000000003" + "0004" + "00060131" + "02" + "0000000000000001"
+        + "0000000000000002"
+        + store + "00060131" + "01" + "0000000000000003" + "0000000000000004", ByteBufUtil.hexDump(transcript));
+    WireReader both = reader(Unpooled.wrappedBuffer(transcript));
+    assertEquals(hello, HandshakeCodec.readHello(both));
+    assertEquals(welcome, HandshakeCodec.readWelcome(both));
+    ByteBuf frame = Unpooled.buffer();
+    HandshakeCodec.writeProofs(frame,
+        ClusterSecret.of("shop", List.of("secr\u00e9t"), false).proofs(ClusterSecret.Purpose.DIALER, transcript));
+    assertEquals("01" + "5679a2cae5324ad0d0628060ff659b60f066b751245e1b41ea8b33c29e6a333a", ByteBufUtil.hexDump(frame));
+    assertEquals(1, HandshakeCodec.readProofs(reader(frame)).size());
+    assertThrows(MalformedBytes.class,
+        () -> HandshakeCodec.readProofs(reader(Unpooled.buffer().writeByte(3).writeZero(96))));
   }
 
   @Test

@@ -1,5 +1,8 @@
 package io.vertikv.store.rpc.link;
 
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.NodeVersion;
+import io.vertikv.store.version.Feature;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.LoopPlacement;
@@ -28,6 +31,11 @@ final class MemoryStore {
   private final VirtualTime time;
 
   MemoryStore(VirtualTime time, MemoryNet net, StoreIdentity self, RpcConfig config, int loops) {
+    this(time, net, self, config, loops, PeerAuthentication.none());
+  }
+
+  MemoryStore(VirtualTime time, MemoryNet net, StoreIdentity self, RpcConfig config, int loops,
+      PeerAuthentication authentication) {
     this.time = time;
     this.net = net;
     this.address = new StoreAddress("store", (int) self.store());
@@ -38,7 +46,8 @@ final class MemoryStore {
       @Override
       public int loopOfRequest(byte[] payload) { return payload.length == 0 ? 0 : (payload[0] & 0xFF) % loops; }
     };
-    this.exchange = new Exchange(self, config, placement, loops);
+    this.exchange = new Exchange(self, config, placement, loops,
+        ClusterVersion.unheard(new NodeVersion("", Feature.NEWEST)), authentication);
     for (int i = 0; i < loops; i++) {
       Loop loop = time.newLoop();
       LoopTransport transport = new LoopTransport(exchange, i, loop, net.dialer(loop),
