@@ -48,7 +48,7 @@ public final class Main {
     PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
     PrintWriter err = TerminalWriter.around(new OutputStreamWriter(System.err, StandardCharsets.UTF_8));
     try {
-      return warmUp ? WarmUp.run(services, out) : StartCommand.run(plainStart.get(), services, out);
+      return warmUp ? WarmUp.run(services, out) : StartCommand.run(plainStart.get(), services, out, err);
     } catch (ConfigRefused | StartRefused refused) {
       return explain(refused, err);
     }

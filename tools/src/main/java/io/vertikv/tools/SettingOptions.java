@@ -15,7 +15,8 @@ final class SettingOptions {
 
   static void addTo(CommandSpec command) {
     command.addOption(OptionSpec.builder(ConfigLoader.CONFIG).paramLabel("FILE").type(String.class)
-        .description("Configuration file (HOCON); `vertikv config --reference` prints one with every setting.")
+        .description(
+            "Configuration file, HOCON or a redis.conf; `vertikv config --reference` prints one with every setting.")
         .build());
     NodeConfig.settings().forEach(setting -> command.addOption(option(setting)));
   }

@@ -30,11 +30,13 @@ final class StartCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return run(SettingOptions.flags(spec.commandLine().getParseResult()), services, spec.commandLine().getOut());
+    return run(SettingOptions.flags(spec.commandLine().getParseResult()), services, spec.commandLine().getOut(),
+        spec.commandLine().getErr());
   }
 
-  static int run(Map<String, String> flags, NodeServices services, PrintWriter out) {
+  static int run(Map<String, String> flags, NodeServices services, PrintWriter out, PrintWriter err) {
     EffectiveConfig config = ConfigLoader.read(flags, System.getenv(), Machine.measured());
+    for (String note : config.notes()) err.println("vertikv: " + note);
     StopSignal signal = StopSignal.await();
     boolean serving = false;
     try {

@@ -1,24 +1,20 @@
 package io.vertikv.server.config;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
-import com.typesafe.config.ConfigValue;
-import com.typesafe.config.ConfigValueType;
+import io.vertikv.server.config.file.SettingsFile;
 import io.vertikv.server.config.setting.Machine;
 import io.vertikv.server.config.setting.Setting;
 import io.vertikv.server.config.setting.SettingOrigin;
 import io.vertikv.server.config.setting.SettingValue;
 import io.vertikv.server.config.setting.SettingValues;
 import io.vertikv.server.config.setting.Spelling;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -29,10 +25,14 @@ public final class ConfigReader {
   /** What was written for a setting, and where. */
   private record Written(String text, SettingOrigin origin) {}
 
+  private static final Pattern BEFORE_SECRET = Pattern
+      .compile("(?is)(requirepass|masterauth|primaryauth|password|secret)[^\\w-].*");
+
   private final Machine machine;
   private final Map<String, Setting<?>> known = new LinkedHashMap<>();
   private final Map<String, Written> written = new LinkedHashMap<>();
   private final List<String> problems = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
 
   private ConfigReader(Machine machine) {
     this.machine = machine;
@@ -61,35 +61,38 @@ public final class ConfigReader {
     });
   }
 
-  private void takeFile(Path file) {
-    if (!Files.isReadable(file) || Files.isDirectory(file)) {
-      problems.add("config = " + file + ": must be a file that can be read");
-      return;
+  private void takeFile(Path path) {
+    SettingsFile file = SettingsFile.read(path, known.keySet());
+    problems.addAll(file.problems());
+    notes.addAll(file.notes());
+    Set<String> withSecret = file.entries().stream()
+        .filter(entry -> known.containsKey(entry.path()) && known.get(entry.path()).secret())
+        .map(SettingsFile.Entry::where).collect(Collectors.toSet());
+    for (SettingsFile.Entry entry : file.entries()) {
+      if (!known.containsKey(entry.path()) && withSecret.contains(entry.where()))
+        problems.add("unknown setting (" + entry.where() + "); if it is part of the password, quote the password");
+      else
+        if (known.containsKey(entry.path()) && entry.text().indexOf('\uFFFD') >= 0)
+          problems.add(entry.path() + " (" + entry.where() + "): is not UTF-8; save the file as UTF-8");
+        else
+          take(entry.path(), entry.text(), SettingOrigin.Source.FILE, entry.where());
     }
-    try {
-      Config config = ConfigFactory.parseFile(file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false))
-          .resolve();
-      config.entrySet().forEach(entry -> takeFromFile(file, entry));
-    } catch (ConfigException malformed) {
-      problems.add("config = " + file + ": " + malformed.getMessage());
-    }
-  }
-
-  private void takeFromFile(Path file, Map.Entry<String, ConfigValue> entry) {
-    ConfigValue value = entry.getValue();
-    int line = value.origin().lineNumber();
-    String where = line < 0 ? file.toString() : file + ": " + line;
-    if (value.valueType() == ConfigValueType.LIST) {
-      String text = ((List<?>) value.unwrapped()).stream().map(String::valueOf).collect(Collectors.joining(","));
-      take(entry.getKey(), text, SettingOrigin.Source.FILE, where);
-    } else take(entry.getKey(), String.valueOf(value.unwrapped()), SettingOrigin.Source.FILE, where);
   }
 
   private void take(String path, String text, SettingOrigin.Source source, String where) {
-    if (known.containsKey(path)) written.put(path, new Written(text, new SettingOrigin(source, where)));
-    else
-      problems.add("unknown setting " + path + " (" + where + ")" + Spelling.nearest(path, known.keySet())
-          .map(name -> "; did you mean " + name + "?").orElse("; `vertikv config --reference` lists them all"));
+    if (known.containsKey(path)) {
+      written.put(path, new Written(text, new SettingOrigin(source, where)));
+      return;
+    }
+    // A line without its = makes the value a part of the name.
+    String name = cutAtSecret(path.replaceFirst("^\"", "").replaceFirst("(?s)[^\\w.-].*", ""));
+    problems.add("unknown setting " + name + " (" + where + ")" + Spelling.nearest(name, known.keySet())
+        .map(meant -> "; did you mean " + meant + "?").orElse("; `vertikv config --reference` lists them all"));
+  }
+
+  /** A slip can put a password into another setting: two lines run together, or a URL for an address. */
+  private static String cutAtSecret(String text) {
+    return BEFORE_SECRET.matcher(text).replaceFirst("$1 (hidden)").replaceFirst("(?s).*@", "(hidden)@");
   }
 
   private EffectiveConfig resolve() {
@@ -101,7 +104,7 @@ public final class ConfigReader {
     if (!problems.isEmpty()) throw new ConfigRefused(problems);
     SettingValues complete = new SettingValues(values);
     try {
-      return new EffectiveConfig(NodeConfig.from(complete), complete.all());
+      return new EffectiveConfig(NodeConfig.from(complete), complete.all(), notes);
     } catch (IllegalArgumentException doesNotFitTogether) {
       throw new ConfigRefused(List.of(doesNotFitTogether.getMessage()));
     }
@@ -113,7 +116,7 @@ public final class ConfigReader {
     try {
       return new SettingValue<>(setting, setting.kind().read(found.text(), machine), found.text(), found.origin());
     } catch (IllegalArgumentException refused) {
-      String shown = setting.secret() ? "(hidden)" : found.text();
+      String shown = setting.secret() ? "(hidden)" : cutAtSecret(found.text());
       problems.add("%s = %s (%s): %s".formatted(setting.path(), shown, found.origin(), refused.getMessage()));
       return null;
     }

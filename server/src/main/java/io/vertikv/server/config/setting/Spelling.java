@@ -8,6 +8,7 @@ import java.util.Optional;
 /** Finds what somebody probably meant. */
 public final class Spelling {
   private static final int DISTANCE_MAX = 3;
+  private static final int CHARS_PER_SLIP = 8;
 
   private Spelling() {}
 
@@ -15,7 +16,13 @@ public final class Spelling {
   public static Optional<String> nearest(String path, Collection<String> names) {
     String plain = path.toLowerCase(Locale.ROOT).replaceFirst("^vertikv_", "").replace('_', '-').replace('.', '-');
     return names.stream().filter(name -> distance(plain, name.replace('.', '-')) <= DISTANCE_MAX)
-        .min(Comparator.comparingInt(name -> distance(plain, name.replace('.', '-'))));
+        .min(Comparator.comparingInt(name -> distance(plain, name.replace('.', '-'))))
+        .or(() -> names.stream().filter(name -> isLastPart(plain, name)).findFirst());
+  }
+
+  /** The section was left out. A short word is too near to many others to allow for a slip as well. */
+  private static boolean isLastPart(String word, String name) {
+    return distance(word, name.substring(name.lastIndexOf('.') + 1)) <= word.length() / CHARS_PER_SLIP;
   }
 
   /** Levenshtein's, with two rows. */
