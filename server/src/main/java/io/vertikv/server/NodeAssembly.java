@@ -17,6 +17,8 @@ import io.vertikv.resp.session.operation.Migration;
 import io.vertikv.resp.type.EventKind;
 import io.vertikv.server.acl.UsersService;
 import io.vertikv.server.admin.FollowPage;
+import io.vertikv.server.lease.LeaseLimit;
+import io.vertikv.server.lease.LeaseMetrics;
 import io.vertikv.server.metrics.FollowMetrics;
 import io.vertikv.server.metrics.ServerMetrics;
 import io.vertikv.server.metrics.ServerReadings;
@@ -104,6 +106,9 @@ public final class NodeAssembly implements NodeServices {
     frontEnd.replicateWith(replication);
     context.door().open(new FollowPage(replication, () -> store.supports(Feature.RETENTION)));
     services.add(replication);
+    LeaseLimit leaseLimit = new LeaseLimit(store::leases, replication.ownNode());
+    context.meters().getPrometheusRegistry().register(new LeaseMetrics(store::leases, leaseLimit::dropped));
+    services.add(leaseLimit);
     if (context.config().server().eventBus())
       services.add(new EventBusService(cluster, clients, member.store(), context.config().listen().onlyThisMachine()));
     return services;

@@ -96,7 +96,8 @@ public final class Rules {
         "REPLCONF", "SAVE", "BGSAVE", "RESTORE-PART", "REPLAY");
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "timestamps and regions differ by design",
         "RETENTION|CREATE", "RETENTION|RENEW",
-        "RETENTION|DROP", "RETENTION|LIST", "CHANGES", "SNAPSHOT|CURSORS", "SNAPSHOT|SCAN");
+        "RETENTION|DROP", "RETENTION|LIST", "CHANGES", "SNAPSHOT|CURSORS", "SNAPSHOT|SCAN", "RETENTION|HELP",
+        "SNAPSHOT|HELP");
     return Map.copyOf(rules);
   }
 

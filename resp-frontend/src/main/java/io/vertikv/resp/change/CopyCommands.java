@@ -2,6 +2,7 @@ package io.vertikv.resp.change;
 
 import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
 
+import io.vertikv.resp.admin.AdminCommands;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Flag;
@@ -36,12 +37,33 @@ public final class CopyCommands {
   private static final CommandError BAD_SECONDS = new CommandError(
       "ERR a lease lasts from 1 to " + SECONDS_MAX + " seconds");
   private static final CommandError BAD_TIMESTAMP = new CommandError("ERR a timestamp is a positive integer");
+  private static final SessionCommand RETENTION_HELP = AdminCommands.help(
+      "RETENTION <subcommand> [<arg> ...]. Subcommands are:",
+      "CREATE <name> <seconds> <CHANGES | SNAPSHOT | EXPIRED> [...]",
+      "    Keep the changes, the present state or expired keys from now on. Return the timestamp.",
+      "DROP <name>",
+      "    End a lease and free its disk space.",
+      "LIST",
+      "    List the leases.",
+      "RENEW <name> [<timestamp>]",
+      "    Restart the seconds of a lease, and release what is older than <timestamp>.",
+      "HELP",
+      "    Print this help.");
+  private static final SessionCommand SNAPSHOT_HELP = AdminCommands.help(
+      "SNAPSHOT <subcommand> [<arg> ...]. Subcommands are:",
+      "CURSORS",
+      "    Return a cursor for each region, to scan them in parallel.",
+      "SCAN <timestamp> <cursor>",
+      "    Return the next cursor, and commands that restore keys as they were at <timestamp>.",
+      "HELP",
+      "    Print this help.");
 
   public static final List<CommandSpec> TABLE = CommandSpec.needing(Feature.RETENTION, List.of(List.of(
       CommandSpec.session("RETENTION", -2).containing(List.of(
           admin("CREATE", -5).syntax("name seconds <CHANGES | SNAPSHOT | EXPIRED>...").doc(SERVER, SINCE, PER_REGION,
               "Keeps the changes, the present state or expired keys from here on; returns the timestamp."),
           admin("DROP", 3).syntax("name").doc(SERVER, SINCE, PER_REGION, "Ends a lease."),
+          help(),
           admin("LIST", 2).doc(SERVER, SINCE, "O(N) with N leases", "Lists the leases."),
           admin("RENEW", -3).syntax("name [timestamp]").doc(SERVER, SINCE, PER_REGION,
               "Starts the seconds of a lease again, and lets go of what is older than the timestamp.")))
@@ -52,6 +74,7 @@ public final class CopyCommands {
       CommandSpec.session("SNAPSHOT", -2).containing(List.of(
           admin("CURSORS", 2).doc(SERVER, SINCE, PER_REGION,
               "Returns a cursor for each region, to scan them in parallel."),
+          help(),
           admin("SCAN", 4).syntax("timestamp cursor").doc(SERVER, SINCE, "O(N) with N keys and elements returned",
               "Returns the next cursor, and commands that make some keys as they were at the timestamp.")))
           .doc(SERVER, SINCE, "Depends on subcommand.", "Commands that read all data of one moment."),
@@ -76,12 +99,17 @@ public final class CopyCommands {
     return ReplayCommand.inAnyDatabase(replay);
   }
 
+  private static CommandSpec help() {
+    return CommandSpec.session("HELP", 2).with(Flag.LOADING, Flag.STALE).doc(SERVER, SINCE, "O(1)",
+        "Lists the subcommands.");
+  }
+
   public static Map<String, SessionCommand> code() {
     return Map.of("RETENTION|CREATE", CopyCommands::create, "RETENTION|RENEW", CopyCommands::renew, "RETENTION|DROP",
         CopyCommands::drop,
         "RETENTION|LIST", (session, args) -> RegionTour.begin(session, tour -> tour.first(new RegionTask.ListLeases())),
         "CHANGES", CopyCommands::changes, "SNAPSHOT|CURSORS", CopyCommands::cursors, "SNAPSHOT|SCAN",
-        CopyCommands::scan);
+        CopyCommands::scan, "RETENTION|HELP", RETENTION_HELP, "SNAPSHOT|HELP", SNAPSHOT_HELP);
   }
 
   /**

@@ -29,7 +29,8 @@ import java.util.Locale;
  */
 public sealed interface RegionTask {
   int LEASES_MAX = 64;
-  CommandError NO_LEASE = new CommandError("NOLEASE there is no such lease: it was dropped, or has lapsed");
+  CommandError NO_LEASE = new CommandError(
+      "NOLEASE there is no such lease: it was dropped, has lapsed, or exceeded disk.lease-max");
 
   default boolean writes() { return false; }
 

@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
 final class RegionTour {
   private static final RespReply NOT_YET = RespReply.error("ERR that time has not come yet");
   private static final RespReply TOO_OLD = RespReply.error(
-      "TOOOLD That is not kept: no lease has held it all the time, or a flush, SWAPDB or FUNCTION has ended the snapshot. Begin anew.");
+      "TOOOLD That is not kept: no lease has held it all the time (a node drops one that exceeds disk.lease-max), or a flush, SWAPDB or FUNCTION has ended the snapshot. Begin anew.");
   private static final byte[] FIRST = new byte[0];
 
   private final Session session;

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Where data lies and when it is safe there. */
 public record StorageConfig(Path data, SyncSetting sync, long syncIntervalMillis, long logSegmentBytes,
-    long logTotalBytes, long freeBytesMin) {
+    long logTotalBytes, long freeBytesMin, long leaseBytesMax) {
   static final Setting<Path> DATA = Setting.of("data", SettingType.folder(), "./data",
       "Folder of the data, made when it is not there. One process at a time may use it.");
   static final Setting<SyncSetting> SYNC = Setting.of("sync", SettingType.choice(SyncSetting.class), "always",
@@ -26,8 +26,11 @@ public record StorageConfig(Path data, SyncSetting sync, long syncIntervalMillis
   static final Setting<Long> FREE_MIN = Setting.of("disk.free-min", SettingType.size(16 << 20, 1L << 40), "256MiB",
       "With less free on the disk of the data folder, commands that may add data are refused with MISCONF, while",
       "reads and deletes go on. The rest is for deletes, the log and the engine's compactions.");
+  static final Setting<Long> LEASE_MAX = Setting.of("disk.lease-max", SettingType.autoSize(0, 1L << 50, _ -> 0), "auto",
+      "A retention lease that keeps more on this node, such as that of a backup job that has stopped, is dropped.",
+      "auto or 0: as much as is still free above disk.free-min, and at least 64MiB.");
   static final List<Setting<?>> TOP = List.of(DATA, SYNC);
-  static final List<Setting<?>> DISK = List.of(FREE_MIN);
+  static final List<Setting<?>> DISK = List.of(FREE_MIN, LEASE_MAX);
   static final List<Setting<?>> LOG = List.of(SYNC_INTERVAL, SEGMENT_SIZE, TOTAL_SIZE);
 
   public StorageConfig {
@@ -38,6 +41,6 @@ public record StorageConfig(Path data, SyncSetting sync, long syncIntervalMillis
 
   static StorageConfig from(SettingValues values) {
     return new StorageConfig(values.get(DATA), values.get(SYNC), values.get(SYNC_INTERVAL), values.get(SEGMENT_SIZE),
-        values.get(TOTAL_SIZE), values.get(FREE_MIN));
+        values.get(TOTAL_SIZE), values.get(FREE_MIN), values.get(LEASE_MAX));
   }
 }

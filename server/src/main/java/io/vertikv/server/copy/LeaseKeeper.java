@@ -108,7 +108,8 @@ public final class LeaseKeeper implements Closeable {
       try (ClusterLink link = new ClusterLink(cluster)) {
         ClusterLink.pause(RENEWAL_MILLIS);
         if (!renew(link, name, doneTs))
-          lost = new Refusal("NOLEASE the retention lease " + name + " has lapsed or was dropped");
+          lost = new Refusal(
+              "NOLEASE the retention lease " + name + " has lapsed, was dropped, or exceeded disk.lease-max");
       } catch (IOException failure) {
         LOG.debug("the lease {} was not renewed: {}", name, failure.toString());
       }

@@ -102,6 +102,11 @@ public final class ReplicationService implements Service, RedisReplication {
     saver = new RdbSaver(node, config.rdbFile());
   }
 
+  /** Opens sessions of this node that may do everything, once the front end has started. */
+  public RespLink.Opener ownNode() {
+    return node.cluster();
+  }
+
   @Override
   public String name() { return "replication"; }
 

@@ -18,6 +18,7 @@ final class DiskWatch implements DiskRoom {
   private final long freeBytesMin;
   private final BooleanSupplier logSpaceLow;
   private volatile String tooLittleFree;
+  private volatile String hint = "";
   private boolean told;
 
   DiskWatch(long freeBytesMin, BooleanSupplier logSpaceLow) {
@@ -27,8 +28,14 @@ final class DiskWatch implements DiskRoom {
 
   @Override
   public String lacking() {
-    if (logSpaceLow.getAsBoolean()) return "There is no room for the next segment of the log.";
-    return tooLittleFree;
+    if (logSpaceLow.getAsBoolean()) return "There is no room for the next segment of the log." + hint;
+    String reason = tooLittleFree;
+    return reason == null ? null : reason + hint;
+  }
+
+  /** What follows the reason from now on: empty, or a space and a sentence. */
+  void explainWith(String next) {
+    hint = next;
   }
 
   /** About once a second, by one thread at a time. */

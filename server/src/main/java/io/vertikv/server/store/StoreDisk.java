@@ -367,6 +367,14 @@ public final class StoreDisk {
     return watch;
   }
 
+  /** @see DiskWatch#explainWith */
+  void explainFullWith(String hint) { watch.explainWith(hint); }
+
+  /** About what a range of the family HISTORY takes. Blocks. */
+  long historyBytes(KeyRange range) {
+    return engine.approximateBytes(Family.HISTORY, range);
+  }
+
   /** For placement, as of a moment ago. */
   StoreReport.Disk space() {
     return space;

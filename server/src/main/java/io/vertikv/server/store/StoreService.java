@@ -22,6 +22,7 @@ import io.vertikv.server.admin.ClusterAdmin;
 import io.vertikv.server.admin.PlacementPages;
 import io.vertikv.server.cluster.ClientAddress;
 import io.vertikv.server.config.ClusterMode;
+import io.vertikv.server.lease.LeaseReadings;
 import io.vertikv.server.metrics.RegionMeters;
 import io.vertikv.server.metrics.StoreReadings;
 import io.vertikv.server.node.ModuleConfigs;
@@ -98,6 +99,7 @@ public final class StoreService implements Service {
   private final StoreReplicas replicas;
   private final FullDisk fullDisk;
   private final GarbagePasses garbage;
+  private final StoreLeases leases;
   private final StoreGauges gauges;
   private final SlotLeaders slots;
   private final RemoteRoutes elsewhere;
@@ -141,6 +143,7 @@ public final class StoreService implements Service {
     groups.dispatcher().place(RequestKind.ROOM, fullDisk);
     groups.dispatcher().place(RequestKind.ROUTES, RouteLookup.dispatcher(routes, transport));
     this.garbage = new GarbagePasses(loop, groups.host());
+    this.leases = new StoreLeases(disk, context.config().storage());
     this.gauges = new StoreGauges(member.store(), loop, groups, replicas, wire::reaches);
     context.door().open(admin);
     context.door().open(new PlacementPages(loop, placement.client()));
@@ -400,6 +403,9 @@ public final class StoreService implements Service {
         transactionCounters, groups.host().safePoint().lagMillis(loop.wallMillis()), version);
   }
 
+  /** As of a moment ago. Any thread. */
+  public LeaseReadings leases() { return leases.readings(); }
+
   /** Any thread. */
   public List<MemoryAccount> memoryAccounts() {
     RegionExecutor.Stats held = gauges.ofLoop().region();
@@ -437,6 +443,7 @@ public final class StoreService implements Service {
     replicas.look();
     if (!member.isAlone()) elsewhere.look();
     gauges.read();
+    leases.look(groups.host().all(), loop.wallMillis());
     lookAtSlots();
     if (groups.host().cache().isTight())
       groups.host().all().forEach(region -> region.guard().run(region.executor()::trim));

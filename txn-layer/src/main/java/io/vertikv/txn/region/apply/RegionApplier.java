@@ -115,6 +115,11 @@ public final class RegionApplier implements RegionWrite.Visitor {
         && now.leases.at(nowMillis).keptFrom(RetentionLease.Kind.CHANGES) > now.changesFloor;
   }
 
+  /** Any thread: as applied last, those that have lapsed since included. */
+  public RetentionLeases leases() {
+    return kept.leases;
+  }
+
   /** Any thread: up to here history may go. */
   public long safePoint(long nowTs) {
     Kept now = kept;

@@ -17,6 +17,7 @@ import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.change.ChangeFormat;
+import io.vertikv.txn.change.RetentionLeases;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.OutcomeNotifier;
@@ -470,6 +471,11 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   /** About once a second, while memory is tight: a region that nobody uses gives back what it remembers of keys. */
   public void trim() {
     if (group.sleeps()) runner.trim();
+  }
+
+  /** As this replica has applied them, those that have lapsed since included. */
+  public RetentionLeases leases() {
+    return applier.leases();
   }
 
   /** How many replaced versions were forgotten so far, and so are left to a scan. Any thread, a moment's view. */

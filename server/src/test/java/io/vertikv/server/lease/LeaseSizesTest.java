@@ -1,0 +1,66 @@
+package io.vertikv.server.lease;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.change.ChangeLog;
+import io.vertikv.txn.change.RetentionLease;
+import io.vertikv.txn.change.RetentionLease.Kind;
+import io.vertikv.txn.change.RetentionLeases;
+import io.vertikv.txn.mvcc.HistoryKeys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Each key of HISTORY stands for one byte. */
+class LeaseSizesTest {
+  private static final KeyRange LEFT = new KeyRange(new byte[0], new byte[]{'m'});
+  private static final KeyRange RIGHT = new KeyRange(new byte[]{'m'}, new byte[0]);
+
+  private final List<byte[]> history = new ArrayList<>();
+  private final LeaseSizes sizes = new LeaseSizes(range -> history.stream().filter(range::contains).count());
+
+  private static RetentionLease lease(String name, Kind kind, long fromTs) {
+    return new RetentionLease(Bytes.utf8(name), Set.of(kind), fromTs, 1, 1);
+  }
+
+  private static LeaseReadings.Usage usage(String name, long fromTs, long bytes) {
+    return new LeaseReadings.Usage(Bytes.utf8(name), fromTs, bytes);
+  }
+
+  private List<LeaseReadings.Usage> measure(RetentionLease... leases) {
+    return sizes.measure(
+        Stream.of(LEFT, RIGHT).map(range -> new LeaseSizes.Replica(range, new RetentionLeases(List.of(leases))))
+            .toList());
+  }
+
+  @Test
+  void aLeaseIsChargedWithTheChangesAfterItsTimestampInAllRegions() {
+    for (int ts = 1; ts <= 10; ts++) history.add(ChangeLog.key(ts % 2 == 0 ? LEFT : RIGHT, ts, ts));
+    history.add(HistoryKeys.of(new byte[]{'a'}, 5));
+    assertEquals(List.of(usage("stopped", 2, 8), usage("current", 9, 1), usage("expired", 1, 0)), measure(
+        lease("current", Kind.CHANGES, 9), lease("expired", Kind.EXPIRED, 1), lease("stopped", Kind.CHANGES, 2)));
+  }
+
+  @Test
+  void aSnapshotIsChargedOnlyWithTheVersionsThatCameDuringItsLife() {
+    RetentionLease snapshot = lease("snapshot", Kind.SNAPSHOT, 5);
+    history.add(HistoryKeys.of(new byte[]{'a'}, 4));
+    assertEquals(List.of(usage("snapshot", 5, 0)), measure(snapshot));
+    history.addAll(
+        List.of(HistoryKeys.of(new byte[]{'a'}, 6), HistoryKeys.of(new byte[]{'z'}, 7), ChangeLog.key(LEFT, 7, 7)));
+    assertEquals(List.of(usage("snapshot", 5, 2)), measure(snapshot));
+    assertEquals(List.of(), measure());
+    assertEquals(List.of(usage("snapshot", 5, 0)), measure(snapshot));
+  }
+
+  @Test
+  void theAutomaticLimitFollowsTheFreeSpaceDownToAFloor() {
+    assertEquals(1L << 40, LeaseSizes.bytesMax(0, 1L << 40));
+    assertEquals(64 << 20, LeaseSizes.bytesMax(0, -1));
+    assertEquals(1_000, LeaseSizes.bytesMax(1_000, 1L << 40));
+  }
+}

@@ -1,0 +1,2 @@
+/** Tests of how leases are measured. */
+package io.vertikv.server.lease;
