@@ -11,72 +11,77 @@ import io.vertikv.server.copy.Replayer;
 import io.vertikv.server.copy.RespLink;
 import io.vertikv.tools.ctl.Table;
 import io.vertikv.txn.change.RetentionLease;
-import java.io.BufferedInputStream;
+import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.zip.GZIPInputStream;
+import java.util.regex.Pattern;
 
 /**
  * Brings one RDB file, one append only file or the files of one manifest into a cluster. Commands may give a key more time than it had before them, so
  * while there are any, nothing expires.
  */
-final class FileImport implements RdbReader.Listener {
-  private static final int GZIP = 0x1F;
+final class FileImport implements RdbReader.Listener, Closeable {
+  private static final int START_BYTES = 512;
+  /** A master ends a diskless transfer with 40 random hex digits, and {@code redis-cli --rdb -} passes them on. */
+  private static final Pattern END_MARK = Pattern.compile("[0-9a-f]{40}");
+  private static final int TRAILER_BYTES_READ = 41;
   private static final Set<String> ON_ALL_KEYS = Set.of("FLUSHALL", "FLUSHDB", "SWAPDB");
 
   private final RespLink.Opener cluster;
   private final KeySelection selection;
   private final int connections;
   private final Report report;
-  private final List<Path> files;
-  private final boolean hasCommands;
+  private final String name;
+  private final boolean ofManifest;
+  private final List<InputFile> files;
+  private boolean hasCommands;
+  private boolean hasKeyCommands;
   private BulkLoader loader;
   private CommandStream stream;
   private ByteSource source;
-  private Path file;
+  private InputFile file;
   private long keys;
   private long expired;
   private long commands;
 
-  /** Looks at the start of each file. @throws IOException one is missing, or is nothing that Redis writes */
+  /** @throws IOException it is a manifest, and damaged */
   FileImport(Path path, RespLink.Opener cluster, KeySelection selection, int connections, Report report)
       throws IOException {
     this.cluster = cluster;
     this.selection = selection;
     this.connections = connections;
     this.report = report;
-    files = AofManifest.isOne(path) ? AofManifest.files(path) : List.of(path);
-    boolean any = AofManifest.isOne(path);
-    for (Path each : files) any |= hasCommands(each, !AofManifest.isOne(path));
-    hasCommands = any;
+    name = new InputFile(path).toString();
+    ofManifest = AofManifest.isOne(path);
+    files = (ofManifest ? AofManifest.files(path) : List.of(path)).stream().map(InputFile::new).toList();
   }
 
-  private static InputStream open(Path file) throws IOException {
-    InputStream in = new BufferedInputStream(Files.newInputStream(file));
-    in.mark(1);
-    boolean packed = in.read() == GZIP;
-    in.reset();
-    return packed ? new GZIPInputStream(in) : in;
+  /** Opens each file and looks at its start. @throws IOException one is missing, or is nothing that Redis writes */
+  void open() throws IOException {
+    hasCommands = ofManifest;
+    for (InputFile each : files) hasCommands |= hasCommands(each);
   }
 
   /** An RDB says in a field at its start whether it is the first part of an append only file. */
-  private static boolean hasCommands(Path file, boolean alone) throws IOException {
-    try (InputStream in = open(file)) {
-      String start = new String(in.readNBytes(512), StandardCharsets.ISO_8859_1);
-      if (start.startsWith("REDIS") || start.startsWith("VALKEY"))
-        return start.matches("(?s).*aof-(preamble|base)\u00c0\u0001.*");
-      if (start.startsWith("*") || start.startsWith("#") || start.isEmpty() && !alone) return true;
-      throw new IOException(file + (start.isEmpty() ? " is empty" : " is neither an RDB file nor an append only file"));
-    }
+  private boolean hasCommands(InputFile input) throws IOException {
+    String start = new String(input.start(START_BYTES), StandardCharsets.ISO_8859_1);
+    if (start.startsWith("REDIS") || start.startsWith("VALKEY"))
+      return start.matches("(?s).*aof-(preamble|base)\u00c0\u0001.*");
+    if (start.startsWith("*") || start.startsWith("#") || start.isEmpty() && ofManifest) return true;
+    throw new IOException(input + (start.isEmpty() ? " is empty" : " is neither an RDB file nor an append only file"));
   }
+
+  String name() { return name; }
+
+  /** The selection has taken a key, or a command on one. */
+  boolean hasMatched() { return keys + expired > 0 || hasKeyCommands; }
 
   boolean hasCommands() { return hasCommands; }
 
@@ -85,7 +90,7 @@ final class FileImport implements RdbReader.Listener {
     try (LeaseKeeper lease = hasCommands
         ? LeaseKeeper.create(cluster, LeaseKeeper.newName("import"), LeaseKeeper.SHORT, RetentionLease.Kind.EXPIRED)
         : null) {
-      for (Path each : files) read(each, alone);
+      for (InputFile each : files) read(each, alone);
       if (lease != null) lease.check();
     }
   }
@@ -95,19 +100,27 @@ final class FileImport implements RdbReader.Listener {
         + (expired == 0 ? "" : "; " + Report.count(expired) + " had expired");
   }
 
-  private void read(Path next, boolean alone) throws IOException {
+  private void read(InputFile next, boolean alone) throws IOException {
     file = next;
-    try (InputStream in = open(file)) {
+    try (InputStream in = file.stream()) {
       source = new ByteSource(in);
       stream = new CommandStream(source, 0);
-      if (source.peek() == 'R' || source.peek() == 'V') load();
+      // Several RDB files may come through one pipe.
+      while (source.peek() == 'R' || source.peek() == 'V') load();
       if (hasCommands) replay(alone);
-      else
-        if (source.peek() == '*') report.lost(file + ": commands behind the end of an RDB that does not announce them");
+      else checkTrailer();
     } catch (IOException failure) {
       throw new IOException(
           file + ": " + failure.getMessage() + ". It has ended after " + summary() + "; what is stored stays", failure);
     }
+  }
+
+  private void checkTrailer() throws IOException {
+    long end = source.position();
+    StringBuilder trailer = new StringBuilder();
+    while (source.peek() >= 0 && trailer.length() < TRAILER_BYTES_READ) trailer.append((char) source.next());
+    boolean harmless = source.peek() < 0 && (trailer.toString().isBlank() || END_MARK.matcher(trailer).matches());
+    if (!harmless) report.lost(file + ": what follows the end of the RDB data at byte " + end);
   }
 
   private void load() throws IOException {
@@ -142,7 +155,7 @@ final class FileImport implements RdbReader.Listener {
   }
 
   private String progress() {
-    return file.getFileName() + ": " + Table.size(source.position()) + " read, " + summary();
+    return file + ": " + Table.size(source.position()) + " read, " + summary();
   }
 
   @Override
@@ -159,6 +172,7 @@ final class FileImport implements RdbReader.Listener {
                 "its " + command.name() + " would meet keys that are not of this file; rewrite it with BGREWRITEAOF");
         replayer.add(wanted, Long.toString(source.position()));
         commands += wanted.size();
+        hasKeyCommands |= wanted.stream().anyMatch(command -> !ON_ALL_KEYS.contains(command.name()));
         report.progress(this::progress);
       }
       replayer.finish();
@@ -176,4 +190,7 @@ final class FileImport implements RdbReader.Listener {
       return null;
     }
   }
+
+  @Override
+  public void close() throws IOException { for (InputFile each : files) each.close(); }
 }

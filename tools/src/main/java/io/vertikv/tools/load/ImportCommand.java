@@ -4,6 +4,7 @@ import io.vertikv.server.copy.RespLink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -21,7 +22,7 @@ public final class ImportCommand implements Callable<Integer> {
   @Spec
   private CommandLine.Model.CommandSpec spec;
 
-  @Parameters(arity = "1..*", paramLabel = "FILE", description = "An RDB file, an append only file, or the folder of those; also packed by gzip.")
+  @Parameters(arity = "1..*", paramLabel = "FILE", description = "An RDB file, an append only file, or the folder of those; also packed by gzip. A pipe works too; - is standard input.")
   private List<Path> paths;
 
   @Option(names = "--db", split = ",", paramLabel = "N", description = "Only these databases.")
@@ -52,16 +53,29 @@ public final class ImportCommand implements Callable<Integer> {
     if (connections < 1 || connections > CONNECTIONS_MAX)
       throw new IllegalArgumentException("--connections must be from 1 to " + CONNECTIONS_MAX);
     KeySelection selection = new KeySelection(databases, patterns, types);
+    if (Collections.frequency(paths, InputFile.STANDARD_INPUT) > 1)
+      throw new IllegalArgumentException("standard input can be read only once");
     RespLink.Opener target = cluster.connect();
     List<FileImport> imports = new ArrayList<>();
     for (Path path : paths) imports.add(new FileImport(path, target, selection, connections, report));
+    try {
+      for (FileImport each : imports) each.open();
+      runAll(imports, target, report);
+    } finally {
+      for (FileImport each : imports) each.close();
+    }
+    if (!selection.takesAll() && imports.stream().noneMatch(FileImport::hasMatched))
+      throw new IOException("no key matches --db, --match and --type. Nothing was imported");
+  }
+
+  private void runAll(List<FileImport> imports, RespLink.Opener target, Report report) throws IOException {
     boolean empty = imports.stream().noneMatch(FileImport::hasCommands) || ClusterOptions.isEmpty(target);
     if (!empty && !merges)
       throw new IOException(
           "the cluster has keys, and the commands of an append only file would add to those of the same names. Nothing was done; see --merge");
     for (int i = 0; i < imports.size(); i++) {
       imports.get(i).run(empty && i == 0);
-      report.say(paths.get(i) + ": " + imports.get(i).summary() + ", after " + report.seconds() + " s");
+      report.say(imports.get(i).name() + ": " + imports.get(i).summary() + ", after " + report.seconds() + " s");
     }
   }
 }
