@@ -5,6 +5,7 @@ import io.vertikv.server.node.NodeServices;
 import io.vertikv.tools.backup.BackupCommand;
 import io.vertikv.tools.backup.RestoreCommand;
 import io.vertikv.tools.bench.BenchCommand;
+import io.vertikv.tools.compare.CompareCommand;
 import io.vertikv.tools.ctl.CtlCommand;
 import io.vertikv.tools.load.ImportCommand;
 import java.io.PrintWriter;
@@ -57,6 +58,7 @@ public final class Commands implements Runnable {
     commands.addSubcommand(new CtlCommand());
     commands.addSubcommand(new StoreCommand());
     commands.addSubcommand(new ImportCommand());
+    commands.addSubcommand(new CompareCommand());
     commands.addSubcommand(new BackupCommand());
     commands.addSubcommand(withHelp(new RestoreCommand()));
     commands.addSubcommand(new AutoComplete.GenerateCompletion());

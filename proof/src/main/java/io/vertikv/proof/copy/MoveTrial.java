@@ -6,6 +6,7 @@ import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.RedisServer;
 import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.copy.ReplyParts;
+import io.vertikv.tools.compare.KeyComparison;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;

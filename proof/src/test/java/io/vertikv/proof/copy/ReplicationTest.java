@@ -11,6 +11,7 @@ import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.PastReader;
 import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.copy.ReplyParts;
+import io.vertikv.tools.compare.KeyComparison;
 import io.vertikv.tools.ctl.CtlCommand;
 import java.io.IOException;
 import java.io.PrintWriter;

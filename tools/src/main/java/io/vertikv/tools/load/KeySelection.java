@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which keys of a file are wanted. Each option that is given must hold; where it is given several times, one of them. */
-final class KeySelection {
+/** Which keys of a file or a server are wanted. Each option that is given must hold; where it is given several times, one of them. */
+public final class KeySelection {
   private static final CommandTable COMMANDS = new CommandTable(DataCommands.TABLE);
   /** Each of their keys stands for itself; so many words belong to it. */
   private static final Map<String, Integer> DIVISIBLE = Map.of("DEL", 1, "UNLINK", 1, "MSET", 2, "MSETNX", 2);
@@ -34,7 +34,7 @@ final class KeySelection {
   private final Set<ValueType> types;
 
   /** @throws IllegalArgumentException a type is unknown */
-  KeySelection(List<Integer> databases, List<String> patterns, List<String> types) {
+  public KeySelection(List<Integer> databases, List<String> patterns, List<String> types) {
     this.databases = Set.copyOf(databases);
     this.patterns = patterns.stream().map(pattern -> Glob.of(pattern.getBytes(StandardCharsets.UTF_8))).toList();
     this.types = types.stream().map(KeySelection::type).collect(Collectors.toSet());
@@ -46,15 +46,15 @@ final class KeySelection {
             "--type " + label + ": must be one of string, list, set, zset, hash, stream"));
   }
 
-  boolean takesAll() { return databases.isEmpty() && patterns.isEmpty() && types.isEmpty(); }
+  public boolean takesAll() { return databases.isEmpty() && patterns.isEmpty() && types.isEmpty(); }
 
   /** @param type null: not known */
-  boolean takes(int db, byte[] key, ValueType type) {
+  public boolean takes(int db, byte[] key, ValueType type) {
     return takes(db) && (type == null || types.isEmpty() || types.contains(type))
         && (patterns.isEmpty() || patterns.stream().anyMatch(pattern -> pattern.matches(key)));
   }
 
-  private boolean takes(int db) { return databases.isEmpty() || databases.contains(db); }
+  public boolean takes(int db) { return databases.isEmpty() || databases.contains(db); }
 
   /**
    * What a command of an append only file does to the wanted keys; null: nothing.

@@ -42,13 +42,15 @@ public interface KeyUnits {
   }
 
   /** In quotes, cut when it is long; what is not printable as {@code \x00}. */
-  static String printable(byte[] bytes) {
+  static String printable(byte[] bytes) { return printable(bytes, SHOWN_BYTES_MAX); }
+
+  static String printable(byte[] bytes, int bytesMax) {
     StringBuilder text = new StringBuilder("\"");
-    for (int i = 0; i < Math.min(bytes.length, SHOWN_BYTES_MAX); i++) {
+    for (int i = 0; i < Math.min(bytes.length, bytesMax); i++) {
       boolean plain = bytes[i] >= ' ' && bytes[i] < 0x7F && bytes[i] != '"' && bytes[i] != '\\';
       if (plain) text.append((char) bytes[i]);
       else text.append("\\x").append(HexFormat.of().toHexDigits(bytes[i]));
     }
-    return text.append(bytes.length > SHOWN_BYTES_MAX ? "...\"" : "\"").toString();
+    return text.append(bytes.length > bytesMax ? "...\"" : "\"").toString();
   }
 }

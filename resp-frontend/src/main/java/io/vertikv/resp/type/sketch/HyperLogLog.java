@@ -55,14 +55,39 @@ public final class HyperLogLog {
       return;
     }
     // Longer than the longest that runs can make.
-    if (string.length() < HEAD_BYTES || string.length() > HEAD_BYTES + 2L * REGISTERS) throw NO_SKETCH;
-    Slice whole = string.whole();
-    head = Arrays.copyOfRange(whole.array(), whole.offset(), whole.offset() + HEAD_BYTES);
+    if (string.length() > HEAD_BYTES + 2L * REGISTERS) throw NO_SKETCH;
+    head = read(string.whole());
+  }
+
+  /** Only for reading: it belongs to no key. */
+  private HyperLogLog(byte[] whole) {
+    string = null;
+    head = read(Slice.of(whole));
+  }
+
+  /** Returns the head. */
+  private byte[] read(Slice whole) {
+    if (whole.length() < HEAD_BYTES) throw NO_SKETCH;
+    byte[] start = Arrays.copyOfRange(whole.array(), whole.offset(), whole.offset() + HEAD_BYTES);
     Slice registers = new Slice(whole.array(), whole.offset() + HEAD_BYTES, whole.length() - HEAD_BYTES);
-    if (!Arrays.equals(head, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) throw NO_SKETCH;
-    if (head[ENCODING_AT] == SPARSE) sparse = new SparseRegisters(registers);
-    else if (head[ENCODING_AT] == DENSE && registers.length() == DENSE_BYTES) dense = registers;
+    if (!Arrays.equals(start, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) throw NO_SKETCH;
+    if (start[ENCODING_AT] == SPARSE) sparse = new SparseRegisters(registers);
+    else if (start[ENCODING_AT] == DENSE && registers.length() == DENSE_BYTES) dense = registers;
     else throw NO_SKETCH;
+    return start;
+  }
+
+  /** Both strings are sketches that count the same, although their encoding or cached count may differ. */
+  public static boolean haveSameRegisters(byte[] one, byte[] other) {
+    byte[] left = new byte[REGISTERS];
+    byte[] right = new byte[REGISTERS];
+    try {
+      new HyperLogLog(one).mergeInto(left);
+      new HyperLogLog(other).mergeInto(right);
+    } catch (CommandError noSketch) {
+      return false;
+    }
+    return Arrays.equals(left, right);
   }
 
   /**

@@ -1,0 +1,102 @@
+package io.vertikv.tools.compare;
+
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.type.sketch.HyperLogLog;
+import io.vertikv.server.copy.ReplyParts;
+import io.vertikv.tools.compare.Keyspace.Extra;
+import io.vertikv.tools.compare.Step.Differs;
+import io.vertikv.tools.compare.Step.Read;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+
+/** Compares one key: its type and TTL, then its value in pages. It ends at the first difference. */
+record KeyCheck(Keyspace source, Keyspace target, byte[] key, long toleranceMillis) {
+  /** Where a server does not say what a value takes. */
+  private static final int GUESSED_BYTES = 16 << 10;
+  /** Of a string, so many are shown before the first that differs. */
+  private static final int CONTEXT_BYTES = 32;
+
+  Step first() { return new Read(head(source), head(target), key.length, this::compareHeads); }
+
+  /** For a key of the target. If the source has it too, the scan of the source has compared it. */
+  Step firstUnlessAtSource() {
+    return new Read(List.of(List.of("EXISTS", key)), List.of(), key.length,
+        (found, _) -> ReplyParts.integer(found.getFirst()) == 1 ? Step.SAME : first());
+  }
+
+  private List<List<?>> head(Keyspace side) {
+    List<List<?>> commands = new ArrayList<>();
+    commands.add(List.of("TYPE", key));
+    commands.add(List.of(side.knows(Extra.PEXPIRETIME) ? "PEXPIRETIME" : "PTTL", key));
+    if (side.knows(Extra.MEMORY)) commands.add(List.of("MEMORY", "USAGE", key));
+    return commands;
+  }
+
+  private Step compareHeads(List<RespReply> left, List<RespReply> right) throws IOException {
+    String type = ReplyParts.text(left.getFirst());
+    String otherType = ReplyParts.text(right.getFirst());
+    if (type.equals("none")) return otherType.equals("none") ? Step.SAME : new Differs("only at the target");
+    if (otherType.equals("none")) return new Differs("only at the source");
+    if (!type.equals(otherType)) return Differs.in("the type", shown(type), shown(otherType));
+    long expiry = expiry(source, left.get(1));
+    long otherExpiry = expiry(target, right.get(1));
+    if (!areClose(expiry, otherExpiry)) return Differs.in("the expiry", time(expiry), time(otherExpiry));
+    long bytes = Math.max(valueBytes(left), valueBytes(right));
+    return switch (type) {
+      case "string" -> string(0, Math.min(bytes, PageSize.BYTES));
+      case "list" -> sized("LLEN", bytes, page -> new CollectionCheck(this, page).list(0));
+      case "zset" -> sized("ZCARD", bytes, page -> new CollectionCheck(this, page).sortedSet(0));
+      case "set" -> sized("SCARD", bytes, page -> new CollectionCheck(this, page).set("0"));
+      case "hash" -> sized("HLEN", bytes, page -> new CollectionCheck(this, page).hash("0"));
+      case "stream" -> sized("XLEN", bytes, page -> new StreamCheck(this, page).first());
+      default -> new Differs("the type " + shown(type) + " cannot be compared");
+    };
+  }
+
+  private static String shown(String type) { return Replies.name(type.getBytes(StandardCharsets.UTF_8)); }
+
+  /** Unix milliseconds; negative: none. */
+  private static long expiry(Keyspace side, RespReply reply) throws IOException {
+    long millis = ReplyParts.integer(reply);
+    return millis < 0 || side.knows(Extra.PEXPIRETIME) ? millis : System.currentTimeMillis() + millis;
+  }
+
+  /** Unix milliseconds; negative: none. */
+  boolean areClose(long one, long other) {
+    return one < 0 || other < 0 ? one == other : Math.abs(one - other) <= toleranceMillis;
+  }
+
+  static String time(long unixMillis) { return unixMillis < 0 ? "none" : Instant.ofEpochMilli(unixMillis).toString(); }
+
+  private static long valueBytes(List<RespReply> head) {
+    return head.size() > 2 && head.get(2) instanceof RespReply.Int(long bytes) ? bytes : GUESSED_BYTES;
+  }
+
+  private Step sized(String command, long bytes, Function<PageSize, Step> elements) {
+    return Read.both(List.of(command, key), key.length, (left, right) -> left.equals(right)
+        ? elements.apply(new PageSize(ReplyParts.integer(left), bytes))
+        : Differs.in("the length", Replies.shown(left), Replies.shown(right)));
+  }
+
+  private Step string(long offset, long bytes) {
+    return Read.both(List.of("GETRANGE", key, offset, offset + PageSize.BYTES - 1), bytes, (left, right) -> {
+      byte[] one = ReplyParts.bytes(left);
+      byte[] other = ReplyParts.bytes(right);
+      int at = Arrays.mismatch(one, other);
+      if (at < 0) return one.length < PageSize.BYTES ? Step.SAME : string(offset + one.length, PageSize.BYTES);
+      if (offset == 0 && HyperLogLog.haveSameRegisters(one, other)) return Step.SAME;
+      int from = Math.max(0, at - CONTEXT_BYTES);
+      return Differs.in(offset + from == 0 ? "the value" : "the value from byte " + (offset + from),
+          rest(one, from), rest(other, from));
+    });
+  }
+
+  private static String rest(byte[] bytes, int from) {
+    return Replies.shown(RespReply.bulk(Arrays.copyOfRange(bytes, from, bytes.length)));
+  }
+}

@@ -1,0 +1,184 @@
+package io.vertikv.tools.compare;
+
+import io.vertikv.server.copy.ClusterLink;
+import io.vertikv.server.copy.RedisServer;
+import io.vertikv.tools.load.KeySelection;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * Compares two servers key by key, with ordinary reading commands. It scans the source and compares each key, then scans the target for keys that the
+ * source lacks. The source may be live, with the target some way behind it; so a key that differs is only a suspect, and is reported if it still differs
+ * each time that it is checked again. Memory does not grow with the number of keys or the size of values. Blocks; for one thread.
+ */
+public final class KeyComparison {
+  private static final int SUSPECTS_MAX = 10_000;
+  private static final long SUSPECT_BYTES_MAX = 8 << 20;
+  private static final int SHOWN_MAX = 5;
+
+  /**
+   * @param toleranceMillis by which expiry times may differ
+   * @param rechecks        how often a suspect is checked again, each time after {@code pauseMillis}
+   * @param differencesMax  it stops when it has found so many
+   */
+  public record Rules(KeySelection selection, long toleranceMillis, int rechecks, long pauseMillis,
+      long differencesMax) {}
+
+  /** Is told on the comparing thread. */
+  public interface Listener {
+    /** @param difference one line, safe to print */
+    void differs(String difference);
+
+    /** After each page of keys. */
+    default void progressed(long keys) {}
+  }
+
+  /** @param keys of the source that were compared. @param differences the first few */
+  public record Result(long keys, List<String> differences) {}
+
+  /** @param changing the difference was not the same each time */
+  private record Suspect(byte[] key, String how, boolean changing) {}
+
+  private final Keyspace source;
+  private final Keyspace target;
+  private final Rules rules;
+  private final Listener listener;
+  private List<Suspect> suspects = new ArrayList<>();
+  private long suspectBytes;
+  private long keys;
+  private long differences;
+
+  private KeyComparison(Keyspace source, Keyspace target, Rules rules, Listener listener) {
+    this.source = source;
+    this.target = target;
+    this.rules = rules;
+    this.listener = listener;
+  }
+
+  /** For servers that take no writes: all keys, exactly, at the first look. */
+  public static Result of(RedisServer source, RedisServer target) throws IOException {
+    List<String> found = new ArrayList<>();
+    Rules exactly = new Rules(new KeySelection(List.of(), List.of(), List.of()), 0, 0, 0, SHOWN_MAX);
+    return new Result(run(source, target, exactly, found::add), found);
+  }
+
+  /**
+   * Returns how many keys of the source were compared.
+   *
+   * @throws IllegalArgumentException both are the same server
+   * @throws IOException              a server is out of reach, or refuses a command
+   */
+  public static long run(RedisServer source, RedisServer target, Rules rules, Listener listener) throws IOException {
+    try (Keyspace one = new Keyspace(source); Keyspace other = new Keyspace(target)) {
+      one.connect();
+      other.connect();
+      if (one.sharesServerWith(other))
+        throw new IllegalArgumentException(source + " and " + target + " are the same server or cluster");
+      return new KeyComparison(one, other, rules, listener).run();
+    }
+  }
+
+  private long run() throws IOException {
+    if (rules.selection.takesAll()) compareLibraries();
+    Set<Integer> databases = new TreeSet<>(source.databases());
+    databases.addAll(target.databases());
+    for (int db : databases) {
+      if (!rules.selection.takes(db) || !wantsMore()) continue;
+      if (!target.hasDatabase(db)) reportAll(db, source, "only at the source; the target has no such database");
+      else if (!source.hasDatabase(db)) reportAll(db, target, "only at the target; the source has no such database");
+      else compareDatabase(db);
+    }
+    return keys;
+  }
+
+  private boolean wantsMore() { return differences < rules.differencesMax; }
+
+  private void report(String difference) {
+    if (wantsMore()) listener.differs(difference);
+    differences++;
+  }
+
+  private void report(int db, byte[] key, String how) { report("db " + db + " " + Replies.name(key) + ": " + how); }
+
+  private List<byte[]> selected(int db, List<byte[]> page) {
+    return page.stream().filter(key -> rules.selection.takes(db, key, null)).toList();
+  }
+
+  private void reportAll(int db, Keyspace side, String how) throws IOException {
+    side.scan(db, page -> {
+      for (byte[] key : selected(db, page)) report(db, key, how);
+      return wantsMore();
+    });
+  }
+
+  private void compareDatabase(int db) throws IOException {
+    source.scan(db, page -> {
+      List<byte[]> wanted = selected(db, page);
+      keys += wanted.size();
+      return comparePage(db, wanted, KeyCheck::first);
+    });
+    if (wantsMore()) target.scan(db, page -> comparePage(db, selected(db, page), KeyCheck::firstUnlessAtSource));
+    recheck(db);
+  }
+
+  private boolean comparePage(int db, List<byte[]> page, Function<KeyCheck, Step> first) throws IOException {
+    String[] outcomes = check(db, page, first);
+    for (int i = 0; i < outcomes.length; i++) {
+      if (outcomes[i] == null) continue;
+      suspects.add(new Suspect(page.get(i), outcomes[i], false));
+      suspectBytes += page.get(i).length + outcomes[i].length();
+    }
+    if (suspects.size() >= SUSPECTS_MAX || suspectBytes >= SUSPECT_BYTES_MAX) recheck(db);
+    listener.progressed(keys);
+    return wantsMore();
+  }
+
+  private void recheck(int db) throws IOException {
+    for (int round = 0; round < rules.rechecks && !suspects.isEmpty(); round++) {
+      ClusterLink.pause(rules.pauseMillis);
+      String[] outcomes = check(db, suspects.stream().map(Suspect::key).toList(), KeyCheck::first);
+      List<Suspect> still = new ArrayList<>();
+      for (int i = 0; i < outcomes.length; i++) {
+        Suspect before = suspects.get(i);
+        if (outcomes[i] != null)
+          still.add(new Suspect(before.key, outcomes[i], before.changing || !outcomes[i].equals(before.how)));
+      }
+      suspects = still;
+    }
+    for (Suspect each : suspects) report(db, each.key, each.how + (each.changing ? " (it keeps changing)" : ""));
+    suspects.clear();
+    suspectBytes = 0;
+  }
+
+  private String[] check(int db, List<byte[]> page, Function<KeyCheck, Step> first) throws IOException {
+    return new CheckPipeline(source, target, db).run(page,
+        key -> first.apply(new KeyCheck(source, target, key, rules.toleranceMillis)));
+  }
+
+  private void compareLibraries() throws IOException {
+    List<String> found = differingLibraries();
+    for (int round = 0; round < rules.rechecks && !found.isEmpty(); round++) {
+      ClusterLink.pause(rules.pauseMillis);
+      found = differingLibraries();
+    }
+    found.forEach(this::report);
+  }
+
+  private List<String> differingLibraries() throws IOException {
+    Map<String, byte[]> one = source.libraries();
+    Map<String, byte[]> other = target.libraries();
+    Set<String> names = new TreeSet<>(one.keySet());
+    names.addAll(other.keySet());
+    return names.stream().filter(name -> !Arrays.equals(one.get(name), other.get(name)))
+        .map(name -> "library " + name + ": " + (!other.containsKey(name)
+            ? "only at the source"
+            : !one.containsKey(name) ? "only at the target" : "the code differs"))
+        .toList();
+  }
+}

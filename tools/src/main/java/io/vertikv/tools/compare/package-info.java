@@ -1,0 +1,2 @@
+/** Compares the data of two servers. Start at {@link io.vertikv.tools.compare.KeyComparison}. */
+package io.vertikv.tools.compare;
