@@ -110,9 +110,10 @@ public final class MoveTrial {
         () -> to.call("GET", PROBE) instanceof RespReply.Bulk seen && Long.parseLong(ReplyParts.text(seen)) >= written);
   }
 
-  /** Behind a Redis, a node waits for its last writes by itself. Behind a node, a last write shows when all have come. */
+  /** Behind a Redis, a node waits for its last writes by itself. Behind a node, equal offsets show when all have come. */
   private static void takeOver(ClusterLink from, ClusterLink to) throws IOException {
-    if (!field(from, "server", "vertikv_version").isEmpty()) awaitProbe(from, to);
+    if (!field(from, "server", "vertikv_version").isEmpty())
+      await(() -> field(from, "replication", "master_repl_offset").equals(field(to, "replication", "slave_repl_offset")));
     String problem = field(to, "replication", "vertikv_master_problem");
     to.call("REPLICAOF", "NO", "ONE");
     if (!problem.isEmpty()) throw new IOException(problem);

@@ -88,7 +88,8 @@ class ReplicationTest {
       write(one, writes, PIPELINES);
       awaitAll(master, replica);
       assertSame(one, other);
-      assertTrue(offset(replica.info("replication")) > offset(history), "a full copy would have begun at offset 0");
+      assertTrue(offset(replica.info("replication")) > offset(history));
+      assertTrue(master.info("stats").contains("sync_full:1\r"), "the broken connection has cost a full copy");
       master.swapDB(0, 1);
       write(one, writes, PIPELINES / 10);
       master.flushDB();

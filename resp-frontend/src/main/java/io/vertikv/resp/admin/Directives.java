@@ -6,6 +6,7 @@ import static io.vertikv.resp.admin.Directive.only;
 import static io.vertikv.resp.admin.Directive.parsed;
 import static io.vertikv.resp.admin.Directive.text;
 
+import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.RespConfig;
@@ -96,6 +97,11 @@ final class Directives {
           if (!text.equalsIgnoreCase("yes") && !text.equalsIgnoreCase("no"))
             throw new Directive.Refused("argument must be 'yes' or 'no'");
           return changed -> changed.access().protect(text.equalsIgnoreCase("yes"));
+        }),
+        parsed("rdb-dialect", frontEnd -> frontEnd.replication().dialect().label(), (frontEnd, text) -> {
+          for (RdbDialect dialect : RdbDialect.values())
+            if (dialect.label().equalsIgnoreCase(text)) return changed -> changed.replication().dialect(dialect);
+          throw new Directive.Refused("argument(s) must be one of the following: auto, redis72, redis74, valkey9");
         }),
         text(PASSWORD, of(RespConfig::password),
             (frontEnd, password) -> configure(frontEnd, config -> config.withPassword(password))),

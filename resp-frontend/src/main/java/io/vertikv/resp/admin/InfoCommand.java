@@ -1,6 +1,7 @@
 package io.vertikv.resp.admin;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.replication.MasterOffset;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.ReplyPromise;
@@ -9,6 +10,7 @@ import io.vertikv.resp.session.SessionCommand;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -25,7 +27,7 @@ final class InfoCommand implements SessionCommand {
 
   /** Everything that sections are written from. */
   record Findings(Session session, ServerFacts facts, List<Database> databases,
-      SortedMap<String, Histogram> latencies) {
+      SortedMap<String, Histogram> latencies, OptionalLong masterOffset) {
     FrontEnd frontEnd() { return session.frontEnd(); }
   }
 
@@ -34,16 +36,25 @@ final class InfoCommand implements SessionCommand {
     Set<InfoSection> wanted = wanted(args);
     if (wanted.isEmpty()) return text("");
     ReplyPromise answer = session.later();
-    libraries(session, wanted, () -> databases(session, wanted, databases -> latencies(session, wanted, latencies -> {
-      Findings findings = new Findings(session, facts, databases, latencies);
-      StringBuilder text = new StringBuilder();
-      for (InfoSection section : wanted) {
-        if (!text.isEmpty()) text.append("\r\n");
-        section.write(findings, text);
-      }
-      answer.reply(text(text.toString()));
-    }), answer));
+    libraries(session, wanted, () -> databases(session, wanted, databases -> latencies(session, wanted,
+        latencies -> offset(session, wanted,
+            offset -> answer.reply(write(wanted, new Findings(session, facts, databases, latencies, offset))))),
+        answer));
     return LATER;
+  }
+
+  private static RespReply write(Set<InfoSection> wanted, Findings findings) {
+    StringBuilder text = new StringBuilder();
+    for (InfoSection section : wanted) {
+      if (!text.isEmpty()) text.append("\r\n");
+      section.write(findings, text);
+    }
+    return text(text.toString());
+  }
+
+  private static void offset(Session session, Set<InfoSection> wanted, Consumer<OptionalLong> then) {
+    if (wanted.contains(InfoSection.REPLICATION)) MasterOffset.find(session, then);
+    else then.accept(OptionalLong.empty());
   }
 
   private static Set<InfoSection> wanted(Args args) {

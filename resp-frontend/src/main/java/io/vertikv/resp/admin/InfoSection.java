@@ -77,7 +77,7 @@ enum InfoSection {
         .put("instantaneous_output_kbps", "%.2f", rates.outputBytes() / 1024.0)
         .put("instantaneous_input_repl_kbps", "0.00").put("instantaneous_output_repl_kbps", "0.00")
         .put("rejected_connections", statistics.connectionsRejected())
-        .put("sync_full", 0).put("sync_partial_ok", 0).put("sync_partial_err", 0)
+        .put("sync_full", findings.frontEnd().replication().fullSyncs()).put("sync_partial_ok", 0).put("sync_partial_err", 0)
         .put("expired_keys", lookups.expiredKeys())
         .put("expired_time_cap_reached_count", 0)
         .put("evicted_keys", 0).put("evicted_clients", 0)

@@ -87,10 +87,13 @@ final class InfoServer {
     if (!masters.isEmpty()) masters(masters, lines);
     lines.put("connected_slaves", raft.followers() + replicas.size());
     for (int i = 0; i < replicas.size(); i++) lines.put("slave" + i, replica(replicas.get(i)));
+    if (!replicas.isEmpty())
+      lines.put("vertikv_replica_problem",
+          replicas.stream().map(RedisReplication.Replica::problem).filter(text -> !text.isEmpty()).findFirst().orElse(""));
     lines.put("master_failover_state", "no-failover")
         .put("master_replid", findings.facts().identity().runId())
         .put("master_replid2", NO_REPLICATION_ID)
-        .put("master_repl_offset", raft.commitIndex()).put("second_repl_offset", -1)
+        .put("master_repl_offset", findings.masterOffset().orElse(raft.commitIndex())).put("second_repl_offset", -1)
         .put("repl_backlog_active", 0).put("repl_backlog_size", 0)
         .put("repl_backlog_first_byte_offset", 0).put("repl_backlog_histlen", 0)
         .put("raft_store", raft.store()).put("raft_leader_store", raft.leaderStore())

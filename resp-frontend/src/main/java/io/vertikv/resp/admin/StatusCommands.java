@@ -60,7 +60,7 @@ final class StatusCommands {
     long timeoutMillis = timeoutMillis(session, args, 2);
     long wanted = Math.min(args.integer(1), Integer.MAX_VALUE);
     int majority = facts.replication().quorum();
-    return ReplicaWait.of(session,
+    return ReplicaWait.countingRedis(session,
         new Requirement(Where.LOGS, wanted + 1, majority, stores -> RespReply.integer(stores - 1)),
         timeoutMillis);
   }

@@ -39,8 +39,8 @@ final class LargeValue implements Closeable {
   private StreamValue position;
   private final Map<Slice, StreamValue.Group> groups = new LinkedHashMap<>();
 
-  LargeValue(Path file, RdbWriter.Dialect dialect) throws IOException {
-    forValkey = dialect == RdbWriter.Dialect.VALKEY_9;
+  LargeValue(Path file, RdbDialect dialect) throws IOException {
+    forValkey = dialect == RdbDialect.VALKEY9;
     this.file = file;
     parked = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)));
   }

@@ -41,6 +41,14 @@ final class RdbEncoder {
     return encoder.out.toByteArray();
   }
 
+  static byte[] encodeForValkey(RdbValue.ExpiringHash hash) {
+    RdbEncoder encoder = new RdbEncoder();
+    encoder.code(RdbDecoder.VALKEY_HASH_WITH_TIMES);
+    encoder.length(hash.expireAtMillis().size());
+    encoder.fieldsOfValkey(hash.flat(), hash.expireAtMillis());
+    return encoder.take();
+  }
+
   /** Strings, each behind its mark. */
   static byte[] marked(int mark, List<byte[]> strings) {
     RdbEncoder encoder = new RdbEncoder();

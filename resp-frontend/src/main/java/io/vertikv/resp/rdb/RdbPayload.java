@@ -34,7 +34,20 @@ public final class RdbPayload {
 
   /** By a payload's first byte: it holds a stream, or fields that expire. */
   public static boolean isOfNewerType(byte first) {
-    return RdbDecoder.isStream(first) || RdbDecoder.hasFieldTimes(first) || first == RdbDecoder.VALKEY_HASH_WITH_TIMES;
+    return RdbDecoder.isStream(first) || hasFieldTtls(first);
+  }
+
+  /** By a payload's first byte. */
+  public static boolean hasFieldTtls(byte first) {
+    return RdbDecoder.hasFieldTimes(first) || first == RdbDecoder.VALKEY_HASH_WITH_TIMES;
+  }
+
+  /** Of a payload that this server has made of a hash with field TTLs: Valkey's form for that of Redis, and the other way round. */
+  public static byte[] inOtherDialect(byte[] payload) {
+    RdbValue.ExpiringHash hash = (RdbValue.ExpiringHash) decode(payload, Integer.MAX_VALUE);
+    return version(payload) == VERSION_OF_VALKEY_9
+        ? encode(hash)
+        : framed(RdbEncoder.encodeForValkey(hash), VERSION_OF_VALKEY_9);
   }
 
   static byte[] framed(byte[] body, int version) {

@@ -1,39 +1,59 @@
 package io.vertikv.resp.rdb;
 
 import io.vertikv.resp.type.WriteCommand;
+import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 
 /**
- * Writes the commands of a snapshot as an RDB file of Redis 7.2, version 11. Hashes whose fields expire have the type of 7.4: that reads them in a
- * file of any version, and older servers refuse them. Valkey 9 has a type and a version of its own for them. Raw keys have no place in it. Blocks.
+ * Writes the commands of a snapshot as an RDB file of version 11, which Redis 7.2, Valkey and all later servers read. Only if a hash field has a TTL does
+ * the file get the version of its {@link RdbDialect}, so that another server refuses it at its first bytes. Raw keys have no place in it. Blocks.
  */
 public final class RdbWriter implements Closeable {
-  public enum Dialect { REDIS, VALKEY_9 }
+  /** Is told of a hash whose field TTLs {@link RdbDialect#REDIS72} leaves out, perhaps several times. It may end the writing by throwing. */
+  @FunctionalInterface
+  public interface DroppedTtls {
+    void of(int db, byte[] key) throws IOException;
+  }
 
+  private static final int BUFFER_BYTES = 256 << 10;
+
+  private final FileChannel channel;
   private final OutputStream file;
-  private final Dialect dialect;
+  private final RdbDialect dialect;
+  private final DroppedTtls dropped;
   private final Path scratch;
   private final RdbEncoder out = new RdbEncoder();
   private long checksum;
+  /** For the case that the first bytes are replaced in the end. */
+  private long checksumOfDialect;
+  private boolean hasFieldTtls;
   private int db = WriteCommand.NO_DATABASE;
   /** The latest part of a key that may have more; null: none. */
   private KeyPart latest;
   /** Null: it is the only one so far. */
   private LargeValue large;
 
-  /** @param scratch a file for large values, which is made and deleted as needed */
-  public RdbWriter(OutputStream file, Dialect dialect, Path scratch, Map<String, String> fields) throws IOException {
+  /** @param channel of an empty file. @param scratch a file for large values, which is made and deleted as needed */
+  public RdbWriter(FileChannel channel, RdbDialect dialect, DroppedTtls dropped, Path scratch,
+      Map<String, String> fields) throws IOException {
+    this.channel = channel;
     this.dialect = dialect;
-    this.file = file;
+    this.dropped = dropped;
     this.scratch = scratch;
-    String magic = dialect == Dialect.REDIS ? "REDIS%04d".formatted(RdbPayload.VERSION_OF_7_2) : "VALKEY080";
-    out.raw(magic.getBytes(StandardCharsets.US_ASCII));
+    file = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
+    byte[] magic = magic(RdbDialect.REDIS72);
+    file.write(magic);
+    checksum = Crc64.of(magic, 0, magic.length);
+    checksumOfDialect = Crc64.of(magic(dialect), 0, magic.length);
     fields.forEach((name, value) -> {
       out.code(RdbReader.FIELD);
       out.string(name.getBytes(StandardCharsets.UTF_8));
@@ -42,8 +62,20 @@ public final class RdbWriter implements Closeable {
     write(out.take());
   }
 
+  private static byte[] magic(RdbDialect dialect) {
+    return (switch (dialect) {
+      case REDIS72 -> "REDIS0011";
+      case AUTO, REDIS74 -> "REDIS0012";
+      case VALKEY9 -> "VALKEY080";
+    }).getBytes(StandardCharsets.US_ASCII);
+  }
+
   public void add(WriteCommand command) throws IOException {
     KeyPart part = KeyPart.of(command);
+    if (part != null && RdbDecoder.hasFieldTimes(part.payload()[0])) {
+      if (dialect == RdbDialect.REDIS72) part = withoutFieldTtls(part);
+      else hasFieldTtls = true;
+    }
     if (part == null || part.isFirst()) {
       endKey();
     } else {
@@ -54,13 +86,20 @@ public final class RdbWriter implements Closeable {
     if (part == null && command.name().equals("FUNCTION")) writeBody(command.words().get(2), 0);
   }
 
+  private KeyPart withoutFieldTtls(KeyPart part) throws IOException {
+    dropped.of(part.db(), part.key());
+    RdbValue.ExpiringHash hash = (RdbValue.ExpiringHash) RdbPayload.decode(part.payload(), Integer.MAX_VALUE);
+    return new KeyPart(part.db(), part.key(), part.offset(), part.expireAtMillis(),
+        RdbPayload.encode(new RdbValue.Hash(hash.flat())));
+  }
+
   private void park() throws IOException {
     if (large == null) (large = new LargeValue(scratch, dialect)).add(latest.payload());
   }
 
   private void endKey() throws IOException {
     if (latest == null) return;
-    if (dialect == Dialect.VALKEY_9 && RdbDecoder.hasFieldTimes(latest.payload()[0])) park();
+    if (dialect == RdbDialect.VALKEY9 && RdbDecoder.hasFieldTimes(latest.payload()[0])) park();
     if (db != latest.db()) {
       out.code(RdbReader.DATABASE);
       out.length(db = latest.db());
@@ -83,6 +122,7 @@ public final class RdbWriter implements Closeable {
 
   private void write(byte[] bytes) throws IOException {
     checksum = Crc64.next(checksum, bytes, 0, bytes.length);
+    checksumOfDialect = Crc64.next(checksumOfDialect, bytes, 0, bytes.length);
     file.write(bytes);
   }
 
@@ -90,12 +130,14 @@ public final class RdbWriter implements Closeable {
   public void finish() throws IOException {
     endKey();
     write(new byte[]{(byte) RdbReader.END});
-    out.millis(checksum);
+    out.millis(hasFieldTtls ? checksumOfDialect : checksum);
     file.write(out.take());
     file.flush();
+    for (ByteBuffer magic = ByteBuffer.wrap(magic(dialect)); hasFieldTtls && magic.hasRemaining();)
+      channel.write(magic, magic.position());
   }
 
-  /** Drops what waits; the stream stays open. */
+  /** Drops what waits; the channel stays open. */
   @Override
   public void close() throws IOException {
     if (large != null) large.close();

@@ -1,5 +1,6 @@
 package io.vertikv.resp.replication;
 
+import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import java.util.List;
@@ -34,8 +35,8 @@ public interface RedisReplication {
   record MasterLink(String host, int port, LinkState state, long offset, long readOffset, long silentMillis,
       long losses, String lineage, String problem) {}
 
-  /** @param lagMillis how old the moment is up to which it was sent all */
-  record Replica(ReplicaConnection connection, boolean online, long sentOffset, long lagMillis) {}
+  /** @param lagMillis how old the moment is up to which it was sent all. @param problem what it does not get; empty: nothing */
+  record Replica(ReplicaConnection connection, boolean online, long lagMillis, String problem) {}
 
   /** @param lastUnixMillis of the last that succeeded; 0: none has */
   record Saves(boolean running, boolean lastSucceeded, long lastUnixMillis, long count) {}
@@ -48,6 +49,25 @@ public interface RedisReplication {
   default List<MasterLink> masters() { return List.of(); }
 
   default List<Replica> replicas() { return List.of(); }
+
+  /** Also while its replica is away and may come back. */
+  default boolean feedsReplicas() { return false; }
+
+  /**
+   * The caller must close the marker.
+   *
+   * @param wantsAcknowledgements replicas are asked to acknowledge it at once
+   * @param changed               is run on any thread when the marker's answers may have changed
+   */
+  default ReplicationMarker mark(boolean wantsAcknowledgements, Runnable changed) { return ReplicationMarker.NONE; }
+
+  /** How many replicas were sent all data since the node started. */
+  default long fullSyncs() { return 0; }
+
+  default RdbDialect dialect() { return RdbDialect.AUTO; }
+
+  /** For files, payloads and full syncs from here on. */
+  default void dialect(RdbDialect dialect) { if (dialect != dialect()) throw NOT_HERE; }
 
   default Saves saves() { return new Saves(false, true, 0, 0); }
 

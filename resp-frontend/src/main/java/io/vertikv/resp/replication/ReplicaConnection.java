@@ -1,6 +1,6 @@
 package io.vertikv.resp.replication;
 
-import io.vertikv.resp.rdb.RdbWriter;
+import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.session.Session;
 import java.util.function.LongConsumer;
 
@@ -12,7 +12,9 @@ public final class ReplicaConnection {
   private volatile boolean wantsOnlyFile;
   private volatile long acknowledgedOffset;
   private volatile boolean fed;
-  private volatile RdbWriter.Dialect dialect = RdbWriter.Dialect.REDIS;
+  /** Null: its handshake does not say. */
+  private volatile RdbDialect announced;
+  private volatile LongConsumer acknowledgements = _ -> {};
 
   ReplicaConnection(Session session) {
     this.session = session;
@@ -28,7 +30,17 @@ public final class ReplicaConnection {
   /** As {@code redis-cli --rdb}: no changes follow the file. */
   public boolean wantsOnlyFile() { return wantsOnlyFile; }
 
-  public RdbWriter.Dialect dialect() { return dialect; }
+  /**
+   * What it can read. Redis 7.2 and 7.4 have the same handshake, and 7.2 exits at a field's TTL; so a replica that announces nothing gets none unless the
+   * operator says so. A client that listens on no port is a tool that fetches a file.
+   */
+  public RdbDialect dialect(RdbDialect configured) {
+    if (announced != null) return announced;
+    return port == 0 || configured == RdbDialect.REDIS74 ? configured : RdbDialect.REDIS72;
+  }
+
+  /** @param listener gets each acknowledged offset, on the session's loop */
+  public void onAcknowledged(LongConsumer listener) { acknowledgements = listener; }
 
   public long acknowledgedOffset() { return acknowledgedOffset; }
 
@@ -38,11 +50,19 @@ public final class ReplicaConnection {
   void listensOn(int number) { port = number; }
   /** Only Valkey tells one. */
   void hasVersion(String version) {
-    if (version.matches("(9|\\d{2,})\\..*")) dialect = RdbWriter.Dialect.VALKEY_9;
+    announced = version.matches("(9|\\d{2,})\\..*") ? RdbDialect.VALKEY9 : RdbDialect.REDIS72;
   }
 
+  /** This one came with Redis 8. */
+  void hasCapability(String name) { if (name.equalsIgnoreCase("rdb-channel-repl")) announced = RdbDialect.REDIS74; }
+
   void wantOnlyFile(boolean wanted) { wantsOnlyFile = wanted; }
-  void acknowledged(long offset) { acknowledgedOffset = offset; }
+
+  void acknowledged(long offset) {
+    acknowledgedOffset = offset;
+    acknowledgements.accept(offset);
+  }
+
   void feed() { fed = true; }
 
   /** Any thread. @param unsent hears, on the session's loop, how many bytes the kernel has yet to take; -1: the connection has ended */

@@ -60,7 +60,7 @@ public final class ReplicationCommands {
         (session, args) -> later(session, of(session)::save),
         "PSYNC", ReplicationCommands::sync, "SYNC", ReplicationCommands::sync, "REPLICAOF", ReplicationCommands::follow,
         "SLAVEOF", ReplicationCommands::follow, "REPLCONF", ReplicationCommands::configure, "ROLE",
-        (session, args) -> role(of(session)));
+        (session, args) -> role(session));
   }
 
   private static RedisReplication of(Session session) { return session.frontEnd().replication(); }
@@ -118,15 +118,23 @@ public final class ReplicationCommands {
       if (args.is(i, "LISTENING-PORT")) replica(session).listensOn((int) args.integer(i + 1));
       else if (args.is(i, "ACK")) replica(session).acknowledged(args.integer(i + 1));
       else if (args.is(i, "VERSION")) replica(session).hasVersion(args.text(i + 1));
+      else if (args.is(i, "CAPA")) replica(session).hasCapability(args.text(i + 1));
       else if (args.is(i, "RDB-ONLY")) replica(session).wantOnlyFile(args.integer(i + 1) != 0);
       else
-        if (!args.is(i, "CAPA") && !args.is(i, "IP-ADDRESS") && !args.is(i, "FACK"))
+        if (!args.is(i, "IP-ADDRESS") && !args.is(i, "FACK"))
           throw new CommandError("ERR Unrecognized REPLCONF option: " + Errors.shown(args, i, 128));
     }
     return RespReply.OK;
   }
 
-  private static RespReply role(RedisReplication replication) {
+  private static RespReply role(Session session) {
+    if (!of(session).feedsReplicas()) return role(of(session), 0);
+    ReplyPromise answer = session.later();
+    MasterOffset.find(session, offset -> answer.reply(role(of(session), offset.orElse(0))));
+    return SessionCommand.LATER;
+  }
+
+  private static RespReply role(RedisReplication replication, long offset) {
     List<RedisReplication.MasterLink> masters = replication.masters();
     if (!masters.isEmpty()) {
       RedisReplication.MasterLink master = masters.getFirst();
@@ -135,7 +143,7 @@ public final class ReplicationCommands {
     }
     List<RedisReplication.Replica> replicas = replication.replicas();
     return RespReply.array(RespReply.bulk("master"),
-        RespReply.integer(replicas.stream().mapToLong(RedisReplication.Replica::sentOffset).max().orElse(0)),
+        RespReply.integer(offset),
         RespReply.array(replicas.stream().map(RedisReplication.Replica::connection)
             .map(each -> RespReply.array(RespReply.bulk(each.host()),
                 RespReply.bulk("" + each.port()), RespReply.bulk("" + each.acknowledgedOffset())))

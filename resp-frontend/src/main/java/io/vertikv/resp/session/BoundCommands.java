@@ -3,12 +3,15 @@ package io.vertikv.resp.session;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
+import io.vertikv.resp.command.generic.DumpCommands;
+import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** The command table joined with the code of the session commands. Immutable. */
 public final class BoundCommands {
@@ -17,9 +20,12 @@ public final class BoundCommands {
   /** In the table's order. */
   private final BoundCommand[] routes;
   /** Subcommands included, by their index. */
+  private final Supplier<RdbDialect> dialect;
   private final List<BoundCommand> all = new ArrayList<>();
 
-  BoundCommands(CommandTable table, Map<String, SessionCommand> sessionCommands, Predicate<Feature> supported) {
+  BoundCommands(CommandTable table, Map<String, SessionCommand> sessionCommands, Predicate<Feature> supported,
+      Supplier<RdbDialect> dialect) {
+    this.dialect = dialect;
     this.table = table;
     this.supported = supported;
     Map<String, SessionCommand> unused = new HashMap<>(sessionCommands);
@@ -51,7 +57,8 @@ public final class BoundCommands {
   private BoundCommand route(CommandSpec command, String name, SessionCommand session, CommandSpec.Handler handler,
       List<BoundCommand> subcommands) {
     if (session == null && handler == null) throw new IllegalArgumentException("nothing runs the command " + name);
-    BoundCommand route = new BoundCommand(command, name, all.size(), session, guarded(command, handler),
+    CommandSpec.Handler code = name.equals("DUMP") ? DumpCommands.inDialect(handler, dialect) : handler;
+    BoundCommand route = new BoundCommand(command, name, all.size(), session, guarded(command, code),
         List.copyOf(subcommands));
     all.add(route);
     return route;

@@ -112,7 +112,7 @@ public final class FrontEnd {
     all.putAll(TransactionHandlers.all());
     all.putAll(PubSubHandlers.all());
     all.putAll(PubSubQueries.all());
-    routes = new BoundCommands(table, all, this::supports);
+    routes = new BoundCommands(table, all, this::supports, () -> replication.dialect());
     access = new Access(new CommandCatalog(routes), config.password(), this::usersChanged);
   }
 

@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.resp.type.WriteCommand;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class RdbReaderTest implements RdbReader.Listener {
@@ -69,20 +72,40 @@ class RdbReaderTest implements RdbReader.Listener {
     assertEquals("DEL", commands.getLast().name());
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void fieldsKeepTheirTimesInEachDialect(RdbWriter.Dialect dialect, @TempDir Path folder) throws IOException {
-    List<Long> times = List.of(0L, 4_000_000_000_000L);
-    RdbValue hash = new RdbValue.ExpiringHash(
-        List.of(new byte[]{'a'}, new byte[]{'b'}, new byte[]{'c'}, new byte[]{'d'}), times);
-    ByteArrayOutputStream file = new ByteArrayOutputStream();
-    try (RdbWriter writer = new RdbWriter(file, dialect, folder.resolve("scratch"), Map.of())) {
-      writer.add(new KeyPart(0, new byte[]{'h'}, KeyPart.NEW, 0, RdbPayload.encode(hash)).toCommand());
+  private static final List<byte[]> FIELDS = List.of(new byte[]{'a'}, new byte[]{'b'}, new byte[]{'c'}, new byte[]{'d'});
+  private static final List<Long> TIMES = List.of(0L, 4_000_000_000_000L);
+
+  /** Returns the file's first bytes. */
+  private String writeAndRead(RdbValue value, RdbDialect dialect, Path folder) throws IOException {
+    Path file = folder.resolve("dump.rdb");
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        RdbWriter writer = new RdbWriter(channel, dialect, (db, key) -> lost.add(db + " " + (char) key[0]),
+            folder.resolve("scratch"), Map.of())) {
+      writer.add(new KeyPart(0, new byte[]{'h'}, KeyPart.NEW, 0, RdbPayload.encode(value)).toCommand());
       writer.finish();
     }
-    assertTrue(file.toString(StandardCharsets.ISO_8859_1)
-        .startsWith(dialect == RdbWriter.Dialect.REDIS ? "REDIS0011" : "VALKEY080"));
-    read(file.toByteArray());
-    assertEquals(times, ((RdbValue.ExpiringHash) onlyValue()).expireAtMillis());
+    read(Files.readAllBytes(file));
+    return Files.readString(file, StandardCharsets.ISO_8859_1).substring(0, 9);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"AUTO, REDIS0012", "REDIS74, REDIS0012", "VALKEY9, VALKEY080"})
+  void fieldsKeepTheirTimesInEachDialect(RdbDialect dialect, String magic, @TempDir Path folder) throws IOException {
+    assertEquals(magic, writeAndRead(new RdbValue.ExpiringHash(FIELDS, TIMES), dialect, folder));
+    assertEquals(TIMES, ((RdbValue.ExpiringHash) onlyValue()).expireAtMillis());
+    assertEquals(List.of(), lost);
+  }
+
+  @Test
+  void timesThatRedis72CannotHoldAreNamed(@TempDir Path folder) throws IOException {
+    assertEquals("REDIS0011", writeAndRead(new RdbValue.ExpiringHash(FIELDS, TIMES), RdbDialect.REDIS72, folder));
+    assertEquals(FIELDS.size(), ((RdbValue.Hash) onlyValue()).flat().size());
+    assertEquals(List.of("0 h"), lost);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void withoutFieldTimesEveryServerReadsTheFile(RdbDialect dialect, @TempDir Path folder) throws IOException {
+    assertEquals("REDIS0011", writeAndRead(new RdbValue.Hash(FIELDS), dialect, folder));
   }
 }

@@ -1,5 +1,6 @@
 package io.vertikv.server.config;
 
+import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.server.config.setting.Setting;
 import io.vertikv.server.config.setting.SettingType;
 import io.vertikv.server.config.setting.SettingValues;
@@ -8,7 +9,7 @@ import java.util.List;
 
 /** A node as a replica of a Redis, and as a writer of its files. Empty texts: there is no such thing. */
 public record ReplicationConfig(String masteruser, String masterauth, boolean tls, String tlsCa, String tlsCert,
-    String tlsKey, String rdbFile) {
+    String tlsKey, String rdbFile, RdbDialect rdbDialect) {
   static final Setting<String> MASTERUSER = Setting.of("replication.masteruser", TextFormats.PASSWORD, "",
       "The user as whom REPLICAOF logs in at a Redis. Empty: its default user.");
   static final Setting<String> MASTERAUTH = Setting
@@ -23,8 +24,11 @@ public record ReplicationConfig(String masteruser, String masterauth, boolean tl
       "Its key, as PEM in PKCS #8.");
   static final Setting<String> RDB_FILE = Setting.of("replication.rdb-file", TextFormats.FILE_OR_NOTHING, "",
       "Where SAVE and BGSAVE write all data of the cluster. Empty: they are refused.");
+  static final Setting<RdbDialect> RDB_DIALECT = Setting.of("replication.rdb-dialect",
+      SettingType.choice(RdbDialect.class), "auto",
+      "For which server TTLs of hash fields are written. auto: Redis 7.4, but Redis 7.2 for a replica that announces no version.");
 
-  static final List<Setting<?>> SETTINGS = List.of(MASTERUSER, MASTERAUTH, TLS, TLS_CA, TLS_CERT, TLS_KEY, RDB_FILE);
+  static final List<Setting<?>> SETTINGS = List.of(MASTERUSER, MASTERAUTH, TLS, TLS_CA, TLS_CERT, TLS_KEY, RDB_FILE, RDB_DIALECT);
 
   public ReplicationConfig {
     if (tlsCert.isEmpty() != tlsKey.isEmpty())
@@ -35,7 +39,7 @@ public record ReplicationConfig(String masteruser, String masterauth, boolean tl
   static ReplicationConfig from(SettingValues values) {
     return new ReplicationConfig(values.get(MASTERUSER), values.get(MASTERAUTH), values.get(TLS), values.get(TLS_CA),
         values.get(TLS_CERT),
-        values.get(TLS_KEY), values.get(RDB_FILE));
+        values.get(TLS_KEY), values.get(RDB_FILE), values.get(RDB_DIALECT));
   }
 
   /** Never the password. */

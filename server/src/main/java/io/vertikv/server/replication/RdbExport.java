@@ -1,6 +1,7 @@
 package io.vertikv.server.replication;
 
 import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.rdb.RdbWriter;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.type.WriteCommand;
@@ -10,9 +11,8 @@ import io.vertikv.server.copy.PastReader;
 import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.node.AtomicFiles;
 import io.vertikv.txn.change.RetentionLease;
-import java.io.BufferedOutputStream;
+import io.vertikv.txn.split.KeyUnits;
 import java.io.IOException;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -23,7 +23,6 @@ import java.util.TreeMap;
 final class RdbExport {
   /** A flush ends a snapshot; the next one has little to read. */
   private static final int ATTEMPTS = 3;
-  private static final int BUFFER_BYTES = 256 << 10;
 
   /** Is told after each page; ends the work by throwing. */
   @FunctionalInterface
@@ -33,19 +32,25 @@ final class RdbExport {
 
   private RdbExport() {}
 
+  /** For a file that no deletions follow: its fields would never expire. */
+  static void refuseDroppedTtls(int db, byte[] key) throws IOException {
+    throw new Refusal("the hash " + KeyUnits.printable(key) + " of database " + db
+        + " has fields with a TTL, which Redis 7.2 cannot hold; see replication.rdb-dialect");
+  }
+
   /** Returns the moment's timestamp. The file is on disk then. */
-  static long write(ReplicationService.Host node, Path file, RdbWriter.Dialect dialect, Progress progress)
+  static long write(ReplicationService.Host node, Path file, RdbDialect dialect, RdbWriter.DroppedTtls dropped, Progress progress)
       throws IOException {
     for (int attempt = 1;; attempt++) {
       try {
-        return writeOnce(node, file, dialect, progress);
+        return writeOnce(node, file, dialect, dropped, progress);
       } catch (Refusal refusal) {
         if (!refusal.is("TOOOLD") || attempt == ATTEMPTS) throw refusal;
       }
     }
   }
 
-  private static long writeOnce(ReplicationService.Host node, Path file, RdbWriter.Dialect dialect, Progress progress)
+  private static long writeOnce(ReplicationService.Host node, Path file, RdbDialect dialect, RdbWriter.DroppedTtls dropped, Progress progress)
       throws IOException {
     String name = LeaseKeeper.newName("rdb");
     try (
@@ -53,8 +58,7 @@ final class RdbExport {
             StandardOpenOption.TRUNCATE_EXISTING);
         LeaseKeeper lease = LeaseKeeper.create(node.cluster(), name, LeaseKeeper.SHORT, RetentionLease.Kind.SNAPSHOT);
         ClusterLink link = new ClusterLink(node.cluster());
-        RdbWriter rdb = new RdbWriter(new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES),
-            dialect,
+        RdbWriter rdb = new RdbWriter(channel, dialect, dropped,
             node.scratch().resolve(name),
             new TreeMap<>(Map.of("redis-ver", FrontEnd.REDIS_VERSION, "redis-bits", "64", "ctime",
                 "" + Timestamps.millis(lease.ts()) / 1000, "repl-stream-db", "0")))) {

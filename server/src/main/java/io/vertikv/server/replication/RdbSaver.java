@@ -1,9 +1,10 @@
 package io.vertikv.server.replication;
 
-import io.vertikv.resp.rdb.RdbWriter;
+import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.node.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,32 +34,32 @@ final class RdbSaver {
 
   RedisReplication.Saves saves() { return saves; }
 
-  synchronized void save(Consumer<RespReply> done) {
+  synchronized void save(RdbDialect dialect, Consumer<RespReply> done) {
     if (file.isEmpty()) throw NO_FILE;
     if (saves.running()) throw RUNNING;
     saves = new RedisReplication.Saves(true, saves.lastSucceeded(), saves.lastUnixMillis(), saves.count());
-    thread = Thread.ofPlatform().daemon().name("save").start(() -> done.accept(write()));
+    thread = Thread.ofPlatform().daemon().name("save").start(() -> done.accept(write(dialect)));
   }
 
-  private RespReply write() {
+  private RespReply write(RdbDialect dialect) {
     RedisReplication.Saves before = saves;
     RedisReplication.Saves after = new RedisReplication.Saves(false, false, before.lastUnixMillis(),
         before.count() + 1);
     try {
-      replace(Path.of(file), Path.of(file + AtomicFiles.DRAFT));
+      replace(Path.of(file), Path.of(file + AtomicFiles.DRAFT), dialect);
       after = new RedisReplication.Saves(false, true, System.currentTimeMillis(), after.count());
       return RespReply.OK;
     } catch (IOException failure) {
       LOG.warn("{} was not written: {}", file, failure.toString());
-      return RespReply.error("ERR " + file + " was not written: " + failure);
+      return RespReply.error("ERR " + file + " was not written: " + (failure instanceof Refusal ? failure.getMessage() : failure));
     } finally {
       saves = after;
     }
   }
 
-  private void replace(Path target, Path draft) throws IOException {
+  private void replace(Path target, Path draft, RdbDialect dialect) throws IOException {
     try {
-      RdbExport.write(node, draft, RdbWriter.Dialect.REDIS, () -> {});
+      RdbExport.write(node, draft, dialect, RdbExport::refuseDroppedTtls, () -> {});
       AtomicFiles.publish(draft, target);
     } finally {
       Files.deleteIfExists(draft);

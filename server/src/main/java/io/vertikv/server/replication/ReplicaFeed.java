@@ -1,16 +1,15 @@
 package io.vertikv.server.replication;
 
 import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.replication.ReplicaConnection;
-import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.LeaseKeeper;
 import io.vertikv.server.copy.PastReader;
 import io.vertikv.server.copy.Refusal;
-import io.vertikv.server.copy.RespLink;
-import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.change.RetentionLease;
+import io.vertikv.txn.split.KeyUnits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -22,17 +21,19 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Feeds one replica, on a thread of its own: an RDB file, then each commit as a transaction. Replication id and offsets are this feed's alone. When the
+ * Feeds one replica, on a thread of its own: an RDB file, then each commit as a transaction. The replication id is this feed's alone; for offsets see {@link ReplicationOffsets}. When the
  * connection breaks it waits a while for the replica to come back to this node.
  */
 final class ReplicaFeed {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaFeed.class);
-  private static final long BLOCK_MILLIS = 500;
+  private static final long PAUSE_MILLIS_MIN = 5;
+  private static final long PAUSE_MILLIS_MAX = 100;
   private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long KEEPALIVE_NANOS = TimeUnit.SECONDS.toNanos(1);
   /** A replica takes nothing while it loads the file. */
@@ -54,6 +55,8 @@ final class ReplicaFeed {
   }
 
   private final ReplicationService.Host node;
+  private final ReplicationOffsets offsets;
+  private final RdbDialect dialect;
   private final boolean resumable;
   private final String offeredId;
   private final Thread thread;
@@ -62,16 +65,23 @@ final class ReplicaFeed {
   /** Null: it is waited for. */
   private volatile ReplicaConnection replica;
   private volatile boolean online;
-  private volatile long sentOffset;
+  private volatile String problem = "";
   private volatile long sentTs;
   private ReplicationBacklog backlog;
-  private int db;
+  private ReplicationOffsets.Position position;
+  private FeedEncoder out;
+  /** The marker that the stream is to pass next, at {@link #markerTs}; 0: none. */
+  private long marker;
+  private long markerTs;
+  private long pauseMillis;
   private long checkedNanos = System.nanoTime();
   private long spokeNanos = System.nanoTime();
 
   /** @param offeredId of its PSYNC; null: it has said SYNC. @param ended is told on the feed's thread */
-  ReplicaFeed(ReplicationService.Host node, ReplicaConnection replica, String offeredId, Consumer<ReplicaFeed> ended) {
+  ReplicaFeed(ReplicationService.Host node, ReplicationOffsets offsets, ReplicaConnection replica, RdbDialect dialect, String offeredId, Consumer<ReplicaFeed> ended) {
     this.node = node;
+    this.offsets = offsets;
+    this.dialect = dialect;
     this.replica = replica;
     this.offeredId = offeredId;
     resumable = offeredId != null;
@@ -88,14 +98,14 @@ final class ReplicaFeed {
 
   /** Empty: its replica is away. */
   Optional<RedisReplication.Replica> status() {
-    return Optional.ofNullable(replica).map(connection -> new RedisReplication.Replica(connection, online, sentOffset,
-        online ? Math.max(0, System.currentTimeMillis() - Timestamps.millis(sentTs)) : 0));
+    return Optional.ofNullable(replica).map(connection -> new RedisReplication.Replica(connection, online,
+        online ? Math.max(0, System.currentTimeMillis() - Timestamps.millis(sentTs)) : 0, problem));
   }
 
-  /** False: it is not this feed's replica. Does not block. */
-  boolean takesBack(ReplicaConnection connection, String replicationId, long nextOffset) {
+  /** False: it is not this feed's replica, or needs another dialect by now. Does not block. */
+  boolean takesBack(ReplicaConnection connection, RdbDialect reads, String replicationId, long nextOffset) {
     ReplicaConnection old = replica;
-    if (!online || !replicationId.equals(id) || !returns.offer(new Return(connection, nextOffset - 1))) return false;
+    if (!online || reads != dialect || !replicationId.equals(id) || !returns.offer(new Return(connection, nextOffset - 1))) return false;
     if (old != null) old.close(false);
     return true;
   }
@@ -122,19 +132,28 @@ final class ReplicaFeed {
   private boolean feed() throws IOException {
     id = replica.wantsOnlyFile() ? Lineage.randomId() : admittedId();
     online = false;
-    backlog = new ReplicationBacklog();
-    db = WriteCommand.NO_DATABASE;
-    if (resumable) say("+FULLRESYNC " + id + " 0\r\n");
-    if (replica.wantsOnlyFile()) {
+    problem = "";
+    marker = 0;
+    out = new FeedEncoder(dialect, this::noteDroppedTtls);
+    try (ReplicationOffsets.Position opened = offsets.open(() -> LockSupport.unpark(thread))) {
+      position = opened;
+      replica.onAcknowledged(position::acknowledge);
+      backlog = new ReplicationBacklog(position.offset());
+      if (resumable) say("+FULLRESYNC " + id + " " + position.offset() + "\r\n");
+      if (!replica.wantsOnlyFile()) return sendFileAndChanges();
       sendFile();
       return false;
     }
+  }
+
+  private boolean sendFileAndChanges() throws IOException {
     try (
         LeaseKeeper lease = LeaseKeeper.create(node.cluster(), LeaseKeeper.newName("replica"), LeaseKeeper.SHORT,
             RetentionLease.Kind.CHANGES);
         ClusterLink link = new ClusterLink(node.cluster())) {
       sendFile();
       online = true;
+      position.enter(ReplicationOffsets.State.READING);
       while (true) {
         try {
           sendChanges(link);
@@ -165,9 +184,7 @@ final class ReplicaFeed {
   private void sendFile() throws IOException {
     Path file = node.scratch().resolve(id + ".rdb");
     try {
-      sentTs = RdbExport.write(node, file, replica.dialect(), () -> {
-        if (System.nanoTime() - spokeNanos > KEEPALIVE_NANOS) say("\n");
-      });
+      writeFile(file);
       LOG.info("replica {} is sent all data: {} bytes", replica.host(), Files.size(file));
       say("$" + Files.size(file) + "\r\n");
       try (InputStream in = Files.newInputStream(file)) {
@@ -179,30 +196,62 @@ final class ReplicaFeed {
     }
   }
 
-  private void sendChanges(ClusterLink link) throws IOException {
-    PastReader.Changes changes = PastReader.changes(link, sentTs, BLOCK_MILLIS);
-    ByteWriter out = new ByteWriter();
-    for (PastReader.Commit commit : changes.commits()) encode(commit.commands(), out);
-    if (out.length() == 0 && System.nanoTime() - spokeNanos > PING_NANOS) encode(out, "PING");
-    byte[] chunk = out.toByteArray();
-    sentTs = changes.untilTs();
-    if (chunk.length > 0) backlog.add(chunk, replica.acknowledgedOffset());
-    sentOffset = backlog.end();
-    send(chunk);
-  }
-
-  private void encode(List<WriteCommand> commit, ByteWriter out) {
-    List<WriteCommand> known = commit.stream().filter(command -> !command.name().startsWith("RAW.")).toList();
-    if (known.size() > 1) encode(out, "MULTI");
-    for (WriteCommand command : known) {
-      if (command.db() != db && command.db() != WriteCommand.NO_DATABASE) encode(out, "SELECT", db = command.db());
-      RespLink.encode(command.words(), out);
+  private void writeFile(Path file) throws IOException {
+    boolean isTool = replica.wantsOnlyFile() || replica.port() == 0;
+    try {
+      sentTs = RdbExport.write(node, file, dialect, isTool ? RdbExport::refuseDroppedTtls : this::noteDroppedTtls, () -> {
+        if (System.nanoTime() - spokeNanos > KEEPALIVE_NANOS) say("\n");
+      });
+    } catch (Refusal refusal) {
+      say("-ERR " + refusal.getMessage() + "\r\n");
+      throw refusal;
     }
-    if (known.size() > 1) encode(out, "EXEC");
   }
 
-  private static void encode(ByteWriter out, Object... words) {
-    RespLink.encode(WriteCommand.of(0, words).words(), out);
+  /** One turn: sends the next commits, or waits a little for some. */
+  private void sendChanges(ClusterLink link) throws IOException {
+    // Read before the changes: a stream may be padded to this offset only if it lacks nothing that was committed by then.
+    long highest = position.highest();
+    if (marker == 0 && (marker = position.nextMarker()) != 0) markerTs = link.now();
+    PastReader.Changes changes = PastReader.changes(link, sentTs, 0);
+    for (PastReader.Commit commit : changes.commits()) out.commit(commit.commands());
+    sentTs = changes.untilTs();
+    if (changes.commits().isEmpty() && highest > backlog.end()) out.pad(highest - backlog.end());
+    if (out.length() == 0 && System.nanoTime() - spokeNanos > PING_NANOS) out.command("PING");
+    send(nextChunk());
+    if (!changes.commits().isEmpty()) pauseMillis = 0;
+    else if (position.highest() <= backlog.end() && position.nextMarker() == 0) idle();
+  }
+
+  /** Takes what was encoded, and accounts for it. */
+  private byte[] nextChunk() {
+    boolean passes = marker != 0 && sentTs >= markerTs;
+    // A replica answers GETACK with the offset before that command.
+    long markerOffset = backlog.end() + out.length();
+    if (passes && position.isWaitedFor()) out.command("REPLCONF", "GETACK", "*");
+    byte[] chunk = out.take();
+    if (chunk.length > 0) backlog.add(chunk, replica.acknowledgedOffset());
+    position.advance(backlog.end());
+    if (passes) {
+      position.pass(marker, markerOffset);
+      marker = 0;
+    }
+    return chunk;
+  }
+
+  /** A new marker ends the pause. */
+  private void idle() throws IOException {
+    pauseMillis = Math.clamp(2 * pauseMillis, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX);
+    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
+    if (Thread.currentThread().isInterrupted()) throw ClusterLink.interrupted();
+  }
+
+  /** The replica stays correct while it follows, since expiries arrive as deletions; but on its own it would keep these fields for ever. */
+  private void noteDroppedTtls(int db, byte[] key) {
+    if (!problem.isEmpty()) return;
+    problem = "TTLs of hash fields are not sent, first those of " + KeyUnits.printable(key) + " of database " + db
+        + ": the fields expire only while the replica follows. If it is Redis 7.4 or later, set replication.rdb-dialect = redis74 and reconnect it";
+    LOG.warn("replica {}:{}: {}", replica.host(), replica.port(), problem);
   }
 
   /** False: it is back, and what it has missed is not here any more. */
@@ -211,6 +260,7 @@ final class ReplicaFeed {
     boolean expected = resumable && (replica.port() != 0 || replica.acknowledgedOffset() > 0);
     replica.close(false);
     replica = null;
+    position.enter(ReplicationOffsets.State.AWAY);
     try {
       Return back = returns.poll(expected ? RETURN_SECONDS : 0, TimeUnit.SECONDS);
       if (back == null) throw gone;
@@ -218,6 +268,7 @@ final class ReplicaFeed {
       Optional<List<byte[]>> missed = backlog.behind(back.offset);
       if (missed.isEmpty()) return false;
       LOG.info("replica {} goes on at offset {}", replica.host(), back.offset);
+      replica.onAcknowledged(position::acknowledge);
       say("+CONTINUE " + id + "\r\n");
       for (byte[] chunk : missed.get()) send(chunk);
       return true;
@@ -234,8 +285,10 @@ final class ReplicaFeed {
     if (bytes.length > 0) spokeNanos = beganNanos;
     for (long unsent = handOver(bytes); unsent > UNSENT_BYTES_MAX; unsent = handOver(NOTHING)) {
       if (System.nanoTime() - beganNanos > STUCK_NANOS_MAX) throw new Gone("it takes nothing");
+      if (online) position.enter(ReplicationOffsets.State.STALLED);
       ClusterLink.pause(DRAIN_MILLIS);
     }
+    if (online) position.enter(ReplicationOffsets.State.READING);
   }
 
   private long handOver(byte[] bytes) throws IOException {

@@ -15,7 +15,12 @@ final class ReplicationBacklog {
   private long start;
   private long end;
 
-  /** How many there were in all. */
+  ReplicationBacklog(long offset) {
+    start = offset;
+    end = offset;
+  }
+
+  /** The offset after the last byte. */
   long end() { return end; }
 
   void add(byte[] chunk, long acknowledged) {
@@ -25,7 +30,7 @@ final class ReplicationBacklog {
       start += chunks.removeFirst().length;
   }
 
-  /** Those behind the first so many; empty: they are not all here. */
+  /** Those from the offset on; empty: they are not all here. */
   Optional<List<byte[]>> behind(long offset) {
     if (offset < start || offset > end) return Optional.empty();
     List<byte[]> rest = new ArrayList<>();

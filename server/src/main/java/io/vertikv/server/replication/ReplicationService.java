@@ -1,7 +1,9 @@
 package io.vertikv.server.replication;
 
+import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.replication.ReplicaConnection;
+import io.vertikv.resp.replication.ReplicationMarker;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontLoop;
@@ -77,6 +79,8 @@ public final class ReplicationService implements Service, RedisReplication {
   private final ExecutorService orders = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS,
       new ArrayBlockingQueue<>(ORDERS_WAITING_MAX),
       Thread.ofPlatform().daemon().name("follow orders").factory());
+  private final ReplicationOffsets offsets = new ReplicationOffsets(System.currentTimeMillis());
+  private volatile RdbDialect dialect;
   private volatile MasterLogin login;
   /** Null: this node follows no master. Written by the thread of {@link #orders}. */
   private volatile Following following;
@@ -99,6 +103,7 @@ public final class ReplicationService implements Service, RedisReplication {
       @Override
       public long store() { return store; }
     };
+    dialect = config.rdbDialect();
     saver = new RdbSaver(node, config.rdbFile());
   }
 
@@ -246,7 +251,8 @@ public final class ReplicationService implements Service, RedisReplication {
 
   @Override
   public synchronized void serve(ReplicaConnection connection, String replicationId, long offset) {
-    if (replicationId != null && feeds.stream().anyMatch(feed -> feed.takesBack(connection, replicationId, offset)))
+    RdbDialect reads = connection.dialect(dialect);
+    if (replicationId != null && feeds.stream().anyMatch(feed -> feed.takesBack(connection, reads, replicationId, offset)))
       return;
     if (feeds.size() >= REPLICAS_MAX) {
       ReplicaFeed waiting = feeds.stream().filter(feed -> feed.status().isEmpty()).findFirst()
@@ -254,14 +260,31 @@ public final class ReplicationService implements Service, RedisReplication {
       feeds.remove(waiting);
       waiting.stop();
     }
-    ReplicaFeed feed = new ReplicaFeed(node, connection, replicationId, feeds::remove);
+    ReplicaFeed feed = new ReplicaFeed(node, offsets, connection, reads, replicationId, feeds::remove);
     feeds.add(feed);
     feed.start();
   }
 
   @Override
+  public boolean feedsReplicas() { return !feeds.isEmpty(); }
+
+  @Override
+  public ReplicationMarker mark(boolean wantsAcknowledgements, Runnable changed) {
+    return offsets.mark(wantsAcknowledgements, changed);
+  }
+
+  @Override
+  public long fullSyncs() { return offsets.streams(); }
+
+  @Override
+  public RdbDialect dialect() { return dialect; }
+
+  @Override
+  public void dialect(RdbDialect next) { dialect = next; }
+
+  @Override
   public Saves saves() { return saver.saves(); }
 
   @Override
-  public void save(Consumer<RespReply> done) { saver.save(done); }
+  public void save(Consumer<RespReply> done) { saver.save(dialect, done); }
 }

@@ -31,6 +31,7 @@ final class FileImport implements RdbReader.Listener, Closeable {
   private static final int START_BYTES = 512;
   /** A master ends a diskless transfer with 40 random hex digits, and {@code redis-cli --rdb -} passes them on. */
   private static final Pattern END_MARK = Pattern.compile("[0-9a-f]{40}");
+  private static final Pattern WITHOUT_CRLF = Pattern.compile("(#[^\r\n]*+[\r\n]++)*+\\*\\d+(\n|\r[^\n])");
   private static final int TRAILER_BYTES_READ = 41;
   private static final Set<String> ON_ALL_KEYS = Set.of("FLUSHALL", "FLUSHDB", "SWAPDB");
 
@@ -74,6 +75,9 @@ final class FileImport implements RdbReader.Listener, Closeable {
     String start = new String(input.start(START_BYTES), StandardCharsets.ISO_8859_1);
     if (start.startsWith("REDIS") || start.startsWith("VALKEY"))
       return start.matches("(?s).*aof-(preamble|base)\u00c0\u0001.*");
+    if (WITHOUT_CRLF.matcher(start).lookingAt())
+      throw new IOException(input + " does not end its lines with CR LF. An editor or a transfer as text has changed it, "
+          + "and perhaps its values too: use a binary copy");
     if (start.startsWith("*") || start.startsWith("#") || start.isEmpty() && ofManifest) return true;
     throw new IOException(input + (start.isEmpty() ? " is empty" : " is neither an RDB file nor an append only file"));
   }

@@ -6,6 +6,7 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.rdb.BadPayload;
+import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.rdb.RdbPayload;
 import io.vertikv.resp.rdb.RdbValue;
 import io.vertikv.resp.rdb.RdbValue.Scored;
@@ -29,6 +30,7 @@ import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** DUMP and RESTORE: values on their way from and to a real Redis. */
 public final class DumpCommands {
@@ -68,6 +70,17 @@ public final class DumpCommands {
     if (entry.header().bytes().length > QUICK_BYTES_MAX) tx.takeTime();
     RdbValue value = read(tx, entry.key(), entry.header().type());
     return value == null ? RespReply.NIL : RespReply.bulk(RdbPayload.encode(value));
+  }
+
+  /** DUMP for a node whose dialect may be Valkey's. There is no form for Redis 7.2, which refuses that of 7.4 by its version. */
+  public static CommandSpec.Handler inDialect(CommandSpec.Handler dump, Supplier<RdbDialect> dialect) {
+    return (tx, args) -> {
+      RespReply reply = dump.run(tx, args);
+      return dialect.get() == RdbDialect.VALKEY9 && reply instanceof RespReply.Bulk payload
+          && RdbPayload.hasFieldTtls(payload.array()[0])
+              ? RespReply.bulk(RdbPayload.inOtherDialect(payload.array()))
+              : reply;
+    };
   }
 
   /** Elements as they are read, as long as they fit into one reply. */

@@ -1,5 +1,6 @@
 package io.vertikv.resp.session.handler;
 
+import io.vertikv.resp.replication.ReplicationMarker;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.BlockedCommand;
 import io.vertikv.resp.session.ReplyPromise;
@@ -15,7 +16,7 @@ import java.util.function.IntFunction;
 
 /**
  * WAIT and WAITAOF: their connection takes no further command until all that it has written is on enough stores, or the time is over. Only what was
- * acknowledged counts, so it begins when all commands before it are answered.
+ * acknowledged counts, so it begins when all commands before it are answered. For WAIT, a Redis replica of this node counts as a store.
  */
 public final class ReplicaWait implements BlockedCommand {
   /** Nobody has so many replicas: who wants more waits as well for that many. */
@@ -45,6 +46,10 @@ public final class ReplicaWait implements BlockedCommand {
   private final Session session;
   private final Requirement wish;
   private final ReplyPromise answer;
+  private final boolean countsRedis;
+  private ReplicationMarker marker = ReplicationMarker.NONE;
+  /** The Redis replicas that were counted when the stores were asked. */
+  private int redisReplicas;
   /** Null: it has not begun. */
   private ReplicationWaitHandle pending;
   private Loop.Cancellable timer;
@@ -54,7 +59,8 @@ public final class ReplicaWait implements BlockedCommand {
   /** CLIENT UNBLOCK hears whether it was in time. */
   private Consumer<Boolean> unblocker;
 
-  private ReplicaWait(Session session, Requirement wish) {
+  private ReplicaWait(Session session, Requirement wish, boolean countsRedis) {
+    this.countsRedis = countsRedis;
     this.session = session;
     this.wish = wish;
     this.answer = session.later();
@@ -66,10 +72,19 @@ public final class ReplicaWait implements BlockedCommand {
    * @param timeoutMillis 0: for ever
    */
   public static RespReply of(Session session, Requirement wish, long timeoutMillis) {
+    return start(session, wish, false, timeoutMillis);
+  }
+
+  /** The same, and the Redis replicas that this node feeds count too. */
+  public static RespReply countingRedis(Session session, Requirement wish, long timeoutMillis) {
+    return start(session, wish, true, timeoutMillis);
+  }
+
+  private static RespReply start(Session session, Requirement wish, boolean countsRedis, long timeoutMillis) {
     boolean waits = !session.isInExec() && session.state().transaction() == null
         && session.frontEnd().supports(Feature.COPIES);
     if (wish.stores <= wish.certain || !waits) return wish.reply.apply(wish.certain);
-    new ReplicaWait(session, wish).begin(timeoutMillis);
+    new ReplicaWait(session, wish, countsRedis).begin(timeoutMillis);
     return SessionCommand.LATER;
   }
 
@@ -93,7 +108,21 @@ public final class ReplicaWait implements BlockedCommand {
 
   private void ask() {
     if (over) return;
-    int stores = (int) Math.min(wish.stores, STORES_MAX);
+    if (countsRedis) marker = session.frontEnd().replication().mark(true, () -> session.loop().execute(this::recount));
+    askStores();
+  }
+
+  /** With each Redis replica that has the writes, one store less is needed. */
+  private void recount() {
+    if (over || release != null || marker.acknowledged() <= redisReplicas) return;
+    redisReplicas = marker.acknowledged();
+    pending.leave();
+    if (wish.stores - redisReplicas <= wish.certain) told(0);
+    else askStores();
+  }
+
+  private void askStores() {
+    int stores = (int) Math.min(wish.stores - redisReplicas, STORES_MAX);
     pending = switch (wish.where) {
       case LOGS -> session.frontLoop().awaitCopies(session.state().lane(), stores, this::told);
       case DISKS -> session.frontLoop().awaitDisks(session.state().lane(), stores, this::told);
@@ -105,7 +134,7 @@ public final class ReplicaWait implements BlockedCommand {
     if (!over)
       end(release == Release.ERROR
           ? RespReply.error(BlockingOperation.UNBLOCKED.text())
-          : wish.reply.apply(Math.max(wish.certain, stores)));
+          : wish.reply.apply(Math.max(wish.certain, stores) + Math.max(redisReplicas, marker.acknowledged())));
   }
 
   @Override
@@ -145,6 +174,7 @@ public final class ReplicaWait implements BlockedCommand {
 
   private void close() {
     over = true;
+    marker.close();
     if (timer != null) timer.cancel();
     session.frontEnd().clients().blocked(-1);
     if (unblocker != null) unblocker.accept(true);

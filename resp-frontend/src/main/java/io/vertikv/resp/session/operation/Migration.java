@@ -2,6 +2,7 @@ package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.rdb.RdbPayload;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Errors;
@@ -17,6 +18,7 @@ import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.split.KeyUnits;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -37,6 +39,7 @@ public final class Migration {
       .doc(CommandSpec.Group.GENERIC, "2.6.0", "O(N) with N elements",
           "Moves or copies keys to a Redis or another VertiKV.");
 
+  private static final int PAYLOAD_AT = 3;
   private static final RespReply NO_KEY = RespReply.simple("NOKEY");
   private static final CommandError NOT_ALONE = new CommandError(
       "ERR MIGRATE is a transaction of its own: send it outside of MULTI and BEGIN");
@@ -110,8 +113,34 @@ public final class Migration {
     link = connected;
     when(link.ask(wanted.greeting()), NO_ANSWER, lines -> {
       if (refusalIn(lines) != null) abandon(refusalIn(lines));
-      else when(link.ask(restores), NO_ANSWER, this::restored);
+      else when(link.ask(restores), NO_ANSWER, this::retryInOtherDialect);
     });
+  }
+
+  /** Redis and Valkey each refuse the other's form of field TTLs, and only that refusal shows which of them the target is. */
+  private void retryInOtherDialect(List<String> lines) {
+    List<Integer> refused = IntStream.range(0, keys.size()).filter(i -> refusesFieldTtls(i, lines.get(i))).boxed()
+        .toList();
+    if (refused.isEmpty()) {
+      restored(lines);
+      return;
+    }
+    for (int i : refused) restores.get(i).set(PAYLOAD_AT, RdbPayload.inOtherDialect(restores.get(i).get(PAYLOAD_AT)));
+    when(link.ask(refused.stream().map(restores::get).toList()), NO_ANSWER, again -> {
+      List<String> merged = new ArrayList<>(lines);
+      for (int n = 0; n < refused.size(); n++) {
+        int i = refused.get(n);
+        merged.set(i, again.get(n) + (refusesFieldTtls(i, again.get(n))
+            ? ". " + KeyUnits.printable(keys.get(i)) + " has fields with a TTL, which needs Redis 7.4 or Valkey 9"
+            : ""));
+      }
+      restored(merged);
+    });
+  }
+
+  private boolean refusesFieldTtls(int index, String line) {
+    return RdbPayload.hasFieldTtls(restores.get(index).get(PAYLOAD_AT)[0])
+        && (line.startsWith("-ERR DUMP payload version") || line.startsWith("-ERR Bad data format"));
   }
 
   private void restored(List<String> lines) {

@@ -1,0 +1,69 @@
+package io.vertikv.server.replication;
+
+import io.vertikv.resp.rdb.RdbDialect;
+import io.vertikv.resp.rdb.RdbWriter;
+import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.server.copy.RespLink;
+import io.vertikv.store.bytes.ByteWriter;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes the command stream that follows the RDB file. For one thread. */
+final class FeedEncoder {
+  /** A PING takes so many bytes beside an argument whose length has three digits. */
+  private static final int PING_FRAME_BYTES = 22;
+  static final int PADDING_BYTES_MIN = PING_FRAME_BYTES + 100;
+  private static final int PING_BYTES_MAX = PING_FRAME_BYTES + 999;
+  private static final int PADDING_BYTES_MAX = 256 << 10;
+
+  private final RdbDialect dialect;
+  private final RdbWriter.DroppedTtls dropped;
+  private ByteWriter out = new ByteWriter();
+  private int db = WriteCommand.NO_DATABASE;
+
+  FeedEncoder(RdbDialect dialect, RdbWriter.DroppedTtls dropped) {
+    this.dialect = dialect;
+    this.dropped = dropped;
+  }
+
+  /** A replica without field TTLs keeps such fields until the HDEL of their expiry arrives. */
+  void commit(List<WriteCommand> commands) throws IOException {
+    List<WriteCommand> known = new ArrayList<>(commands.size());
+    for (WriteCommand command : commands) {
+      String name = command.name();
+      if (dialect == RdbDialect.REDIS72 && name.equals("HPEXPIREAT")) dropped.of(command.db(), command.words().get(1));
+      else if (!name.startsWith("RAW.")) known.add(command);
+    }
+    if (known.size() > 1) command("MULTI");
+    for (WriteCommand command : known) {
+      if (command.db() != db && command.db() != WriteCommand.NO_DATABASE) command("SELECT", db = command.db());
+      RespLink.encode(command.words(), out);
+    }
+    if (known.size() > 1) command("EXEC");
+  }
+
+  void command(Object... words) { RespLink.encode(WriteCommand.of(0, words).words(), out); }
+
+  /**
+   * Adds PINGs of exactly so many bytes, or of a part of them if they are very many. Too small a gap is overshot by {@link #PADDING_BYTES_MIN}, which the
+   * other feeds can then match.
+   */
+  void pad(long bytes) {
+    long left = bytes < PADDING_BYTES_MIN ? bytes + PADDING_BYTES_MIN : bytes;
+    while (left > 0 && out.length() < PADDING_BYTES_MAX) {
+      int piece = (int) (left <= PING_BYTES_MAX ? left : Math.min(PING_BYTES_MAX, left - PADDING_BYTES_MIN));
+      command("PING", ".".repeat(piece - PING_FRAME_BYTES));
+      left -= piece;
+    }
+  }
+
+  /** Since the last {@link #take}. */
+  int length() { return out.length(); }
+
+  byte[] take() {
+    byte[] bytes = out.toByteArray();
+    out = new ByteWriter();
+    return bytes;
+  }
+}

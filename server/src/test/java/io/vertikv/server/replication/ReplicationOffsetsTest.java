@@ -1,0 +1,73 @@
+package io.vertikv.server.replication;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.resp.rdb.RdbDialect;
+import io.vertikv.resp.replication.ReplicationMarker;
+import io.vertikv.server.replication.ReplicationOffsets.Position;
+import io.vertikv.server.replication.ReplicationOffsets.State;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+class ReplicationOffsetsTest {
+  private final ReplicationOffsets offsets = new ReplicationOffsets(1_000);
+  private int changes;
+
+  private Position reading() {
+    Position position = offsets.open(() -> {});
+    position.enter(State.READING);
+    return position;
+  }
+
+  private ReplicationMarker mark() { return offsets.mark(true, () -> changes++); }
+
+  private static void catchUp(Position position, long offset) {
+    position.advance(offset);
+    position.pass(position.nextMarker(), offset);
+  }
+
+  @Test
+  void aReplicaCountsOnlyWhenItHasAcknowledgedTheOffsetAtWhichItsStreamPassedTheMarker() {
+    Position position = reading();
+    position.acknowledge(position.offset());
+    ReplicationMarker marker = mark();
+    assertEquals(0, marker.acknowledged(), "it has all that was sent, but the feed has not looked for more");
+    catchUp(position, 2_000);
+    position.acknowledge(1_999);
+    assertEquals(0, marker.acknowledged());
+    int before = changes;
+    position.acknowledge(2_000);
+    assertEquals(1, marker.acknowledged());
+    assertEquals(before + 1, changes);
+    assertEquals(0, mark().acknowledged());
+    position.enter(State.AWAY);
+    assertEquals(0, marker.acknowledged());
+  }
+
+  @Test
+  void theOffsetIsNotThatOfAFeedWhichHasNotCaughtUp() {
+    assertEquals(OptionalLong.empty(), mark().offset());
+    Position stalled = reading();
+    Position other = reading();
+    stalled.advance(3_000);
+    ReplicationMarker marker = mark();
+    catchUp(other, 3_000);
+    assertFalse(marker.isSent());
+    stalled.enter(State.STALLED);
+    assertTrue(marker.isSent(), "INFO does not wait for a replica that does not read");
+    assertEquals(OptionalLong.of(3_001), marker.offset());
+    catchUp(stalled, 4_000);
+    assertEquals(OptionalLong.of(4_000), marker.offset());
+  }
+
+  @Test
+  void paddingClosesAGapExactlyOrLeavesOneThatCanBeClosed() {
+    FeedEncoder out = new FeedEncoder(RdbDialect.AUTO, RdbExport::refuseDroppedTtls);
+    for (int gap = 1; gap < 3_000; gap++) {
+      out.pad(gap);
+      assertEquals(gap < FeedEncoder.PADDING_BYTES_MIN ? gap + FeedEncoder.PADDING_BYTES_MIN : gap, out.take().length);
+    }
+  }
+}
