@@ -94,6 +94,7 @@ class CompareTest {
       ZADD k 1 a                  | ZADD k 1 b; ZREM k a        | the member of rank 0 is "a"
       HSET k a 1                  | HSET k b 1; HDEL k a        | the field "a" is "1" at the source, missing at
       HSET k a 1                  | HEXPIRE k 1000 FIELDS 1 a   | the expiry of the field "a" is none at the source
+      HSET k a 1                  | HSET k b 1                  | the field "b" is only at the target
       PFADD k a                   | PFADD k b                   | the value is "HYLL
       XADD k 1 f v                | DEL k; XADD k 1 f w         | an entry is ["1-0" ["f" "v"]]
       XADD k 1 f v                | XSETID k 5                  | last-generated-id is "1-0"
@@ -135,6 +136,21 @@ class CompareTest {
     run(target, "PEXPIREAT k 4000000001000; SETRANGE sketch 8 x");
     compare().expect(0, "2 keys compared");
     compare("--ttl-tolerance", "0").expect(4, "the expiry");
+  }
+
+  @Test
+  void anExpiredFieldThatIsStillStoredIsNoDifferenceAndHidesNone() throws IOException {
+    both("HSET k a 1");
+    run(source, "RETENTION CREATE keep 600 EXPIRED");
+    try {
+      source.call("REPLAY", "r", "", "1", 0, 4, "HSET", "k", "old", 1, 0, 6, "HPEXPIREAT", "k", 1_000, "FIELDS", 1, "old");
+      assertEquals(RespReply.integer(2), source.call("HLEN", "k"));
+      compare().expect(0);
+      run(target, "HSET k b 1");
+      compare().expect(4, "the field \"b\" is only at the target");
+    } finally {
+      run(source, "RETENTION DROP keep");
+    }
   }
 
   @Test

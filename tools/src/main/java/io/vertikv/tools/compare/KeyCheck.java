@@ -52,7 +52,8 @@ record KeyCheck(Keyspace source, Keyspace target, byte[] key, long toleranceMill
       case "list" -> sized("LLEN", bytes, page -> new CollectionCheck(this, page).list(0));
       case "zset" -> sized("ZCARD", bytes, page -> new CollectionCheck(this, page).sortedSet(0));
       case "set" -> sized("SCARD", bytes, page -> new CollectionCheck(this, page).set("0"));
-      case "hash" -> sized("HLEN", bytes, page -> new CollectionCheck(this, page).hash("0"));
+      case "hash" -> Read.both(List.of("HLEN", key), key.length,
+          (one, other) -> new HashCheck(this, ReplyParts.integer(one), ReplyParts.integer(other), bytes).first());
       case "stream" -> sized("XLEN", bytes, page -> new StreamCheck(this, page).first());
       default -> new Differs("the type " + shown(type) + " cannot be compared");
     };
