@@ -76,7 +76,8 @@ class CommandsTest {
   @Test
   void aSlipOnTheCommandLineGetsAHint() {
     assertEquals(ExitCode.USAGE, run("sart"));
-    assertTrue(err.toString().contains("Did you mean: vertikv start or vertikv import or vertikv compare?"), err.toString());
+    assertTrue(err.toString().contains("Did you mean: vertikv start or vertikv import or vertikv compare?"),
+        err.toString());
     assertEquals(ExitCode.USAGE, run());
   }
 

@@ -113,7 +113,8 @@ public final class MoveTrial {
   /** Behind a Redis, a node waits for its last writes by itself. Behind a node, equal offsets show when all have come. */
   private static void takeOver(ClusterLink from, ClusterLink to) throws IOException {
     if (!field(from, "server", "vertikv_version").isEmpty())
-      await(() -> field(from, "replication", "master_repl_offset").equals(field(to, "replication", "slave_repl_offset")));
+      await(
+          () -> field(from, "replication", "master_repl_offset").equals(field(to, "replication", "slave_repl_offset")));
     String problem = field(to, "replication", "vertikv_master_problem");
     to.call("REPLICAOF", "NO", "ONE");
     if (!problem.isEmpty()) throw new IOException(problem);

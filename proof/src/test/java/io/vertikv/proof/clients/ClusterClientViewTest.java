@@ -2,6 +2,7 @@ package io.vertikv.proof.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lettuce.core.RedisURI;
@@ -17,9 +18,11 @@ import io.lettuce.core.cluster.pubsub.StatefulRedisClusterPubSubConnection;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.copy.MoveTrial;
 import io.vertikv.server.copy.RedisServer;
 import io.vertikv.server.node.ClusterClientPorts;
 import io.vertikv.tools.Main;
+import io.vertikv.tools.compare.KeyComparison;
 import io.vertikv.tools.load.ClusterOptions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -90,6 +93,17 @@ class ClusterClientViewTest {
   private static Jedis plain(ChaosNode node) {
     return new Jedis(new HostAndPort("127.0.0.1", node.redisPort()), DefaultJedisClientConfig.builder()
         .autoNegotiateProtocol(false).socketTimeoutMillis(PATIENCE_SECONDS * 1000).build());
+  }
+
+  @Test
+  void compareRefusesAPortThatMayHideKeysAndTwoNodesOfOneCluster() {
+    assertTrue(compare(clusterClientPort(cluster.node(1))).contains("name the node's ordinary port"));
+    assertTrue(compare(cluster.node(1).redisPort()).contains("the same server or cluster"));
+  }
+
+  private String compare(int sourcePort) {
+    return assertThrows(IllegalArgumentException.class,
+        () -> KeyComparison.of(MoveTrial.local(sourcePort), MoveTrial.local(cluster.node(0).redisPort()))).getMessage();
   }
 
   private static int clusterClientPort(ChaosNode node) { return node.redisPort() + ClusterClientPorts.DEFAULT_OFFSET; }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,9 @@ class ImportInputTest {
   void close() { target.close(); }
 
   /** One key of one letter, and no checksum. */
-  private static String rdb(char key) { return "REDIS0011\0\1" + key + "\1v\u00ff" + "\0".repeat(8); }
+  private static String rdb(char key) {
+    return "REDIS0011\0\1" + key + "\1v\u00ff" + "\0".repeat(8);
+  }
 
   private static String push(char element) { return "*3\r\n$5\r\nRPUSH\r\n$1\r\nl\r\n$1\r\n" + element + "\r\n"; }
 
@@ -122,10 +125,10 @@ class ImportInputTest {
     Files.write(Path.of(URI.create(folder.toUri() + "%ff.9.aof")), bytes(push('b')));
     Files.write(folder.resolve("it is.10.aof"), bytes(push('c')));
     Files.write(folder.resolve("a.manifest"), """
-        file "k\\xc3\\xa4se\\t\\"\\\\.1.aof" seq 1 type b
-        file 'it is.10.aof' seq 10 type i
-        file "\\xff.9.aof" seq 9 type i startoffset 0 endoffset 31
-        """.getBytes(encoding));
+                                              file "k\\xc3\\xa4se\\t\\"\\\\.1.aof" seq 1 type b
+                                              file 'it is.10.aof' seq 10 type i
+                                              file "\\xff.9.aof" seq 9 type i startoffset 0 endoffset 31
+                                              """.getBytes(Charset.forName(encoding)));
     importing(folder).expect(0, "3 commands");
     assertEquals(List.of("a", "b", "c"), target.lrange("l", 0, -1));
   }

@@ -9,6 +9,7 @@ import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.server.copy.RespLink;
+import io.vertikv.tools.compare.KeyComparison;
 import io.vertikv.tools.ctl.CtlCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -85,6 +86,6 @@ record LocalServer(int port) implements RespLink.Opener {
   }
 
   void assertSameAs(LocalServer other) throws IOException {
-    assertEquals(List.of(), KeyComparison.of(other, this).differences());
+    assertEquals(List.of(), KeyComparison.of(MoveTrial.local(other.port), MoveTrial.local(port)).differences());
   }
 }

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -137,7 +138,8 @@ class WayBackTest {
     ours.call("HSET", "h", "f", "v");
     ours.call("HPEXPIREAT", "h", LATE, "FIELDS", 1, "f");
     try (RedisProcess redis = RedisProcess.start(Installed.orSkip(PeerProgram.REDIS_7_2))) {
-      assertRefused("\"h\" has fields with a TTL", () -> ours.call("MIGRATE", "127.0.0.1", redis.port(), "h", 0, 60_000));
+      assertRefused("\"h\" has fields with a TTL",
+          () -> ours.call("MIGRATE", "127.0.0.1", redis.port(), "h", 0, 60_000));
     }
     assertEquals(RespReply.integer(1), ours.call("EXISTS", "h"));
     ours.call("CONFIG", "SET", "rdb-dialect", "redis72");
@@ -196,21 +198,29 @@ class WayBackTest {
   void equalOffsetsAndWaitMeanThatTheReplicaHasTheLastWrite() throws Exception {
     try (RedisProcess redis = replica(PeerProgram.REDIS_8); ClusterLink theirs = link(redis.port())) {
       for (int i = 1; i <= 10; i++) {
-        List<RespReply> replies = ours.pipeline(List.of(WriteCommand.of(0, "SET", "k", i), WriteCommand.of(0, "WAIT", 1, 0)));
+        List<RespReply> replies = ours
+            .pipeline(List.of(WriteCommand.of(0, "SET", "k", i), WriteCommand.of(0, "WAIT", 1, 0)));
         assertEquals(RespReply.integer(1), replies.getLast());
         assertEquals("" + i, ReplyParts.text(theirs.call("GET", "k")));
-        String before = offset(theirs);
+        String earlier = offset(theirs);
         ours.call("SET", "k", -i);
-        assertNotEquals(before, offset(ours));
+        assertNotEquals(earlier, offset(ours));
         MoveTrial.await(() -> offset(ours).equals(offset(theirs)));
         assertEquals("" + -i, ReplyParts.text(theirs.call("GET", "k")));
       }
+      String before = offset(theirs);
+      List<RespReply> block = ReplyParts
+          .items(ours.once(Stream.of("SET k w", "MULTI", "INFO replication", "ROLE", "EXEC")
+              .map(line -> WriteCommand.of(0, List.of(line.split(" ")))).toList()).getLast());
+      assertTrue(ReplyParts.text(block.getFirst()).contains("slave0:"));
+      assertTrue(ReplyParts.integer(ReplyParts.items(block.getLast()).get(1)) > Long.parseLong(before));
       MoveTrial.await(() -> ours.call("WAIT", 2, 50).equals(RespReply.integer(1)));
       ours.call("CLIENT", "KILL", "TYPE", "REPLICA");
       ours.call("SET", "k", "after a break");
       assertEquals(RespReply.integer(1), ours.call("WAIT", 1, 0));
       assertEquals("1", MoveTrial.field(ours, "stats", "sync_full"));
-      MoveTrial.await(() -> ("" + ReplyParts.integer(ReplyParts.items(ours.call("ROLE")).get(1))).equals(offset(theirs)));
+      MoveTrial
+          .await(() -> ("" + ReplyParts.integer(ReplyParts.items(ours.call("ROLE")).get(1))).equals(offset(theirs)));
       assertEquals("after a break", ReplyParts.text(theirs.call("GET", "k")));
 
       theirs.call("REPLICAOF", "NO", "ONE");

@@ -21,6 +21,7 @@ final class InfoServer {
     lines.put("redis_version", FrontEnd.REDIS_VERSION)
         .put("vertikv_version", identity.version())
         .put("vertikv_cluster_version", findings.facts().clusterVersion())
+        .put("vertikv_cluster_client_port", findings.session().isClusterClient() ? 1 : 0)
         .put("redis_git_sha1", "00000000").put("redis_git_dirty", 0).put("redis_build_id", 0)
         .put("redis_mode", findings.frontEnd().config().mode())
         .put("os", identity.os())
@@ -89,7 +90,8 @@ final class InfoServer {
     for (int i = 0; i < replicas.size(); i++) lines.put("slave" + i, replica(replicas.get(i)));
     if (!replicas.isEmpty())
       lines.put("vertikv_replica_problem",
-          replicas.stream().map(RedisReplication.Replica::problem).filter(text -> !text.isEmpty()).findFirst().orElse(""));
+          replicas.stream().map(RedisReplication.Replica::problem).filter(text -> !text.isEmpty()).findFirst()
+              .orElse(""));
     lines.put("master_failover_state", "no-failover")
         .put("master_replid", findings.facts().identity().runId())
         .put("master_replid2", NO_REPLICATION_ID)

@@ -9,8 +9,7 @@ public enum RdbDialect {
   /** Redis 7.2 and Valkey 8 have no such TTLs. */
   REDIS72,
   /** Redis 7.4 and later. */
-  REDIS74,
-  VALKEY9;
+  REDIS74, VALKEY9;
 
   /** As in the settings. */
   public String label() { return name().toLowerCase(Locale.ROOT); }

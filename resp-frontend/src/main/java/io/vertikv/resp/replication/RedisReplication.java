@@ -67,7 +67,9 @@ public interface RedisReplication {
   default RdbDialect dialect() { return RdbDialect.AUTO; }
 
   /** For files, payloads and full syncs from here on. */
-  default void dialect(RdbDialect dialect) { if (dialect != dialect()) throw NOT_HERE; }
+  default void dialect(RdbDialect dialect) {
+    if (dialect != dialect()) throw NOT_HERE;
+  }
 
   default Saves saves() { return new Saves(false, true, 0, 0); }
 

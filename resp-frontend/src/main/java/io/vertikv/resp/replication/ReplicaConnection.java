@@ -40,7 +40,9 @@ public final class ReplicaConnection {
   }
 
   /** @param listener gets each acknowledged offset, on the session's loop */
-  public void onAcknowledged(LongConsumer listener) { acknowledgements = listener; }
+  public void onAcknowledged(LongConsumer listener) {
+    acknowledgements = listener;
+  }
 
   public long acknowledgedOffset() { return acknowledgedOffset; }
 
@@ -54,7 +56,9 @@ public final class ReplicaConnection {
   }
 
   /** This one came with Redis 8. */
-  void hasCapability(String name) { if (name.equalsIgnoreCase("rdb-channel-repl")) announced = RdbDialect.REDIS74; }
+  void hasCapability(String name) {
+    if (name.equalsIgnoreCase("rdb-channel-repl")) announced = RdbDialect.REDIS74;
+  }
 
   void wantOnlyFile(boolean wanted) { wantsOnlyFile = wanted; }
 

@@ -11,10 +11,14 @@ public interface ReplicationMarker {
   ReplicationMarker NONE = new ReplicationMarker() {};
 
   /** Each replica that is connected and reading was sent all before the marker. */
-  default boolean isSent() { return true; }
+  default boolean isSent() {
+    return true;
+  }
 
   /** A replica that has exactly this offset has all before the marker. Empty: no replica is fed. */
-  default OptionalLong offset() { return OptionalLong.empty(); }
+  default OptionalLong offset() {
+    return OptionalLong.empty();
+  }
 
   /** How many connected replicas have acknowledged all before the marker. */
   default int acknowledged() { return 0; }

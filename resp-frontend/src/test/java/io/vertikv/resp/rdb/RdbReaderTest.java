@@ -2,7 +2,6 @@ package io.vertikv.resp.rdb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.resp.type.WriteCommand;
@@ -72,7 +71,8 @@ class RdbReaderTest implements RdbReader.Listener {
     assertEquals("DEL", commands.getLast().name());
   }
 
-  private static final List<byte[]> FIELDS = List.of(new byte[]{'a'}, new byte[]{'b'}, new byte[]{'c'}, new byte[]{'d'});
+  private static final List<byte[]> FIELDS = List.of(new byte[]{'a'}, new byte[]{'b'}, new byte[]{'c'},
+      new byte[]{'d'});
   private static final List<Long> TIMES = List.of(0L, 4_000_000_000_000L);
 
   /** Returns the file's first bytes. */

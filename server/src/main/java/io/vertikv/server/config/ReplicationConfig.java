@@ -28,7 +28,8 @@ public record ReplicationConfig(String masteruser, String masterauth, boolean tl
       SettingType.choice(RdbDialect.class), "auto",
       "For which server TTLs of hash fields are written. auto: Redis 7.4, but Redis 7.2 for a replica that announces no version.");
 
-  static final List<Setting<?>> SETTINGS = List.of(MASTERUSER, MASTERAUTH, TLS, TLS_CA, TLS_CERT, TLS_KEY, RDB_FILE, RDB_DIALECT);
+  static final List<Setting<?>> SETTINGS = List.of(MASTERUSER, MASTERAUTH, TLS, TLS_CA, TLS_CERT, TLS_KEY, RDB_FILE,
+      RDB_DIALECT);
 
   public ReplicationConfig {
     if (tlsCert.isEmpty() != tlsKey.isEmpty())

@@ -24,6 +24,12 @@ final class RdbExport {
   /** A flush ends a snapshot; the next one has little to read. */
   private static final int ATTEMPTS = 3;
 
+  /** For a file that no deletions follow: its fields would never expire. */
+  static final RdbWriter.DroppedTtls REFUSE_DROPPED_TTLS = (db, key) -> {
+    throw new Refusal("the hash " + KeyUnits.printable(key) + " of database " + db
+        + " has fields with a TTL, which Redis 7.2 cannot hold; see replication.rdb-dialect");
+  };
+
   /** Is told after each page; ends the work by throwing. */
   @FunctionalInterface
   interface Progress {
@@ -32,14 +38,9 @@ final class RdbExport {
 
   private RdbExport() {}
 
-  /** For a file that no deletions follow: its fields would never expire. */
-  static void refuseDroppedTtls(int db, byte[] key) throws IOException {
-    throw new Refusal("the hash " + KeyUnits.printable(key) + " of database " + db
-        + " has fields with a TTL, which Redis 7.2 cannot hold; see replication.rdb-dialect");
-  }
-
   /** Returns the moment's timestamp. The file is on disk then. */
-  static long write(ReplicationService.Host node, Path file, RdbDialect dialect, RdbWriter.DroppedTtls dropped, Progress progress)
+  static long write(ReplicationService.Host node, Path file, RdbDialect dialect, RdbWriter.DroppedTtls dropped,
+      Progress progress)
       throws IOException {
     for (int attempt = 1;; attempt++) {
       try {
@@ -50,7 +51,8 @@ final class RdbExport {
     }
   }
 
-  private static long writeOnce(ReplicationService.Host node, Path file, RdbDialect dialect, RdbWriter.DroppedTtls dropped, Progress progress)
+  private static long writeOnce(ReplicationService.Host node, Path file, RdbDialect dialect,
+      RdbWriter.DroppedTtls dropped, Progress progress)
       throws IOException {
     String name = LeaseKeeper.newName("rdb");
     try (

@@ -51,7 +51,8 @@ final class RdbSaver {
       return RespReply.OK;
     } catch (IOException failure) {
       LOG.warn("{} was not written: {}", file, failure.toString());
-      return RespReply.error("ERR " + file + " was not written: " + (failure instanceof Refusal ? failure.getMessage() : failure));
+      return RespReply
+          .error("ERR " + file + " was not written: " + (failure instanceof Refusal ? failure.getMessage() : failure));
     } finally {
       saves = after;
     }
@@ -59,7 +60,7 @@ final class RdbSaver {
 
   private void replace(Path target, Path draft, RdbDialect dialect) throws IOException {
     try {
-      RdbExport.write(node, draft, dialect, RdbExport::refuseDroppedTtls, () -> {});
+      RdbExport.write(node, draft, dialect, RdbExport.REFUSE_DROPPED_TTLS, () -> {});
       AtomicFiles.publish(draft, target);
     } finally {
       Files.deleteIfExists(draft);

@@ -78,7 +78,8 @@ final class ReplicaFeed {
   private long spokeNanos = System.nanoTime();
 
   /** @param offeredId of its PSYNC; null: it has said SYNC. @param ended is told on the feed's thread */
-  ReplicaFeed(ReplicationService.Host node, ReplicationOffsets offsets, ReplicaConnection replica, RdbDialect dialect, String offeredId, Consumer<ReplicaFeed> ended) {
+  ReplicaFeed(ReplicationService.Host node, ReplicationOffsets offsets, ReplicaConnection replica, RdbDialect dialect,
+      String offeredId, Consumer<ReplicaFeed> ended) {
     this.node = node;
     this.offsets = offsets;
     this.dialect = dialect;
@@ -105,7 +106,9 @@ final class ReplicaFeed {
   /** False: it is not this feed's replica, or needs another dialect by now. Does not block. */
   boolean takesBack(ReplicaConnection connection, RdbDialect reads, String replicationId, long nextOffset) {
     ReplicaConnection old = replica;
-    if (!online || reads != dialect || !replicationId.equals(id) || !returns.offer(new Return(connection, nextOffset - 1))) return false;
+    if (!online || reads != dialect || !replicationId.equals(id)
+        || !returns.offer(new Return(connection, nextOffset - 1)))
+      return false;
     if (old != null) old.close(false);
     return true;
   }
@@ -199,9 +202,10 @@ final class ReplicaFeed {
   private void writeFile(Path file) throws IOException {
     boolean isTool = replica.wantsOnlyFile() || replica.port() == 0;
     try {
-      sentTs = RdbExport.write(node, file, dialect, isTool ? RdbExport::refuseDroppedTtls : this::noteDroppedTtls, () -> {
-        if (System.nanoTime() - spokeNanos > KEEPALIVE_NANOS) say("\n");
-      });
+      sentTs = RdbExport.write(node, file, dialect, isTool ? RdbExport.REFUSE_DROPPED_TTLS : this::noteDroppedTtls,
+          () -> {
+            if (System.nanoTime() - spokeNanos > KEEPALIVE_NANOS) say("\n");
+          });
     } catch (Refusal refusal) {
       say("-ERR " + refusal.getMessage() + "\r\n");
       throw refusal;

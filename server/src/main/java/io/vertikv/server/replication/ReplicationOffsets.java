@@ -32,7 +32,9 @@ final class ReplicationOffsets {
   private long lastMarkerForWait;
 
   /** @param first far above 0 and other small numbers, which a replica shows while it has no data */
-  ReplicationOffsets(long first) { highest = first; }
+  ReplicationOffsets(long first) {
+    highest = first;
+  }
 
   /** For a new stream. @param wake is run, under a lock, when there is a new marker */
   synchronized Position open(Runnable wake) {
@@ -96,8 +98,7 @@ final class ReplicationOffsets {
   /** What a replica does with its stream. */
   enum State {
     /** It is not connected, or has not got the RDB file yet. */
-    AWAY,
-    READING,
+    AWAY, READING,
     /** Its socket is full. */
     STALLED
   }

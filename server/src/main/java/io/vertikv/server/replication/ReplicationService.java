@@ -252,7 +252,8 @@ public final class ReplicationService implements Service, RedisReplication {
   @Override
   public synchronized void serve(ReplicaConnection connection, String replicationId, long offset) {
     RdbDialect reads = connection.dialect(dialect);
-    if (replicationId != null && feeds.stream().anyMatch(feed -> feed.takesBack(connection, reads, replicationId, offset)))
+    if (replicationId != null
+        && feeds.stream().anyMatch(feed -> feed.takesBack(connection, reads, replicationId, offset)))
       return;
     if (feeds.size() >= REPLICAS_MAX) {
       ReplicaFeed waiting = feeds.stream().filter(feed -> feed.status().isEmpty()).findFirst()

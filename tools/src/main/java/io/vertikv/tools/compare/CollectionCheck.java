@@ -3,9 +3,9 @@ package io.vertikv.tools.compare;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.Numbers;
 import io.vertikv.server.copy.ReplyParts;
-import io.vertikv.tools.compare.Keyspace.Extra;
-import io.vertikv.tools.compare.Step.Differs;
-import io.vertikv.tools.compare.Step.Read;
+import io.vertikv.tools.compare.ComparedSide.Extra;
+import io.vertikv.tools.compare.CheckStep.Differs;
+import io.vertikv.tools.compare.CheckStep.Read;
 import java.io.IOException;
 import java.util.List;
 
@@ -14,33 +14,36 @@ import java.util.List;
  * members are looked up at the target.
  */
 record CollectionCheck(KeyCheck of, PageSize page) {
-  Step list(long from) {
+  CheckStep list(long from) {
     int count = page.count();
     return Read.both(List.of("LRANGE", of.key(), from, from + count - 1), page.bytes(), (left, right) -> {
       List<RespReply> one = ReplyParts.items(left);
       List<RespReply> other = ReplyParts.items(right);
-      int at = Replies.mismatch(one, other);
-      if (at >= 0) return Differs.in("element " + (from + at), Replies.shown(one, at), Replies.shown(other, at));
+      int at = ReplyValues.mismatch(one, other);
+      if (at >= 0)
+        return Differs.in("element " + (from + at), ReplyValues.shown(one, at), ReplyValues.shown(other, at));
       page.learnFrom(left);
-      return one.size() < count ? Step.SAME : list(from + count);
+      return one.size() < count ? CheckStep.SAME : list(from + count);
     });
   }
 
-  Step sortedSet(long from) {
+  CheckStep sortedSet(long from) {
     int count = page.count();
     return Read.both(List.of("ZRANGE", of.key(), from, from + count - 1, "WITHSCORES"), page.bytes(), (left, right) -> {
       List<RespReply> one = ReplyParts.items(left);
       List<RespReply> other = ReplyParts.items(right);
       for (int i = 0; i < Math.max(one.size(), other.size()); i += 2) {
-        if (i >= Math.min(one.size(), other.size()) || !Replies.areEqual(one.get(i), other.get(i)))
-          return Differs.in("the member of rank " + (from + i / 2), Replies.shown(one, i), Replies.shown(other, i));
+        if (i >= Math.min(one.size(), other.size()) || !ReplyValues.areEqual(one.get(i), other.get(i)))
+          return Differs.in("the member of rank " + (from + i / 2), ReplyValues.shown(one, i),
+              ReplyValues.shown(other, i));
         // Versions of Redis print the same score differently.
         if (score(one.get(i + 1)) != score(other.get(i + 1)))
-          return Differs.in("the score of " + Replies.name(ReplyParts.bytes(one.get(i))), Replies.shown(one, i + 1),
-              Replies.shown(other, i + 1));
+          return Differs.in("the score of " + ReplyValues.name(ReplyParts.bytes(one.get(i))),
+              ReplyValues.shown(one, i + 1),
+              ReplyValues.shown(other, i + 1));
       }
       page.learnFrom(left);
-      return one.size() < 2 * count ? Step.SAME : sortedSet(from + count);
+      return one.size() < 2 * count ? CheckStep.SAME : sortedSet(from + count);
     });
   }
 
@@ -49,18 +52,18 @@ record CollectionCheck(KeyCheck of, PageSize page) {
     return Numbers.toDouble(text, 0, text.length);
   }
 
-  Step set(String cursor) {
+  CheckStep set(String cursor) {
     return new Read(List.of(List.of("SSCAN", of.key(), cursor, "COUNT", page.count())), List.of(), page.bytes(),
         (replies, _) -> {
           List<RespReply> scanned = ReplyParts.items(replies.getFirst());
           String next = ReplyParts.text(scanned.getFirst());
           page.learnFrom(scanned.getLast());
-          return lookUp(Replies.strings(scanned.getLast()), Replies.bytes(scanned.getLast()),
-              next.equals("0") ? Step.SAME : set(next));
+          return lookUp(ReplyValues.strings(scanned.getLast()), ReplyValues.bytes(scanned.getLast()),
+              next.equals("0") ? CheckStep.SAME : set(next));
         });
   }
 
-  private Step lookUp(List<byte[]> members, long bytes, Step rest) {
+  private CheckStep lookUp(List<byte[]> members, long bytes, CheckStep rest) {
     if (members.isEmpty()) return rest;
     List<List<?>> questions = of.target().knows(Extra.SMISMEMBER)
         ? List.of(List.of("SMISMEMBER", of.key(), members))
@@ -68,7 +71,7 @@ record CollectionCheck(KeyCheck of, PageSize page) {
     return new Read(List.of(), questions, bytes, (_, replies) -> {
       List<RespReply> found = replies.getFirst() instanceof RespReply.Array(List<RespReply> all) ? all : replies;
       int at = found.indexOf(RespReply.integer(0));
-      return at < 0 ? rest : new Differs("the member " + Replies.name(members.get(at)) + " is only at the source");
+      return at < 0 ? rest : new Differs("the member " + ReplyValues.name(members.get(at)) + " is only at the source");
     });
   }
 }

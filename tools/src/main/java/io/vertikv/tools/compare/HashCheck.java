@@ -2,9 +2,9 @@ package io.vertikv.tools.compare;
 
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.server.copy.ReplyParts;
-import io.vertikv.tools.compare.Keyspace.Extra;
-import io.vertikv.tools.compare.Step.Differs;
-import io.vertikv.tools.compare.Step.Read;
+import io.vertikv.tools.compare.ComparedSide.Extra;
+import io.vertikv.tools.compare.CheckStep.Differs;
+import io.vertikv.tools.compare.CheckStep.Read;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,9 +30,9 @@ final class HashCheck {
     page = new PageSize(Math.max(sourceLength, targetLength), bytes);
   }
 
-  Step first() { return scan(true, "0"); }
+  CheckStep first() { return scan(true, "0"); }
 
-  private Step scan(boolean atSource, String cursor) {
+  private CheckStep scan(boolean atSource, String cursor) {
     List<List<?>> command = List.of(List.of("HSCAN", of.key(), cursor, "COUNT", page.count()));
     return new Read(atSource ? command : List.of(), atSource ? List.of() : command, page.bytes(), (left, right) -> {
       List<RespReply> reply = ReplyParts.items((atSource ? left : right).getFirst());
@@ -45,52 +45,52 @@ final class HashCheck {
       }
       scanned += names.size();
       page.learnFrom(reply.getLast());
-      Step rest = after(atSource, ReplyParts.text(reply.getFirst()));
+      CheckStep rest = after(atSource, ReplyParts.text(reply.getFirst()));
       if (names.isEmpty()) return rest;
-      long bytes = Replies.bytes(reply.getLast());
+      long bytes = ReplyValues.bytes(reply.getLast());
       return atSource ? compareAtTarget(names, values, bytes, rest) : findAtSource(names, bytes, rest);
     });
   }
 
-  private Step after(boolean atSource, String cursor) {
+  private CheckStep after(boolean atSource, String cursor) {
     if (!cursor.equals("0")) return scan(atSource, cursor);
-    return !atSource || scanned == sourceLength && scanned == targetLength ? Step.SAME : scan(false, "0");
+    return !atSource || scanned == sourceLength && scanned == targetLength ? CheckStep.SAME : scan(false, "0");
   }
 
-  private Step findAtSource(List<byte[]> names, long bytes, Step rest) {
+  private CheckStep findAtSource(List<byte[]> names, long bytes, CheckStep rest) {
     return new Read(List.of(List.of("HMGET", of.key(), names)), List.of(), bytes, (left, _) -> {
       int at = ReplyParts.items(left.getFirst()).indexOf(RespReply.NIL);
-      return at < 0 ? rest : new Differs("the field " + Replies.name(names.get(at)) + " is only at the target");
+      return at < 0 ? rest : new Differs("the field " + ReplyValues.name(names.get(at)) + " is only at the target");
     });
   }
 
-  private Step compareAtTarget(List<byte[]> names, List<RespReply> values, long bytes, Step rest) {
+  private CheckStep compareAtTarget(List<byte[]> names, List<RespReply> values, long bytes, CheckStep rest) {
     List<List<?>> atTarget = new ArrayList<>(expiries(of.target(), names));
     atTarget.add(List.of("HMGET", of.key(), names));
     return new Read(expiries(of.source(), names), atTarget, bytes, (left, right) -> {
       List<RespReply> others = ReplyParts.items(right.getLast());
-      int at = Replies.mismatch(values, others);
+      int at = ReplyValues.mismatch(values, others);
       if (at >= 0)
-        return Differs.in("the field " + Replies.name(names.get(at)), Replies.shown(values, at),
-            Replies.shown(others, at));
+        return Differs.in("the field " + ReplyValues.name(names.get(at)), ReplyValues.shown(values, at),
+            ReplyValues.shown(others, at));
       for (int i = 0; i < names.size(); i++) {
         long one = expiry(of.source(), left, i);
         long other = expiry(of.target(), right, i);
         if (!of.areClose(one, other))
-          return Differs.in("the expiry of the field " + Replies.name(names.get(i)), KeyCheck.time(one),
+          return Differs.in("the expiry of the field " + ReplyValues.name(names.get(i)), KeyCheck.time(one),
               KeyCheck.time(other));
       }
       return rest;
     });
   }
 
-  private List<List<?>> expiries(Keyspace side, List<byte[]> names) {
+  private List<List<?>> expiries(ComparedSide side, List<byte[]> names) {
     return side.knows(Extra.HPEXPIRETIME)
         ? List.of(List.of("HPEXPIRETIME", of.key(), "FIELDS", names.size(), names))
         : List.of();
   }
 
-  private static long expiry(Keyspace side, List<RespReply> replies, int field) throws IOException {
+  private static long expiry(ComparedSide side, List<RespReply> replies, int field) throws IOException {
     if (!side.knows(Extra.HPEXPIRETIME)) return NO_TTL;
     return ReplyParts.integer(ReplyParts.items(replies.getFirst()).get(field));
   }

@@ -3,9 +3,9 @@ package io.vertikv.tools.compare;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.sketch.HyperLogLog;
 import io.vertikv.server.copy.ReplyParts;
-import io.vertikv.tools.compare.Keyspace.Extra;
-import io.vertikv.tools.compare.Step.Differs;
-import io.vertikv.tools.compare.Step.Read;
+import io.vertikv.tools.compare.ComparedSide.Extra;
+import io.vertikv.tools.compare.CheckStep.Differs;
+import io.vertikv.tools.compare.CheckStep.Read;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -15,21 +15,21 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Compares one key: its type and TTL, then its value in pages. It ends at the first difference. */
-record KeyCheck(Keyspace source, Keyspace target, byte[] key, long toleranceMillis) {
+record KeyCheck(ComparedSide source, ComparedSide target, byte[] key, long toleranceMillis) {
   /** Where a server does not say what a value takes. */
   private static final int GUESSED_BYTES = 16 << 10;
   /** Of a string, so many are shown before the first that differs. */
   private static final int CONTEXT_BYTES = 32;
 
-  Step first() { return new Read(head(source), head(target), key.length, this::compareHeads); }
+  CheckStep first() { return new Read(head(source), head(target), key.length, this::compareHeads); }
 
   /** For a key of the target. If the source has it too, the scan of the source has compared it. */
-  Step firstUnlessAtSource() {
+  CheckStep firstUnlessAtSource() {
     return new Read(List.of(List.of("EXISTS", key)), List.of(), key.length,
-        (found, _) -> ReplyParts.integer(found.getFirst()) == 1 ? Step.SAME : first());
+        (found, _) -> ReplyParts.integer(found.getFirst()) == 1 ? CheckStep.SAME : first());
   }
 
-  private List<List<?>> head(Keyspace side) {
+  private List<List<?>> head(ComparedSide side) {
     List<List<?>> commands = new ArrayList<>();
     commands.add(List.of("TYPE", key));
     commands.add(List.of(side.knows(Extra.PEXPIRETIME) ? "PEXPIRETIME" : "PTTL", key));
@@ -37,10 +37,10 @@ record KeyCheck(Keyspace source, Keyspace target, byte[] key, long toleranceMill
     return commands;
   }
 
-  private Step compareHeads(List<RespReply> left, List<RespReply> right) throws IOException {
+  private CheckStep compareHeads(List<RespReply> left, List<RespReply> right) throws IOException {
     String type = ReplyParts.text(left.getFirst());
     String otherType = ReplyParts.text(right.getFirst());
-    if (type.equals("none")) return otherType.equals("none") ? Step.SAME : new Differs("only at the target");
+    if (type.equals("none")) return otherType.equals("none") ? CheckStep.SAME : new Differs("only at the target");
     if (otherType.equals("none")) return new Differs("only at the source");
     if (!type.equals(otherType)) return Differs.in("the type", shown(type), shown(otherType));
     long expiry = expiry(source, left.get(1));
@@ -59,10 +59,10 @@ record KeyCheck(Keyspace source, Keyspace target, byte[] key, long toleranceMill
     };
   }
 
-  private static String shown(String type) { return Replies.name(type.getBytes(StandardCharsets.UTF_8)); }
+  private static String shown(String type) { return ReplyValues.name(type.getBytes(StandardCharsets.UTF_8)); }
 
   /** Unix milliseconds; negative: none. */
-  private static long expiry(Keyspace side, RespReply reply) throws IOException {
+  private static long expiry(ComparedSide side, RespReply reply) throws IOException {
     long millis = ReplyParts.integer(reply);
     return millis < 0 || side.knows(Extra.PEXPIRETIME) ? millis : System.currentTimeMillis() + millis;
   }
@@ -78,19 +78,19 @@ record KeyCheck(Keyspace source, Keyspace target, byte[] key, long toleranceMill
     return head.size() > 2 && head.get(2) instanceof RespReply.Int(long bytes) ? bytes : GUESSED_BYTES;
   }
 
-  private Step sized(String command, long bytes, Function<PageSize, Step> elements) {
+  private CheckStep sized(String command, long bytes, Function<PageSize, CheckStep> elements) {
     return Read.both(List.of(command, key), key.length, (left, right) -> left.equals(right)
         ? elements.apply(new PageSize(ReplyParts.integer(left), bytes))
-        : Differs.in("the length", Replies.shown(left), Replies.shown(right)));
+        : Differs.in("the length", ReplyValues.shown(left), ReplyValues.shown(right)));
   }
 
-  private Step string(long offset, long bytes) {
+  private CheckStep string(long offset, long bytes) {
     return Read.both(List.of("GETRANGE", key, offset, offset + PageSize.BYTES - 1), bytes, (left, right) -> {
       byte[] one = ReplyParts.bytes(left);
       byte[] other = ReplyParts.bytes(right);
       int at = Arrays.mismatch(one, other);
-      if (at < 0) return one.length < PageSize.BYTES ? Step.SAME : string(offset + one.length, PageSize.BYTES);
-      if (offset == 0 && HyperLogLog.haveSameRegisters(one, other)) return Step.SAME;
+      if (at < 0) return one.length < PageSize.BYTES ? CheckStep.SAME : string(offset + one.length, PageSize.BYTES);
+      if (offset == 0 && HyperLogLog.haveSameRegisters(one, other)) return CheckStep.SAME;
       int from = Math.max(0, at - CONTEXT_BYTES);
       return Differs.in(offset + from == 0 ? "the value" : "the value from byte " + (offset + from),
           rest(one, from), rest(other, from));
@@ -98,6 +98,6 @@ record KeyCheck(Keyspace source, Keyspace target, byte[] key, long toleranceMill
   }
 
   private static String rest(byte[] bytes, int from) {
-    return Replies.shown(RespReply.bulk(Arrays.copyOfRange(bytes, from, bytes.length)));
+    return ReplyValues.shown(RespReply.bulk(Arrays.copyOfRange(bytes, from, bytes.length)));
   }
 }

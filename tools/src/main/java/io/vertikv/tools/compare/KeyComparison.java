@@ -45,8 +45,8 @@ public final class KeyComparison {
   /** @param changing the difference was not the same each time */
   private record Suspect(byte[] key, String how, boolean changing) {}
 
-  private final Keyspace source;
-  private final Keyspace target;
+  private final ComparedSide source;
+  private final ComparedSide target;
   private final Rules rules;
   private final Listener listener;
   private List<Suspect> suspects = new ArrayList<>();
@@ -54,7 +54,7 @@ public final class KeyComparison {
   private long keys;
   private long differences;
 
-  private KeyComparison(Keyspace source, Keyspace target, Rules rules, Listener listener) {
+  private KeyComparison(ComparedSide source, ComparedSide target, Rules rules, Listener listener) {
     this.source = source;
     this.target = target;
     this.rules = rules;
@@ -75,7 +75,7 @@ public final class KeyComparison {
    * @throws IOException              a server is out of reach, or refuses a command
    */
   public static long run(RedisServer source, RedisServer target, Rules rules, Listener listener) throws IOException {
-    try (Keyspace one = new Keyspace(source); Keyspace other = new Keyspace(target)) {
+    try (ComparedSide one = new ComparedSide(source); ComparedSide other = new ComparedSide(target)) {
       one.connect();
       other.connect();
       if (one.sharesServerWith(other))
@@ -104,13 +104,13 @@ public final class KeyComparison {
     differences++;
   }
 
-  private void report(int db, byte[] key, String how) { report("db " + db + " " + Replies.name(key) + ": " + how); }
+  private void report(int db, byte[] key, String how) { report("db " + db + " " + ReplyValues.name(key) + ": " + how); }
 
   private List<byte[]> selected(int db, List<byte[]> page) {
     return page.stream().filter(key -> rules.selection.takes(db, key, null)).toList();
   }
 
-  private void reportAll(int db, Keyspace side, String how) throws IOException {
+  private void reportAll(int db, ComparedSide side, String how) throws IOException {
     side.scan(db, page -> {
       for (byte[] key : selected(db, page)) report(db, key, how);
       return wantsMore();
@@ -127,7 +127,7 @@ public final class KeyComparison {
     recheck(db);
   }
 
-  private boolean comparePage(int db, List<byte[]> page, Function<KeyCheck, Step> first) throws IOException {
+  private boolean comparePage(int db, List<byte[]> page, Function<KeyCheck, CheckStep> first) throws IOException {
     String[] outcomes = check(db, page, first);
     for (int i = 0; i < outcomes.length; i++) {
       if (outcomes[i] == null) continue;
@@ -156,7 +156,7 @@ public final class KeyComparison {
     suspectBytes = 0;
   }
 
-  private String[] check(int db, List<byte[]> page, Function<KeyCheck, Step> first) throws IOException {
+  private String[] check(int db, List<byte[]> page, Function<KeyCheck, CheckStep> first) throws IOException {
     return new CheckPipeline(source, target, db).run(page,
         key -> first.apply(new KeyCheck(source, target, key, rules.toleranceMillis)));
   }

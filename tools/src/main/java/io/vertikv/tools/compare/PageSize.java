@@ -15,7 +15,7 @@ final class PageSize {
   /** @param valueBytes an estimate for all elements together */
   PageSize(long elements, long valueBytes) {
     this.elements = Math.max(1, elements);
-    elementBytes = Replies.OVERHEAD_BYTES + valueBytes / this.elements;
+    elementBytes = ReplyValues.OVERHEAD_BYTES + valueBytes / this.elements;
   }
 
   int count() { return Math.clamp(BYTES / elementBytes, 1, countMax); }
@@ -24,7 +24,7 @@ final class PageSize {
 
   /** After each page. */
   void learnFrom(RespReply page) {
-    elementBytes = Math.max(elementBytes / 2, 1 + Replies.bytes(page) / count());
+    elementBytes = Math.max(elementBytes / 2, 1 + ReplyValues.bytes(page) / count());
     countMax = Math.min(2 * countMax, COUNT_MAX);
   }
 }

@@ -3,8 +3,8 @@ package io.vertikv.tools.compare;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.stream.StreamId;
 import io.vertikv.server.copy.ReplyParts;
-import io.vertikv.tools.compare.Step.Differs;
-import io.vertikv.tools.compare.Step.Read;
+import io.vertikv.tools.compare.CheckStep.Differs;
+import io.vertikv.tools.compare.CheckStep.Read;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,14 +23,14 @@ record StreamCheck(KeyCheck of, PageSize page) {
   private static final int PENDING_PAGE = 1_024;
   /** A pending entry is its id, consumer, time and number of deliveries. */
   private static final int TIME_AT = 2;
-  private static final int PENDING_BYTES = 6 * Replies.OVERHEAD_BYTES;
+  private static final int PENDING_BYTES = 6 * ReplyValues.OVERHEAD_BYTES;
 
   /** XINFO alone gives delivery times as absolute times, and only of the first pending entries; XPENDING gives idle times, which run on. */
-  Step first() {
+  CheckStep first() {
     int count = page.count();
     return Read.both(List.of("XINFO", "STREAM", of.key(), "FULL", "COUNT", count), page.bytes(), (left, right) -> {
-      Map<String, RespReply> one = Replies.fields(left);
-      Map<String, RespReply> other = Replies.fields(right);
+      Map<String, RespReply> one = ReplyValues.fields(left);
+      Map<String, RespReply> other = ReplyValues.fields(right);
       if (compare("", POSITION, one, other) instanceof Differs differs) return differs;
       Map<String, Map<String, RespReply>> groups = byName(one.get("groups"));
       Map<String, Map<String, RespReply>> otherGroups = byName(other.get("groups"));
@@ -47,33 +47,34 @@ record StreamCheck(KeyCheck of, PageSize page) {
     });
   }
 
-  private static Step compare(String where, List<String> names, Map<String, RespReply> one,
+  private static CheckStep compare(String where, List<String> names, Map<String, RespReply> one,
       Map<String, RespReply> other) {
     for (String name : names)
-      if (one.containsKey(name) && other.containsKey(name) && !Replies.areEqual(one.get(name), other.get(name)))
-        return Differs.in(where + name, Replies.shown(one.get(name)), Replies.shown(other.get(name)));
-    return Step.SAME;
+      if (one.containsKey(name) && other.containsKey(name) && !ReplyValues.areEqual(one.get(name), other.get(name)))
+        return Differs.in(where + name, ReplyValues.shown(one.get(name)), ReplyValues.shown(other.get(name)));
+    return CheckStep.SAME;
   }
 
   private static Map<String, Map<String, RespReply>> byName(RespReply list) throws IOException {
     Map<String, Map<String, RespReply>> named = new TreeMap<>();
     for (RespReply each : ReplyParts.items(list)) {
-      Map<String, RespReply> fields = Replies.fields(each);
-      named.put(Replies.wholeName(ReplyParts.bytes(fields.get("name"))), fields);
+      Map<String, RespReply> fields = ReplyValues.fields(each);
+      named.put(ReplyValues.wholeName(ReplyParts.bytes(fields.get("name"))), fields);
     }
     return named;
   }
 
-  private static Step compareNames(String what, Map<String, ?> one, Map<String, ?> other) {
+  private static CheckStep compareNames(String what, Map<String, ?> one, Map<String, ?> other) {
     TreeSet<String> names = new TreeSet<>(one.keySet());
     names.addAll(other.keySet());
     for (String name : names)
       if (one.containsKey(name) != other.containsKey(name))
         return new Differs(what + name + " is only at the " + (one.containsKey(name) ? "source" : "target"));
-    return Step.SAME;
+    return CheckStep.SAME;
   }
 
-  private Step compareGroup(String where, Map<String, RespReply> one, Map<String, RespReply> other) throws IOException {
+  private CheckStep compareGroup(String where, Map<String, RespReply> one, Map<String, RespReply> other)
+      throws IOException {
     if (compare(where, OF_GROUP, one, other) instanceof Differs differs) return differs;
     if (compareNames(where + "the consumer ", consumers(one), consumers(other)) instanceof Differs differs)
       return differs;
@@ -83,30 +84,30 @@ record StreamCheck(KeyCheck of, PageSize page) {
   /** Entries that XNACK has released belong to the empty name, which only VertiKV lists as a consumer. */
   private static Map<String, ?> consumers(Map<String, RespReply> group) throws IOException {
     Map<String, ?> consumers = byName(group.get("consumers"));
-    consumers.remove(Replies.wholeName(new byte[0]));
+    consumers.remove(ReplyValues.wholeName(new byte[0]));
     return consumers;
   }
 
-  private Step comparePending(String where, List<RespReply> one, List<RespReply> other, boolean withTimes)
+  private CheckStep comparePending(String where, List<RespReply> one, List<RespReply> other, boolean withTimes)
       throws IOException {
     for (int i = 0; i < Math.max(one.size(), other.size()); i++)
       if (i >= Math.min(one.size(), other.size()) || !isSamePending(one.get(i), other.get(i), withTimes))
-        return Differs.in(where + "a pending entry", Replies.shown(one, i), Replies.shown(other, i));
-    return Step.SAME;
+        return Differs.in(where + "a pending entry", ReplyValues.shown(one, i), ReplyValues.shown(other, i));
+    return CheckStep.SAME;
   }
 
   private boolean isSamePending(RespReply left, RespReply right, boolean withTime) throws IOException {
     List<RespReply> one = new ArrayList<>(ReplyParts.items(left));
     List<RespReply> other = new ArrayList<>(ReplyParts.items(right));
     boolean close = of.areClose(ReplyParts.integer(one.remove(TIME_AT)), ReplyParts.integer(other.remove(TIME_AT)));
-    return (close || !withTime) && Replies.mismatch(one, other) < 0;
+    return (close || !withTime) && ReplyValues.mismatch(one, other) < 0;
   }
 
-  private Step compareEntries(RespReply left, RespReply right, int count, Step rest) throws IOException {
+  private CheckStep compareEntries(RespReply left, RespReply right, int count, CheckStep rest) throws IOException {
     List<RespReply> one = ReplyParts.items(left);
     List<RespReply> other = ReplyParts.items(right);
-    int at = Replies.mismatch(one, other);
-    if (at >= 0) return Differs.in("an entry", Replies.shown(one, at), Replies.shown(other, at));
+    int at = ReplyValues.mismatch(one, other);
+    if (at >= 0) return Differs.in("an entry", ReplyValues.shown(one, at), ReplyValues.shown(other, at));
     StreamId from = after(one, count);
     if (from == null) return rest;
     page.learnFrom(left);
@@ -116,13 +117,13 @@ record StreamCheck(KeyCheck of, PageSize page) {
   }
 
   /** From the id on in the first group, then all of the other groups. */
-  private Step pending(List<byte[]> groups, StreamId from) {
-    if (groups.isEmpty()) return Step.SAME;
+  private CheckStep pending(List<byte[]> groups, StreamId from) {
+    if (groups.isEmpty()) return CheckStep.SAME;
     byte[] group = groups.getFirst();
     return Read.both(List.of("XPENDING", of.key(), group, from, "+", PENDING_PAGE), PENDING_PAGE * PENDING_BYTES,
         (left, right) -> {
           List<RespReply> one = ReplyParts.items(left);
-          if (comparePending("group " + Replies.name(group) + ": ", one, ReplyParts.items(right),
+          if (comparePending("group " + ReplyValues.name(group) + ": ", one, ReplyParts.items(right),
               false) instanceof Differs differs)
             return differs;
           StreamId next = after(one, PENDING_PAGE);

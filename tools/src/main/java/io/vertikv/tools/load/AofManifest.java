@@ -49,7 +49,8 @@ final class AofManifest {
       if (!name.matches("[^/\\x00]+") || name.matches("\\.\\.?") || !type.matches("[bih]"))
         throw new IOException(manifest + " has a line that names no file of its folder and a type: "
             + KeyUnits.printable(line.getBytes(BYTES)));
-      if (!names.add(name)) throw new IOException(manifest + " names " + KeyUnits.printable(name.getBytes(BYTES)) + " twice");
+      if (!names.add(name))
+        throw new IOException(manifest + " names " + KeyUnits.printable(name.getBytes(BYTES)) + " twice");
       if (type.equals("b")) bases.add(sibling(manifest, name));
       if (type.equals("i")) increments.add(new Increment(sequence(manifest, fields), sibling(manifest, name)));
     }

@@ -76,8 +76,9 @@ final class FileImport implements RdbReader.Listener, Closeable {
     if (start.startsWith("REDIS") || start.startsWith("VALKEY"))
       return start.matches("(?s).*aof-(preamble|base)\u00c0\u0001.*");
     if (WITHOUT_CRLF.matcher(start).lookingAt())
-      throw new IOException(input + " does not end its lines with CR LF. An editor or a transfer as text has changed it, "
-          + "and perhaps its values too: use a binary copy");
+      throw new IOException(
+          input + " does not end its lines with CR LF. An editor or a transfer as text has changed it, "
+              + "and perhaps its values too: use a binary copy");
     if (start.startsWith("*") || start.startsWith("#") || start.isEmpty() && ofManifest) return true;
     throw new IOException(input + (start.isEmpty() ? " is empty" : " is neither an RDB file nor an append only file"));
   }
@@ -85,7 +86,9 @@ final class FileImport implements RdbReader.Listener, Closeable {
   String name() { return name; }
 
   /** The selection has taken a key, or a command on one. */
-  boolean hasMatched() { return keys + expired > 0 || hasKeyCommands; }
+  boolean hasMatched() {
+    return keys + expired > 0 || hasKeyCommands;
+  }
 
   boolean hasCommands() { return hasCommands; }
 

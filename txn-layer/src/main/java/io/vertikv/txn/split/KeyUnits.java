@@ -42,7 +42,9 @@ public interface KeyUnits {
   }
 
   /** In quotes, cut when it is long; what is not printable as {@code \x00}. */
-  static String printable(byte[] bytes) { return printable(bytes, SHOWN_BYTES_MAX); }
+  static String printable(byte[] bytes) {
+    return printable(bytes, SHOWN_BYTES_MAX);
+  }
 
   static String printable(byte[] bytes, int bytesMax) {
     StringBuilder text = new StringBuilder("\"");

@@ -5,13 +5,13 @@ import java.io.IOException;
 import java.util.List;
 
 /** Where the comparison of one key stands: at its result, or at the next commands. So the commands of many keys can share a pipeline. */
-sealed interface Step {
-  Step SAME = new Same();
+sealed interface CheckStep {
+  CheckStep SAME = new Same();
 
-  record Same() implements Step {}
+  record Same() implements CheckStep {}
 
   /** @param how safe to print */
-  record Differs(String how) implements Step {
+  record Differs(String how) implements CheckStep {
     /** @param what such as "length" */
     static Differs in(String what, Object source, Object target) {
       return new Differs(what + " is " + source + " at the source, " + target + " at the target");
@@ -22,7 +22,7 @@ sealed interface Step {
    * @param source commands for that side, each as its words
    * @param bytes  an estimate of what the replies of one side take
    */
-  record Read(List<List<?>> source, List<List<?>> target, long bytes, Next next) implements Step {
+  record Read(List<List<?>> source, List<List<?>> target, long bytes, Next next) implements CheckStep {
     static Read both(List<?> command, long bytes, NextOfOne next) {
       return new Read(List.of(command), List.of(command), bytes,
           (source, target) -> next.after(source.getFirst(), target.getFirst()));
@@ -32,11 +32,11 @@ sealed interface Step {
   /** Gets a reply for each command; none is an error. */
   @FunctionalInterface
   interface Next {
-    Step after(List<RespReply> source, List<RespReply> target) throws IOException;
+    CheckStep after(List<RespReply> source, List<RespReply> target) throws IOException;
   }
 
   @FunctionalInterface
   interface NextOfOne {
-    Step after(RespReply source, RespReply target) throws IOException;
+    CheckStep after(RespReply source, RespReply target) throws IOException;
   }
 }

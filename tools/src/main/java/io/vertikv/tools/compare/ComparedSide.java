@@ -22,9 +22,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** One side of a comparison: a server, or all masters of a Redis Cluster. Blocks; for one thread at a time. */
-final class Keyspace implements Closeable {
+final class ComparedSide implements Closeable {
   /** Commands that an older or a hosted Redis lacks. */
-  enum Extra { PEXPIRETIME, HPEXPIRETIME, SMISMEMBER, MEMORY, FUNCTION }
+  enum Extra {
+    PEXPIRETIME, HPEXPIRETIME, SMISMEMBER, MEMORY, FUNCTION
+  }
 
   /** A command for the server that has the key. */
   record Request(byte[] key, WriteCommand command) {}
@@ -37,27 +39,35 @@ final class Keyspace implements Closeable {
 
   private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d+):keys=");
   private static final Pattern RUN_ID = Pattern.compile("(?m)^run_id:(\\S+)");
+  private static final Pattern NODE = Pattern.compile("(?m)^\\S+ \\S+@");
   private static final int SCAN_KEYS = 1_000;
 
   private final RedisServer server;
   private final Map<RedisServer, ClusterLink> masters = new LinkedHashMap<>();
   private final ClusterLink[] bySlot = new ClusterLink[KeyHash.SLOTS];
   private final Set<Extra> extras = new HashSet<>();
-  private final Set<String> runIds = new HashSet<>();
+  private final Set<String> identities = new HashSet<>();
   private final Set<Integer> databases = new TreeSet<>();
 
-  Keyspace(RedisServer server) { this.server = server; }
+  ComparedSide(RedisServer server) { this.server = server; }
 
   /** @throws IOException a server cannot be reached, or refuses the login */
   void connect() throws IOException {
     try (RespLink link = server.open()) {
       String info = ReplyParts.text(link.call("INFO", "server")) + ReplyParts.text(link.call("INFO", "cluster"));
       for (Extra extra : Extra.values()) if (knows(link, extra)) extras.add(extra);
+      if (info.contains("vertikv_cluster_client_port:1"))
+        throw new IllegalArgumentException(
+            server + " is a port for cluster clients, which may not list all keys; name the node's ordinary port");
+      boolean clustered = info.contains("cluster_enabled:1");
+      boolean ours = info.contains("vertikv_version:");
+      if (clustered && ours) noteNodes(link);
       // Any node of VertiKV serves all keys.
-      if (info.contains("cluster_enabled:1") && !info.contains("vertikv_version:")) mapSlots(link);
+      if (clustered && !ours) mapSlots(link);
       else Arrays.fill(bySlot, master(server));
       for (ClusterLink master : masters.values()) {
-        RUN_ID.matcher(ReplyParts.text(master.call("INFO", "server"))).results().forEach(id -> runIds.add(id.group(1)));
+        RUN_ID.matcher(ReplyParts.text(master.call("INFO", "server"))).results()
+            .forEach(id -> identities.add(id.group(1)));
         DATABASE.matcher(ReplyParts.text(master.call("INFO", "keyspace"))).results()
             .forEach(line -> databases.add(Integer.parseInt(line.group(1))));
       }
@@ -70,6 +80,13 @@ final class Keyspace implements Closeable {
   private static boolean knows(RespLink link, Extra extra) throws IOException {
     link.tell(extra);
     return !(link.in().reply() instanceof RespReply.Failure(String text) && text.startsWith("ERR unknown command"));
+  }
+
+  /** So that two nodes of one cluster are not compared with each other. A user without CLUSTER goes without that check. */
+  private void noteNodes(RespLink link) throws IOException {
+    link.tell("CLUSTER", "NODES");
+    if (link.in().reply() instanceof RespReply.Bulk nodes)
+      NODE.matcher(ReplyParts.text(nodes)).results().forEach(node -> identities.add(node.group()));
   }
 
   private void mapSlots(RespLink link) throws IOException {
@@ -109,7 +126,7 @@ final class Keyspace implements Closeable {
 
   boolean knows(Extra extra) { return extras.contains(extra); }
 
-  boolean sharesServerWith(Keyspace other) { return runIds.stream().anyMatch(other.runIds::contains); }
+  boolean sharesServerWith(ComparedSide other) { return identities.stream().anyMatch(other.identities::contains); }
 
   /** Those that had keys at the start. */
   Set<Integer> databases() { return databases; }
@@ -129,7 +146,7 @@ final class Keyspace implements Closeable {
       String cursor = "0";
       do {
         List<RespReply> page = ReplyParts.items(call(master, WriteCommand.of(db, "SCAN", cursor, "COUNT", SCAN_KEYS)));
-        if (!pages.take(Replies.strings(page.getLast()))) return;
+        if (!pages.take(ReplyValues.strings(page.getLast()))) return;
         cursor = ReplyParts.text(page.getFirst());
       } while (!cursor.equals("0"));
     }
@@ -156,8 +173,9 @@ final class Keyspace implements Closeable {
     for (ClusterLink master : masters.values()) {
       for (RespReply each : ReplyParts
           .items(call(master, WriteCommand.of(WriteCommand.NO_DATABASE, "FUNCTION", "LIST", "WITHCODE")))) {
-        Map<String, RespReply> library = Replies.fields(each);
-        libraries.put(Replies.wholeName(ReplyParts.bytes(library.get("library_name"))), ReplyParts.bytes(library.get("library_code")));
+        Map<String, RespReply> library = ReplyValues.fields(each);
+        libraries.put(ReplyValues.wholeName(ReplyParts.bytes(library.get("library_name"))),
+            ReplyParts.bytes(library.get("library_code")));
       }
     }
     return libraries;

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Compares, measures and prints replies. What it prints is ASCII without control characters. */
-final class Replies {
+final class ReplyValues {
   private static final int NAME_BYTES_SHOWN = 1_024;
   private static final int ITEMS_SHOWN = 8;
   /** What a reply takes in memory beside its bytes. */
   static final int OVERHEAD_BYTES = 64;
 
-  private Replies() {}
+  private ReplyValues() {}
 
   static boolean areEqual(RespReply one, RespReply other) {
     if (one instanceof RespReply.Bulk left && other instanceof RespReply.Bulk right)
@@ -37,7 +37,7 @@ final class Replies {
 
   static long bytes(RespReply reply) {
     if (reply instanceof RespReply.Array(List<RespReply> items))
-      return OVERHEAD_BYTES + items.stream().mapToLong(Replies::bytes).sum();
+      return OVERHEAD_BYTES + items.stream().mapToLong(ReplyValues::bytes).sum();
     return OVERHEAD_BYTES + (reply instanceof RespReply.Bulk bulk ? bulk.length() : 0);
   }
 
@@ -56,16 +56,22 @@ final class Replies {
   }
 
   /** Long enough to find the key, field or member again. */
-  static String name(byte[] name) { return KeyUnits.printable(name, NAME_BYTES_SHOWN); }
+  static String name(byte[] name) {
+    return KeyUnits.printable(name, NAME_BYTES_SHOWN);
+  }
 
   /** Different names give different texts. */
-  static String wholeName(byte[] name) { return KeyUnits.printable(name, name.length); }
+  static String wholeName(byte[] name) {
+    return KeyUnits.printable(name, name.length);
+  }
 
-  static String shown(List<RespReply> items, int index) { return index < items.size() ? shown(items.get(index)) : "missing"; }
+  static String shown(List<RespReply> items, int index) {
+    return index < items.size() ? shown(items.get(index)) : "missing";
+  }
 
   static String shown(RespReply reply) {
     if (reply instanceof RespReply.Array(List<RespReply> items))
-      return items.stream().limit(ITEMS_SHOWN).map(Replies::shown)
+      return items.stream().limit(ITEMS_SHOWN).map(ReplyValues::shown)
           .collect(Collectors.joining(" ", "[", items.size() > ITEMS_SHOWN ? " ...]" : "]"));
     if (reply instanceof RespReply.Int(long number)) return Long.toString(number);
     return reply instanceof RespReply.Bulk bulk ? KeyUnits.printable(bulk.array()) : "missing";
