@@ -77,7 +77,7 @@ final class FrontEndService implements Service {
     if (config.listen().port() == 0 && config.tls().plainPort()) return;
     int port = config.tls().plainPort() ? config.listen().port() : config.tls().port();
     ClientAddress address = ClientAddress.of(config, ClientAddress.hostOf(config), port);
-    member.clients().open().accept(address.with(ports.wanted(), ClientAddress.NOT_YET));
+    member.clients().open().accept(address.with(ports.wanted(), ClientAddress.NOT_SERVING));
   }
 
   @Override
@@ -156,6 +156,7 @@ final class FrontEndService implements Service {
 
   @Override
   public Future<?> stop() {
+    store.closeToClients();
     store.loop().execute(housekeeping::stop);
     store.loop().execute(oldSwaps::stop);
     return deployment == null ? Future.succeededFuture() : context.vertx().undeploy(deployment);

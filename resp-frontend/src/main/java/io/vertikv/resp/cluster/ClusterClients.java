@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  *
  * <p>The senior is the reachable node that has served longest. A share by leadership would lose keys silently: leaders move during a
  * SCAN, and since no command is redirected, a client keeps its list of masters until a connection fails. Seniority changes only when
- * the senior stops, and then passes to a node that was already running, so in the client's list. Any thread.
+ * the senior stops or is cut off, and then passes to a node that was already running, so in the client's list. Any thread.
  */
 public final class ClusterClients {
   /** Of a front end without ports for cluster clients. */

@@ -36,7 +36,7 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
    * @param reached whether the node that tells hears of it; itself it always does
    * @param offset how far its log is known to be; 0: not known
    * @param clusterClientOffset its ports for cluster clients lie this far above the others; 0: it has none
-   * @param sinceMillis when it began to serve clients, by its own clock; 0: it runs a program that does not say
+   * @param sinceMillis its seniority, the lower the higher: at first the time at which it began to serve clients
    */
   public record Node(long store, String id, String host, int port, int tlsPort, int busPort, boolean reached,
       long offset, int clusterClientOffset, long sinceMillis) {
@@ -127,7 +127,7 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
   }
 
   /** The node that answers cluster clients' questions about all keys; see {@link ClusterClients}. */
-  Node senior() {
+  public Node senior() {
     return bySeniority().getFirst();
   }
 

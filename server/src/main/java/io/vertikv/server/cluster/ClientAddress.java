@@ -10,11 +10,11 @@ import io.vertikv.store.rpc.StoreAddress;
  * @param port 0: none without TLS
  * @param tlsPort 0: none
  * @param clusterClientOffset its ports for cluster clients lie this far above those two; 0: it has none
- * @param sinceMillis when it began to serve, by its own clock; 0: it runs a program that does not say
+ * @param sinceMillis its seniority: when it began to serve, by its own clock, or less if it has succeeded another node; 0: it runs a program that does not say
  */
 public record ClientAddress(String host, int port, int tlsPort, int clusterClientOffset, long sinceMillis) {
-  /** For {@code sinceMillis}: the node is starting. */
-  public static final long NOT_YET = Long.MAX_VALUE;
+  /** For {@code sinceMillis}: the node is starting or stopping. */
+  public static final long NOT_SERVING = Long.MAX_VALUE;
 
   public ClientAddress {
     if (host.isBlank()) throw new IllegalArgumentException("an address needs a host");
@@ -24,12 +24,12 @@ public record ClientAddress(String host, int port, int tlsPort, int clusterClien
 
   /** Of a node that does not serve yet. */
   public ClientAddress(String host, int port, int tlsPort) {
-    this(host, port, tlsPort, 0, NOT_YET);
+    this(host, port, tlsPort, 0, NOT_SERVING);
   }
 
   public ClientAddress with(int offset, long since) { return new ClientAddress(host, port, tlsPort, offset, since); }
 
-  public boolean serves() { return sinceMillis != NOT_YET; }
+  public boolean serves() { return sinceMillis != NOT_SERVING; }
 
   /** The host of {@link #of} where none is configured: the one at which other nodes reach this one. May block. */
   public static String hostOf(NodeConfig config) {

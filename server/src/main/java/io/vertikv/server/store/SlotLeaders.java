@@ -27,6 +27,9 @@ final class SlotLeaders {
   private final StoreMembership member;
   private volatile ClientAddress own;
   private volatile ClusterMap map;
+  private volatile boolean stopping;
+  /** The seniority of the last other node that was the senior. */
+  private long predecessorMillis = Long.MAX_VALUE;
   /** What {@link #ranges} was made of. */
   private List<RegionRoute> routes = List.of();
   private List<Range> ranges = List.of();
@@ -37,7 +40,17 @@ final class SlotLeaders {
     this.own = own;
   }
 
-  void openTo(ClientAddress clients) { own = clients; }
+  /** Clients are served there from now on; the other nodes are told. */
+  void openTo(ClientAddress clients) {
+    own = clients;
+    member.clients().open().accept(clients);
+  }
+
+  /** The other nodes stop sending clients here. This node's own map stays, so that it goes on answering as the senior while it drains. */
+  void close() {
+    stopping = true;
+    if (own.serves()) member.clients().open().accept(own.with(own.clusterClientOffset(), ClientAddress.NOT_SERVING));
+  }
 
   ClusterMap map() { return map; }
 
@@ -57,6 +70,22 @@ final class SlotLeaders {
     }
     map = new ClusterMap(epoch, member.store(), nodes(offsets, reaches), ranges);
     ranges = map.ranges();
+    keepSeniority();
+  }
+
+  /**
+   * A senior that was paused or cut off must not be the senior again when it returns: clients that fetched their map meanwhile do not
+   * know it, and would find no keys at any master. So its successor ranks itself first, unless it may be the one that is cut off.
+   */
+  private void keepSeniority() {
+    Node senior = map.senior();
+    if (senior.store() != member.store()) {
+      predecessorMillis = senior.sinceMillis();
+      return;
+    }
+    boolean majority = 2 * map.nodes().stream().filter(Node::reached).count() > map.nodes().size();
+    if (majority && own.serves() && !stopping && predecessorMillis <= own.sinceMillis())
+      openTo(own.with(own.clusterClientOffset(), predecessorMillis - 1));
   }
 
   private static List<Range> ranges(List<RegionRoute> routes) {

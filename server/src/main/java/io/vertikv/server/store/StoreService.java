@@ -327,9 +327,11 @@ public final class StoreService implements Service {
   /** Clients are served there from now on: others are to know it. */
   public void openTo(ClientAddress clients) {
     slots.openTo(clients);
-    member.clients().open().accept(clients);
     loop.execute(this::lookAtSlots);
   }
+
+  /** No further client is accepted: others are to know it. */
+  public void closeToClients() { slots.close(); }
 
   /** Leaders move by the thousand when a store dies, and a look goes through all regions: one for all that move meanwhile. */
   private void changed(List<RegionHost.Hosted> regions) {
