@@ -148,7 +148,7 @@ class FollowTest {
   @Test
   void aFlushInAValkeyClusterEmptiesItsOwnDatabase() throws Exception {
     LocalServer source = redis(PeerProgram.VALKEY_9, "--cluster-enabled", "yes", "--cluster-databases", "4",
-        "--cluster-port", "" + ChaosPorts.free(1).getFirst().redis());
+        "--enable-debug-command", "yes", "--cluster-port", "" + ChaosPorts.free(1).getFirst().redis());
     source.run("CLUSTER ADDSLOTSRANGE 0 16383");
     MoveTrial.await(() -> source.text("CLUSTER", "INFO").contains("cluster_state:ok"));
     LocalServer node = node(Map.of("limits.bulk-length", "2MiB"));
@@ -158,7 +158,11 @@ class FollowTest {
     source.run("SELECT 1", "MULTI", "SELECT 0", "SET m 0", "SELECT 1", "SET m 1", "FLUSHDB", "SET {m}n 1", "EXEC",
         "WAIT 1 0");
     assertHas(node.text("INFO", "keyspace").replaceAll(",.*\\s*", " "), "db0:keys=2 db1:keys=1 db3:keys=1 ");
-    source.run("FLUSHALL");
+    source.run("DEBUG SET-ACTIVE-EXPIRE 0", "SET hidden 7 PX 1", "WAIT 1 0");
+    MoveTrial.await(() -> node.number("EXISTS", "hidden") == 0);
+    source.run("FLUSHALL", "INCR hidden", "WAIT 1 0");
+    assertEquals("1", node.shown("GET hidden"));
+    source.run("FLUSHDB");
     source.call("SET", "long", new byte[3 << 20]);
     assertHas(ctl("--stop"), "0 ");
     assertEquals("# Keyspace\r\ndb0:keys=1", node.text("INFO", "keyspace").replaceAll(",.*\\s*", ""));

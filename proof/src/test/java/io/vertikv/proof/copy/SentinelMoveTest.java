@@ -51,7 +51,7 @@ class SentinelMoveTest {
       MoveTrial.fill(MoveTrial.local(one.port()), KEYS);
       other.follow(one);
       sentinel.run("SENTINEL DEBUG info-period 200 publish-period 200 ping-period 100",
-          "SENTINEL MONITOR old " + HOST + " " + one.port() + " 1", "SENTINEL SET old failover-timeout 5000");
+          "SENTINEL MONITOR old " + HOST + " " + one.port() + " 1", "SENTINEL SET old failover-timeout 60000");
       cluster.start();
       List<LocalServer> nodes = cluster.nodes().stream().map(node -> new LocalServer(node.redisPort())).toList();
       for (LocalServer node : nodes) node.awaitInfo("server", "vertikv_cluster_version:" + Feature.NEWEST);
@@ -107,7 +107,7 @@ class SentinelMoveTest {
     long acknowledged = 0;
     try (RespLink client = node.open()) {
       client.call("RPUSH", "after", acknowledged++);
-      sentinel.run("SENTINEL SET old down-after-milliseconds 1000");
+      sentinel.run("SENTINEL SET old down-after-milliseconds 1000 failover-timeout 2000");
       try (RespLink link = master.open()) {
         link.tell("SHUTDOWN", "NOSAVE", "NOW");
         assertEquals(-1, link.in().source().peek());

@@ -173,7 +173,7 @@ final class MasterFollower {
           start.offset());
       if (start.full() || stalledAt != start.offset()) problem = "";
       CommandStream stream = new CommandStream(master.source(), start.full() ? 0 : known.db());
-      if (start.full()) copy(master.source(), stream, replayer, cluster);
+      if (start.full()) copy(master.source(), stream, replayer);
       else stale.distrustCopies();
       replicationId = start.replicationId();
       origin = start.offset() - master.source().position();
@@ -198,7 +198,7 @@ final class MasterFollower {
     return known;
   }
 
-  private void copy(ByteSource bytes, CommandStream stream, Replayer replayer, ClusterLink cluster) throws IOException {
+  private void copy(ByteSource bytes, CommandStream stream, Replayer replayer) throws IOException {
     state = LinkState.SYNC;
     int trailingBytes = FullCopy.awaitFile(bytes);
     // As Redis does, the old data stays until there is new.
@@ -209,7 +209,7 @@ final class MasterFollower {
     stale.clear();
     replayer.add(List.of(), LeaseKeeper.newName("copy"));
     replayer.flush();
-    shard.clear(cluster);
+    shard.clear(node.cluster());
     FullCopy.store(bytes, node.cluster(), shard, stream, losses);
     bytes.next(trailingBytes);
     LOG.info("master {}: the full copy is whole, {} bytes", shard.master(), bytes.position());
@@ -223,7 +223,7 @@ final class MasterFollower {
       long at = origin + master.source().position();
       String position = FollowCheckpoint.position(lease.ts(), replicationId, at, stream.db());
       stale.reach(at);
-      replayer.add(ours(transaction, position, replayer, cluster), position);
+      replayer.add(ours(transaction, position, replayer), position);
       boolean due = stale.isUnverified() || !stale.isEmpty() && System.nanoTime() - settledNanos > SETTLE_NANOS;
       if (first || due || stream.wasAsked() || !master.source().isReady()) settle(master, replayer);
       lease.check();
@@ -276,8 +276,8 @@ final class MasterFollower {
   }
 
   /** A flush at one master of a cluster holds for its own slots. */
-  private List<WriteCommand> ours(List<WriteCommand> transaction, String position, Replayer replayer,
-      ClusterLink cluster) throws IOException {
+  private List<WriteCommand> ours(List<WriteCommand> transaction, String position, Replayer replayer)
+      throws IOException {
     if (shard.slots() == null) return transaction;
     List<WriteCommand> ours = new ArrayList<>();
     for (int i = 0; i < transaction.size(); i++) {
@@ -287,8 +287,7 @@ final class MasterFollower {
         ours.clear();
         replayer.flush();
         stale.distrustCopies();
-        if (command.name().equals("FLUSHALL")) shard.clearKeys(cluster);
-        else shard.clearKeys(cluster, command.db());
+        shard.clearSlots(node.cluster(), db -> db == command.db() || command.name().equals("FLUSHALL"));
       } else if (shard.bringsFunctions() || !command.name().equals("FUNCTION")) {
         ours.add(command);
       }

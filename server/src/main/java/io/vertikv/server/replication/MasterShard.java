@@ -1,19 +1,26 @@
 package io.vertikv.server.replication;
 
+import io.vertikv.resp.change.SnapshotCursor;
+import io.vertikv.resp.rdb.KeyPart;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.KeyHash;
+import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
+import io.vertikv.server.copy.LeaseKeeper;
+import io.vertikv.server.copy.PastReader;
 import io.vertikv.server.copy.RedisServer;
 import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.server.copy.RespLink;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.change.RetentionLease;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 
 /**
  * The part of the keys that one master has.
@@ -21,8 +28,6 @@ import java.util.Map;
  * @param slots null: all, it is no part of a cluster
  */
 record MasterShard(RedisServer master, BitSet slots) {
-  private static final int SCAN_COUNT = 1_000;
-
   /** All masters of the Redis Cluster that the server belongs to. */
   static List<MasterShard> ofCluster(RedisServer any) throws IOException {
     Map<RedisServer, BitSet> masters = new LinkedHashMap<>();
@@ -51,30 +56,38 @@ record MasterShard(RedisServer master, BitSet slots) {
     return slots == null || slots.get(0);
   }
 
-  /** Removes its keys from our cluster. */
-  void clear(ClusterLink link) throws IOException {
-    if (bringsFunctions()) link.call("FUNCTION", "FLUSH");
-    clearKeys(link);
+  /** Removes its keys and functions from our cluster. */
+  void clear(RespLink.Opener cluster) throws IOException {
+    try (ClusterLink link = new ClusterLink(cluster)) {
+      if (bringsFunctions()) link.call("FUNCTION", "FLUSH");
+      if (slots == null) link.call("FLUSHALL");
+      else clearSlots(cluster, _ -> true);
+    }
   }
 
-  /** A Valkey cluster has several databases. */
-  void clearKeys(ClusterLink link) throws IOException {
-    if (slots == null) link.call("FLUSHALL");
-    else for (int db = 0; link.hasDatabase(db); db++) clearKeys(link, db);
+  /**
+   * Of a master of a cluster; that of Valkey has several databases. The keys are read from a snapshot, because SCAN hides expired ones, on which the
+   * master's later writes would build.
+   */
+  void clearSlots(RespLink.Opener cluster, IntPredicate databases) throws IOException {
+    try (ClusterLink link = new ClusterLink(cluster);
+        LeaseKeeper lease = LeaseKeeper.create(cluster, LeaseKeeper.newName("flush"), LeaseKeeper.SHORT,
+            RetentionLease.Kind.SNAPSHOT)) {
+      // After a SWAPDB, a database may be stored under any number.
+      for (int stored = 0; link.hasDatabase(stored); stored++) {
+        KeyRange range = new KeyRange(RedisKeys.slot(stored, slots.nextSetBit(0)).start(),
+            RedisKeys.slot(stored, slots.length() - 1).end());
+        PastReader.snapshot(link, lease.ts(), ReplyParts.text(SnapshotCursor.at(range).toReply()),
+            page -> remove(page.commands(), databases, link));
+      }
+    }
   }
 
-  /** Of a master of a cluster. */
-  void clearKeys(ClusterLink link, int db) throws IOException {
-    if (!link.hasDatabase(db)) return;
-    String cursor = "0";
-    do {
-      List<RespReply> page = ReplyParts.items(link.call(WriteCommand.of(db, "SCAN", cursor, "COUNT", SCAN_COUNT)));
-      List<WriteCommand> removals = new ArrayList<>();
-      for (RespReply name : ReplyParts.items(page.getLast()))
-        if (slots.get(KeyHash.slot(ReplyParts.bytes(name))))
-          removals.add(WriteCommand.of(db, "DEL", ReplyParts.bytes(name)));
-      for (RespReply reply : link.pipeline(removals)) Refusal.unless(reply);
-      cursor = ReplyParts.text(page.getFirst());
-    } while (!cursor.equals("0"));
+  private void remove(List<WriteCommand> page, IntPredicate databases, ClusterLink link) throws IOException {
+    List<WriteCommand> removals = page.stream().map(KeyPart::of)
+        .filter(
+            part -> part != null && part.isFirst() && databases.test(part.db()) && slots.get(KeyHash.slot(part.key())))
+        .map(part -> WriteCommand.of(part.db(), "DEL", part.key())).toList();
+    for (RespReply reply : link.pipeline(removals)) Refusal.unless(reply);
   }
 }
