@@ -1,5 +1,7 @@
 package io.vertikv.txn;
 
+import java.util.function.Consumer;
+
 /**
  * What an operation came upon: for statistics, keys that were there and keys that were not, and keys whose time had
  * come that it took away; and what happened to keys, for those who want to hear of it. Whoever runs the operation clears it before and takes the figures after; a run that is thrown
@@ -11,7 +13,21 @@ public final class AccessCounts {
   private int expired;
   private final KeyEvents events = new KeyEvents();
 
-  public void clear() { hits = misses = expired = 0; }
+  /** Null: none. */
+  private Consumer<byte[]> readListener;
+
+  public void clear() {
+    hits = misses = expired = 0;
+    readListener = null;
+  }
+
+  /** Until {@link #clear}: hears the names of the keys that a script reads. */
+  public void onRead(Consumer<byte[]> listener) {
+    readListener = listener;
+  }
+
+  /** Null: the names are not wanted. */
+  public Consumer<byte[]> readListener() { return readListener; }
 
   /** Not cleared with the rest, but when it is said what is wanted. */
   public KeyEvents events() {

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 
@@ -102,7 +103,16 @@ class ServerMetricsTest {
     assertEquals(executed, scrape.figure("vertikv_stage_seconds_sum{stage=\"execute\"}"), 1e-6);
     assertEquals(1, scrape.figure("vertikv_error_replies_total{code=\"ERR\"}"));
     assertTrue(scrape.figure("vertikv_network_input_bytes_total") > 0);
-    assertTrue(scrape.figure("vertikv_timestamps_total") >= 0);
+  }
+
+  /** Writes that wait for each other cannot share one. The figure is read once a second. */
+  @Test
+  @Timeout(60)
+  void eachRoundOfWritesHasTakenATimestamp() {
+    double given = scrape.figure("vertikv_timestamps_total");
+    while (given < ROUNDS) given = Scrape.of(node.adminPort()).figure("vertikv_timestamps_total");
+    // A batch takes one, and has at least one write; so does a leader's start.
+    assertTrue(given <= ROUNDS * PER_ROUND + 1, given + " timestamps");
   }
 
   /** Prometheus adds suffixes to a histogram's name; families are what is documented. */

@@ -11,6 +11,7 @@ import io.vertikv.resp.type.EventKind;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.txn.Tx;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** The commands that scripts may call, with the checks of {@code scriptCall} in Redis' order. */
 final class ScriptCalls {
@@ -63,6 +64,8 @@ final class ScriptCalls {
       if (!tx.range().contains(RedisKeys.first())) tx.get(RedisKeys.first());
       if (!tx.range().contains(RedisKeys.last())) tx.get(RedisKeys.last());
     }
+    Consumer<byte[]> tracking = tx.tally().readListener();
+    if (tracking != null && command.is(Flag.READONLY)) command.keys().each(args, i -> tracking.accept(args.bytes(i)));
     int savepoint = tx.savepoint();
     int events = tx.tally().events().happened().size();
     EventKind.tellMisses(tx, !command.is(Flag.WRITE));

@@ -50,7 +50,7 @@ public final class BoundCommand {
   final boolean refusedInBlock;
   final boolean neverQueued;
   final boolean whileListening;
-  final boolean isExec;
+  public final boolean isExec;
   /** Its reply may be as long as data are. */
   public final boolean repliesWithData;
   public final boolean wholeKeyspace;

@@ -82,6 +82,19 @@ final class TrackedKeys {
     reading.last = now;
   }
 
+  /** The client has read the key at or after that moment, and no change of it was heard since. Its own later changes count as later. */
+  void hasRead(Tracker tracker, Bytes key, long then) {
+    Readers readers = keys.get(key);
+    Reading reading = readers == null ? null : readers.of(tracker);
+    if (reading == null) {
+      reading = new Reading();
+      reading.since = then;
+      enter(tracker, key, reading);
+    }
+    reading.since = Math.min(reading.since, then);
+    reading.last = Math.max(reading.last, then);
+  }
+
   private void enter(Tracker tracker, Bytes key, Reading reading) {
     Readers readers = keys.get(key);
     if (readers == null) {

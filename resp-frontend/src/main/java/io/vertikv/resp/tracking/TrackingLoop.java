@@ -22,6 +22,7 @@ public final class TrackingLoop {
   private final Loop loop;
   private final TrackedKeys keys;
   private final TrackedPrefixes prefixes;
+  private final RecentChanges recent = new RecentChanges();
   private final Set<Tracker> trackers = new LinkedHashSet<>();
   /** There is anybody to tell. */
   private volatile boolean listens;
@@ -77,6 +78,20 @@ public final class TrackingLoop {
     return keys.isValid(tracker, key, then);
   }
 
+  /** Enters a key after its read. @param then what {@link #reads} returned when the read set out */
+  public void hasRead(Tracker tracker, Bytes key, long then) {
+    keys.hasRead(tracker, key, then);
+    keys.shrink();
+  }
+
+  /** A moment for {@link #mayHaveChanged}. */
+  public long changes() { return recent.now(); }
+
+  /** For a key that was not entered before it was read: whether this loop may have heard of a change since then. */
+  public boolean mayHaveChanged(Bytes key, long since) {
+    return recent.mayHaveChanged(key, since);
+  }
+
   /** Any thread. */
   void tell(ChangedKeys change) {
     if (!listens) return;
@@ -100,6 +115,7 @@ public final class TrackingLoop {
   }
 
   private void hear(ChangedKeys change) {
+    if (change == ChangedKeys.PERHAPS || change.isAll()) recent.allChanged();
     if (change == ChangedKeys.PERHAPS) {
       doubt();
     } else if (change.isAll()) {
@@ -108,6 +124,7 @@ public final class TrackingLoop {
       for (Tracker each : List.copyOf(trackers)) each.stale(null, change.own(each));
     } else {
       for (Bytes each : change.names()) {
+        recent.changed(each);
         keys.changed(each, change);
         if (prefixes.changed(each, change)) loop.execute(prefixes::tell);
       }

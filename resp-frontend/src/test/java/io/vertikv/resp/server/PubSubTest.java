@@ -11,6 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Channels over the sockets and loops of one server; what single clients are told is in {@code pubsub.txt}. */
 class PubSubTest {
@@ -132,6 +134,28 @@ class PubSubTest {
       assertTrue(++sent < 100, "nobody is cut off");
     for (int i = 0; i < sent; i++) assertTrue(less.reply().length() > 1 << 20);
     assertEquals(1, server.frontEnd().statistics().outputLimitCloses());
+  }
+
+  /** The bytes are those of Redis 7.2. */
+  @ParameterizedTest
+  @ValueSource(strings = {"2", "3"})
+  void subscriptionsAreConfirmedWhileRepliesAreOff(String protocol) {
+    String push = protocol.equals("3") ? ">3" : "*3";
+    Wire wire = connect();
+    wire.ask("HELLO", protocol);
+    wire.send(
+        "CLIENT REPLY SKIP\r\nUNSUBSCRIBE x\r\nCLIENT REPLY OFF\r\nMULTI\r\nSET a 1\r\nSUBSCRIBE c\r\nGET a\r\nEXEC\r\n"
+            + "PING\r\nPSUBSCRIBE p\r\nSUBSCRIBE\r\nPUNSUBSCRIBE\r\n");
+    expect(wire, push + " $11 unsubscribe $1 x :0 " + push + " $9 subscribe $1 c :1 " + push
+        + " $10 psubscribe $1 p :2 " + push + " $12 punsubscribe $1 p :1 ");
+    connect().ask("PUBLISH", "c", "m");
+    expect(wire, push + " $7 message $1 c $1 m ");
+    expect(wire.command("RESET"), "+RESET ");
+  }
+
+  private static void expect(Wire wire, String lines) {
+    String bytes = lines.replace(" ", "\r\n");
+    assertEquals(bytes, wire.raw(bytes.length()));
   }
 
   @Test

@@ -45,6 +45,8 @@ public enum Feature {
   RETENTION(5),
   /** The header of a hash summarizes the TTLs of its fields. */
   FIELD_DEADLINES(6),
+  /** Leaders name the keys that a script has read, for a client that caches. */
+  TRACKED_SCRIPTS(6),
   /** Stores tell each other how many subscribers each channel and pattern has. */
   SUBSCRIBER_COUNTS(6),
   /** Stores that have a secret accept only peers that prove that they know it. */

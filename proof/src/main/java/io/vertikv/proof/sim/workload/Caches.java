@@ -8,7 +8,9 @@ import io.vertikv.proof.sim.SimViolation;
 import io.vertikv.proof.sim.node.PlacementLoop;
 import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.tracking.ClusterTracking;
+import io.vertikv.store.version.Feature;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -166,7 +168,15 @@ public final class Caches {
       String key = key(random.nextBoolean());
       if (!tracks) hangUp();
       else if (cache.containsKey(key)) ask(List.of(List.of("PING")));
-      else ask(List.of(List.of("GET", key), List.of("PING")));
+      else ask(List.of(reading(key), List.of("PING")));
+    }
+
+    /** One reader asks a script that does not name its key. */
+    private List<String> reading(String key) {
+      return number == READERS - 1 && Scripts.missing().isEmpty()
+          && cluster.programs().supported(Feature.TRACKED_SCRIPTS)
+              ? List.of("EVAL", "return redis.call('GET', ARGV[1])", "0", key)
+              : List.of("GET", key);
     }
 
     @Override
@@ -192,7 +202,7 @@ public final class Caches {
     void answered(List<String> command, WireReply reply) {
       switch (command.getFirst()) {
         case "CLIENT" -> tracks = reply instanceof WireReply.Text;
-        case "GET" -> {
+        case "GET", "EVAL" -> {
           if (reply instanceof WireReply.Failure) return;
           cache.put(command.getLast(), reply instanceof WireReply.Text(String count) ? Long.parseLong(count) : 0);
           cached.add(command.getLast());

@@ -14,15 +14,16 @@ import java.util.Set;
  *
  * @param keys  each once
  * @param after read behind everything that the same operation changes: what it has changed of them he knows
+ * @param ofScripts the client may also cache what scripts read beyond the keys that they name
  */
-public record CachedReads(Set<Bytes> keys, Set<Bytes> after) {
-  public static final CachedReads NONE = new CachedReads(Set.of(), Set.of());
+public record CachedReads(Set<Bytes> keys, Set<Bytes> after, boolean ofScripts) {
+  public static final CachedReads NONE = new CachedReads(Set.of(), Set.of(), false);
 
   public static CachedReads of(Queued command, SessionTracking tracking) {
     if (!reads(command) || !tracking.caches(tracking.isCachingGiven())) return NONE;
     Set<Bytes> keys = new LinkedHashSet<>();
     add(command, keys);
-    return new CachedReads(keys, Set.of());
+    return new CachedReads(keys, Set.of(), command.route().command.runsScript());
   }
 
   /** Of a block. */
@@ -30,15 +31,17 @@ public record CachedReads(Set<Bytes> keys, Set<Bytes> after) {
     boolean caching = tracking.isCachingGivenForBlock();
     Set<Bytes> keys = new LinkedHashSet<>();
     Set<Bytes> after = new HashSet<>();
+    boolean ofScripts = false;
     for (Queued each : commands) {
       if (each.route().name.equals("client|caching")) caching |= tracking.wouldCache(each.args());
       if (each.route().handler == null) continue;
       if (each.route().mode != Mode.READ) after.clear();
       if (!reads(each) || !tracking.caches(caching)) continue;
       add(each, keys);
+      ofScripts |= each.route().command.runsScript();
       if (each.route().mode == Mode.READ) add(each, after);
     }
-    return new CachedReads(keys, after);
+    return new CachedReads(keys, after, ofScripts);
   }
 
   private static boolean reads(Queued command) {

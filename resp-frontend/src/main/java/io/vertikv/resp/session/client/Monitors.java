@@ -123,6 +123,6 @@ public final class Monitors {
   private void hear(byte[] all) {
     if (here.isEmpty()) return;
     Message message = Message.plain(Unpooled.wrappedBuffer(all));
-    for (Session each : List.copyOf(here)) each.delivery().hear(message);
+    for (Session each : List.copyOf(here)) if (!each.delivery().wish().isOff()) each.delivery().hear(message);
   }
 }

@@ -127,7 +127,7 @@ public final class SessionTracking implements Tracker {
         : hearsPrefixes()
             ? before
             : loop.reads(this, reads.keys());
-    return new TrackedOperation(this, reads, before, submittedAt, writes);
+    return new TrackedOperation(this, reads, before, submittedAt, loop.changes(), writes);
   }
 
   /** Its reply has left. @param changed by itself */
@@ -144,6 +144,17 @@ public final class SessionTracking implements Tracker {
       List<Bytes> key = List.of(each);
       if (!isValid(each, operation) && !changed.contains(key)) to.tell(key);
     }
+    for (ScriptReads each : operation.scriptReads()) {
+      if (each.areTooMany()) tell(null);
+      for (Bytes key : each.keys()) if (!operation.reads().keys().contains(key)) enterLate(key, operation);
+    }
+  }
+
+  /** A key that a script has read without naming it. A change that came while the script was under way found it in no table. */
+  private void enterLate(Bytes key, TrackedOperation operation) {
+    if (hearsPrefixes() && prefixes.stream().noneMatch(key::startsWith)) return;
+    if (operation.submittedAt() == NEVER || loop.mayHaveChanged(key, operation.changesBefore())) to.tell(List.of(key));
+    else if (!hearsPrefixes()) loop.hasRead(this, key, operation.submittedAt());
   }
 
   /** Whether he will be told when the key changes again, if it has not since the operation has read it. */

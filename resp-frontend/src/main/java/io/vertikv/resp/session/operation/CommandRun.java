@@ -11,6 +11,7 @@ import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.BoundCommand;
 import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.client.ScriptReads;
 import io.vertikv.resp.session.output.ReplyMemory;
 import io.vertikv.resp.type.KeyHash;
 import io.vertikv.resp.type.RedisKeys;
@@ -27,7 +28,7 @@ import java.util.function.Consumer;
  * A data command where it runs, and its outcome; for a session of this front end or of one on another node.
  *
  * <pre>
- * outcome: nanos varint | hits varint | misses varint | expired keys varint | reply
+ * outcome: nanos varint | hits varint | misses varint | expired keys varint | reply | of a tracked script: {@link ScriptReads}
  * </pre>
  */
 final class CommandRun implements ReplyMeter {
@@ -44,6 +45,8 @@ final class CommandRun implements ReplyMeter {
   private int expiredKeys;
   private boolean changed;
   private long nanos;
+  /** Null: it is no script, or its client does not cache. */
+  private ScriptReads scriptReads;
 
   /** @param memory where replies are counted while they are made */
   CommandRun(BoundCommand route, Args args, ReplyMemory memory) {
@@ -55,6 +58,18 @@ final class CommandRun implements ReplyMeter {
   BoundCommand route() { return route; }
 
   Args args() { return args; }
+
+  /** Before it runs: if it is a script, its outcome names the keys that it has read. */
+  void track() {
+    if (route.command.runsScript()) scriptReads = new ScriptReads();
+  }
+
+  boolean isTracked() { return scriptReads != null; }
+
+  /** It has completed. */
+  void reportReads(TrackedOperation to) {
+    if (scriptReads != null) to.scriptReads().add(scriptReads);
+  }
 
   void keys(Databases databases, Consumer<byte[]> each) {
     route.command.keys().places(args.boundTo(databases), each);
@@ -114,6 +129,10 @@ final class CommandRun implements ReplyMeter {
   void runShare(Tx tx, Databases databases, KeyspaceEvents events, long replyBytesMax) {
     AccessCounts tally = tx.tally();
     tally.clear();
+    if (scriptReads != null) {
+      scriptReads = new ScriptReads();
+      tally.onRead(scriptReads::add);
+    }
     events.listen(tally, route.mode == Mode.READ);
     int savepoint = tx.savepoint();
     try {
@@ -221,6 +240,7 @@ final class CommandRun implements ReplyMeter {
   void writeOutcome(ByteWriter out) {
     out.varint(nanos).varint(hits).varint(misses).varint(expiredKeys);
     ReplyCodec.write(reply, out);
+    if (scriptReads != null) scriptReads.writeTo(out);
   }
 
   void readOutcome(ByteReader in) {
@@ -231,6 +251,7 @@ final class CommandRun implements ReplyMeter {
     replyBytes = in.remaining();
     reply = ReplyCodec.read(in);
     replyBytes -= in.remaining();
+    if (scriptReads != null) scriptReads = ScriptReads.readFrom(in);
     // The outcome does not say it.
     changed = route.mode != Mode.READ && !failed();
   }

@@ -73,6 +73,9 @@ public final class DataOperation extends DataReply implements WalkingOperation {
   }
 
   @Override
+  void trackScripts() { run.track(); }
+
+  @Override
   public void keys(Consumer<byte[]> each) { run.keys(session.frontEnd().databases(), each); }
 
   @Override
@@ -113,7 +116,9 @@ public final class DataOperation extends DataReply implements WalkingOperation {
   }
 
   @Override
-  public void writeTo(ByteWriter out) { run.writeTo(OperationCodec.begin(OperationCodec.COMMAND, out)); }
+  public void writeTo(ByteWriter out) {
+    run.writeTo(OperationCodec.begin(run.isTracked() ? OperationCodec.TRACKED_COMMAND : OperationCodec.COMMAND, out));
+  }
 
   @Override
   public byte[] outcome() { return OperationCodec.outcome(run::writeOutcome); }
@@ -133,6 +138,7 @@ public final class DataOperation extends DataReply implements WalkingOperation {
     // What has walked over regions was neither run nor recalled.
     replies(run.replyBytes());
     run.count(session);
+    run.reportReads(tracked);
     answer(run.reply());
   }
 

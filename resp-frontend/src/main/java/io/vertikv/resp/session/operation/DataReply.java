@@ -10,6 +10,7 @@ import io.vertikv.resp.session.output.ReplyMemory;
 import io.vertikv.resp.session.stats.Stage;
 import io.vertikv.resp.session.stats.StageTimes;
 import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.CommitTimes;
 import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.route.remote.PortableOperation;
@@ -44,7 +45,11 @@ public abstract class DataReply extends PendingReply implements PortableOperatio
   /** Its client caches what he reads. */
   public final void follow(SessionTracking tracking) {
     tracked = tracking.follows(reads(tracking), mode() != Mode.READ);
+    if (tracked.reads().ofScripts() && session.frontEnd().supports(Feature.TRACKED_SCRIPTS)) trackScripts();
   }
+
+  /** Its scripts are to name the keys that they read. */
+  void trackScripts() {}
 
   /** What he may cache of it. */
   CachedReads reads(SessionTracking tracking) {

@@ -93,6 +93,9 @@ public final class ExecOperation extends DataReply {
   CachedReads reads(SessionTracking tracking) { return CachedReads.of(commands, tracking); }
 
   @Override
+  void trackScripts() { run.commands().forEach(CommandRun::track); }
+
+  @Override
   public boolean mayCloseRegions() {
     return onData.stream().allMatch(queued -> queued.route().mayCloseRegions(session.frontEnd()));
   }
@@ -116,7 +119,8 @@ public final class ExecOperation extends DataReply {
 
   @Override
   public void writeTo(ByteWriter out) {
-    OperationCodec.begin(OperationCodec.BLOCK, out).varint(watched.size());
+    boolean isTracked = run.commands().stream().anyMatch(CommandRun::isTracked);
+    OperationCodec.begin(isTracked ? OperationCodec.TRACKED_BLOCK : OperationCodec.BLOCK, out).varint(watched.size());
     for (WatchedKey key : watched) OperationCodec.write(key, out);
     out.varint(onData.size());
     for (CommandRun command : run.commands()) command.writeTo(out);
@@ -140,6 +144,7 @@ public final class ExecOperation extends DataReply {
     int at = 0;
     for (CommandRun command : run.commands()) {
       command.count(session);
+      command.reportReads(tracked);
       while (!isOnData(at)) at++;
       outcomes[at++] = command.reply();
       if (hasSession()) replyBytesLeft = BlockRun.left(replyBytesLeft, lengthOf(command.reply()));

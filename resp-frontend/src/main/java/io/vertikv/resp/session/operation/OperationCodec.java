@@ -32,6 +32,7 @@ import java.util.function.Function;
  *       6 wait      waited nanos varint | position of the key that it only tells of varint, 0: runs the command | command ({@link WaitRun})
  *       7 first look  command, of a relative wait; its outcome is followed by count varint | word sized*
  *       8 visit     see {@link RegionVisit}
+ *       9, 10     as 1 and 2, of a client that caches: the outcome of each script names the keys that it has read
  * command: db varint | [0 | client sized | user sized] | count varint | argument sized*      with a {@link Caller}
  * watched: key | stored db varint | commit_ts u64 | flags u8: 1 existed, 2 had expired, 4 since varint follows
  * key:     db varint | name sized
@@ -46,6 +47,8 @@ final class OperationCodec {
   static final int WAIT = 6;
   static final int FIRST_LOOK = 7;
   static final int VISIT = 8;
+  static final int TRACKED_COMMAND = 9;
+  static final int TRACKED_BLOCK = 10;
 
   private static final int VERSION = 1;
   private static final int EXISTED = 1;

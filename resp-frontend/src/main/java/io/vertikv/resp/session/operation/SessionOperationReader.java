@@ -34,6 +34,16 @@ public final class SessionOperationReader implements OperationReader {
     RegionOperation operation = switch (kind) {
       case OperationCodec.COMMAND -> command(in);
       case OperationCodec.BLOCK -> block(in);
+      case OperationCodec.TRACKED_COMMAND -> {
+        RemoteCommand command = command(in);
+        command.run().track();
+        yield command;
+      }
+      case OperationCodec.TRACKED_BLOCK -> {
+        RemoteBlock block = block(in);
+        block.run().commands().forEach(CommandRun::track);
+        yield block;
+      }
       case OperationCodec.WATCH -> new RemoteWatch(
           new WatchRun(frontEnd, OperationCodec.all(in, OperationCodec::key)));
       case OperationCodec.SHARE -> share(in, false);
@@ -88,7 +98,7 @@ public final class SessionOperationReader implements OperationReader {
         new ShareRun(from, database, new CommandRun(queued.route(), queued.args(), frontEnd.replyMemory())));
   }
 
-  private RegionOperation block(ByteReader in) {
+  private RemoteBlock block(ByteReader in) {
     List<WatchedKey> watched = OperationCodec.all(in, OperationCodec::watched);
     List<Queued> commands = OperationCodec.all(in, this::queued);
     return new RemoteBlock(frontEnd, new BlockRun(frontEnd, loop, watched, commands));

@@ -1,6 +1,7 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.session.client.CachedReads;
+import io.vertikv.resp.session.client.ScriptReads;
 import io.vertikv.resp.session.client.SessionTracking;
 import io.vertikv.store.bytes.Bytes;
 import java.util.ArrayList;
@@ -12,15 +13,20 @@ public final class TrackedOperation {
   private final CachedReads reads;
   private final long before;
   private final long submittedAt;
+  private final long changesBefore;
   private final boolean writes;
+  private final List<ScriptReads> scriptReads = new ArrayList<>(0);
   private boolean left;
   private final List<List<Bytes>> changed = new ArrayList<>(1);
 
   /**
    * @param before      the moment before its reads were entered
    * @param submittedAt the moment after
+   * @param changesBefore the loop's count of changes when it set out
    */
-  public TrackedOperation(SessionTracking tracking, CachedReads reads, long before, long submittedAt, boolean writes) {
+  public TrackedOperation(SessionTracking tracking, CachedReads reads, long before, long submittedAt,
+      long changesBefore, boolean writes) {
+    this.changesBefore = changesBefore;
     this.tracking = tracking;
     this.reads = reads;
     this.before = before;
@@ -29,6 +35,11 @@ public final class TrackedOperation {
   }
 
   public CachedReads reads() { return reads; }
+
+  public long changesBefore() { return changesBefore; }
+
+  /** Of its scripts, once it has completed. */
+  public List<ScriptReads> scriptReads() { return scriptReads; }
 
   public boolean writes() { return writes; }
 

@@ -14,7 +14,7 @@ public abstract class PendingReply {
   public final BoundCommand route;
   /** The protocol version that was spoken when the command came. */
   private final byte protocol;
-  private final boolean silent;
+  private boolean silent;
   /** Later messages stay behind it: see {@link ReplyWriter}. */
   boolean keepsMessagesBack;
   public PendingReply next;
@@ -42,7 +42,9 @@ public abstract class PendingReply {
 
   /** On the session's loop. */
   public final void answer(RespReply reply) {
-    this.reply = reply;
+    RespReply pushes = silent ? ReplyMode.pushesOf(reply, route != null && route.isExec) : null;
+    if (pushes != null) silent = false;
+    this.reply = pushes == null ? reply : pushes;
     over();
     session.intake().postponed().answers(this);
     session.intake().made(longReplyBytes());

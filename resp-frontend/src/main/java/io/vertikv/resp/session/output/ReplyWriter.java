@@ -54,7 +54,7 @@ public final class ReplyWriter implements Subscriber {
   /** The reply of the command that is being dispatched. */
   public void reply(RespReply reply) {
     if (isEmpty() && !SessionReply.isLong(reply)) {
-      if (!wish.silent()) output.write(reply, session.state().protocol());
+      if (!wish.silent() || ReplyMode.pushesOf(reply, false) != null) output.write(reply, session.state().protocol());
       return;
     }
     SessionReply given = new SessionReply(session, null);

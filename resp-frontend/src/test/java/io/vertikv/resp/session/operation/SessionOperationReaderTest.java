@@ -2,6 +2,7 @@ package io.vertikv.resp.session.operation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -14,6 +15,7 @@ import io.vertikv.resp.command.DataCommands;
 import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.command.ServerCommands;
 import io.vertikv.resp.command.TransactionCommands;
+import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.server.TestFacts;
 import io.vertikv.resp.server.Wire;
@@ -22,29 +24,41 @@ import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.TickingLoop;
 import io.vertikv.resp.session.stats.Statistics;
+import io.vertikv.resp.type.Key;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.route.remote.PortableOperation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A session of one node whose operations are run by another: everything goes there and back as bytes. */
 class SessionOperationReaderTest {
+  private static final String SCRIPT = "redis.call('GET','a')";
+  private static final String READ_A = "EVAL " + SCRIPT + " 0";
+
   private final TickingLoop loop = new TickingLoop();
   private final MemoryTx tx = new MemoryTx();
+  private final List<Scripts> scripts = new ArrayList<>();
   private final FrontEnd here = frontEnd();
   private final FrontEnd there = frontEnd();
   private final SessionOperationReader reader = new SessionOperationReader(there, loop);
@@ -54,7 +68,9 @@ class SessionOperationReaderTest {
   private final List<Boolean> needy = new ArrayList<>();
   private final FrontLoop frontLoop = new FrontLoop(here, loop, new Away());
   private final StringBuilder replies = new StringBuilder();
+  private final List<byte[]> outcomes = new ArrayList<>();
   private final Session session;
+  private Runnable beforeOutcome = () -> {};
 
   SessionOperationReaderTest() {
     frontLoop.start();
@@ -63,15 +79,24 @@ class SessionOperationReaderTest {
     session = frontLoop.open(new Sink());
   }
 
-  private static FrontEnd frontEnd() {
+  @AfterEach
+  void close() { scripts.forEach(Scripts::close); }
+
+  private FrontEnd frontEnd() {
     Databases databases = new Databases();
     List<CommandSpec> commands = new ArrayList<>(ConnectionCommands.TABLE);
     commands.addAll(TransactionCommands.TABLE);
     commands.addAll(DataCommands.TABLE);
     commands.addAll(ServerCommands.table(databases));
     commands.removeIf(command -> command.name().matches("ACL|MIGRATE"));
-    return new FrontEnd(RespConfig.defaults(), new CommandTable(commands),
-        Map.copyOf(AdminCommands.all(new TestFacts(new CompletableFuture<>()))), databases);
+    Scripts own = new Scripts(() -> true, () -> true, () -> 0);
+    scripts.add(own);
+    commands.addAll(own.commands());
+    Map<String, SessionCommand> code = new HashMap<>(AdminCommands.all(new TestFacts(new CompletableFuture<>())));
+    code.putAll(own.sessionCommands());
+    FrontEnd frontEnd = new FrontEnd(RespConfig.defaults(), new CommandTable(commands), code, databases);
+    own.serve(frontEnd);
+    return frontEnd;
   }
 
   private final class Away implements RegionGateway {
@@ -101,7 +126,9 @@ class SessionOperationReaderTest {
       assertEquals(count(operation::keys), count(remote::keys));
       remote.run(tx);
       tx.commit();
-      operation.recall(remote.outcome());
+      outcomes.add(remote.outcome());
+      beforeOutcome.run();
+      operation.recall(outcomes.getLast());
       operation.completed();
     }
   }
@@ -164,6 +191,37 @@ class SessionOperationReaderTest {
   void aCommandIsWrittenLikeThis() {
     ask("SELECT 3", "GET ab");
     assertEquals("0101030203474554026162", HexFormat.of().formatHex(sent.getFirst()));
+  }
+
+  @Test
+  void aTrackedScriptIsWrittenLikeThisAndItsOutcomeNamesWhatItHasRead() {
+    ask("HELLO 3", "CLIENT TRACKING ON", READ_A, "MULTI", READ_A, "EXEC");
+    String command = "0003 044556414c 15" + HexFormat.of().formatHex(SCRIPT.getBytes(StandardCharsets.US_ASCII))
+        + "0130";
+    assertEquals(("0109" + command).replace(" ", ""), HexFormat.of().formatHex(sent.getFirst()));
+    assertEquals(("010a 00 01" + command).replace(" ", ""), HexFormat.of().formatHex(sent.getLast()));
+    for (byte[] each : outcomes) assertTrue(HexFormat.of().formatHex(each).endsWith("020161"));
+    assertEquals(1, here.tracking().figures().keys());
+  }
+
+  @Test
+  void anOlderClusterIsNotAskedWhatAScriptHasRead() {
+    here.upgradeWith(feature -> feature != Feature.TRACKED_SCRIPTS);
+    ask("HELLO 3", "CLIENT TRACKING ON", READ_A);
+    assertEquals(OperationCodec.COMMAND, sent.getFirst()[1]);
+  }
+
+  /** The change finds the key in no table, and passes the reply. */
+  @ParameterizedTest
+  @ValueSource(strings = {"CLIENT TRACKING ON", "CLIENT TRACKING ON BCAST"})
+  void aKeyThatChangesWhileAScriptsOutcomeTravelsIsInvalidatedBehindTheReply(String tracking) {
+    CommittedChanges changes = new CommittedChanges();
+    here.tracking().follow(changes);
+    ask("HELLO 3", tracking);
+    assertEquals("_", ask(READ_A));
+    assertEquals("_", ask(READ_A.replace("'a'", "'b'")));
+    beforeOutcome = () -> changes.listener().changed(null, List.of(new Key(0, new byte[]{'c'}).header()), List.of());
+    assertTrue(ask(READ_A.replace("'a'", "'c'")).contains("_ >2 $10 invalidate *1 $1 c"), replies::toString);
   }
 
   /** The database is the stored one there; 0 and more in front of the command say by which settings. */

@@ -24,8 +24,12 @@ class RocksConfigTest {
 
   @Test
   void everyBudgetFromTheLeastGivesAConfigurationThatOpens() {
-    for (long mib : new long[]{16, 17, 100, 4096, 1 << 20}) RocksConfig.defaults(mib * MIB);
-    RocksEngine.open(folder, RocksConfig.defaults(RocksConfig.MEMORY_BYTES_MIN)).close();
+    for (long mib : new long[]{16, 17, 100, 4096, 1 << 20}) {
+      RocksConfig config = RocksConfig.defaults(mib * MIB);
+      assertEquals(mib * MIB, config.cacheBytes());
+      assertTrue(config.memtableBytes() <= mib * MIB / 4, config::toString);
+      RocksEngine.open(folder, config).close();
+    }
   }
 
   @Test

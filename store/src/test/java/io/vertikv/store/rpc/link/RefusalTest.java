@@ -12,6 +12,7 @@ import io.vertikv.store.rpc.RpcConfig;
 import io.vertikv.store.rpc.StoreIdentity;
 import io.vertikv.store.version.Feature;
 import io.vertikv.store.version.NodeVersion;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import io.vertikv.store.rpc.codec.FrameKind;
 import io.vertikv.store.rpc.codec.HandshakeCodec;
@@ -171,15 +172,31 @@ class RefusalTest {
   void noiseEndsInARefusalOrInWaitingForMore() {
     SplittableRandom random = new SplittableRandom(11);
     for (int i = 0; i < 2000; i++) {
-      MemoryNet.End store = random.nextBoolean() ? welcomed() : stranger();
+      boolean known = random.nextBoolean();
+      MemoryNet.End store = known ? welcomed() : stranger();
       byte[] noise = new byte[1 + random.nextInt(300)];
       random.nextBytes(noise);
-      store.sendRaw(random.nextBoolean() ? noise : frame(random.nextInt(9), noise));
+      int kind = random.nextBoolean() ? -1 : random.nextInt(9);
+      long refusals = host.exchange.counters().refusals.sum();
+      store.sendRaw(kind < 0 ? noise : frame(kind, noise));
       time.run(2);
+      boolean refused = kind < 0 ? !isStartOfFrame(noise, known) : !known || kind != FrameKind.HEARTBEAT.number();
+      String which = "noise " + i + " of kind " + kind;
+      assertEquals(refused, store.isClosed(), which);
+      assertEquals(refusals + (refused ? 1 : 0), host.exchange.counters().refusals.sum(), which);
+      if (refused && known) assertEquals(FrameKind.REFUSED.number(), store.heard.getLast()[4], which);
+      if (!known) assertEquals(0, store.heard.size(), which);
       store.close();
       time.run(2);
     }
-    host.boxes.getFirst().messages.clear();
+    assertTrue(host.boxes.getFirst().messages.isEmpty());
+  }
+
+  private static boolean isStartOfFrame(byte[] noise, boolean known) {
+    if (noise.length < Integer.BYTES) return true;
+    int length = ByteBuffer.wrap(noise).getInt();
+    return length > noise.length - Integer.BYTES
+        && length <= (known ? CONFIG.limits().frameBytesMax() : FrameReader.HANDSHAKE_BYTES_MAX);
   }
 
   @Test
