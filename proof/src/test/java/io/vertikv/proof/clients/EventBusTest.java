@@ -202,6 +202,17 @@ class EventBusTest {
   }
 
   @Test
+  void thePasswordGuardsTheBus() throws Exception {
+    VertikvClient knowing = VertikvClient.create(vertx, ClientOptions.defaults().withPassword("secret"));
+    await(client.command("CONFIG", "SET", "requirepass", "secret"));
+    try {
+      assertEquals(FailureCode.NOT_AUTHENTICATED, ((VertikvException) failure(client.command("FLUSHALL"))).code());
+    } finally {
+      await(knowing.command("CONFIG", "SET", "requirepass", ""));
+    }
+  }
+
+  @Test
   void aSingleNodeHasNoEventBus() {
     StartRefused refused = assertThrows(StartRefused.class,
         () -> RunningNode.start(Map.of("server.event-bus", "true")));

@@ -1,5 +1,6 @@
 package io.vertikv.server.cluster;
 
+import java.util.ArrayList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -161,6 +162,30 @@ class FormationTest {
     second.on(announced(FIRST, new Formed(2, manifest)));
     for (int i = 0; i < 10; i++) assertTrue(second.tick().send().stream().allMatch(Announcement.class::isInstance));
     assertTrue(second.hindrance().contains("its data folder is from before that"), second.hindrance());
+  }
+
+  @Test
+  void aNodeThatAClusterTurnsAwayFoundsNoSecondOne() {
+    Formation alone = new Formation(new FoundingRules("test", Set.of(), 1), FIRST, 1, new Unformed(), new Random(1));
+    Announcement member = announced(SECOND, new Formed(1, Manifest.of(7, SECOND.nodeId(), List.of(SECOND))));
+    alone.heardMisfit(member, Formation.Misfit.PREVENTS_FOUNDING, "has another secret");
+    alone.heardMisfit(announced(new Founder(30, C), new Unformed()), Formation.Misfit.REPORTED, "has none");
+    for (int i = 0; i < Formation.FORMED_BEAT_TICKS; i++) assertEquals(Optional.empty(), alone.tick().persist());
+    assertEquals("cannot join the cluster test; a:1 has another secret", alone.hindrance());
+  }
+
+  @Test
+  void aNodeWithoutThePasswordDoesNotJoinThroughAMemberThatIsNotUpgradedYet() {
+    Formed formed = new Formed(1, Manifest.of(7, SECOND.nodeId(), List.of(SECOND)));
+    for (Formation.Misfit misfit : Formation.Misfit.values()) {
+      Formation joining = formation(FIRST, new Unformed());
+      joining.on(announced(SECOND, formed));
+      List<ClusterMessage> sent = new ArrayList<>(joining.tick().send());
+      joining.heardMisfit(announced(new Founder(30, C), formed), misfit, "requires a secret");
+      for (int i = 0; i < Formation.FORMED_BEAT_TICKS; i++) sent.addAll(joining.tick().send());
+      assertEquals(misfit != Formation.Misfit.PREVENTS_JOINING,
+          sent.stream().anyMatch(ClusterMessage.AdmissionAsked.class::isInstance), misfit.name());
+    }
   }
 
   private static Formation formation(Founder self, FormationState standing) {

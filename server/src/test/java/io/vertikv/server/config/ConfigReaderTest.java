@@ -194,6 +194,17 @@ class ConfigReaderTest {
   }
 
   @Test
+  void theClusterSecretDefaultsToThePasswordAndIsNeverShown() {
+    assertEquals(List.of(), read(Map.of()).node().cluster().secret().texts());
+    assertEquals(List.of("p"), read(Map.of("server.requirepass", "p")).node().cluster().secret().texts());
+    EffectiveConfig config = read(
+        Map.of("server.requirepass", "p", "cluster-secret", "sesame2", "cluster-secret-previous", "sesame1"));
+    assertEquals(List.of("sesame2", "sesame1"), config.node().cluster().secret().texts());
+    assertFalse((config.text() + config.node()).contains("sesame"));
+    assertTrue(problems(Map.of("cluster-secret-previous", "old")).getFirst().contains("must be empty unless"));
+  }
+
+  @Test
   void whatIsPrintedReadsBackAsTheSameConfiguration() throws IOException {
     EffectiveConfig config = read(
         Map.of("data", "/a \"quoted\" folder", "limits.bulk-length", "1048577", "gc.interval", "1500ms"));
