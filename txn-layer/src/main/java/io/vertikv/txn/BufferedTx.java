@@ -1,10 +1,13 @@
 package io.vertikv.txn;
 
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** A transaction that keeps its writes to itself, over a state that does not change; whoever runs it takes them afterwards. */
@@ -16,6 +19,8 @@ public abstract class BufferedTx implements Tx {
   private static final byte[] DELETED = new byte[0];
 
   private final NavigableMap<byte[], byte[]> written = new TreeMap<>(Arrays::compareUnsigned);
+  /** Keys that were written again since the last savepoint: {@link #undo} has what they held there. */
+  private Set<Bytes> rewritten = new HashSet<>();
   private final List<Reminder> reminders = new ArrayList<>();
   private long[] counts = new long[0];
   /** Of what was there before: what was written later into such a range stays. */
@@ -36,7 +41,7 @@ public abstract class BufferedTx implements Tx {
   protected abstract SharedSettings agreed();
 
   /**
-   * Told before a key is written.
+   * Told before a key is written; twice at most for one key between two savepoints.
    *
    * @param value empty where it is deleted
    */
@@ -77,6 +82,7 @@ public abstract class BufferedTx implements Tx {
   /** The next run begins with nothing written. */
   protected final void clear() {
     written.clear();
+    forgetRewritten();
     reminders.clear();
     counts = new long[0];
     deletedRanges.clear();
@@ -115,8 +121,14 @@ public abstract class BufferedTx implements Tx {
   public final void delete(byte[] key) { write(key, DELETED); }
 
   private void write(byte[] key, byte[] value) {
+    // A block that changes with each of a thousand entries would otherwise be kept, and counted, in a thousand versions.
+    if (!rewritten.isEmpty() && rewritten.contains(Bytes.of(key))) {
+      written.put(key, value);
+      return;
+    }
     writes(key, value);
     byte[] before = written.put(key, value);
+    if (before != null) rewritten.add(Bytes.of(key));
     undo.add(() -> {
       if (before == null) written.remove(key);
       else written.put(key, before);
@@ -181,6 +193,7 @@ public abstract class BufferedTx implements Tx {
   /** All that is there is gone, and what was written there so far is as if it had never been. */
   protected final void deleteAllIn(KeyRange range) {
     forget(range);
+    forgetRewritten();
     deletedRanges.add(range);
     undo.add(deletedRanges::removeLast);
   }
@@ -199,10 +212,18 @@ public abstract class BufferedTx implements Tx {
   }
 
   @Override
-  public final int savepoint() { return undo.size(); }
+  public final int savepoint() {
+    forgetRewritten();
+    return undo.size();
+  }
+
+  private void forgetRewritten() {
+    if (!rewritten.isEmpty()) rewritten = new HashSet<>();
+  }
 
   @Override
   public final void rollbackTo(int savepoint) {
+    forgetRewritten();
     while (undo.size() > savepoint) undo.removeLast().run();
   }
 }

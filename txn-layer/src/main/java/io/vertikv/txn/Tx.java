@@ -45,6 +45,11 @@ public interface Tx {
   /** Entries of the range in key order (or backwards), as of now, not of later writes of this transaction. Close it. */
   Cursor scan(KeyRange range, Direction direction);
 
+  /** A forward {@link #scan} that may give up in a long run of deleted rows, or among many unapplied ones, with {@link io.vertikv.store.engine.NotInMemory#TOMBSTONES}. */
+  default Cursor scanBounded(KeyRange range) {
+    return scan(range, Direction.FORWARD);
+  }
+
   /** One clock reading for the whole transaction, milliseconds since 1970; never behind an earlier one of the region. */
   long nowMillis();
 
@@ -208,6 +213,12 @@ public interface Tx {
   default boolean hasTime() {
     return false;
   }
+
+  /**
+   * The command is about to compute for as long as it takes to read so many rows, some microseconds each. Reads count by themselves; this is for work on
+   * the elements within a row, or on what is only written. Once it adds up to too much for an event loop, this does {@link #takeTime}.
+   */
+  default void spend(long rows) {}
 
   /** The operation is about to take long. Where it can be run again {@link #hasTime with time}, this throws: let it pass. */
   default void takeTime() {}

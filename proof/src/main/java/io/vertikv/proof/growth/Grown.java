@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
 
-/** What grows: keys, or one collection. Elements are numbers. */
+/** What grows: keys, or one collection; FIELDS is a hash whose fields have TTLs. Elements are numbers. */
 enum Grown {
-  KEYS, LIST, HASH, SET, ZSET;
+  KEYS, LIST, HASH, SET, ZSET, STREAM, FIELDS;
 
   private static final String BIG = "big";
 
   String title() { return name().toLowerCase(Locale.ROOT); }
 
-  /** Adds elements with the numbers from one to another, which is not included. */
+  /** Adds elements with the numbers from one to another, which is not included; a stream takes one at a time. */
   List<String> add(long from, long to) {
     return switch (this) {
       case KEYS -> each(List.of("MSET"), from, to, (command, number) -> addAll(command, "key:" + number, number));
@@ -21,6 +21,9 @@ enum Grown {
       case HASH -> each(List.of("HSET", BIG), from, to, (command, number) -> addAll(command, number, number));
       case SET -> each(List.of("SADD", BIG), from, to, List::add);
       case ZSET -> each(List.of("ZADD", BIG), from, to, (command, number) -> addAll(command, number, number));
+      case STREAM -> List.of("XADD", BIG, from + "-1", "f", "v");
+      case FIELDS -> each(List.of("HSETEX", BIG, "EX", "3600", "FIELDS", Long.toString(to - from)), from, to,
+          (command, number) -> addAll(command, number, number));
     };
   }
 
@@ -29,9 +32,19 @@ enum Grown {
     return switch (this) {
       case KEYS -> List.of("KEYS", "key:*");
       case LIST -> List.of("LRANGE", BIG, "0", "-1");
-      case HASH -> List.of("HGETALL", BIG);
+      case HASH, FIELDS -> List.of("HGETALL", BIG);
+      case STREAM -> List.of("XRANGE", BIG, "-", "+");
       case SET -> List.of("SMEMBERS", BIG);
       case ZSET -> List.of("ZRANGE", BIG, "0", "-1");
+    };
+  }
+
+  /** In the reply to {@link #walk}. */
+  int stringsPerElement() {
+    return switch (this) {
+      case KEYS, LIST, SET, ZSET -> 1;
+      case HASH, FIELDS -> 2;
+      case STREAM -> 3;
     };
   }
 
@@ -41,7 +54,8 @@ enum Grown {
     return switch (this) {
       case KEYS -> List.of("GET", "key:" + word);
       case LIST -> List.of("LINDEX", BIG, word);
-      case HASH -> List.of("HGET", BIG, word);
+      case HASH, FIELDS -> List.of("HGET", BIG, word);
+      case STREAM -> List.of("XRANGE", BIG, word, word);
       case SET -> List.of("SISMEMBER", BIG, word);
       case ZSET -> List.of("ZRANGE", BIG, word, word);
     };
@@ -51,7 +65,8 @@ enum Grown {
     return switch (this) {
       case KEYS -> each(List.of("DEL"), from, to, (command, number) -> command.add("key:" + number));
       case LIST -> List.of("LPOP", BIG, Long.toString(to - from));
-      case HASH -> each(List.of("HDEL", BIG), from, to, List::add);
+      case HASH, FIELDS -> each(List.of("HDEL", BIG), from, to, List::add);
+      case STREAM -> List.of("XTRIM", BIG, "MINID", Long.toString(to));
       case SET -> each(List.of("SREM", BIG), from, to, List::add);
       case ZSET -> each(List.of("ZREM", BIG), from, to, List::add);
     };
@@ -63,6 +78,8 @@ enum Grown {
       case KEYS -> List.of("SET", key, "1");
       case LIST -> List.of("RPUSH", key, "1");
       case HASH -> List.of("HSET", key, "1", "1");
+      case FIELDS -> List.of("HSETEX", key, "EX", "3600", "FIELDS", "1", "1", "1");
+      case STREAM -> List.of("XADD", key, "*", "f", "v");
       case SET -> List.of("SADD", key, "1");
       case ZSET -> List.of("ZADD", key, "1", "1");
     };
@@ -71,7 +88,7 @@ enum Grown {
   /** One element leaves a queue: the eldest, or any of a set. */
   List<String> take(long eldest) {
     return switch (this) {
-      case KEYS, HASH -> remove(eldest, eldest + 1);
+      case KEYS, HASH, STREAM, FIELDS -> remove(eldest, eldest + 1);
       case LIST -> List.of("LPOP", BIG);
       case SET -> List.of("SPOP", BIG);
       case ZSET -> List.of("ZPOPMIN", BIG);

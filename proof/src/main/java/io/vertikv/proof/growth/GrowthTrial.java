@@ -47,7 +47,7 @@ final class GrowthTrial {
     out.printf(Locale.ROOT,
         "time for %,d elements over that for %,d; turns a second of a queue, in the first and last tenth of %,d%n",
         TIMES * plan.elements, plan.elements, plan.turns);
-    out.println("        build    walk  middle  remove  expire     first     last   ratio");
+    out.println("         build    walk  middle  remove  expire     first     last   ratio");
     for (Grown each : Grown.values()) {
       try (
           NodeProcess node = NodeProcess.launch(mainClass, folder.resolve(each.title()), folder.resolve("node.log"),
@@ -66,15 +66,15 @@ final class GrowthTrial {
     seconds(plan.elements);
     double[] less = seconds(plan.elements);
     double[] more = seconds(TIMES * plan.elements);
-    out.printf("%-5s", grown.title());
+    out.printf("%-6s", grown.title());
     for (int i = 0; i < less.length; i++) out.printf(Locale.ROOT, "%8.1f", more[i] / less[i]);
     out.printf(Locale.ROOT, "%10.0f%9.0f%8.2f%n", speeds[0], speeds[PARTS - 1], speeds[PARTS - 1] / speeds[0]);
     out.flush();
   }
 
   private double[] seconds(int count) throws IOException, InterruptedException {
-    double build = timed(() -> inBatches(count, grown::add));
-    double walk = timed(() -> client.expect(1, String.join(" ", grown.walk()), grown == Grown.HASH ? 2 * count : count,
+    double build = timed(() -> add(count));
+    double walk = timed(() -> client.expect(1, String.join(" ", grown.walk()), grown.stringsPerElement() * count,
         (at, text) -> !text.isEmpty()));
     double middle = timed(() -> client.askAll(LOOKUPS, i -> grown.find(first, count / 2)));
     double remove = timed(() -> inBatches(count, grown::remove));
@@ -87,6 +87,11 @@ final class GrowthTrial {
     long began = System.nanoTime();
     work.run();
     return (System.nanoTime() - began) / 1e9;
+  }
+
+  private void add(int count) throws IOException {
+    if (grown == Grown.STREAM) client.askAll(count, i -> grown.add(first + i, first + i + 1));
+    else inBatches(count, grown::add);
   }
 
   private void inBatches(int count, Part part) throws IOException {
@@ -112,7 +117,7 @@ final class GrowthTrial {
 
   /** Turns a second, part by part. */
   private double[] queue(int turns) throws IOException, InterruptedException {
-    inBatches(IN_QUEUE, grown::add);
+    add(IN_QUEUE);
     int each = turns / PARTS;
     double[] speeds = new double[PARTS];
     for (int part = 0; part < PARTS; part++) {

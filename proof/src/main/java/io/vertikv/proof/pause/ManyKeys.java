@@ -53,6 +53,16 @@ final class ManyKeys {
     trial.measure("  once the engine has compacted them", () -> findNothing(later));
   }
 
+  static void unlinked(PauseTrial trial, HeavyClient client) throws IOException, InterruptedException {
+    client.fill("MSET", 200_000, ManyKeys::pair);
+    client.fill("UNLINK", 199_999, i -> number(i + 1));
+    trial.measure("SCAN 0 right after 199,999 of 200,000 keys were unlinked", () -> client.ask("SCAN", "0"));
+    for (String when : List.of("then", "two seconds later")) {
+      trial.measure("  RANDOMKEY " + when, () -> check(client.text("RANDOMKEY").equals("0"), "RANDOMKEY"));
+      Thread.sleep(2_000);
+    }
+  }
+
   private static void findNothing(HeavyClient client) throws IOException {
     check(client.ask("RANDOMKEY") instanceof WireReply.Nil, "RANDOMKEY");
     client.expect(1, "SCAN 0", 1, (at, text) -> text.equals("0"));

@@ -9,7 +9,9 @@ enum Scenario {
   WRITES(LargeValues::writes), PIPELINES(LargeValues::pipelines), BLOCKS(LargeValues::blocks), //
   REPLIES(LargeValues::replies), DISK(LargeValues::disk), COLLECTIONS(ManyKeys::collections), //
   DELETED(ManyKeys::deleted), EXPIRY(ManyKeys::expiry), QUEUES(ManyKeys::queues), SORT(ManyKeys::sort), //
-  COPIES(ManyKeys::copies), KEYS(ManyKeys::keys), GATHERED(HeldData::gathered), COLD(HeldData::cold);
+  COPIES(ManyKeys::copies), KEYS(ManyKeys::keys), GATHERED(HeldData::gathered), COLD(HeldData::cold), //
+  UNLINKED(ManyKeys::unlinked), STREAMS(StreamsAndPlaces::streams), PLACES(StreamsAndPlaces::places), //
+  FIELDS(StreamsAndPlaces::fields);
 
   private interface Play {
     void on(PauseTrial trial, HeavyClient client) throws IOException, InterruptedException;

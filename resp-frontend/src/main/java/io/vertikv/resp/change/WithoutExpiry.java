@@ -81,6 +81,9 @@ record WithoutExpiry(Tx tx) implements Tx {
   public boolean hasTime() { return tx.hasTime(); }
 
   @Override
+  public void spend(long rows) { tx.spend(rows); }
+
+  @Override
   public void takeTime() { tx.takeTime(); }
 
   @Override

@@ -1,5 +1,6 @@
 package io.vertikv.resp.type;
 
+import io.vertikv.resp.type.walk.PageCursor;
 import io.vertikv.resp.type.walk.RandomIndices;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
@@ -175,7 +176,7 @@ public final class Elements {
   }
 
   /**
-   * Shows at least {@code count} elements from where an earlier scan ended, or all that are left. Every element that is
+   * Shows at least {@code count} elements from where an earlier scan ended; fewer at the end, or among many removed ones. Every element that is
    * there from the first call to the last is shown.
    *
    * @param scanned 0 at the start, then what the last call returned
@@ -185,7 +186,10 @@ public final class Elements {
     if (Long.compareUnsigned(scanned, POSITIONS) >= 0) return 0;
     long shown = 0;
     long last = -1;
-    try (Cursor cursor = from(scanned)) {
+    PageCursor.Layout layout = new PageCursor.Layout(POSITIONS,
+        position -> RedisKeys.elementsFrom(key, generation, position).start(), row -> RedisKeys.positionOf(key, row),
+        RedisKeys.elements(key, generation).end());
+    try (PageCursor cursor = new PageCursor(tx, layout, scanned)) {
       while (cursor.next()) {
         long position = RedisKeys.positionOf(key, cursor.key());
         if (shown >= count && position != last) return last + 1;
@@ -193,8 +197,8 @@ public final class Elements {
         shown++;
         last = position;
       }
+      return cursor.nextPosition();
     }
-    return 0;
   }
 
   /** A random element; there must be one. */
@@ -206,10 +210,15 @@ public final class Elements {
     return number(new long[]{skip}).getFirst();
   }
 
+  /** True if so many random elements are found by seeking; more are found in a walk. */
+  boolean seeks(int count) {
+    return count <= size / SEEK_STEPS;
+  }
+
   /** So many different elements, at most {@link #size}. */
   public List<Element> distinct(int count, RandomGenerator random) {
     tx.keep((long) count * DRAWN_BYTES);
-    if (count > size / SEEK_STEPS) return number(RandomIndices.distinct(size, count, random));
+    if (!seeks(count)) return number(RandomIndices.distinct(size, count, random));
     Map<Slice, Element> chosen = LinkedHashMap.newLinkedHashMap(count);
     for (int misses = 0; chosen.size() < count;) {
       Element element = any(random);
@@ -223,7 +232,7 @@ public final class Elements {
   /** So many elements in any order, any of them any number of times; there must be one. */
   public List<Element> repeated(int count, RandomGenerator random) {
     tx.keep((long) count * DRAWN_BYTES);
-    if (count > size / SEEK_STEPS) {
+    if (!seeks(count)) {
       List<Element> drawn = number(RandomIndices.repeated(size, count, random));
       RandomIndices.shuffle(drawn, random);
       return drawn;
@@ -235,6 +244,11 @@ public final class Elements {
 
   /** The elements of these numbers, which ascend, in one walk. */
   private List<Element> number(long[] numbers) {
+    return number(numbers, _ -> true);
+  }
+
+  /** The same where only the elements with certain records are numbered. */
+  List<Element> number(long[] numbers, Predicate<byte[]> numbered) {
     List<Element> found = new ArrayList<>(numbers.length);
     try (Cursor cursor = from(0)) {
       long at = -1;
@@ -243,8 +257,9 @@ public final class Elements {
           found.add(found.getLast());
           continue;
         }
-        for (; at < wanted; at++) {
+        while (at < wanted) {
           if (!cursor.next()) throw new IllegalStateException(key + " has " + (at + 1) + " elements, not " + size);
+          if (numbered.test(cursor.value())) at++;
         }
         found.add(element(cursor));
       }

@@ -1,5 +1,6 @@
 package io.vertikv.resp.type;
 
+import io.vertikv.resp.type.walk.PageCursor;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
@@ -28,10 +29,24 @@ public final class KeyScan implements AutoCloseable {
   private byte[] at;
   private Header header;
 
-  private KeyScan(Tx tx, KeyRange range) {
+  private KeyScan(Tx tx, KeyRange range) { this(tx, range.end(), tx.scan(range, Direction.FORWARD)); }
+
+  private KeyScan(Tx tx, byte[] end, Cursor cursor) {
     this.tx = tx;
-    this.end = range.end();
-    this.cursor = tx.scan(range, Direction.FORWARD);
+    this.end = end;
+    this.cursor = cursor;
+  }
+
+  /** As {@link #from}, but it may end early among many deleted keys: see {@link #nextPlace}. */
+  public static KeyScan page(Tx tx, int db, long place) {
+    byte[] end = RedisKeys.database(db).end();
+    PageCursor.Layout layout = new PageCursor.Layout(PLACES, at -> startOf(db, at), KeyScan::placeOf, end);
+    return new KeyScan(tx, end, new PageCursor(tx, layout, place));
+  }
+
+  /** Once {@link #next} has said false: where the walk goes on, or 0 if nothing is left. */
+  public long nextPlace() {
+    return cursor instanceof PageCursor page ? page.nextPosition() : 0;
   }
 
   /** Headers from a place on, which is below {@link #PLACES}. */
@@ -75,12 +90,20 @@ public final class KeyScan implements AutoCloseable {
         return true;
       }
       if (++steps == STEPS_MAX) {
-        cursor.close();
-        cursor = tx.scan(new KeyRange(RedisKeys.behind(at), end), Direction.FORWARD);
+        skipParts();
         steps = 0;
       }
     }
     return false;
+  }
+
+  private void skipParts() {
+    if (cursor instanceof PageCursor page) {
+      page.skipPast(RedisKeys.behind(at));
+      return;
+    }
+    cursor.close();
+    cursor = tx.scan(new KeyRange(RedisKeys.behind(at), end), Direction.FORWARD);
   }
 
   /** False when the key has expired and only its record is left. */
@@ -101,8 +124,9 @@ public final class KeyScan implements AutoCloseable {
   /** The name of some living key, or null when there is none. Keys alone in their slot are more likely than others. */
   public static byte[] any(Tx tx, int db, RandomGenerator random) {
     for (int i = 0; i < RANDOM_TRIES; i++) {
-      long near = placeFrom(tx, db, random.nextLong(PLACES));
-      if (near < 0) near = placeFrom(tx, db, 0);
+      byte[] start = startOf(db, random.nextLong(PLACES));
+      long near = firstPlace(tx, new KeyRange(start, RedisKeys.database(db).end()));
+      if (near < 0) near = firstPlace(tx, new KeyRange(startOf(db, 0), start));
       if (near < 0) return null;
       byte[] name = anyOfSlot(tx, db, near & -1L << 32, random);
       if (name != null) return name;
@@ -117,10 +141,11 @@ public final class KeyScan implements AutoCloseable {
   private static byte[] anyOfSlot(Tx tx, int db, long slot, RandomGenerator random) {
     long start = slot | random.nextLong(1L << 32);
     int steps = random.nextInt(FAIR_STEPS);
+    byte[] end = RedisKeys.slot(db, (int) (slot >>> 32)).end();
     while (true) {
       int before = steps;
-      try (KeyScan scan = from(tx, db, start)) {
-        while (scan.next() && (scan.place() & -1L << 32) == slot) {
+      try (KeyScan scan = new KeyScan(tx, new KeyRange(startOf(db, start), end))) {
+        while (scan.next()) {
           if (steps-- == 0) return scan.alive() ? scan.name() : null;
         }
       }
@@ -129,8 +154,8 @@ public final class KeyScan implements AutoCloseable {
     }
   }
 
-  private static long placeFrom(Tx tx, int db, long place) {
-    try (KeyScan scan = from(tx, db, place)) {
+  private static long firstPlace(Tx tx, KeyRange range) {
+    try (KeyScan scan = new KeyScan(tx, range)) {
       return scan.next() ? scan.place() : -1;
     }
   }

@@ -2,6 +2,8 @@ package io.vertikv.resp.type;
 
 import io.vertikv.resp.type.raw.RawKeys;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Tx;
 import java.util.HashSet;
@@ -15,6 +17,7 @@ public final class Keyspace {
 
   /** Number of living keys: those stored, without the expired ones that the sweep has not yet come to. Of more than {@value #EXPIRED_MAX} the rest counts, as all do in Redis. */
   public static long size(Tx tx, int db) {
+    if (isKnownEmpty(tx, db)) return 0;
     long size = tx.counter(KeyEntry.keysCounter(db));
     Set<Bytes> seen = new HashSet<>();
     try (Cursor due = Reminder.expiring(tx)) {
@@ -24,8 +27,16 @@ public final class Keyspace {
         byte[] stored = tx.get(header);
         if (stored != null && !KeyEntry.isAlive(tx, header, Header.decode(stored))) size--;
       }
+    } catch (NotInMemory slow) {
+      // The sweep is at work, and has left many deleted reminders: the count is not worth stepping over them.
+      if (slow != NotInMemory.TOMBSTONES) throw slow;
     }
     return size;
+  }
+
+  /** True if the counter shows that no key is stored, which saves a walk over deleted ones. Of several regions only the sum of the counters is true. */
+  public static boolean isKnownEmpty(Tx tx, int db) {
+    return tx.range().equals(KeyRange.ALL) && tx.counter(KeyEntry.keysCounter(db)) == 0;
   }
 
   /** Removes everything of a database. Reminders stay; the sweep drops them. Only where the operation runs alone. */

@@ -5,8 +5,11 @@ import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.IntFunction;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 
@@ -22,6 +25,8 @@ public final class RedisHash {
   /** Of a field that is not there, as its time to die. */
   public static final long ABSENT = -1;
   private static final int PAIR = 2;
+  /** How often random fields that turn out to have expired are drawn again, before the whole hash is read. */
+  private static final int DRAWS_MAX = 32;
 
   private final Tx tx;
   private final KeyEntry entry;
@@ -222,7 +227,7 @@ public final class RedisHash {
   /** A random field; null: there is none. */
   public Element any(RandomGenerator random) {
     if (elements == null) return size() == 0 ? null : number(random.nextLong(size()));
-    List<Element> drawn = fields(List.of(elements.any(random)), living -> RandomIndices.repeated(living, 1, random));
+    List<Element> drawn = repeated(1, random);
     return drawn.isEmpty() ? null : drawn.getFirst();
   }
 
@@ -230,32 +235,42 @@ public final class RedisHash {
   public List<Element> distinct(long count, RandomGenerator random) {
     int wanted = Math.toIntExact(Math.min(count, size()));
     if (elements == null) return numbers(RandomIndices.distinct(size(), wanted, random));
-    return fields(elements.distinct(wanted, random),
-        living -> RandomIndices.distinct(living, Math.min(wanted, living), random));
+    Map<Slice, Element> drawn = new LinkedHashMap<>();
+    // For a large part of the hash each draw is a walk over all of it.
+    for (int left = elements.seeks(wanted) ? DRAWS_MAX : 1; left > 0 && drawn.size() < wanted; left--)
+      eachLiving(elements.distinct(wanted - drawn.size(), random), field -> drawn.put(field.name(), field));
+    return drawn.size() == wanted
+        ? new ArrayList<>(drawn.values())
+        : amongLiving(living -> RandomIndices.distinct(living, (int) Math.min(wanted, living), random));
   }
 
   /** So many fields, any of them any number of times; {@link #size} must not be 0. */
   public List<Element> repeated(int count, RandomGenerator random) {
     List<Element> drawn = elements == null
         ? numbers(RandomIndices.repeated(size(), count, random))
-        : fields(elements.repeated(count, random), living -> RandomIndices.repeated(living, count, random));
+        : repeatedLiving(count, random);
     RandomIndices.shuffle(drawn, random);
     return drawn;
   }
 
-  /** The fields of records that were drawn. Where one has expired, chance chooses anew among all that live. */
-  private List<Element> fields(List<Element> records, IntFunction<long[]> choice) {
-    List<Element> fields = new ArrayList<>(records.size());
-    for (Element each : records)
-      living((name, value) -> fields.add(new Element(name, value))).element(each.name(), each.value());
-    if (fields.size() == records.size()) return fields;
-    List<Element> living = new ArrayList<>();
-    each((name, value) -> {
-      tx.keep(name.keptBytes() + value.keptBytes());
-      living.add(new Element(name, value));
-    });
-    fields.clear();
-    if (!living.isEmpty()) for (long index : choice.apply(living.size())) fields.add(living.get((int) index));
+  private List<Element> repeatedLiving(int count, RandomGenerator random) {
+    List<Element> drawn = new ArrayList<>();
+    for (int left = elements.seeks(count) ? DRAWS_MAX : 1; left > 0 && drawn.size() < count; left--)
+      eachLiving(elements.repeated(count - drawn.size(), random), drawn::add);
+    return drawn.size() == count ? drawn : amongLiving(living -> RandomIndices.repeated(living, count, random));
+  }
+
+  private void eachLiving(List<Element> records, Consumer<Element> each) {
+    Element.Visitor fields = living((name, value) -> each.accept(new Element(name, value)));
+    for (Element record : records) fields.element(record.name(), record.value());
+  }
+
+  /** One walk counts the live fields, and another takes those that are chosen by their numbers. */
+  private List<Element> amongLiving(LongFunction<long[]> choice) {
+    long[] living = {0};
+    each((_, _) -> living[0]++);
+    List<Element> fields = new ArrayList<>();
+    if (living[0] > 0) eachLiving(elements.number(choice.apply(living[0]), this::isAlive), fields::add);
     return fields;
   }
 

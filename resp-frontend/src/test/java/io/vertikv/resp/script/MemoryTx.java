@@ -2,6 +2,7 @@ package io.vertikv.resp.script;
 
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.AccessCounts;
 import io.vertikv.txn.Cursor;
@@ -13,6 +14,7 @@ import io.vertikv.txn.Version;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.region.wait.Waiter;
+import java.util.AbstractMap.SimpleEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -41,6 +43,8 @@ public final class MemoryTx implements Tx {
   private final List<byte[]> written = new ArrayList<>();
   private final List<KeyRange> deleted = new ArrayList<>();
   private long writes;
+  private Work work = new Work();
+  private long skippedMax = Long.MAX_VALUE;
   private int clusterVersion = Feature.NEWEST;
   private SharedSettings settings = SharedSettings.NONE;
   private byte[] held;
@@ -161,7 +165,7 @@ public final class MemoryTx implements Tx {
 
   @Override
   public byte[] get(byte[] key) {
-    observer.accept(key, Touch.READ);
+    work.rows++;
     return data.get(key);
   }
 
@@ -187,28 +191,67 @@ public final class MemoryTx implements Tx {
   }
 
   @Override
-  public Cursor scan(KeyRange range, Direction direction) {
-    NavigableMap<byte[], byte[]> part = range.unbounded()
-        ? data.tailMap(range.start(), true)
-        : Arrays.compareUnsigned(range.start(), range.end()) >= 0
-            ? new TreeMap<>(Arrays::compareUnsigned)
-            : data.subMap(range.start(), true, range.end(), false);
-    NavigableMap<byte[], byte[]> copy = new TreeMap<>(Arrays::compareUnsigned);
-    copy.putAll(part);
-    copy.keySet().forEach(key -> observer.accept(key, Touch.READ));
-    return new MapCursor((direction == Direction.FORWARD ? copy : copy.descendingMap()).entrySet().iterator());
+  public Cursor scan(KeyRange range, Direction direction) { return scan(range, direction, Long.MAX_VALUE); }
+
+  @Override
+  public Cursor scanBounded(KeyRange range) { return scan(range, Direction.FORWARD, skippedMax); }
+
+  private Cursor scan(KeyRange range, Direction direction, long skippedInStepMax) {
+    // Keys that have a version and no value stand for the engine's tombstones.
+    NavigableMap<byte[], ?> keys = skippedMax == Long.MAX_VALUE ? data : versions;
+    NavigableMap<byte[], ?> part = range.unbounded()
+        ? keys.tailMap(range.start(), true)
+        : keys.subMap(range.start(), true, range.isEmpty() ? range.start() : range.end(), false);
+    List<Map.Entry<byte[], byte[]>> copy = new ArrayList<>();
+    part.forEach((key, value) -> copy.add(new SimpleEntry<>(key, keys == data ? (byte[]) value : data.get(key))));
+    copy.forEach(row -> observer.accept(row.getKey(), Touch.READ));
+    return new MapCursor((direction == Direction.FORWARD ? copy : copy.reversed()).iterator(), skippedInStepMax);
   }
 
-  private static final class MapCursor implements Cursor {
+  /** What commands have done since {@link #resetWork}. */
+  public static final class Work {
+    /** Read by key or by a cursor, or announced by {@link Tx#spend}. */
+    public long rows;
+    public long keptBytes;
+    /** Deleted rows that cursors have stepped over, after {@link #skipAtMost}. */
+    public long skipped;
+  }
+
+  public Work work() { return work; }
+
+  public void resetWork() { work = new Work(); }
+
+  /** From here on cursors step over deleted rows, and a bounded one gives up after so many in a row. */
+  public void skipAtMost(long rows) {
+    skippedMax = rows;
+  }
+
+  @Override
+  public void spend(long rows) { work.rows += rows; }
+
+  @Override
+  public void keep(long bytes) { work.keptBytes += bytes; }
+
+  private final class MapCursor implements Cursor {
     private final Iterator<Map.Entry<byte[], byte[]>> entries;
+    private final long skippedInStepMax;
     private Map.Entry<byte[], byte[]> at;
 
-    MapCursor(Iterator<Map.Entry<byte[], byte[]>> entries) { this.entries = entries; }
+    MapCursor(Iterator<Map.Entry<byte[], byte[]>> entries, long skippedInStepMax) {
+      this.entries = entries;
+      this.skippedInStepMax = skippedInStepMax;
+    }
 
     @Override
     public boolean next() {
-      at = entries.hasNext() ? entries.next() : null;
-      return at != null;
+      work.rows++;
+      for (long skipped = 0; entries.hasNext(); skipped++, work.skipped++) {
+        if (skipped > skippedInStepMax) throw NotInMemory.TOMBSTONES;
+        at = entries.next();
+        if (at.getValue() != null) return true;
+      }
+      at = null;
+      return false;
     }
 
     @Override
@@ -269,7 +312,7 @@ public final class MemoryTx implements Tx {
         .filter(e -> e.getValue() > fromMillis || Arrays.compareUnsigned(e.getKey(), fromKey) >= 0)
         .sorted(Map.Entry.<byte[], Long>comparingByValue().thenComparing(Map.Entry::getKey, Arrays::compareUnsigned))
         .forEach(e -> due.add(Map.entry(e.getKey(), new ByteWriter(8).u64(e.getValue()).toByteArray())));
-    return new MapCursor(due.iterator());
+    return new MapCursor(due.iterator(), 0);
   }
 
   @Override

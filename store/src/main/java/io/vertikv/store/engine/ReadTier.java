@@ -6,6 +6,8 @@ public enum ReadTier {
   MEMORY,
   /** Everything; may block on the disk: workers only. */
   DISK,
+  /** The same, but a step over many deleted entries may throw {@link NotInMemory#TOMBSTONES}. */
+  DISK_BOUNDED,
   /** Only what survives a crash now: memtables are skipped. Tells the flushed applied index. */
   FLUSHED
 }

@@ -20,7 +20,7 @@ final class ColdKeys {
   void touch(Family family, byte[] key, ReadTier tier) {
     if (!rule.isCold(family, key)) return;
     Place place = new Place(family, Bytes.of(key.clone()));
-    if (tier == ReadTier.DISK) warmed.add(place);
+    if (tier == ReadTier.DISK || tier == ReadTier.DISK_BOUNDED) warmed.add(place);
     else if (tier == ReadTier.MEMORY && !warmed.contains(place)) throw NotInMemory.INSTANCE;
   }
 

@@ -9,11 +9,11 @@ import io.vertikv.resp.command.collection.GeoSearchArgs.Form;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.EventKind;
 import io.vertikv.resp.type.geo.GeoArea.Found;
+import io.vertikv.resp.type.geo.GeoRanking;
 import io.vertikv.resp.type.zset.RedisZset;
 import io.vertikv.resp.type.zset.ScoredMember;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntConsumer;
 
@@ -27,8 +27,6 @@ final class GeoSearchCommands {
   private static final String DETAILS = "[WITHCOORD] [WITHDIST] [WITHHASH]";
   private static final String RADIUS = " radius " + UNIT + " " + DETAILS + " [COUNT count [ANY]] [ASC | DESC]";
   private static final String STORE = " [STORE key | STOREDIST key]";
-  /** A place that was found, with its point. */
-  private static final int FOUND_BYTES = 112;
 
   static final List<CommandSpec> TABLE = List.of(
       CommandSpec.read("GEOSEARCH", -7, Keys.at(1), (tx, args) -> search(tx, args, Form.SEARCH, false))
@@ -105,14 +103,8 @@ final class GeoSearchCommands {
   }
 
   private static List<Found> find(Tx tx, RedisZset places, GeoSearchArgs wanted) {
-    List<Found> found = new ArrayList<>();
-    wanted.area().search(places, each -> {
-      tx.keep(FOUND_BYTES);
-      found.add(each);
-      return !wanted.any || found.size() < wanted.count;
-    });
-    if (wanted.order != 0) found.sort(Comparator.comparingDouble(each -> wanted.order * each.meters()));
-    return wanted.count == 0 || wanted.count >= found.size() ? found : found.subList(0, (int) wanted.count);
+    GeoRanking ranking = new GeoRanking(tx, places, wanted.order, wanted.count);
+    return wanted.any ? ranking.any(wanted.area()) : ranking.best(wanted.area());
   }
 
   private static RespReply described(Found found, GeoSearchArgs wanted) {

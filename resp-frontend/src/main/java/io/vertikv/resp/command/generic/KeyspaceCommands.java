@@ -50,8 +50,8 @@ public final class KeyspaceCommands {
     ScanArgs wanted = ScanArgs.ofKeys(args, 2);
     long count = Math.min(wanted.count(), SCAN_COUNT_MAX);
     List<RespReply> shown = args.replyItems();
-    if (from < 0 || from >= KeyScan.PLACES) return ScanArgs.reply(0, shown);
-    try (KeyScan keys = KeyScan.from(tx, args.db(), from)) {
+    if (from < 0 || from >= KeyScan.PLACES || Keyspace.isKnownEmpty(tx, args.db())) return ScanArgs.reply(0, shown);
+    try (KeyScan keys = KeyScan.page(tx, args.db(), from)) {
       long bytes = 0;
       long last = -1;
       for (long looked = 0; keys.next(); looked++) {
@@ -64,8 +64,8 @@ public final class KeyspaceCommands {
         shown.add(StringCommands.bulk(name));
         bytes += name.length();
       }
+      return ScanArgs.reply(keys.nextPlace(), shown);
     }
-    return ScanArgs.reply(0, shown);
   }
 
   /**
@@ -86,6 +86,7 @@ public final class KeyspaceCommands {
   }
 
   private static RespReply keys(Tx tx, Args args) {
+    if (Keyspace.isKnownEmpty(tx, args.db())) return RespReply.EMPTY_ARRAY;
     Glob pattern = Glob.of(args.bytes(1));
     List<RespReply> names = args.replyItems();
     long bytes = 0;
@@ -103,7 +104,9 @@ public final class KeyspaceCommands {
   }
 
   private static RespReply randomKey(Tx tx, Args args) {
-    return RespReply.bulk(KeyScan.any(tx, args.db(), tx.random()));
+    return Keyspace.isKnownEmpty(tx, args.db())
+        ? RespReply.NIL
+        : RespReply.bulk(KeyScan.any(tx, args.db(), tx.random()));
   }
 
   private static RespReply flushDatabase(Tx tx, Args args) {

@@ -5,7 +5,7 @@ import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.type.stream.RedisStream;
 import io.vertikv.resp.type.stream.StreamGroup;
 import io.vertikv.resp.type.stream.StreamId;
-import io.vertikv.txn.Direction;
+import io.vertikv.resp.type.stream.StreamTrim;
 import java.util.List;
 
 /** The options of XADD and XTRIM, and the trimming that they ask for. */
@@ -77,21 +77,10 @@ final class TrimOptions {
     long excess = minId != null ? stream.rank(minId) : Math.max(0, stream.size() - maxLength);
     if (roughly) excess = stream.inWholeBlocks(limit == 0 ? excess : Math.min(excess, limit < 0 ? LIMIT : limit));
     List<StreamGroup> groups = references == null || excess == 0 ? List.of() : references.groups(stream);
-    if (!groups.isEmpty()) return trimEach(stream, groups, excess);
-    stream.removeFirst(excess);
-    return excess;
-  }
-
-  private long trimEach(RedisStream stream, List<StreamGroup> groups, long excess) {
-    StreamId to = minId == null ? StreamId.MAX : minId.previous();
-    // Whatever lies behind that is still needed, however long the stream is.
-    if (references == References.ACKED)
-      for (StreamGroup group : groups) if (to.isAfter(group.lastId())) to = group.lastId();
-    long kept = stream.size() - excess;
-    stream.each(StreamId.MIN, to, Direction.FORWARD, entry -> {
-      if (references.release(groups, entry.id())) stream.remove(entry.id());
-      return stream.size() > kept;
-    });
-    return kept + excess - stream.size();
+    long before = stream.size();
+    if (groups.isEmpty()) stream.removeFirst(excess);
+    else if (references == References.DELREF) new StreamTrim(stream, groups).removeWithReferences(excess);
+    else new StreamTrim(stream, groups).removeAcknowledged(excess, minId == null ? StreamId.MAX : minId.previous());
+    return before - stream.size();
   }
 }

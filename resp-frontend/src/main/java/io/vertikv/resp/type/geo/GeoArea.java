@@ -2,6 +2,7 @@ package io.vertikv.resp.type.geo;
 
 import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.zset.RedisZset;
+import io.vertikv.txn.Tx;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -23,10 +24,11 @@ public record GeoArea(GeoPoint center, boolean round, double reachEast, double r
 
   public record Found(Slice member, double score, GeoPoint point, double meters) {}
 
-  /** Shows the members in it until the visitor says false. */
-  public void search(RedisZset places, Predicate<Found> visitor) {
+  /** Shows the members in it until the visitor says false, as {@link RedisZset#rangeWhile} does. */
+  void search(Tx tx, RedisZset places, Predicate<Found> visitor) {
     for (GeoCell cell : cells()) {
       boolean goesOn = places.rangeWhile(cell.scores(), (member, score) -> {
+        tx.spend(1);
         GeoPoint point = GeoPoint.ofScore(score);
         // The cheap half of the question first.
         if (center.metersNorthOrSouth(point) > (round ? reachNorth + 1 : reachNorth)) return true;

@@ -30,7 +30,7 @@ record GeoCell(int level, long column, long row) {
     return (Long.expand(column, ~EVEN_BITS) | Long.expand(row, EVEN_BITS)) << 2 * (LEVEL_MAX - level);
   }
 
-  ZsetRange scores() {
+  ZsetRange.ScoreRange scores() {
     return new ZsetRange.ScoreRange(firstScore(), false, firstScore() + (1L << 2 * (LEVEL_MAX - level)), true);
   }
 

@@ -10,11 +10,15 @@ import java.util.Arrays;
 
 /** Goes through the raw keys of a range, as far as they are in this region. Close it. */
 public final class RawScan implements AutoCloseable {
+  /** A scan ends after so many keys that wait for the sweep. */
+  private static final int EXPIRED_MAX = 2_000;
+
   private final Tx tx;
   private final KeyRange range;
   private final Direction direction;
   private final Cursor cursor;
   private Header header;
+  private int expired;
 
   private RawScan(Tx tx, KeyRange range, Direction direction) {
     this.tx = tx;
@@ -42,12 +46,13 @@ public final class RawScan implements AutoCloseable {
     if (!tx.range().contains(place)) tx.get(place);
   }
 
-  /** To the next living key; false when there is none left here. */
+  /** To the next living key; false when there is none left here, or many expired ones were passed. */
   public boolean next() {
     while (cursor.next()) {
       if (!RawKeys.isValue(cursor.key())) continue;
       header = Header.decode(cursor.value());
       if (!header.expiredAt(tx.nowMillis())) return true;
+      if (++expired == EXPIRED_MAX) return false;
     }
     return false;
   }
@@ -56,8 +61,10 @@ public final class RawScan implements AutoCloseable {
 
   public Slice value() { return RawEntry.valueOf(header); }
 
-  /** Where the range goes on in another region: its next part begins there, or backwards ends before; null: it does not. */
+  /** Where the range goes on once {@link #next} has said false: its next part begins there, or backwards ends before; null: it does not. */
   public byte[] beyond() {
+    // The empty key, which is the first, would stand for the end of all keys.
+    if (expired == EXPIRED_MAX) return key().length == 0 ? null : key();
     return beyond(tx, range, direction);
   }
 

@@ -91,7 +91,9 @@ final class IdBlock {
   }
 
   /** There must be one. */
-  StreamId lastId() { return reader().skip(count).id(); }
+  StreamId lastId() { return idAt(count - 1); }
+
+  StreamId idAt(int index) { return reader().skip(index + 1).id(); }
 
   /** Null: there is none. */
   Slice get(StreamId id) {

@@ -6,8 +6,10 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The records of one {@link IdTree}, by level and number. Level 0 has the blocks.
@@ -29,10 +31,17 @@ final class IdNodes {
     void writeTo(ByteWriter out) { last.writeTo(out).varint(count).varint(number); }
   }
 
+  private record Node(long number, List<Child> children) {}
+
   private final Tx tx;
   private final StreamKeys keys;
   private final long group;
   private final long tree;
+  /** By level, the node that was last read in full or written: a command on many neighbouring ids passes it for each. Null: none yet. */
+  private Map<Integer, Node> recent;
+  private long recentNumber;
+  /** The same of blocks; null: none. */
+  private IdBlock recentBlock;
 
   /** @param group see {@link StreamKeys#node} */
   IdNodes(Tx tx, StreamKeys keys, long group, long tree) {
@@ -42,18 +51,34 @@ final class IdNodes {
     this.tree = tree;
   }
 
+  /** An item is about to be added, replaced or removed, which copies its block. */
+  void countChange() { tx.spend(1); }
+
   IdBlock block(Child child) {
+    if (recentBlock != null && recentNumber == child.number()) {
+      tx.spend(1);
+      return recentBlock;
+    }
     ByteReader in = read(0, child);
-    IdBlock block = IdBlock.readFrom(in);
+    recentBlock = IdBlock.readFrom(in);
+    recentNumber = child.number();
     in.expectEnd();
-    return block;
+    return recentBlock;
   }
 
   /** The list is the caller's. */
   List<Child> children(int level, Child child) {
+    Node known = recent == null ? null : recent.get(level);
+    if (known != null && known.number == child.number()) return new ArrayList<>(known.children);
     List<Child> children = new ArrayList<>();
     eachChild(level, child).forEachRemaining(children::add);
+    remember(level, child.number(), children);
     return children;
+  }
+
+  private void remember(int level, long number, List<Child> children) {
+    if (recent == null) recent = new HashMap<>();
+    recent.put(level, new Node(number, new ArrayList<>(children)));
   }
 
   /** The same one by one: who has found his child decodes no more. */
@@ -76,6 +101,8 @@ final class IdNodes {
 
   Child put(long number, IdBlock block) {
     tx.put(key(0, number), block.writeTo(new ByteWriter(block.sizeBytes() + HEAD_BYTES_MAX).u8(VERSION)).toByteArray());
+    recentBlock = block;
+    recentNumber = number;
     return new Child(block.lastId(), block.count(), number);
   }
 
@@ -87,6 +114,7 @@ final class IdNodes {
       count += child.count();
     }
     tx.put(key(level, number), out.toByteArray());
+    remember(level, number, children);
     return new Child(children.getLast().last(), count, number);
   }
 

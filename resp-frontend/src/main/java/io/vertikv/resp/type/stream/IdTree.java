@@ -72,9 +72,12 @@ final class IdTree {
   private boolean isSealed(StreamId id) { return root != null && !id.isAfter(root.last()); }
 
   /** Null: it is empty. */
-  StreamId firstId() {
-    IdBlock.Reader reader = blockAt(0).block.reader();
-    return reader.next() ? reader.id() : null;
+  StreamId firstId() { return size() == 0 ? null : idAt(0); }
+
+  /** Of the item that so many lie before; there must be one. */
+  StreamId idAt(long rank) {
+    Placed placed = blockAt(rank);
+    return placed.block.idAt((int) (rank - placed.before));
   }
 
   /** Null: it is empty. */
@@ -84,6 +87,27 @@ final class IdTree {
 
   /** Null: there is none. */
   Slice get(StreamId id) { return blockOf(id).block.get(id); }
+
+  Lookup lookup() { return new Lookup(); }
+
+  /** Finds values by rising ids, reading each block once. Only items up to the last id that was asked for may change meanwhile. */
+  final class Lookup {
+    /** Null: before the first id. */
+    private IdBlock.Reader reader;
+    private boolean inTail;
+    private boolean atItem;
+
+    /** Null: there is none. */
+    Slice get(StreamId id) {
+      if (atItem && id.isAfter(reader.id())) atItem = reader.seek(id);
+      if (!atItem && !inTail) {
+        inTail = !isSealed(id);
+        reader = blockOf(id).block.reader();
+        atItem = reader.seek(id);
+      }
+      return atItem && reader.id().equals(id) ? reader.value() : null;
+    }
+  }
 
   /** How many items lie before the id. */
   long rank(StreamId id) {
@@ -178,6 +202,7 @@ final class IdTree {
 
   /** Adds an item behind all others. */
   void append(StreamId id, byte[] value) {
+    nodes.countChange();
     if (tail.count() >= IdBlock.ITEMS_MAX || tail.sizeBytes() + value.length >= IdBlock.BYTES_MAX) seal();
     tail = tail.appended(id, value);
     // The owner's record is written with every change.
@@ -186,6 +211,7 @@ final class IdTree {
 
   /** Adds an item anywhere, or replaces one. */
   void put(StreamId id, byte[] value) {
+    nodes.countChange();
     if (isSealed(id)) {
       change(id, leaf -> store(leaf.number(), nodes.block(leaf).with(id, value)));
     } else {
@@ -198,6 +224,7 @@ final class IdTree {
   Slice remove(StreamId id) {
     Slice value = get(id);
     if (value == null) return null;
+    nodes.countChange();
     if (isSealed(id)) change(id, leaf -> storeRest(leaf.number(), nodes.block(leaf).without(id)));
     else tail = tail.without(id);
     return value;

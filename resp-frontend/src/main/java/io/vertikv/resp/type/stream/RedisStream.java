@@ -188,7 +188,7 @@ public final class RedisStream {
   }
 
   /** The same for an entry that is trimmed: it is not remembered. */
-  public boolean remove(StreamId id) {
+  boolean remove(StreamId id) {
     if (entries.remove(id) == null) return false;
     if (id.equals(firstId)) findFirst();
     changed = true;

@@ -177,10 +177,9 @@ public final class StreamGroup {
    * @param only null: of all consumers
    */
   public void eachPending(StreamConsumer only, StreamId from, StreamId to, Predicate<PendingEntry> visitor) {
-    if (only == null)
-      pending.walk(from, to, Direction.FORWARD, (id, stored) -> visitor.test(PendingEntry.of(id, stored)));
-    else
-      only.pending.walk(from, to, Direction.FORWARD, (id, none) -> visitor.test(pending(id)));
+    IdTree.Lookup values = pending.lookup();
+    (only == null ? pending : only.pending).walk(from, to, Direction.FORWARD,
+        (id, stored) -> visitor.test(PendingEntry.of(id, only == null ? stored : values.get(id))));
   }
 
   /** The entry is pending for this consumer from here on, and for no other. */

@@ -112,6 +112,12 @@ public final class ElementsZset implements ZsetBody {
   }
 
   @Override
+  public ZsetWalk pass(ScoreRange range) {
+    Ranks ranks = ranks(range);
+    return order().pass(ranks.from, ranks.to);
+  }
+
+  @Override
   public long count(ZsetRange range) {
     Ranks ranks = ranks(range);
     if (ranks != null) return Math.max(0, ranks.to - ranks.from);

@@ -149,10 +149,16 @@ public final class RankTree {
 
   /** The members from one rank on, up to another, going up or down; no changes meanwhile. */
   ZsetWalk walk(long from, long to, Direction direction) {
-    return new Walk(from, to, direction);
+    return new Walk(from, to, direction, true);
+  }
+
+  /** The same going up, without keeping the blocks that it reads. */
+  ZsetWalk pass(long from, long to) {
+    return new Walk(from, to, Direction.FORWARD, false);
   }
 
   private final class Walk implements ZsetWalk {
+    private final boolean keepsBlocks;
     private final int step;
     private final long end;
     private long rank;
@@ -161,7 +167,8 @@ public final class RankTree {
     private long first;
     private ScoredMember member;
 
-    Walk(long from, long to, Direction direction) {
+    Walk(long from, long to, Direction direction, boolean keepsBlocks) {
+      this.keepsBlocks = keepsBlocks;
       boolean forward = direction == Direction.FORWARD;
       step = forward ? 1 : -1;
       rank = forward ? from - 1 : to;
@@ -185,7 +192,8 @@ public final class RankTree {
         for (; at < node.children() && rank - before >= node.count(at); at++) before += node.count(at);
         if (at == node.children())
           throw new IllegalStateException("sorted set " + key + " has no member of rank " + rank);
-        switch (load(node, at)) {
+        boolean passes = !keepsBlocks && node.level() == 1 && node.loaded(at) == null;
+        switch (passes ? ScoreBlock.decode(node.lower(at), stored(block(node.lower(at)))) : load(node, at)) {
           case ScoreBlock found -> {
             block = found.members();
             first = before;
@@ -216,9 +224,14 @@ public final class RankTree {
     return RankNode.decode(level, lower, record(key(level, false, lower)), record(key(level, true, lower)));
   }
 
-  private byte[] record(byte[] at) {
+  private byte[] stored(byte[] at) {
     byte[] record = tx.get(at);
     if (record == null) throw new IllegalStateException("sorted set " + key + " lacks a part of its order");
+    return record;
+  }
+
+  private byte[] record(byte[] at) {
+    byte[] record = stored(at);
     tx.keep(PART_BYTES + at.length + record.length);
     return record;
   }

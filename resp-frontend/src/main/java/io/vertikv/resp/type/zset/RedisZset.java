@@ -19,6 +19,9 @@ import java.util.random.RandomGenerator;
  * larger ones have keys for each member and never go back. Changes are complete with {@link #save}.
  */
 public final class RedisZset implements ScoredMembers {
+  /** For {@link Tx#spend}: a member that is added or removed rewrites its block. */
+  private static final int ROWS_PER_CHANGE = 2;
+
   private final Tx tx;
   private final KeyEntry entry;
   private final long expireAtMillis;
@@ -45,6 +48,7 @@ public final class RedisZset implements ScoredMembers {
 
   /** Puts these members, all different, in place of whatever the key holds; without any the key is removed. */
   public static void replace(Tx tx, Key key, List<ScoredMember> members) {
+    tx.spend((long) ROWS_PER_CHANGE * members.size());
     RedisZset zset = new RedisZset(tx, KeyEntry.of(tx, key), null);
     if (members.size() > Packed.ELEMENTS_MAX) zset.spread();
     for (ScoredMember m : members) zset.put(m.member().toByteArray(), Double.NaN, m.score());
@@ -87,8 +91,12 @@ public final class RedisZset implements ScoredMembers {
 
   /** Removes members that are there; all of them at once costs no more than one. */
   public void remove(List<ScoredMember> members) {
-    if (members.size() == size()) clear();
-    else for (ScoredMember m : members) body.remove(m.member().toByteArray(), m.score());
+    if (members.size() == size()) {
+      clear();
+      return;
+    }
+    tx.spend((long) ROWS_PER_CHANGE * members.size());
+    for (ScoredMember m : members) body.remove(m.member().toByteArray(), m.score());
   }
 
   /** Removes all members, in the same time however many there are. */
@@ -114,9 +122,12 @@ public final class RedisZset implements ScoredMembers {
     show(range, direction, offset, limit < 0 ? Long.MAX_VALUE : limit, visitor);
   }
 
-  /** Shows the members of a range, lowest first, as long as the visitor says true; false: it has said otherwise. */
-  public boolean rangeWhile(ZsetRange range, ScoredMember.Filter visitor) {
-    ZsetWalk walk = range.isEmpty() || size() == 0 ? ZsetWalk.NONE : body.walk(range, Direction.FORWARD, 0);
+  /**
+   * Shows the members of a range, lowest first, as long as the visitor says true; false: it has said otherwise. The blocks that are passed are neither
+   * held in memory nor counted, so the visitor copies a member that it keeps.
+   */
+  public boolean rangeWhile(ZsetRange.ScoreRange range, ScoredMember.Filter visitor) {
+    ZsetWalk walk = range.isEmpty() || size() == 0 ? ZsetWalk.NONE : body.pass(range);
     while (walk.next()) if (!visitor.test(walk.member(), walk.score())) return false;
     return true;
   }

@@ -21,6 +21,11 @@ sealed interface ZsetBody permits InlineZset, ElementsZset {
   /** Members of a range, behind the first of them. */
   ZsetWalk walk(ZsetRange range, Direction direction, long offset);
 
+  /** A walk forwards that leaves nothing in memory behind it. */
+  default ZsetWalk pass(ZsetRange.ScoreRange range) {
+    return walk(range, Direction.FORWARD, 0);
+  }
+
   long count(ZsetRange range);
 
   /** How many lie before a member that is known to be there with this score. */

@@ -13,6 +13,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** These bytes are on disks: they change only with a new version. */
 class StreamFormatTest {
@@ -43,11 +45,13 @@ class StreamFormatTest {
         stored());
   }
 
-  @Test
-  void aFieldThatExpires() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"5,''", "6,01800801020400"})
+  void aFieldThatExpires(int clusterVersion, String summary) throws IOException {
+    target.tx().clusterVersion(clusterVersion);
     target.tx().clock(1_000);
     say("HSETEX h PX 24 FIELDS 1 f v");
-    assertEquals(List.of("6400002daed482b2d368000100 0104040000000000000003e901",
+    assertEquals(List.of("6400002daed482b2d368000100 0104040000000000000003e901" + summary,
         "6400002daed482b2d36800010100000000000003e92b64883b66 01000000000000040076"), stored());
   }
 

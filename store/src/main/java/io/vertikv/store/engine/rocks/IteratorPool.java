@@ -19,7 +19,7 @@ import org.rocksdb.RocksDBException;
  */
 final class IteratorPool implements AutoCloseable {
   private static final int IDLE_MAX = 4;
-  private static final int TIERS = 2;
+  private static final int TIERS = ReadTier.values().length;
 
   private final RocksDB db;
   private final List<ColumnFamilyHandle> families;
@@ -57,6 +57,6 @@ final class IteratorPool implements AutoCloseable {
   public void close() { dropIdle(); }
 
   private Queue<BoundedIterator> idle(Family family, ReadTier tier) {
-    return idle.get(family.ordinal() * TIERS + (tier == ReadTier.MEMORY ? 0 : 1));
+    return idle.get(family.ordinal() * TIERS + tier.ordinal());
   }
 }

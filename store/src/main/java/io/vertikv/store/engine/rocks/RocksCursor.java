@@ -3,6 +3,7 @@ package io.vertikv.store.engine.rocks;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.engine.ReadTier;
 import java.util.Arrays;
 import org.rocksdb.RocksDBException;
@@ -29,6 +30,8 @@ final class RocksCursor implements EngineCursor {
   private boolean failed;
   /** The key at this place when it has been read and not yet given away. */
   private byte[] key;
+  /** The last key that was sought or read; only a hint for compactions, since its owner may change it. */
+  private byte[] passed;
 
   /** Takes the caller's place in the gate over. */
   RocksCursor(RocksReads reads, Family family, KeyRange range, ReadTier tier, Gate gate) throws RocksDBException {
@@ -44,17 +47,19 @@ final class RocksCursor implements EngineCursor {
   @Override
   public boolean seek(byte[] target) {
     requireOpen();
+    passed = target;
     iterator.seek(target);
     cameBackwards = false;
-    return arrived();
+    return arrived(true);
   }
 
   @Override
   public boolean seekBack(byte[] target) {
     requireOpen();
+    passed = target;
     iterator.seekForPrev(target);
     cameBackwards = bounded.isReusable();
-    return arrived();
+    return arrived(false);
   }
 
   @Override
@@ -67,7 +72,7 @@ final class RocksCursor implements EngineCursor {
         return false;
       }
     }
-    return arrived();
+    return arrived(true);
   }
 
   @Override
@@ -75,7 +80,7 @@ final class RocksCursor implements EngineCursor {
     requireOpen();
     if (place != Place.AT_ENTRY) return false;
     iterator.prev();
-    return arrived();
+    return arrived(false);
   }
 
   @Override
@@ -83,6 +88,7 @@ final class RocksCursor implements EngineCursor {
     requireEntry();
     byte[] given = key == null ? iterator.key() : key;
     key = null;
+    passed = given;
     return given;
   }
 
@@ -112,11 +118,11 @@ final class RocksCursor implements EngineCursor {
     }
   }
 
-  private boolean arrived() {
+  private boolean arrived(boolean forward) {
     place = Place.NOWHERE;
     key = null;
     if (!iterator.isValid()) {
-      requireGoodStatus();
+      requireGoodStatus(forward);
       return false;
     }
     if (bounded.isReusable()) {
@@ -128,13 +134,22 @@ final class RocksCursor implements EngineCursor {
   }
 
   /** An iterator that stands nowhere is at the end, or could not go on: only its status tells. */
-  private void requireGoodStatus() {
+  private void requireGoodStatus(boolean forward) {
     try {
       iterator.status();
     } catch (RocksDBException e) {
       failed = true;
-      throw RocksFailures.ofRead(e);
+      RuntimeException failure = RocksFailures.ofRead(e);
+      if (failure == NotInMemory.TOMBSTONES)
+        reads.gaveUp(family, new RocksTombstones.Obstacle(ahead(forward), forward));
+      throw failure;
     }
+  }
+
+  /** What is left of the range in the direction of the move. */
+  private KeyRange ahead(boolean forward) {
+    if (passed == null) return range;
+    return range.intersect(forward ? new KeyRange(passed, range.end()) : new KeyRange(range.start(), passed));
   }
 
   private void requireEntry() {

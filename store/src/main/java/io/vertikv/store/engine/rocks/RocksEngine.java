@@ -104,7 +104,7 @@ public final class RocksEngine implements Engine {
     this.db = database.db();
     this.families = database.handles();
     pool = new IteratorPool(db, families);
-    reads = RocksReads.ofNewest(db, families, pool);
+    reads = RocksReads.ofNewest(db, families, pool, tombstones);
     properties = new RocksProperties(db, families, options);
     sizes = new RocksSizes(db);
     this.freeBytes = freeBytes;
@@ -131,7 +131,7 @@ public final class RocksEngine implements Engine {
   @Override
   public EngineSnapshot snapshot() {
     gate.enter();
-    return new RocksSnapshot(db, families, options, gate);
+    return new RocksSnapshot(db, families, options, gate, tombstones);
   }
 
   @Override
@@ -228,14 +228,18 @@ public final class RocksEngine implements Engine {
   }
 
   /**
-   * Compacts where much was deleted and the deleting has ebbed ({@link RocksTombstones}). To be called about once a second, while the disk has room, by one
+   * Compacts where much was deleted, and the deleting has ebbed or readers are slowed down ({@link RocksTombstones}). To be called about once a second, while the disk has room, by one
    * worker at a time. Blocks, for long.
    */
   public void compactDeleted() {
     gate.enter();
     try {
       for (Map.Entry<Family, RocksTombstones> each : tombstones.entrySet()) {
-        if (each.getValue().isCalm()) compactDeleted(families.get(each.getKey().ordinal()), each.getValue());
+        ColumnFamilyHandle family = families.get(each.getKey().ordinal());
+        boolean calm = each.getValue().isCalm();
+        Optional<KeyRange> inTheWay = each.getValue().inTheWay(freeBytes.getAsLong());
+        if (inTheWay.isPresent()) compact(family, inTheWay.get());
+        else if (calm) compactDeleted(family, each.getValue());
       }
     } catch (RocksDBException e) {
       if (!compactionsEnded && !RocksFailures.passes(e)) throw health.failed(RocksFailures.of("compaction", e));

@@ -13,12 +13,16 @@ final class RocksFailures {
   /** RocksDB's own words for {@link SubCode#NoSpace}, whatever the locale. */
   private static final String NO_SPACE = "No space left on device";
 
+  /** Only these words tell a cursor that has skipped too much from one that needs the disk. */
+  private static final String SKIPPED = "internal keys skipped";
+
   private RocksFailures() {}
 
   /** Of a read: a memory-only one that would have to touch the disk comes back as Incomplete. */
   static RuntimeException ofRead(RocksDBException e) {
     Status status = e.getStatus();
-    return status != null && status.getCode() == Code.Incomplete ? NotInMemory.INSTANCE : of("read", e);
+    if (status == null || status.getCode() != Code.Incomplete) return of("read", e);
+    return String.valueOf(status.getState()).contains(SKIPPED) ? NotInMemory.TOMBSTONES : NotInMemory.INSTANCE;
   }
 
   static EngineFailure of(String what, RocksDBException e) {

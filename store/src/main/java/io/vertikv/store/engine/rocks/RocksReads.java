@@ -5,6 +5,7 @@ import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 import java.util.List;
+import java.util.Map;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -15,40 +16,46 @@ import org.rocksdb.Snapshot;
 final class RocksReads implements AutoCloseable {
   private static final long SCAN_READAHEAD_BYTES = 2 << 20;
   /** A step of a cursor that passes more deleted or replaced entries takes as long as a disk would, and ends as it would there. */
-  private static final long SKIPPED_IN_MEMORY_MAX = 4096;
+  private static final long SKIPPED_MAX = 4096;
 
   private final RocksDB db;
   private final List<ColumnFamilyHandle> families;
   private final Snapshot snapshot;
   private final IteratorPool pool;
   private final boolean scan;
+  private final Map<Family, RocksTombstones> tombstones;
   private final ReadOptions memory;
   private final ReadOptions disk;
+  private final ReadOptions bounded;
   private final ReadOptions flushed;
 
-  static RocksReads ofNewest(RocksDB db, List<ColumnFamilyHandle> families, IteratorPool pool) {
-    return new RocksReads(db, families, null, pool, false);
+  static RocksReads ofNewest(RocksDB db, List<ColumnFamilyHandle> families, IteratorPool pool,
+      Map<Family, RocksTombstones> tombstones) {
+    return new RocksReads(db, families, null, pool, false, tombstones);
   }
 
   /** A snapshot's reads do not use the pool: its iterators stay at one state and are few. */
-  static RocksReads ofSnapshot(RocksDB db, List<ColumnFamilyHandle> families, Snapshot snapshot) {
-    return new RocksReads(db, families, snapshot, null, false);
+  static RocksReads ofSnapshot(RocksDB db, List<ColumnFamilyHandle> families, Snapshot snapshot,
+      Map<Family, RocksTombstones> tombstones) {
+    return new RocksReads(db, families, snapshot, null, false, tombstones);
   }
 
   /** For reading everything once: what is read on the way is not worth keeping. */
   static RocksReads ofScan(RocksDB db, List<ColumnFamilyHandle> families, Snapshot snapshot) {
-    return new RocksReads(db, families, snapshot, null, true);
+    return new RocksReads(db, families, snapshot, null, true, Map.of());
   }
 
   private RocksReads(RocksDB db, List<ColumnFamilyHandle> families, Snapshot snapshot, IteratorPool pool,
-      boolean scan) {
+      boolean scan, Map<Family, RocksTombstones> tombstones) {
+    this.tombstones = tombstones;
     this.db = db;
     this.families = families;
     this.snapshot = snapshot;
     this.pool = pool;
     this.scan = scan;
-    memory = options(org.rocksdb.ReadTier.BLOCK_CACHE_TIER).setMaxSkippableInternalKeys(SKIPPED_IN_MEMORY_MAX);
+    memory = options(org.rocksdb.ReadTier.BLOCK_CACHE_TIER).setMaxSkippableInternalKeys(SKIPPED_MAX);
     disk = options(org.rocksdb.ReadTier.READ_ALL_TIER);
+    bounded = options(org.rocksdb.ReadTier.READ_ALL_TIER).setMaxSkippableInternalKeys(SKIPPED_MAX);
     flushed = options(org.rocksdb.ReadTier.PERSISTED_TIER);
   }
 
@@ -86,6 +93,11 @@ final class RocksReads implements AutoCloseable {
     return BoundedIterator.fresh(db, families.get(family.ordinal()), options(tier), range);
   }
 
+  /** A cursor gave up among deleted entries. Only clients' data counts: the other families are walked in the background. */
+  void gaveUp(Family family, RocksTombstones.Obstacle obstacle) {
+    if (family == Family.WRITE && tombstones.containsKey(family)) tombstones.get(family).met(obstacle);
+  }
+
   void done(Family family, ReadTier tier, BoundedIterator iterator) {
     if (pool == null) iterator.close();
     else pool.giveBack(family, tier, iterator);
@@ -95,6 +107,7 @@ final class RocksReads implements AutoCloseable {
   public void close() {
     memory.close();
     disk.close();
+    bounded.close();
     flushed.close();
   }
 
@@ -102,6 +115,7 @@ final class RocksReads implements AutoCloseable {
     return switch (tier) {
       case MEMORY -> memory;
       case DISK -> disk;
+      case DISK_BOUNDED -> bounded;
       case FLUSHED -> flushed;
     };
   }

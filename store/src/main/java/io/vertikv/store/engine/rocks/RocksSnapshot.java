@@ -9,6 +9,7 @@ import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.engine.TableExport;
 import io.vertikv.store.engine.TableFolder;
 import java.util.List;
+import java.util.Map;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDB;
 import org.rocksdb.Snapshot;
@@ -24,13 +25,14 @@ final class RocksSnapshot implements EngineSnapshot {
   private final Gate gate = new Gate("snapshot");
 
   /** Takes the caller's place in the engine's gate over. */
-  RocksSnapshot(RocksDB db, List<ColumnFamilyHandle> families, RocksOptions options, Gate engineGate) {
+  RocksSnapshot(RocksDB db, List<ColumnFamilyHandle> families, RocksOptions options, Gate engineGate,
+      Map<Family, RocksTombstones> tombstones) {
     this.db = db;
     this.families = families;
     this.options = options;
     this.engineGate = engineGate;
     snapshot = db.getSnapshot();
-    reads = RocksReads.ofSnapshot(db, families, snapshot);
+    reads = RocksReads.ofSnapshot(db, families, snapshot, tombstones);
   }
 
   @Override

@@ -4,15 +4,21 @@ import io.vertikv.store.bytes.KeyRange;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
 
 /**
  * Finds where deletions of one family are worth a compaction. RocksDB compacts when more is written; after a great deletion and little else, the disk stays
  * taken and scans step over the dead for ever. A range is chosen when the deleting has ebbed and a good part of its entries are tombstones, so the work
- * is in proportion to what was deleted. One thread at a time, a worker.
+ * is in proportion to what was deleted.
+ *
+ * <p>A run of tombstones in which a reader gave up is compacted without waiting for either, within a budget of bytes. RocksDB could turn such a run into a
+ * range deletion as it reads (min_tombstones_for_range_conversion), but a fault there deletes live data. One thread at a time, a worker, except {@link #met}.
  */
 final class RocksTombstones {
   private static final int COUNT_MIN = 10_000;
@@ -23,6 +29,14 @@ final class RocksTombstones {
   static final int CALM_LOOKS = 3;
   private static final int CALM_PART = 100;
 
+  /** What compactions for readers may rewrite for each look, on average. One is charged at least a few looks, for its flush. */
+  private static final long BYTES_PER_LOOK = 8 << 20;
+  private static final int OBSTACLE_LOOKS_MIN = 5;
+
+  /** @param ahead what a cursor had yet to read when it gave up */
+  record Obstacle(KeyRange ahead, boolean forward) {}
+
+  private final AtomicReference<Obstacle> obstacle = new AtomicReference<>();
   private final RocksDB db;
   private final ColumnFamilyHandle family;
   private long version = -1;
@@ -31,6 +45,8 @@ final class RocksTombstones {
   private long inMemory;
   private long seen;
   private int calm;
+  /** Until the next compaction for readers. */
+  private long restLooks;
 
   RocksTombstones(RocksDB db, ColumnFamilyHandle family) {
     this.db = db;
@@ -52,6 +68,46 @@ final class RocksTombstones {
     return calm == CALM_LOOKS;
   }
 
+  /** Any thread. One is enough: readers report the others again. */
+  void met(Obstacle next) {
+    obstacle.compareAndSet(null, next);
+  }
+
+  /** Once after each look: the run of tombstones that a reader has met, if budget and disk allow its compaction. */
+  Optional<KeyRange> inTheWay(long freeBytes) throws RocksDBException {
+    if (--restLooks > 0) return Optional.empty();
+    Obstacle met = obstacle.getAndSet(null);
+    if (met == null || met.ahead.isEmpty()) return Optional.empty();
+    KeyRange run = runOf(met);
+    long bytes = LiveTables.size(rewrittenWith(run));
+    restLooks = Math.max(OBSTACLE_LOOKS_MIN, bytes / BYTES_PER_LOOK);
+    return 2 * bytes > freeBytes ? Optional.empty() : Optional.of(run);
+  }
+
+  /** Up to the first live entry behind the run. */
+  private KeyRange runOf(Obstacle met) throws RocksDBException {
+    try (ReadOptions options = new ReadOptions().setFillCache(false);
+        BoundedIterator bounded = BoundedIterator.fresh(db, family, options, met.ahead)) {
+      RocksIterator live = bounded.iterator();
+      if (met.forward) live.seekToFirst();
+      else live.seekToLast();
+      live.status();
+      if (!live.isValid()) return met.ahead;
+      return met.forward ? new KeyRange(met.ahead.start(), live.key()) : new KeyRange(live.key(), met.ahead.end());
+    }
+  }
+
+  /** Roughly: the tables that the range meets, and level 0 with the level below, since its tables span all keys. */
+  private List<LiveFileMetaData> rewrittenWith(KeyRange range) {
+    int base = tables.stream().mapToInt(LiveFileMetaData::level).filter(level -> level > 0).min().orElse(0);
+    return tables.stream().filter(table -> table.level() <= base || range.overlaps(rangeOf(table))).toList();
+  }
+
+  private static KeyRange rangeOf(LiveFileMetaData table) {
+    byte[] last = table.largestKey();
+    return new KeyRange(table.smallestKey(), Arrays.copyOf(last, last.length + 1));
+  }
+
   /** As of the last look: the memtable holds many. */
   boolean wantsFlush() { return areMany(inMemory, tables); }
 
@@ -66,8 +122,7 @@ final class RocksTombstones {
       long deletions = deletions(met);
       if (SHARE * deletions < entries(met) || !areMany(deletions, met) || 2 * LiveTables.size(met) > freeBytes)
         continue;
-      byte[] last = table.largestKey();
-      return Optional.of(new KeyRange(table.smallestKey(), Arrays.copyOf(last, last.length + 1)));
+      return Optional.of(rangeOf(table));
     }
     return Optional.empty();
   }

@@ -1,12 +1,14 @@
 package io.vertikv.store.engine.rocks;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineCursor;
+import io.vertikv.store.engine.EngineSnapshot;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.engine.ReadTier;
@@ -57,6 +59,19 @@ class RocksTombstonesTest {
       findsTheLiving(engine, ReadTier.DISK);
       findsTheLiving(engine, ReadTier.MEMORY);
       assertTrue(engine.stats().tableFileBytes() < before / 10);
+    }
+  }
+
+  @Test
+  void whatAReaderGaveUpInIsCompactedAtOnce() {
+    try (RocksEngine engine = afterAGreatDeletion()) {
+      engine.compactDeleted();
+      try (EngineSnapshot snapshot = engine.snapshot();
+          EngineCursor cursor = snapshot.cursor(Family.WRITE, KeyRange.ALL, ReadTier.DISK_BOUNDED)) {
+        assertSame(NotInMemory.TOMBSTONES, assertThrows(NotInMemory.class, cursor::next));
+      }
+      engine.compactDeleted();
+      findsTheLiving(engine, ReadTier.DISK_BOUNDED);
     }
   }
 

@@ -20,13 +20,10 @@ import io.vertikv.txn.region.apply.DuePartitions;
 import io.vertikv.txn.region.lock.LockRecovery;
 import io.vertikv.txn.region.lock.UnitLocked;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,13 +67,11 @@ final class DetachedRuns {
 
   /** A reading operation sees what its region's loop would have shown it now. */
   void read(ParkedOperation parked, RegionTx tx, Read then) {
-    NavigableMap<byte[], DetachedTx.PendingRow> pending = new TreeMap<>(Arrays::compareUnsigned);
-    List<Map.Entry<byte[], DetachedTx.PendingRow>> unsorted = new ArrayList<>();
-    index.forEach(row -> unsorted.add(Map.entry(row.key, new DetachedTx.PendingRow(row.value, row.version()))));
-    Runnable sort = () -> unsorted.forEach(row -> pending.put(row.getKey(), row.getValue()));
+    List<PendingRows.Row> pending = new ArrayList<>();
+    index.forEach(row -> pending.add(new PendingRows.Row(row.key, row.value, row.version())));
     Batch seen = tx.youngest();
-    Detached detached = detach(tx, pending, tx.locks().unreadable());
-    run(parked, detached, sort, failure -> {
+    Detached detached = detach(tx, new PendingRows(pending), tx.locks().unreadable());
+    run(parked, detached, failure -> {
       if (detached.tx().held() == null) then.done(seen, detached.tx().following(), failure);
       else then.held(detached.tx().held());
     });
@@ -84,8 +79,8 @@ final class DetachedRuns {
 
   /** A writing operation; nothing is pending, and nothing runs until the callback has installed its effects. Returns what it runs on. */
   DetachedTx write(ParkedOperation parked, RegionTx tx, Write then) {
-    Detached detached = detach(tx, new TreeMap<>(Arrays::compareUnsigned), Collections.emptyNavigableMap());
-    run(parked, detached, () -> {}, failure -> then.done(detached.tx(), failure));
+    Detached detached = detach(tx, new PendingRows(List.of()), Collections.emptyNavigableMap());
+    run(parked, detached, failure -> then.done(detached.tx(), failure));
     return detached.tx();
   }
 
@@ -108,7 +103,7 @@ final class DetachedRuns {
           else
             outcomes.add(prepared
                 ? MAY_BE_COMMITTED
-                : run(operation, new DetachedTx(snapshot, new TreeMap<>(Arrays::compareUnsigned),
+                : run(operation, new DetachedTx(snapshot, new PendingRows(List.of()),
                     Collections.emptyNavigableMap(), moment, parts.work())));
         }
       } catch (EngineFailure | MalformedBytes unreadable) {
@@ -142,7 +137,7 @@ final class DetachedRuns {
 
   private record Detached(DetachedTx tx, EngineSnapshot snapshot) {}
 
-  private Detached detach(RegionTx tx, NavigableMap<byte[], DetachedTx.PendingRow> pending,
+  private Detached detach(RegionTx tx, PendingRows pending,
       NavigableMap<byte[], ?> unreadable) {
     EngineSnapshot snapshot = parts.engine().snapshot();
     SplittableRandom random = new SplittableRandom(parts.random().nextLong());
@@ -151,12 +146,10 @@ final class DetachedRuns {
     return new Detached(new DetachedTx(snapshot, pending, unreadable, moment, parts.work()), snapshot);
   }
 
-  /** @param first is done on the worker too */
-  private void run(ParkedOperation parked, Detached detached, Runnable first, Consumer<RegionFailure> then) {
+  private void run(ParkedOperation parked, Detached detached, Consumer<RegionFailure> then) {
     parts.workers().execute(() -> {
       RegionFailure outcome;
       try (EngineSnapshot _ = detached.snapshot()) {
-        first.run();
         outcome = run(parked.operation, detached.tx());
       }
       RegionFailure failure = outcome;

@@ -29,18 +29,16 @@ import java.util.random.RandomGenerator;
  * was pending when it was detached. Its writes are collected and installed by the executor, which has stood still for it.
  */
 final class DetachedTx extends BufferedTx {
-  /** A row as it was pending; value null: deleted. */
-  record PendingRow(byte[] value, Version version) {}
-
   /** What only the region's loop can hand out; taken before the operation leaves it. */
   record Moment(Region region, long nowMillis, long firstUniqueId, RandomGenerator random, long[] counters,
       SharedSettings settings, long closedSince, RetentionLeases leases, ClusterVersion version) {}
 
   private final EngineReader engine;
-  private final NavigableMap<byte[], PendingRow> pending;
+  private final PendingRows pending;
   private final NavigableMap<byte[], ?> unreadable;
   private final Moment moment;
   private final WorkMemory memory;
+  private ReadTier scanTier = ReadTier.DISK;
   private long uniqueIds;
   private byte[] held;
   /** Written by the worker, read by the region's loop. */
@@ -48,7 +46,7 @@ final class DetachedTx extends BufferedTx {
   private volatile boolean vain;
 
   /** @param unreadable first keys of units that transactions over several regions hold */
-  DetachedTx(EngineReader engine, NavigableMap<byte[], PendingRow> pending, NavigableMap<byte[], ?> unreadable,
+  DetachedTx(EngineReader engine, PendingRows pending, NavigableMap<byte[], ?> unreadable,
       Moment moment, WorkBudget work) {
     this.memory = new WorkMemory(work);
     this.engine = engine;
@@ -94,7 +92,7 @@ final class DetachedTx extends BufferedTx {
   protected byte[] stored(byte[] key) {
     require(key);
     if (!unreadable.isEmpty() && unreadable.containsKey(key)) stopAt(key);
-    PendingRow row = pending.get(key);
+    PendingRows.Row row = pending.all().get(key);
     return row != null ? row.value() : MvccReader.newest(engine, key, ReadTier.DISK).value();
   }
 
@@ -129,6 +127,16 @@ final class DetachedTx extends BufferedTx {
   public KeyRange range() { return moment.region().range(); }
 
   @Override
+  public Cursor scanBounded(KeyRange range) {
+    scanTier = ReadTier.DISK_BOUNDED;
+    try {
+      return scan(range, Direction.FORWARD);
+    } finally {
+      scanTier = ReadTier.DISK;
+    }
+  }
+
+  @Override
   protected Cursor storedIn(KeyRange wanted, Direction direction) {
     KeyRange range = range().intersect(wanted);
     if (!unreadable.isEmpty()) {
@@ -136,8 +144,9 @@ final class DetachedTx extends BufferedTx {
       if (!stops.isEmpty()) stopAt(stops.firstKey());
     }
     List<OverlayCursor.Entry> over = new ArrayList<>();
-    part(pending, range).forEach((key, row) -> over.add(new OverlayCursor.Entry(key, row.value())));
-    Cursor below = new MvccCursor(engine, range, direction, ReadTier.DISK);
+    part(scanTier == ReadTier.DISK ? pending.all() : pending.few(range), range)
+        .forEach((key, row) -> over.add(new OverlayCursor.Entry(key, row.value())));
+    Cursor below = new MvccCursor(engine, range, direction, scanTier);
     return over.isEmpty()
         ? below
         : new OverlayCursor(direction == Direction.FORWARD ? over : over.reversed(), below, direction);
@@ -193,7 +202,7 @@ final class DetachedTx extends BufferedTx {
   @Override
   public Version version(byte[] key) {
     require(key);
-    PendingRow row = pending.get(key);
+    PendingRows.Row row = pending.all().get(key);
     if (row != null) return row.version();
     // Only the number: WATCH keeps a version for long, and would keep the value with it.
     long commitTs = MvccReader.newest(engine, key, ReadTier.DISK).commitTs();

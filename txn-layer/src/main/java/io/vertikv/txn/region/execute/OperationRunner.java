@@ -373,7 +373,7 @@ public final class OperationRunner {
     }
     table.evictIfGrown();
     tx.beginOperation(operation.isOfClient());
-    if (operation.isOfClient() && operation.mode() == RegionOperation.Mode.READ) tx.countGets();
+    if (operation.isOfClient()) tx.countGets(operation.mode() != RegionOperation.Mode.READ);
     try {
       RequestId request = operation.request();
       if (request != null && once.isKnown(request, operation)) return true;

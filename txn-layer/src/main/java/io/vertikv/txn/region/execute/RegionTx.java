@@ -50,6 +50,8 @@ public final class RegionTx implements Tx {
   private static final int UNDO_KEPT = 1024;
   /** So many rows a client's operation may look at while all others of the loop wait: some milliseconds. */
   private static final int ROWS_ON_LOOP_MAX = 4096;
+  /** The same of single rows, for an operation that writes: on a worker it stops its region's other writes, which a bulk load should not. */
+  private static final int ROWS_OF_WRITE_ON_LOOP_MAX = 4 * ROWS_ON_LOOP_MAX;
   /** A row of a scan counts once more for so many bytes: the block of a list holds a hundred elements. */
   private static final int BYTES_PER_ROW = 256;
   /** The same for a row that is read or written by its key: its bytes are only copied. */
@@ -120,9 +122,10 @@ public final class RegionTx implements Tx {
   private boolean cutAfter;
   private long asOf;
   private final ArrayList<KeyState> missing = new ArrayList<>();
-  /** Of all operations so far: rows of scans, and single rows that were read or written. */
+  /** Of all operations so far: rows of scans; single rows that were read, and {@link #spend}; rows that were written. */
   private long scanned;
   private long touched;
+  private long written;
   /** Where the operation leaves the loop. */
   private long scannedMax;
   private long touchedMax;
@@ -154,13 +157,18 @@ public final class RegionTx implements Tx {
     this.nowMillis = nowMillis;
   }
 
-  /** The operation may leave the loop, and writes nothing that the loop would have to repeat: single rows count too. */
-  void countGets() {
-    touchedMax = touched + ROWS_ON_LOOP_MAX;
+  /**
+   * The operation may leave the loop, and the rows that it reads by key count too: sorted sets, lists and streams are read in no other way. Rows that it
+   * writes do not count, since the loop has to repeat those writes anyway.
+   */
+  void countGets(boolean writes) {
+    touchedMax = touched + (writes ? ROWS_OF_WRITE_ON_LOOP_MAX : ROWS_ON_LOOP_MAX);
   }
 
   /** How many rows all operations so far have looked at or written. */
-  long rows() { return scanned + touched; }
+  long rows() {
+    return scanned + touched + written;
+  }
 
   /** @param mayLeave where it looks at many rows it is run again on a worker */
   void beginOperation(boolean mayLeave) {
@@ -346,7 +354,7 @@ public final class RegionTx implements Tx {
 
   @Override
   public byte[] get(byte[] key) {
-    if (++touched > touchedMax) takeTime();
+    spend(1);
     byte[] value = read(key).value;
     touched += weight(value);
     return value;
@@ -398,7 +406,7 @@ public final class RegionTx implements Tx {
   public void delete(byte[] key) { write(key, null); }
 
   private void write(byte[] key, byte[] value) {
-    touched += 1 + weight(value);
+    written += 1 + weight(value);
     KeyState state = row(key);
     if (locks.isClosed()) locks.passClosed();
     if (state.lock != null) locks.pass(state, true);
@@ -728,6 +736,12 @@ public final class RegionTx implements Tx {
     batch.deletedRanges.add(bounds.range().intersect(range));
     batch.deletedAsOf = asOf;
     raiseGate(batch);
+  }
+
+  @Override
+  public void spend(long rows) {
+    if (rows > touchedMax - touched) takeTime();
+    touched += rows;
   }
 
   /** Nothing is missing, so loading would not help: it leaves the loop. */

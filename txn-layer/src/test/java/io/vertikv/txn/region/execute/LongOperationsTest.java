@@ -1,0 +1,74 @@
+package io.vertikv.txn.region.execute;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.TestReplica;
+import io.vertikv.txn.region.TestReplicas;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A client's write leaves the event loop when it reads or computes much, whether or not it scans. */
+class LongOperationsTest {
+  private static final byte[] KEY = TestOperation.bytes("a");
+
+  @Test
+  void readsByKeyAndComputationCountButWritesDoNot(@TempDir Path folder) throws IOException {
+    TestReplica leader = new TestReplicas(folder, 0, 2 << 20).leader();
+    leader.run(TestOperation.put("a", "old"));
+    assertEquals("loop", where(leader, 5_000, tx -> tx.get(KEY)));
+    assertEquals("loop", where(leader, 20_000, tx -> tx.put(KEY, KEY)));
+    assertEquals("worker", where(leader, 20_000, tx -> tx.get(KEY)));
+    assertEquals("worker", where(leader, 20, tx -> tx.spend(1_000)));
+  }
+
+  @Test
+  void aWorkerKeepsOneVersionOfARowThatIsWrittenOften(@TempDir Path folder) throws IOException {
+    TestReplica leader = new TestReplicas(folder, 0, 2 << 20).leader();
+    byte[] block = new byte[1 << 20];
+    assertEquals("worker", where(leader, 1, tx -> {
+      if (!tx.hasTime()) tx.takeTime();
+      for (int i = 0; i < 1_000; i++) tx.put(KEY, block);
+      int savepoint = tx.savepoint();
+      for (int i = 0; i < 3; i++) tx.put(KEY, KEY);
+      tx.rollbackTo(savepoint);
+      if (tx.get(KEY).length != block.length) throw new IllegalStateException("the savepoint is lost");
+    }));
+  }
+
+  @Test
+  void aBoundedScanSortsOnlyThePendingRowsOfItsRange() {
+    PendingRows pending = new PendingRows(IntStream.range(10_000, 20_000)
+        .mapToObj(i -> new PendingRows.Row(TestOperation.bytes("" + i), null, () -> 0)).toList());
+    assertSame(NotInMemory.TOMBSTONES, assertThrows(NotInMemory.class, () -> pending.few(KeyRange.ALL)));
+    assertThrows(NotInMemory.class, () -> pending.few(new KeyRange(new byte[0], TestOperation.bytes("15"))));
+    for (String prefix : List.of("123", "140", "190", "123"))
+      assertEquals(100, pending.few(KeyRange.prefix(TestOperation.bytes(prefix))).size());
+    assertEquals(10_000, pending.all().size());
+  }
+
+  private static Object where(TestReplica leader, int times, Consumer<Tx> step) {
+    TestOperation write = new TestOperation(TestOperation.Mode.WRITE, null, tx -> {
+      for (int i = 0; i < times; i++) step.accept(tx);
+      tx.put(KEY, TestOperation.bytes(tx.hasTime() ? "worker" : "loop"));
+      return "OK";
+    }) {
+      @Override
+      public boolean isOfClient() { return true; }
+    };
+    leader.run(write);
+    TestOperation read = TestOperation.get("a");
+    leader.run(read);
+    return read.result;
+  }
+}
