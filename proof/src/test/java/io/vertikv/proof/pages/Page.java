@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** A Markdown page of the project, and the commands in it. */
 record Page(String name, String text) {
   private static final Path ROOT = Path.of("..");
-  private static final Pattern COMMAND = Pattern.compile("(\\w+=\\S+ )*(cat \\S+ \\| )?((bin/)?vertikv|redis-cli) .*");
+  private static final Pattern COMMAND = Pattern.compile("(\\w+=\\S+ )*((bin/)?vertikv|redis-cli) .*");
   /** What follows a command in its line is a comment after {@code #}, or after a gap. */
   private static final Pattern COMMENT = Pattern.compile("( +#| {3}).*");
   /** "vertikv data N" is the content of a file. */
@@ -37,6 +37,11 @@ record Page(String name, String text) {
     if (start < 0) throw new IllegalArgumentException(name + " has no section " + heading);
     int end = text.indexOf("\n## ", start + 1);
     return new Page(name + ", " + heading, end < 0 ? text.substring(start) : text.substring(start, end));
+  }
+
+  List<String> sectionsWithCommands() {
+    return text.lines().filter(line -> line.startsWith("## ")).map(line -> line.substring("## ".length()))
+        .filter(heading -> !section(heading).commands().isEmpty()).toList();
   }
 
   /** The calls of vertikv and redis-cli that stand in lines of their own, without comments. */

@@ -69,7 +69,7 @@ final class Terminal implements AutoCloseable {
         """
         case $1 in
           ctl) set -- "$@" --admin "127.0.0.1:$ADMIN_PORT" ;;
-          import | backup | restore | compare) case $2 in list | verify | prune) ;; *) set -- "$@" --port "$PORT" ;; esac ;;
+          import | backup | restore) case $2 in list | verify | prune) ;; *) set -- "$@" --port "$PORT" ;; esac ;;
         esac
         exec %s "$@"
         """.formatted(
