@@ -37,6 +37,19 @@ final class StreamsAndPlaces {
     trial.measure("XRANGE behind that", () -> client.expect(1, "XRANGE s - +", 30, (at, text) -> !text.isEmpty()));
   }
 
+  static void largeEntries(PauseTrial trial, HeavyClient client) throws IOException, InterruptedException {
+    String large = "x".repeat(1 << 20);
+    for (int i = 0; i < 400; i++) client.ask("XADD", "s", "*", "f", large);
+    client.ask("XGROUP", "CREATE", "s", "g", "0");
+    trial.measure("copies and reads of a stream of 400 MB", () -> {
+      for (String command : List.of("COPY s t", "DUMP s", "XREVRANGE s + -", "XINFO STREAM s FULL COUNT 0",
+          "XREADGROUP GROUP g c STREAMS s >")) {
+        client.send(1, command);
+        check(client.receive(text -> check(false, command)) == 1, command + " is refused");
+      }
+    });
+  }
+
   static void places(PauseTrial trial, HeavyClient client) throws IOException, InterruptedException {
     Random random = new Random(1);
     client.fill("GEOADD geo", MANY, i -> place(random, i));
