@@ -34,6 +34,10 @@ public final class MixedWrites {
       // Redis does not tell its replicas of a consumer that has claimed nothing.
       if (!ours && command.name().endsWith("CLAIM"))
         commands.add(WriteCommand.of(db, "XGROUP", "CREATECONSUMER", command.words().subList(1, 4)));
+      // Nor does Redis 7.2 of one that has read nothing.
+      if (!ours && command.name().equals("XREADGROUP"))
+        commands.add(WriteCommand.of(db, "XGROUP", "CREATECONSUMER", command.words().get(command.words().size() - 2),
+            command.words().subList(2, 4)));
       commands.add(command);
     }
     if (random.nextInt(4) > 0) return commands;

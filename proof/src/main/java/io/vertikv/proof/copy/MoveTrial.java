@@ -88,7 +88,9 @@ public final class MoveTrial {
   private void follow(ClusterLink from, ClusterLink to, BusyWriter probe) throws IOException {
     double cpu = processorSeconds(from);
     long beganNanos = System.nanoTime();
-    to.call("REPLICAOF", source.host(), source.port());
+    // An earlier trial may have ended with a switch to this node.
+    boolean ours = !field(to, "server", "vertikv_version").isEmpty();
+    to.call("REPLICAOF", source.host(), source.port(), ours ? List.of("FORCE") : List.of());
     await(() -> field(to, "replication", "master_link_status").equals("up"));
     out.printf("  full copy: %.1f s, longest wait %d ms, %.1f s of the source's CPU%n",
         (System.nanoTime() - beganNanos) / 1e9, probe.longestMillis(),
