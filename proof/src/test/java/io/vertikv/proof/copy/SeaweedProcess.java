@@ -10,59 +10,78 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The S3 server of SeaweedFS on loopback. It can be stopped and started again on the same data and ports. */
+/**
+ * SeaweedFS on loopback. Its S3 server is a process that can be killed and started again. The storage behind it lives on, because it takes no
+ * writes for 15 seconds after a start.
+ */
 final class SeaweedProcess implements AutoCloseable {
-  private static final List<String> SERVERS = List.of("s3", "master", "volume", "filer");
+  private static final List<String> STORAGE = List.of("filer", "master", "volume");
   private static final long POLL_MILLIS = 50;
   private static final String USERS = """
                                       {"identities": [{"name": "test", "actions": ["Admin", "Read", "Write", "List"],
                                         "credentials": [{"accessKey": "test", "secretKey": "test-secret"}]}]}""";
 
-  private final List<String> command;
   private final Path folder;
-  private final int port;
-  private Process process;
+  private final ChaosPorts ports = ChaosPorts.free(1).getFirst();
+  private final List<String> s3Command;
+  /** It makes these Unix sockets, and cannot remove them when it is killed. */
+  private final List<Path> sockets = new ArrayList<>();
+  private final Process storage;
+  private Process s3;
 
   SeaweedProcess(Path program, Path folder) throws IOException {
     this.folder = folder;
-    List<ChaosPorts> ports = ChaosPorts.free(SERVERS.size());
-    port = ports.getFirst().redis();
-    command = new ArrayList<>(List.of(program.toString(), "server", "-dir=" + folder, "-ip=127.0.0.1",
-        "-ip.bind=127.0.0.1", "-master.telemetry=false", "-master.peers=none", "-master.electionTimeout=200ms",
-        "-master.heartbeatInterval=50ms",
-        "-master.volumeSizeLimitMB=64", "-volume.max=32", "-volume.preStopSeconds=0", "-volume.minFreeSpace=1MiB",
-        "-s3", "-s3.port.iceberg=0", "-s3.config=" + Files.writeString(folder.resolve("users.json"), USERS)));
-    for (int i = 0; i < SERVERS.size(); i++) {
-      command.add("-" + SERVERS.get(i) + ".port=" + ports.get(i).redis());
-      command.add("-" + SERVERS.get(i) + ".port.grpc=" + ports.get(i).admin());
-    }
+    List<ChaosPorts> inner = ChaosPorts.free(STORAGE.size());
+    s3Command = new ArrayList<>(List.of(program.toString(), "s3", "-ip.bind=127.0.0.1", "-port.iceberg=0",
+        "-filer=127.0.0.1:" + inner.getFirst().redis() + "." + inner.getFirst().admin(),
+        "-config=" + Files.writeString(folder.resolve("users.json"), USERS)));
+    s3Command.addAll(portOptions("s3", "-", ports));
+    List<String> command = new ArrayList<>(List.of(program.toString(), "server", "-dir=" + folder, "-ip=127.0.0.1",
+        "-ip.bind=127.0.0.1", "-master.telemetry=false", "-master.peers=none", "-master.volumeSizeLimitMB=64",
+        "-volume.max=32", "-volume.minFreeSpace=1MiB", "-filer"));
+    for (int i = 0; i < STORAGE.size(); i++)
+      command.addAll(portOptions(STORAGE.get(i), "-" + STORAGE.get(i) + ".", inner.get(i)));
+    storage = launch(command);
   }
 
-  String endpoint() { return "http://127.0.0.1:" + port; }
+  private List<String> portOptions(String server, String prefix, ChaosPorts free) {
+    for (String name : List.of("" + free.redis(), "grpc-" + free.admin()))
+      sockets.add(Path.of("/tmp", "seaweedfs-" + server + "-" + name + ".sock"));
+    return List.of(prefix + "port=" + free.redis(), prefix + "port.grpc=" + free.admin());
+  }
+
+  private Process launch(List<String> command) throws IOException {
+    return new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true)
+        .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("output").toFile())).start();
+  }
+
+  String endpoint() { return "http://127.0.0.1:" + ports.redis(); }
 
   /** Returns when the S3 port takes connections. */
   void start() throws IOException, InterruptedException {
-    Path output = folder.resolve("output");
-    process = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true)
-        .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile())).start();
+    s3 = launch(s3Command);
     while (!listens())
-      if (process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS))
-        throw new IOException("weed has ended:\n" + Files.readString(output));
+      if (s3.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS) || !storage.isAlive())
+        throw new IOException("weed has ended:\n" + Files.readString(folder.resolve("output")));
   }
 
   private boolean listens() {
-    try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
+    try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), ports.redis())) {
       return true;
     } catch (IOException notYet) {
       return false;
     }
   }
 
-  /** Kills it. */
+  /** Kills the S3 server. */
   void stop() {
-    if (process != null) process.destroyForcibly().onExit().join();
+    if (s3 != null) s3.destroyForcibly().onExit().join();
   }
 
   @Override
-  public void close() { stop(); }
+  public void close() throws IOException {
+    stop();
+    storage.destroyForcibly().onExit().join();
+    for (Path socket : sockets) Files.deleteIfExists(socket);
+  }
 }
