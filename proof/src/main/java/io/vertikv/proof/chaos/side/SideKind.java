@@ -14,7 +14,7 @@ public enum SideKind {
   QUEUES(QueueLoad::start), CACHES(CacheLoad::start), STREAMS(
       (nodes, plan) -> OnlineLoad.start(nodes, plan, StreamWorkload::new)), USERS(
           (nodes, plan) -> OnlineLoad.start(nodes, plan, UserWorkload::new)), COPY(
-              (nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new CopyWorkload(violation, true)));
+              (nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new CopyWorkload(violation, true, true)));
 
   public static final List<SideKind> ALL = List.of(values());
 

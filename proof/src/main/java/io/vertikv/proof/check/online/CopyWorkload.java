@@ -19,6 +19,7 @@ import java.util.random.RandomGenerator;
 /**
  * Writers append to lists, and set pairs of keys at once. An observer takes a snapshot, as a backup does, and follows the changes from there. Its copy
  * must never hold half of a pair, a value twice or one that was refused; in the end it must have all that was acknowledged, and equal the lists.
+ * Now and then a writer drops the lease, as a node does at its size limit. The observer must then be refused and start over, and never see a gap.
  */
 public final class CopyWorkload implements OnlineWorkload {
   private static final int WRITERS = 2;
@@ -29,9 +30,11 @@ public final class CopyWorkload implements OnlineWorkload {
   /** So that lists get blocks. */
   private static final int FILLER_MAX = 300;
   private static final int PAGE_MAX = 20;
+  private static final int WRITES_PER_DROP = 40;
 
   private final Consumer<String> violation;
   private final boolean flushed;
+  private final boolean drops;
   private final Set<String> acknowledged = new HashSet<>();
   /** Sent, and not refused. */
   private final Set<String> possible = new HashSet<>();
@@ -40,6 +43,8 @@ public final class CopyWorkload implements OnlineWorkload {
   private final Queue<String> abandoned = new ArrayDeque<>();
   private long values;
   private int leases;
+  /** The number of the last lease that a writer has tried to drop. */
+  private int dropped;
   /** Up to which the copy is complete; 0: there is no lease. */
   private long ts;
   /** Of the snapshot; null: it was read. */
@@ -52,10 +57,14 @@ public final class CopyWorkload implements OnlineWorkload {
   private long endTs;
   private int compared;
 
-  /** @param flushed others may flush, swap databases or change functions, which ends a snapshot */
-  public CopyWorkload(Consumer<String> violation, boolean flushed) {
+  /**
+   * @param flushed others may flush, swap databases or change functions, which ends a snapshot
+   * @param drops   the lease is dropped now and then
+   */
+  public CopyWorkload(Consumer<String> violation, boolean flushed, boolean drops) {
     this.violation = violation;
     this.flushed = flushed;
+    this.drops = drops;
   }
 
   @Override
@@ -78,6 +87,10 @@ public final class CopyWorkload implements OnlineWorkload {
   }
 
   private Question write(RandomGenerator random) {
+    if (drops && ts != 0 && random.nextInt(WRITES_PER_DROP) == 0) {
+      dropped = leases;
+      return ask(_ -> {}, "RETENTION", "DROP", lease());
+    }
     String value = "v" + ++values;
     List<String> command = random.nextBoolean()
         ? List.of("MSET", LEFT + value, value, RIGHT + value, value)
@@ -110,17 +123,19 @@ public final class CopyWorkload implements OnlineWorkload {
     }, _ -> abandoned.add(lease()));
   }
 
-  /** Nothing may end the changes. */
+  /** Nothing but a drop may end the changes. */
   private Question ask(Consumer<WireReply> answered, String... command) {
     return new Question(List.of(command), reply -> {
       if (!(reply instanceof WireReply.Failure(String message))) {
         answered.accept(reply);
-      } else if (flushed && command[0].equals("SNAPSHOT") && message.startsWith("TOOOLD")) {
-        abandoned.add(lease());
-        ts = 0;
-      } else {
-        violation.accept(String.join(" ", command) + " was answered: " + message);
-      }
+      } else
+        if (flushed && command[0].equals("SNAPSHOT") && message.startsWith("TOOOLD")
+            || dropped == leases && message.matches("(TOOOLD|NOLEASE) .*")) {
+              abandoned.add(lease());
+              ts = 0;
+            } else {
+              violation.accept(String.join(" ", command) + " was answered: " + message);
+            }
     }, _ -> {});
   }
 

@@ -14,6 +14,7 @@ import io.vertikv.proof.sim.SimCluster;
 import io.vertikv.proof.sim.SimScheduler;
 import io.vertikv.proof.sim.SimViolation;
 import io.vertikv.proof.sim.fault.FaultProfile;
+import io.vertikv.proof.sim.fault.Mutation;
 import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.resp.eval.Scripts;
@@ -83,8 +84,11 @@ public final class RespClients implements SimTraffic {
     // A store that is lost with an earlier program holds the cluster's version back for ever.
     if (cluster.programs().present() && profile.placement().losesAStore()) return;
     if (profile.streams()) online.add(new OnlineClients(cluster, random, new StreamWorkload(violation)));
-    if (profile.copies())
-      online.add(new OnlineClients(cluster, random, new CopyWorkload(violation, profile.flushes() || profile.loads())));
+    // Without a planted bug the profile never asks for the observer. It runs beside the users then, and loses its lease now and then.
+    boolean drops = cluster.mutation() == Mutation.NONE;
+    if (profile.copies() || drops && profile.users())
+      online.add(
+          new OnlineClients(cluster, random, new CopyWorkload(violation, profile.flushes() || profile.loads(), drops)));
     if (profile.users()) online.add(new OnlineClients(cluster, random, new UserWorkload(violation)));
   }
 
