@@ -44,7 +44,6 @@
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>apache5-client</artifactId>
-      <version>${awssdk.version}</version>
     </dependency>
   </dependencies>
 
