@@ -165,6 +165,7 @@ public final class MemoryTx implements Tx {
 
   @Override
   public byte[] get(byte[] key) {
+    observer.accept(key, Touch.READ);
     work.rows++;
     return data.get(key);
   }

@@ -41,6 +41,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeShellTest {
+  /** No services, and an admin port that lets every request in. */
+  private static final NodeServices ADMITS_ALL = context -> {
+    context.door().guardWith((_, _, _, _, _, _) -> Access.Verdict.ALLOWED);
+    return List.of();
+  };
   private static final Machine MACHINE = new Machine(2, 1L << 30, 1L << 28);
 
   @TempDir
@@ -86,10 +91,7 @@ class NodeShellTest {
 
   @Test
   void theAdminPortAnswersWhatItShould() throws Exception {
-    start(Map.of("server.requirepass", "opensesame"), context -> {
-      context.door().guardWith((_, _, _, _, _, _) -> Access.Verdict.ALLOWED);
-      return List.of();
-    });
+    start(Map.of("server.requirepass", "opensesame"), ADMITS_ALL);
     assertEquals("200 text/plain; charset=utf-8 ok\n", get("/healthz"));
     assertEquals("200 text/plain; charset=utf-8 ready\n[+] node: serving\n", get("/readyz"));
     assertEquals("404 text/plain; charset=utf-8 not found; there are /healthz, /readyz, /metrics, /config, "
@@ -210,7 +212,7 @@ class NodeShellTest {
 
   @Test
   void manyRequestsInOneWriteAreAnsweredInOrder() throws IOException {
-    start(Map.of(), NodeServices.NONE);
+    start(Map.of(), ADMITS_ALL);
     int requests = 500;
     try (Socket socket = new Socket("127.0.0.1", shell.listening().getFirst().port())) {
       socket.setSoTimeout(30_000);
