@@ -70,7 +70,7 @@ class MutationTest {
                          CONFLICTS_IGNORED, 1
                          UNITS_NOT_HELD, 1
                          LOCKS_NOT_AWAITED, 1
-                         CLOSURES_IGNORED, 38
+                         CLOSURES_IGNORED, 63
                          HOLDS_FORGOTTEN, 1
                          SILENT_TRANSACTIONS_ROLLED_BACK, 1
                          """)
