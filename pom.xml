@@ -59,7 +59,6 @@
     <jedis.version>8.0.2</jedis.version>
     <lettuce.version>7.7.0.RELEASE</lettuce.version>
     <lincheck.version>3.7</lincheck.version>
-    <errorprone.version>2.52.0</errorprone.version>
   </properties>
 
   <dependencyManagement>
@@ -256,7 +255,7 @@
       <activation><property><name>test</name></property></activation>
       <properties><test.tags>slow | !slow</test.tags></properties>
     </profile>
-    <!-- Error Prone, on all sources. Not for the build of a first start, which skips the tests as well. -->
+    <!-- Not for the build of a first start, which skips the tests as well. -->
     <profile>
       <id>lint</id>
       <activation>
@@ -264,41 +263,7 @@
           <name>!skipTests</name>
         </property>
       </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-              </annotationProcessorPaths>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <!-- Its warnings fail the build too. Off are matters of taste, and what is done here on purpose: ordinals on the
-                     wire, bytes in records, identity, preallocated exceptions, volatiles with one writer. One line: a forked
-                     javac takes no more. picocli reads the fields help and version. -->
-                <arg>-Xplugin:ErrorProne -XepOpt:Unused:exemptNames=help,version -Xep:AddressSelection:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArgumentSelectionDefectChecker:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:BadImport:OFF -Xep:BadInstanceof:OFF -Xep:BoxingComparator:OFF -Xep:ClassInitializationDeadlock:OFF -Xep:DefaultCharset:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:IdentityHashMapUsage:OFF -Xep:ImmutableEnumChecker:OFF -Xep:IncrementInForLoopAndHeader:OFF -Xep:InlineFormatString:OFF -Xep:IntLongMath:OFF -Xep:InvalidInlineTag:OFF -Xep:LongDoubleConversion:OFF -Xep:LongFloatConversion:OFF -Xep:LoopOverCharArray:OFF -Xep:MissingSummary:OFF -Xep:ModifyCollectionInEnhancedForLoop:OFF -Xep:NarrowCalculation:OFF -Xep:NonApiType:OFF -Xep:NonAtomicVolatileUpdate:OFF -Xep:NotJavadoc:OFF -Xep:OperatorPrecedence:OFF -Xep:RedundantControlFlow:OFF -Xep:RefactorSwitch:OFF -Xep:ReferenceEquality:OFF -Xep:ShortCircuitBoolean:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              </compilerArgs>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
+      <modules><module>build</module></modules>
     </profile>
   </profiles>
 </project>

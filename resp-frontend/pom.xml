@@ -49,7 +49,7 @@
 
   <build>
     <plugins>
-      <!-- The session scripts' runner, which tools points at a real node. -->
+      <!-- For proof: the session scripts' runner, and the server in memory. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -57,7 +57,7 @@
           <execution>
             <id>script-runner</id>
             <goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>io/vertikv/resp/script/**</include></includes></configuration>
+            <configuration><includes><include>io/vertikv/resp/**</include></includes></configuration>
           </execution>
         </executions>
       </plugin>

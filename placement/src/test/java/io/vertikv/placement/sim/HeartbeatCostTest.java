@@ -22,9 +22,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a region costs the driver: processor time for its heartbeat, as it comes from the wire, and memory. */
+@Tag("slow")
 class HeartbeatCostTest {
   private static final int REGIONS = 100_000;
   private static final int ROUNDS = 10;

@@ -1,15 +1,6 @@
 package io.vertikv.server.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.Tag;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.server.config.ConfigReader;
 import io.vertikv.server.config.ConfigSources;
@@ -26,15 +17,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Whole nodes of this machine, found at the addresses of join. */
+@Tag("slow")
 class ClusterNodeTest {
   private static final Machine MACHINE = new Machine(2, 1L << 30, 1L << 28);
   private static final int WAIT_SECONDS = 90;
@@ -91,7 +92,6 @@ class ClusterNodeTest {
   }
 
   @Test
-  @Tag("slow")
   void onlyANodeWithTheSecretAndAPasswordJoins() throws Exception {
     List<Integer> ports = freePorts(5);
     String join = "127.0.0.1:" + ports.getFirst();
@@ -115,7 +115,6 @@ class ClusterNodeTest {
   }
 
   @Test
-  @Tag("slow")
   void aNodeThatJoinsDuringTheUpgradeAcceptsOlderProgramsUntilItEndsAndNotAfterARestart() throws Exception {
     List<Integer> ports = freePorts(2);
     String join = "127.0.0.1:" + ports.getFirst();

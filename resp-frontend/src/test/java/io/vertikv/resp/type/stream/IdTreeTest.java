@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,7 @@ class IdTreeTest {
   /** Long values make blocks of one item, and so a tree of several levels. A tree is either cut, as entries are, or filled in the middle. */
   @ParameterizedTest
   @CsvSource({"1, 8, true", "2, 300, true", "3, 9000, true", "4, 8, false", "5, 3000, false"})
+  @Tag("slow")
   void itHoldsWhatAPlainMapHoldsAndLeavesNothingBehind(long seed, int valueBytesMax, boolean isCut) {
     Random random = new Random(seed);
     long top = 0;

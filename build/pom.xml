@@ -1,0 +1,97 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.vertikv</groupId>
+    <artifactId>vertikv</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <!-- Error Prone makes javac three times slower, and the modules can only be built one after the other. So it reads all sources,
+       tests included, in one run beside them, on Maven's second thread (.mvn/maven.config). Nothing that it compiles is used. -->
+  <artifactId>lint</artifactId>
+  <packaging>pom</packaging>
+  <name>VertiKV lint: Error Prone on all sources</name>
+
+  <properties>
+    <errorprone.version>2.52.0</errorprone.version>
+    <spotless.skip>true</spotless.skip>
+  </properties>
+
+  <!-- What any module or test imports. -->
+  <dependencies>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
+    <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <dependency><groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-junit5</artifactId></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-redis-client</artifactId></dependency>
+    <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
+    <dependency><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId></dependency>
+    <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></dependency>
+    <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId></dependency>
+  </dependencies>
+
+  <build>
+    <sourceDirectory>${maven.multiModuleProjectDirectory}</sourceDirectory>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>lint</id>
+            <goals><goal>compile</goal></goals>
+          </execution>
+        </executions>
+        <configuration>
+          <includes><include>*/src/*/java/**/*.java</include></includes>
+          <!-- One package cannot have two. -->
+          <excludes><exclude>*/src/test/**/package-info.java</exclude></excludes>
+          <annotationProcessorPaths>
+            <path>
+              <groupId>com.google.errorprone</groupId>
+              <artifactId>error_prone_core</artifactId>
+              <version>${errorprone.version}</version>
+            </path>
+          </annotationProcessorPaths>
+          <compilerArgs combine.children="append">
+            <arg>-XDcompilePolicy=simple</arg>
+            <arg>--should-stop=ifError=FLOW</arg>
+            <!-- Its warnings fail the build too. Off are matters of taste, and what is done here on purpose: ordinals on the
+                 wire, bytes in records, identity, preallocated exceptions, volatiles with one writer. One line: a forked
+                 javac takes no more. picocli reads the fields help and version. -->
+            <arg>-Xplugin:ErrorProne -XepOpt:Unused:exemptNames=help,version -Xep:AddressSelection:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArgumentSelectionDefectChecker:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:BadImport:OFF -Xep:BadInstanceof:OFF -Xep:BoxingComparator:OFF -Xep:ClassInitializationDeadlock:OFF -Xep:DefaultCharset:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:IdentityHashMapUsage:OFF -Xep:ImmutableEnumChecker:OFF -Xep:IncrementInForLoopAndHeader:OFF -Xep:InlineFormatString:OFF -Xep:IntLongMath:OFF -Xep:InvalidInlineTag:OFF -Xep:LongDoubleConversion:OFF -Xep:LongFloatConversion:OFF -Xep:LoopOverCharArray:OFF -Xep:MissingSummary:OFF -Xep:ModifyCollectionInEnhancedForLoop:OFF -Xep:NarrowCalculation:OFF -Xep:NonApiType:OFF -Xep:NonAtomicVolatileUpdate:OFF -Xep:NotJavadoc:OFF -Xep:OperatorPrecedence:OFF -Xep:RedundantControlFlow:OFF -Xep:RefactorSwitch:OFF -Xep:ReferenceEquality:OFF -Xep:ShortCircuitBoolean:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+          </compilerArgs>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <!-- The quick tier has done it. -->
+    <profile>
+      <id>full</id>
+      <properties><maven.main.skip>true</maven.main.skip></properties>
+    </profile>
+  </profiles>
+</project>
