@@ -38,6 +38,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- The quick tier. The profile "full" runs the rest. -->
     <test.tags>!slow</test.tags>
+    <!-- A module's tests end before an optimizing compiler pays. -->
+    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <test.jvm>-Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dio.netty.allocator.type=pooled --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.management/sun.management=ALL-UNNAMED --add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED</test.jvm>
 
     <netty.version>4.2.18.Final</netty.version>
@@ -164,6 +166,8 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- It is not marked as thread-safe, and .mvn/maven.config turns that warning off: it writes its cache of JDKs for this
+           project, which is built alone, and only reads it for the modules. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
@@ -203,7 +207,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <argLine>${test.jvm}</argLine>
+          <argLine>${test.jvm} ${test.jit}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <groups>${test.tags}</groups>
           <!-- Two classes at a time, in one Java: with two forks Surefire loads the tests into Maven's own Java, which may be older. -->

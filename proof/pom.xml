@@ -10,6 +10,10 @@
   </parent>
   <artifactId>proof</artifactId>
   <name>VertiKV proof: simulator, chaos and crash tests</name>
+  <properties>
+    <!-- The simulator runs for long enough to profit from the optimizing compiler. -->
+    <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.vertikv</groupId>

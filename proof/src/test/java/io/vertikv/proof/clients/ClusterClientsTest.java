@@ -11,7 +11,6 @@ import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
-import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.run.RespWire;
@@ -29,7 +28,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -38,7 +39,6 @@ class ClusterClientsTest {
   /** Of each client. */
   private static final int KEYS = 500;
   private static final int KEYS_AFTERWARDS = 50;
-  private static final int REGIONS = 8;
   private static final int ANSWER_MILLIS = 20_000;
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final Pattern SETS = Pattern.compile("cmdstat_set:calls=(\\d+)");
@@ -95,34 +95,22 @@ class ClusterClientsTest {
   /** In Redis no node is both master and replica. Every node leads some of these regions and follows the others. */
   @Test
   @Timeout(240)
-  void clientsReadFromReplicasOfManyRegions() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder, List.of("--sync", "never"))) {
-      cluster.start();
-      int port = cluster.node(0).redisPort();
-      String info = ((WireReply.Text) ask(cluster.node(0), "INFO")).value();
-      assertTrue(info.contains("cluster_enabled:1") && info.contains("redis_mode:standalone"),
-          "redis-py wants the first");
-      await("a leader on every node", () -> splits(cluster.node(0)) && masters(cluster.node(0)) == 3);
-      try (RedisClusterClient lettuce = lettuce(port);
-          redis.clients.jedis.RedisClusterClient jedis = jedis(port)) {
-        StatefulRedisClusterConnection<String, String> connection = lettuce.connect();
-        for (int i = 0; i < KEYS_AFTERWARDS; i++) assertEquals("OK", jedis.set("key:" + i, "v" + i));
-        for (ReadFrom from : List.of(ReadFrom.REPLICA, ReadFrom.ANY, ReadFrom.UPSTREAM, ReadFrom.LOWEST_LATENCY)) {
-          connection.setReadFrom(from);
-          for (int i = 0; i < KEYS_AFTERWARDS; i++) assertEquals("v" + i, connection.sync().get("key:" + i));
-        }
+  @ExtendWith(SharedCluster.class)
+  @ResourceLock(SharedCluster.LOCK)
+  void clientsReadFromReplicasOfManyRegions(ChaosCluster cluster) throws Exception {
+    int port = cluster.node(0).redisPort();
+    String info = ((WireReply.Text) ask(cluster.node(0), "INFO")).value();
+    assertTrue(info.contains("cluster_enabled:1") && info.contains("redis_mode:standalone"),
+        "redis-py wants the first");
+    await("a leader on every node", () -> masters(cluster.node(0)) == 3);
+    try (RedisClusterClient lettuce = lettuce(port);
+        redis.clients.jedis.RedisClusterClient jedis = jedis(port)) {
+      StatefulRedisClusterConnection<String, String> connection = lettuce.connect();
+      for (int i = 0; i < KEYS_AFTERWARDS; i++) assertEquals("OK", jedis.set("key:" + i, "v" + i));
+      for (ReadFrom from : List.of(ReadFrom.REPLICA, ReadFrom.ANY, ReadFrom.UPSTREAM, ReadFrom.LOWEST_LATENCY)) {
+        connection.setReadFrom(from);
+        for (int i = 0; i < KEYS_AFTERWARDS; i++) assertEquals("v" + i, connection.sync().get("key:" + i));
       }
-    }
-  }
-
-  private static boolean splits(ChaosNode node) {
-    try (AdminPort admin = node.admin()) {
-      admin.change("regions/split?even=" + REGIONS);
-      return true;
-    } catch (IOException notYet) {
-      return false;
-    } catch (InterruptedException cancelled) {
-      throw new AssertionError(cancelled);
     }
   }
 

@@ -40,6 +40,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import picocli.CommandLine;
@@ -102,6 +103,7 @@ class EventBusTest {
   }
 
   @Test
+  @Tag("slow")
   void rawKeysOfSeveralRegionsAreOneMap() throws Exception {
     RawClient raw = client.raw();
     Map<Buffer, Buffer> entries = new LinkedHashMap<>();
