@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import redis.clients.jedis.Jedis;
 
 /** What placement knows of three real nodes, as operators see it. */
 @Tag("slow")
@@ -92,6 +93,10 @@ class PlacementTest {
       awaitReady(cluster.node(3));
       set(asked, "before");
       await(asked, "stores", said -> states(said).equals(List.of("serving", "serving", "serving", "serving")));
+      try (Jedis withoutReplica = new Jedis("127.0.0.1", cluster.node(3).redisPort(), 60_000)) {
+        String info = withoutReplica.info();
+        assertTrue(info.contains("db0:keys=1,"), info);
+      }
       ctl(asked, "config", "set", "disconnected-after-millis", "12000");
       ctl(asked, "config", "set", "down-after-millis", "13000");
       dying.kill();

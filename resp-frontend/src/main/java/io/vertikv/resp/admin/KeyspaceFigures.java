@@ -1,16 +1,18 @@
 package io.vertikv.resp.admin;
 
 import io.vertikv.resp.admin.InfoCommand.Database;
-import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.change.KeyCounts;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
-import io.vertikv.resp.type.KeyEntry;
-import io.vertikv.resp.type.Keyspace;
-import io.vertikv.txn.Tx;
+import io.vertikv.resp.session.operation.RegionVisit;
+import io.vertikv.store.version.Feature;
+import io.vertikv.txn.region.RegionFailure;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.PrimitiveIterator;
 import java.util.function.Consumer;
 
 /** How many keys the databases have: the sums of what each region says, one after the other. When databases are swapped meanwhile, it begins anew. */
@@ -40,26 +42,51 @@ final class KeyspaceFigures {
   void start() { ask(LEAST); }
 
   private void ask(byte[] from) {
-    Share share = new Share();
+    if (!session.frontEnd().supports(Feature.KEY_COUNTS)) {
+      askOwnReplica(from);
+      return;
+    }
+    session.frontLoop().submit(
+        new RegionVisit(from, 0, new KeyCounts(keys.length), session, new RegionVisit.Listener() {
+          @Override
+          public void answered(RespReply reply, byte[] end) { add(from, reply, end); }
+
+          @Override
+          public void failed(RegionFailure failure) { otherwise.reply(RespReply.error(Errors.text(failure))); }
+        }));
+  }
+
+  /** Fails where this node has no replica of the region. */
+  private void askOwnReplica(byte[] from) {
+    byte[][] end = new byte[1][];
     session.look(from, tx -> {
       // Met outside of the region, it sends the operation to where it is.
       if (!tx.range().contains(from)) tx.get(from);
-      share.read(tx, session.frontEnd().databasesFor(tx));
-      return RespReply.OK;
-    }, reply -> {
-      if (reply instanceof RespReply.Failure) {
-        otherwise.reply(reply);
-        return;
-      }
-      if (from == LEAST) begin(share.settingsHere);
-      if (share.settingsHere != settings) {
-        start();
-        return;
-      }
-      share.add();
-      if (share.end.length == 0) then.accept(databases());
-      else ask(share.end);
-    });
+      end[0] = tx.range().end();
+      return KeyCounts.read(tx, session.frontEnd().databasesFor(tx));
+    }, reply -> add(from, reply, end[0]));
+  }
+
+  private void add(byte[] from, RespReply reply, byte[] end) {
+    if (!(reply instanceof RespReply.Array(List<RespReply> items))) {
+      otherwise.reply(reply);
+      return;
+    }
+    PrimitiveIterator.OfLong figures = items.stream().mapToLong(item -> ((RespReply.Int) item).value()).iterator();
+    long settingsThere = figures.nextLong();
+    if (from == LEAST) begin(settingsThere);
+    if (settingsThere != settings) {
+      start();
+      return;
+    }
+    while (figures.hasNext()) {
+      int number = (int) figures.nextLong();
+      keys[number] += figures.nextLong();
+      expires[number] += figures.nextLong();
+      ttlMillis[number] += figures.nextLong();
+    }
+    if (end.length == 0) then.accept(databases());
+    else ask(end);
   }
 
   private void begin(long settings) {
@@ -67,34 +94,6 @@ final class KeyspaceFigures {
     Arrays.fill(keys, 0);
     Arrays.fill(expires, 0);
     Arrays.fill(ttlMillis, 0);
-  }
-
-  /** What one region has counted; read again from the start when a run is thrown away. */
-  private final class Share {
-    private final long[] keysHere = new long[keys.length];
-    private final long[] expiresHere = new long[keys.length];
-    private final long[] ttlHere = new long[keys.length];
-    private long settingsHere;
-    private byte[] end;
-
-    void read(Tx tx, Databases databases) {
-      end = tx.range().end();
-      settingsHere = tx.settings().number();
-      for (int number = 0; number < keysHere.length; number++) {
-        int stored = databases.stored(number);
-        keysHere[number] = tx.counter(KeyEntry.keysCounter(stored)) == 0 ? 0 : Keyspace.size(tx, stored);
-        expiresHere[number] = tx.counter(KeyEntry.expiresCounter(stored));
-        ttlHere[number] = tx.counter(KeyEntry.dueCounter(stored)) - expiresHere[number] * tx.nowMillis();
-      }
-    }
-
-    void add() {
-      for (int number = 0; number < keys.length; number++) {
-        keys[number] += keysHere[number];
-        expires[number] += expiresHere[number];
-        ttlMillis[number] += ttlHere[number];
-      }
-    }
   }
 
   private List<Database> databases() {

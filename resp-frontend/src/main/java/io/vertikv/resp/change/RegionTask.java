@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What is asked of one region's leader by those who copy the data. Each may be done twice.
+ * What is asked of one region's leader, by commands that go through all regions. Each may be done twice.
  *
  * <pre>
  * kind u8 | body
@@ -25,14 +25,21 @@ import java.util.Locale;
  * 4 list
  * 5 changes  after ts u64 | commits varint | bytes varint
  * 6 scan     {@link SnapshotCursor}
+ * 7 count    databases u16 ({@link KeyCounts})
  * </pre>
  */
-public sealed interface RegionTask {
+public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, RegionTask.Drop, RegionTask.ListLeases,
+    RegionTask.ReadChanges, RegionTask.Scan, KeyCounts {
   int LEASES_MAX = 64;
   CommandError NO_LEASE = new CommandError(
       "NOLEASE there is no such lease: it was dropped, has lapsed, or exceeded disk.lease-max");
 
   default boolean writes() { return false; }
+
+  /** True: it is answered with BUSY, like other commands of clients, while a script takes too long. */
+  default boolean isOfClient() {
+    return false;
+  }
 
   /** @throws CommandError it is refused */
   RespReply run(Tx tx);
@@ -48,6 +55,7 @@ public sealed interface RegionTask {
       case 4 -> new ListLeases();
       case 5 -> new ReadChanges(in.u64(), in.varint(), in.varint());
       case 6 -> new Scan(SnapshotCursor.readFrom(in));
+      case 7 -> new KeyCounts(in.u16());
       default -> throw new MalformedBytes("a task of unknown kind " + kind);
     };
   }

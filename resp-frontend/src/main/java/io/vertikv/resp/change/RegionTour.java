@@ -80,7 +80,7 @@ final class RegionTour {
 
   /** @param then hears the reply, and where the region ends */
   void one(byte[] key, long asOf, RegionTask task, BiConsumer<RespReply, byte[]> then) {
-    session.frontLoop().submit(new RegionVisit(key, asOf, task, new RegionVisit.Listener() {
+    session.frontLoop().submit(new RegionVisit(key, asOf, task, null, new RegionVisit.Listener() {
       @Override
       public void answered(RespReply reply, byte[] end) {
         if (reply instanceof RespReply.Failure) reply(reply);

@@ -49,6 +49,8 @@ public enum Feature {
   TRACKED_SCRIPTS(6),
   /** Stores tell each other how many subscribers each channel and pattern has. */
   SUBSCRIBER_COUNTS(6),
+  /** Leaders count their keys for INFO at another node. */
+  KEY_COUNTS(6),
   /** Stores that have a secret accept only peers that prove that they know it. */
   PEER_AUTHENTICATION(6);
 

@@ -178,6 +178,8 @@ public final class RoutedGateway implements RegionGateway {
   }
 
   private void place(PendingOperation pending, boolean reads) {
+    // A replica that came after the last look tells this gateway nothing, and what is refused here never bounces.
+    if (replica == null && !pending.travels()) look();
     boolean readsHere = reads && replica != null && (!pending.travels() || pending.anyReplica());
     if (!leadsHere() && !pending.travels() && !readsHere) {
       refuse(pending, new RegionFailure.NotLeader(tracker.target()));

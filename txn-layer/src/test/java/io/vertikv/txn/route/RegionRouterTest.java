@@ -330,6 +330,21 @@ class RegionRouterTest {
     done(sweep(child));
   }
 
+  @Test
+  void aReadThatCannotTravelFindsAReplicaThatCameAfterItsRoute() {
+    long child = cluster.split("m");
+    cluster.lead(child, 2);
+    cluster.away.add(child);
+    cluster.hear("x");
+    Note early = Note.bound(Mode.READ, "x.1");
+    cluster.run(early);
+    assertInstanceOf(RegionFailure.NotLeader.class, early.failure);
+    cluster.away.remove(child);
+    Note late = Note.bound(Mode.READ, "x.2");
+    cluster.run(late);
+    done(late);
+  }
+
   private Note sweep(long region) {
     Note round = Note.bound(Mode.WRITE, "swept");
     cluster.router.whereLed(region).submit(round);

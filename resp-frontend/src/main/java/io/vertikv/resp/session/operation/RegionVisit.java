@@ -4,9 +4,11 @@ import io.vertikv.resp.change.RegionTask;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.ReplyCodec;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.Session;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.route.remote.PortableOperation;
 import java.util.function.Consumer;
@@ -30,23 +32,26 @@ public final class RegionVisit implements PortableOperation {
   private final byte[] from;
   private final long asOf;
   private final RegionTask task;
+  private final Session session;
   private final Listener listener;
   private RespReply reply;
   private byte[] end;
 
   /**
    * @param asOf     0: the newest state
+   * @param session  whose earlier commands it must see; null: none
    * @param listener null: it has come from another node, and ends there
    */
-  public RegionVisit(byte[] from, long asOf, RegionTask task, Listener listener) {
+  public RegionVisit(byte[] from, long asOf, RegionTask task, Session session, Listener listener) {
     this.from = from;
     this.asOf = asOf;
     this.task = task;
+    this.session = session;
     this.listener = listener;
   }
 
   static RegionVisit readFrom(ByteReader in) {
-    return new RegionVisit(in.sized(), in.u64(), RegionTask.readFrom(in), null);
+    return new RegionVisit(in.sized(), in.u64(), RegionTask.readFrom(in), null, null);
   }
 
   @Override
@@ -56,6 +61,15 @@ public final class RegionVisit implements PortableOperation {
 
   @Override
   public Mode mode() { return task.writes() ? Mode.WRITE : Mode.READ; }
+
+  @Override
+  public boolean isOfClient() { return task.isOfClient(); }
+
+  @Override
+  public Lane lane() { return session == null ? null : session.state().lane(); }
+
+  @Override
+  public long laneNumber() { return session == null ? 0 : session.id(); }
 
   @Override
   public long asOf() { return asOf; }

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertikv.resp.admin.AdminCommands;
+import io.vertikv.resp.change.KeyCounts;
+import io.vertikv.resp.change.RegionTask;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
@@ -175,6 +177,14 @@ class SessionOperationReaderTest {
       loop.runAll();
     }
     return replies.toString().replace("\r\n", " ").strip();
+  }
+
+  @Test
+  void theQuestionForKeyCountsHasPinnedBytes() {
+    ByteWriter out = new ByteWriter(16);
+    new RegionVisit(new byte[]{0}, 0, new KeyCounts(16), null, null).writeTo(out);
+    assertEquals("0108" + "0100" + "0000000000000000" + "070010", HexFormat.of().formatHex(out.toByteArray()));
+    assertEquals(new KeyCounts(16), RegionTask.readFrom(new ByteReader(new byte[]{7, 0, 16})));
   }
 
   @Test

@@ -1,0 +1,44 @@
+package io.vertikv.resp.change;
+
+import io.vertikv.resp.command.DatabaseMap;
+import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.type.KeyEntry;
+import io.vertikv.resp.type.Keyspace;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.txn.Tx;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One region's part of INFO keyspace. Answers integers: the number of the shared settings, then for each database with keys its
+ * number, its keys, those with a TTL, and the sum of their TTLs in milliseconds.
+ *
+ * @param databases how many the asking node has
+ */
+public record KeyCounts(int databases) implements RegionTask {
+  @Override
+  public boolean isOfClient() { return true; }
+
+  @Override
+  public RespReply run(Tx tx) {
+    return read(tx, tx.settings().number() == 0 ? new Databases(databases) : DatabaseMap.of(tx.settings(), databases));
+  }
+
+  /** The same with a given map, which before cluster version 2 only the asking node has. */
+  public static RespReply read(Tx tx, Databases map) {
+    List<RespReply> figures = new ArrayList<>(List.of(RespReply.integer(tx.settings().number())));
+    for (int number = 0; number < map.count(); number++) {
+      int stored = map.stored(number);
+      if (tx.counter(KeyEntry.keysCounter(stored)) == 0) continue;
+      long expires = tx.counter(KeyEntry.expiresCounter(stored));
+      long ttlMillis = tx.counter(KeyEntry.dueCounter(stored)) - expires * tx.nowMillis();
+      for (long figure : new long[]{number, Keyspace.size(tx, stored), expires, ttlMillis})
+        figures.add(RespReply.integer(figure));
+    }
+    return RespReply.array(figures);
+  }
+
+  @Override
+  public void writeTo(ByteWriter out) { out.u8(7).u16(databases); }
+}
