@@ -128,6 +128,7 @@ public final class ClusterNode implements AutoCloseable {
     ClusterRecord record = found.map(ClusterRecord::startedAgain)
         .orElseGet(() -> new ClusterRecord(Formation.drawId(new SecureRandom()), 1, config.cluster().name(),
             new Unformed(), new TreeMap<>(), false));
+    SecretMarker.check(data, config.cluster().secret(), record.standing() instanceof Formed);
     ClusterNode node = new ClusterNode(config, file, record, fatal);
     file.write(record);
     if (record.standing() instanceof Formed formed) node.formed(formed);

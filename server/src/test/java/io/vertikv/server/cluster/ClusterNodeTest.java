@@ -1,7 +1,5 @@
 package io.vertikv.server.cluster;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-
 import io.vertikv.server.config.ConfigReader;
 import io.vertikv.server.config.ConfigSources;
 import io.vertikv.server.config.NodeConfig;
@@ -31,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -131,6 +130,24 @@ class ClusterNodeTest {
     ClusterNode again = ClusterNode.open(config(ports.getFirst(), join, right), folder.resolve("0"), fatal::complete);
     open.add(again);
     assertFalse(legacy(again));
+  }
+
+  @Test
+  void aMemberDoesNotStartWithoutItsPasswordUnlessThatIsIntended() throws Exception {
+    int port = freePorts(1).getFirst();
+    String join = "127.0.0.1:" + port;
+    ClusterNode member = start(0, port, join, Map.of("server.requirepass", "secret"));
+    await(member.identity());
+    member.close();
+    Path data = folder.resolve("0");
+    String refusal = assertThrows(ClusterRefused.class,
+        () -> ClusterNode.open(config(port, join), data, fatal::complete)).getMessage();
+    assertTrue(refusal.contains("set server.requirepass or cluster-secret"), refusal);
+    ClusterNode
+        .open(config(port, join, Map.of("server.requirepass", "secret", "cluster-secret-optional", "true")), data,
+            fatal::complete)
+        .close();
+    ClusterNode.open(config(port, join), data, fatal::complete).close();
   }
 
   /** Waits until it belongs to a cluster. */
