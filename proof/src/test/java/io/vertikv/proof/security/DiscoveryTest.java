@@ -8,6 +8,7 @@ import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosPorts;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
+import io.vertikv.server.node.ExitCode;
 import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +62,9 @@ class DiscoveryTest {
   void podsFindEachOtherThroughAHeadlessServiceAndOneThatLosesThePasswordIsTurnedAway() throws Exception {
     String[] kubernetes = {"--discovery-mode", "kubernetes", "--discovery-kubernetes-service", "nodes.shop.test", "--founders", "2"};
     form(kubernetes).kill();
+    assertEquals(ExitCode.NOT_STARTED, start(1, "", kubernetes).awaitEnd());
+    // A folder that an older program ran last has no such mark. Then the other nodes refuse it.
+    Files.delete(folder.resolve("node1/CLUSTER-SECRET"));
     start(1, "", kubernetes).awaitPort();
     awaitHealth("has no cluster secret, and store");
     try (Jedis stranger = new Jedis("127.0.0.1", ports.redis(), ANSWER_MILLIS)) {
