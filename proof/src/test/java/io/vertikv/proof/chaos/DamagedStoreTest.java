@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.RandomAccessFile;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -82,15 +83,20 @@ class DamagedStoreTest {
     return said.toString();
   }
 
+  /** At one of the writes. What lies at a fixed offset depends on how much placement has logged before them. */
   private static Path damage(Path log) throws IOException {
     try (Stream<Path> files = Files.list(log)) {
       Path segment = files.filter(file -> file.toString().endsWith(".log")).sorted().findFirst().orElseThrow();
       try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
         byte[] bytes = new byte[256];
-        file.seek(2048);
+        byte[] head = new byte[(int) Math.min(file.length(), 1 << 20)];
+        file.readFully(head);
+        int offset = new String(head, StandardCharsets.ISO_8859_1).indexOf("value 20");
+        assertTrue(offset > 0, "the write is not in " + segment);
+        file.seek(offset);
         file.readFully(bytes);
         for (int i = 0; i < bytes.length; i++) bytes[i] ^= 0x10;
-        file.seek(2048);
+        file.seek(offset);
         file.write(bytes);
       }
       return segment;
