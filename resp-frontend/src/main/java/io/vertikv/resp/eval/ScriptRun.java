@@ -1,21 +1,15 @@
 package io.vertikv.resp.eval;
 
-import io.vertikv.resp.acl.User;
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandSpec.Flag;
+import io.vertikv.resp.eval.ScriptClient.Permission;
 import io.vertikv.resp.lua.LuaHost;
 import io.vertikv.resp.lua.LuaStack;
 import io.vertikv.resp.lua.LuaStack.Type;
 import io.vertikv.resp.protocol.RespEncoder;
-import io.vertikv.resp.pubsub.ChannelKind;
-import io.vertikv.resp.pubsub.Publication;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.type.Numbers;
-import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.Printable;
 import io.vertikv.txn.Tx;
 import java.nio.charset.StandardCharsets;
@@ -35,30 +29,23 @@ final class ScriptRun implements LuaHost {
       "ERR Lua redis lib command arguments must be strings or integers");
   /** Nobody hears it: the script is run again where the region is led. */
   private static final CommandError VAIN = new CommandError("ERR the script was ended since nothing will come of it");
-  private static final RespReply PONG = RespReply.simple("PONG");
   /** Up to here a double holds every integer. */
   private static final double INTEGER_MAX = 1L << 52;
   /** Of one redis.log, as in Redis. */
   private static final int LOGGED_CHARS_MAX = 1024;
 
   private final ScriptBudget budget;
-  private final ScriptCalls calls;
+  private final ScriptClient client;
   private final FrontEnd frontEnd;
   private final Tx tx;
   private final Args script;
-  private final boolean readOnly;
-  /** Null: he may do everything. */
-  private final User user;
   private final Interpreter.Program program;
   private final Interpreter interpreter;
   private final IntSupplier line;
   private final LuaFunctions functions = new LuaFunctions();
   /** Null until it has run for so long that others are told. */
   private SlowScripts.Slow slow;
-  private boolean wrote;
-  private int db;
   private int resp = 2;
-  private RespReply time;
 
   /** @param line that is running now; while {@link #ran} is told */
   ScriptRun(ScriptCalls calls, FrontEnd frontEnd, Tx tx, Args script, Interpreter.Program program, ScriptBudget budget,
@@ -67,13 +54,10 @@ final class ScriptRun implements LuaHost {
     this.interpreter = interpreter;
     this.line = line;
     this.budget = budget;
-    this.calls = calls;
     this.frontEnd = frontEnd;
     this.tx = tx;
     this.script = script;
-    readOnly = program.readOnly();
-    db = script.db();
-    user = script.caller() == null ? null : frontEnd.access().userOf(script.caller());
+    client = new ScriptClient(calls, frontEnd, tx, script, program.readOnly(), budget);
     functions.seed(tx.random().nextInt());
   }
 
@@ -87,7 +71,7 @@ final class ScriptRun implements LuaHost {
       if (slow.isKilled()) throw SlowScripts.killed(program.place(line.getAsInt()));
     } else if (budget.isOver(frontEnd.busyReplyMillis())) {
       slow = new SlowScripts.Slow(program.isFunction(), program.name(), script, budget.startedNanos());
-      if (wrote) slow.writes();
+      client.onFirstWrite(slow::writes);
       interpreter.slow().begin(slow);
       tx.letNobodyWait(SlowScripts.busy(program.isFunction()));
     }
@@ -125,10 +109,9 @@ final class ScriptRun implements LuaHost {
       case 14 -> LuaFunctions.bitwise(stack);
       case 15 -> {
         Args args = arguments(stack);
-        CommandSpec command = args == null ? null : calls.lookUp(args);
-        boolean known = command != null && command.accepts(args.count());
-        stack.push(known);
-        stack.push(known && (user == null || frontEnd.access().allows(user, args)));
+        Permission permission = args == null ? Permission.UNKNOWN_COMMAND : client.mayCall(args);
+        stack.push(permission == Permission.ALLOWED || permission == Permission.DENIED);
+        stack.push(permission == Permission.ALLOWED);
         yield 2;
       }
       case 16 -> throw budget.memoryIsFull();
@@ -149,13 +132,7 @@ final class ScriptRun implements LuaHost {
 
   /** Results: the reply; behind an error, true. */
   private int command(LuaStack stack) {
-    RespReply reply;
-    try {
-      reply = run(stack);
-    } catch (CommandError error) {
-      if (error == ScriptBudget.TOO_LARGE) throw error;
-      reply = RespReply.error(error.text());
-    }
+    RespReply reply = reply(stack);
     if (RespEncoder.lengthUpTo(reply, budget.bytesMax()) > budget.bytesMax()) throw budget.memoryIsFull();
     LuaReplies.push(stack, reply, resp);
     tx.dropKept();
@@ -164,48 +141,10 @@ final class ScriptRun implements LuaHost {
     return 2;
   }
 
-  private RespReply run(LuaStack stack) {
-    if (stack.count() == 1) throw NO_ARGUMENTS;
+  private RespReply reply(LuaStack stack) {
+    if (stack.count() == 1) return RespReply.error(NO_ARGUMENTS.text());
     Args args = arguments(stack);
-    if (args == null) throw ODD_ARGUMENTS;
-    CommandSpec command = calls.find(args);
-    if (user != null) frontEnd.access().checkCall(user, script.caller(), args, tx.nowMillis());
-    if (readOnly) ScriptCalls.refuseWrite(command);
-    if (!frontEnd.isUnderstood(command, args)) throw Errors.UNKNOWN_TO_SOME;
-    // What a script has written stays when it fails, and MISCONF promises that nothing was done.
-    String lacking = wrote || !command.is(Flag.DENYOOM) ? null : frontEnd.roomLacking();
-    if (lacking != null) throw noRoom(lacking);
-    if (command.is(Flag.WRITE)) {
-      wrote = true;
-      if (slow != null) slow.writes();
-    }
-    return switch (command.name()) {
-      case "PING" -> ping(args);
-      case "ECHO" -> RespReply.bulk(args.bytes(1));
-      case "TIME" -> time();
-      case "SELECT" -> select(args);
-      case "PUBLISH" -> publish(args, ChannelKind.CHANNEL);
-      case "SPUBLISH" -> publish(args, ChannelKind.SHARD);
-      default -> calls.run(command, tx, args);
-    };
-  }
-
-  private static CommandError noRoom(String lacking) {
-    return new CommandError(
-        "MISCONF There is no room on disk for writes. Commands that may add data are disabled. " + lacking);
-  }
-
-  /** When the script's transaction is committed; if it runs again, only what the last run says. */
-  private RespReply publish(Args args, ChannelKind kind) {
-    budget.publishes(args.totalBytes());
-    Bytes channel = Bytes.of(args.bytes(1));
-    frontEnd.events().publish(tx, new Publication(kind, channel, new RespReply.Bulk(args.bytes(2), 0, args.length(2))));
-    return RespReply.integer(frontEnd.channels().receivers(kind, channel));
-  }
-
-  private static RespReply ping(Args args) {
-    if (args.count() > 2) throw new CommandError("ERR wrong number of arguments for 'ping' command");
-    return args.count() == 1 ? PONG : RespReply.bulk(args.bytes(1));
+    return args == null ? RespReply.error(ODD_ARGUMENTS.text()) : client.call(args);
   }
 
   /** From 2 on; null when one is neither text nor number. */
@@ -241,7 +180,7 @@ final class ScriptRun implements LuaHost {
       }
       bounds[2 * i + 1] = at;
     }
-    return script.another(buffer, bounds, count, db);
+    return script.another(buffer, bounds, count, client.db());
   }
 
   private static byte[] text(double number) {
@@ -249,24 +188,5 @@ final class ScriptRun implements LuaHost {
     // What 0/0 is on most processors, C prints with a sign.
     String sign = Double.isNaN(number) && Double.doubleToRawLongBits(number) < 0 ? "-" : "";
     return (sign + Numbers.text(number)).getBytes(StandardCharsets.ISO_8859_1);
-  }
-
-  /** The same for the whole script. Within a millisecond it differs from run to run: people make names of it. */
-  private RespReply time() {
-    if (time == null) {
-      long millis = tx.nowMillis();
-      long micros = readOnly ? 0 : Math.floorMod(tx.uniqueId(), 1000L);
-      time = RespReply.array(RespReply.bulk(Numbers.text(millis / 1000)),
-          RespReply.bulk(Numbers.text(millis % 1000 * 1000 + micros)));
-    }
-    return time;
-  }
-
-  /** For what the script calls from here on. */
-  private RespReply select(Args args) {
-    long number = args.integer(1);
-    if (number < 0 || number >= args.databaseCount()) throw new CommandError("ERR DB index is out of range");
-    db = args.stored((int) number);
-    return RespReply.OK;
   }
 }
