@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Three real nodes; bits of one node's log flip while it is stopped. What operations.md tells operators to do then. */
+/** Three real nodes; bits of one node's log flip while it is stopped. What failures.md tells operators to do then. */
 @Tag("slow")
 class DamagedStoreTest {
   private static final int KEYS = 200;

@@ -28,6 +28,7 @@ class RecipesTest {
   private static final String MIGRATION = "docs/migration.md";
   private static final String BACKUPS = "docs/backups.md";
   private static final String OPERATIONS = "docs/operations.md";
+  private static final String SECURITY = "docs/security.md";
 
   @TempDir
   private Path folder;
@@ -81,7 +82,8 @@ class RecipesTest {
     assertEquals(List.of("Move in without a stop", "Compare before the switch", "Import files", "Settings and users",
         "The way back"), Page.of(MIGRATION).sectionsWithCommands());
     assertEquals(List.of("Nightly backups", "After a disaster"), Page.of(BACKUPS).sectionsWithCommands());
-    assertEquals(List.of("Forming a cluster", "Users"), Page.of(OPERATIONS).sectionsWithCommands());
+    assertEquals(List.of("Forming a cluster"), Page.of(OPERATIONS).sectionsWithCommands());
+    assertEquals(List.of("Users"), Page.of(SECURITY).sectionsWithCommands());
     for (String line : lines(OPERATIONS, "Forming a cluster"))
       assertTrue(lines("README.md", "Start").contains("bin/" + line), "ReadmeTest does not run " + line);
   }
@@ -169,7 +171,7 @@ class RecipesTest {
 
   @Test
   void usersAreMade() throws Exception {
-    for (String line : lines(OPERATIONS, "Users")) assertEquals("OK", terminal.run(line));
+    for (String line : lines(SECURITY, "Users")) assertEquals("OK", terminal.run(line));
     assertTrue(terminal.run("! redis-cli GET shop:a").startsWith("NOAUTH"));
     assertEquals("OK", terminal.run("REDISCLI_AUTH=secret redis-cli --user shop SET shop:a 1"));
     assertTrue(terminal.run("! REDISCLI_AUTH=secret redis-cli --user shop GET other").startsWith("NOPERM"));
