@@ -233,6 +233,16 @@
             <eclipse>
               <file>${maven.multiModuleProjectDirectory}/build/eclipse-formatter.xml</file>
             </eclipse>
+            <!-- Eclipse's own setting for this, keep_else_statement_on_same_line, also splits "else if" and misplaces what follows. -->
+            <replaceRegex>
+              <name>A short statement stays on the line of its else</name>
+              <searchRegex>(;\n *else|\} else)\n(?=.{1,114};$) *( )</searchRegex>
+              <replacement>$1$2</replacement>
+            </replaceRegex>
+            <!-- Eclipse joins a label of several patterns into one line without spaces, so such labels stay as they are written. -->
+            <toggleOffOn>
+              <regex>\bcase ([\w.]+(?: _|\([^()]*\)),[^;{}]*?) -></regex>
+            </toggleOffOn>
             <trimTrailingWhitespace/>
             <endWithNewline/>
           </java>

@@ -2,8 +2,9 @@
 <profiles version="23">
   <profile kind="CodeFormatterProfile" name="VertiKV" version="23">
     <setting id="org.eclipse.jdt.core.formatter.align_assignment_statements_on_columns" value="false"/>
-    <setting id="org.eclipse.jdt.core.formatter.alignment_for_enum_constants" value="0"/>
-    <setting id="org.eclipse.jdt.core.formatter.alignment_for_expressions_in_array_initializer" value="0"/>
+    <setting id="org.eclipse.jdt.core.formatter.alignment_for_arguments_in_annotation" value="16"/>
+    <setting id="org.eclipse.jdt.core.formatter.alignment_for_enum_constants" value="16"/>
+    <setting id="org.eclipse.jdt.core.formatter.alignment_for_expressions_in_array_initializer" value="16"/>
     <setting id="org.eclipse.jdt.core.formatter.blank_lines_before_first_class_body_declaration" value="0"/>
     <setting id="org.eclipse.jdt.core.formatter.comment.format_block_comments" value="false"/>
     <setting id="org.eclipse.jdt.core.formatter.comment.format_header" value="false"/>
@@ -22,7 +23,7 @@
     <setting id="org.eclipse.jdt.core.formatter.join_wrapped_lines" value="false"/>
     <setting id="org.eclipse.jdt.core.formatter.keep_annotation_declaration_on_one_line" value="one_line_preserve"/>
     <setting id="org.eclipse.jdt.core.formatter.keep_anonymous_type_declaration_on_one_line" value="one_line_preserve"/>
-    <setting id="org.eclipse.jdt.core.formatter.keep_else_statement_on_same_line" value="true"/>
+    <setting id="org.eclipse.jdt.core.formatter.keep_else_statement_on_same_line" value="false"/>
     <setting id="org.eclipse.jdt.core.formatter.keep_enum_constant_declaration_on_one_line" value="one_line_preserve"/>
     <setting id="org.eclipse.jdt.core.formatter.keep_enum_declaration_on_one_line" value="one_line_preserve"/>
     <setting id="org.eclipse.jdt.core.formatter.keep_guardian_clause_on_one_line" value="true"/>
@@ -44,7 +45,7 @@
     <setting id="org.eclipse.jdt.core.formatter.number_of_empty_lines_to_preserve" value="1"/>
     <setting id="org.eclipse.jdt.core.formatter.tabulation.char" value="space"/>
     <setting id="org.eclipse.jdt.core.formatter.tabulation.size" value="2"/>
-    <setting id="org.eclipse.jdt.core.formatter.text_block_indentation" value="1"/>
+    <setting id="org.eclipse.jdt.core.formatter.text_block_indentation" value="0"/>
     <setting id="org.eclipse.jdt.core.formatter.use_on_off_tags" value="true"/>
     <setting id="org.eclipse.jdt.core.formatter.wrap_before_conditional_operator" value="true"/>
     <setting id="org.eclipse.jdt.core.formatter.wrap_before_logical_operator" value="true"/>
