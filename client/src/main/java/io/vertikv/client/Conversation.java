@@ -89,8 +89,7 @@ final class Conversation {
     if (answered.isLast())
       end(new VertikvException(FailureCode.TRY_AGAIN,
           "TRYAGAIN The server has ended the transaction. Nothing was done."));
-    else
-      send();
+    else send();
     for (int i = 0; i < commands.size(); i++)
       Line.outcome(answered.replies().get(i)).onComplete(commands.get(i).promise());
   }

@@ -61,7 +61,7 @@ final class TermGate {
     switch (transitions.role()) {
       case Follower _ -> {
       }
-      case PreCandidate _,Candidate _ -> transitions.becomeFollower(replica.ballot.term(), leader);
+      case PreCandidate _, Candidate _ -> transitions.becomeFollower(replica.ballot.term(), leader);
       case Leader _ -> Invariant.check(false, "peer %s leads in term %s as well", leader, replica.ballot.term());
     }
     long known = replica.leader();

@@ -156,8 +156,7 @@ final class Simulation {
     Machine machine = machines.get(event.node);
     if (machine.pausedUntil > now)
       events.add(new Event(machine.pausedUntil, random.nextLong(), event.node, event.action));
-    else
-      event.action.run();
+    else event.action.run();
   }
 
   private void tick(Host host) {

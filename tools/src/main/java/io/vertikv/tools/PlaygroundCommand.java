@@ -17,7 +17,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv playground}: a cluster on this machine until Ctrl-C. */
-@Command(name = "playground", sortOptions = false, header = "Run a cluster on this machine, to try things out.", description = "Starts several nodes as processes of their own and prints where they are. Ctrl-C stops all of them.")
+@Command(name = "playground", sortOptions = false, header = "Run a cluster on this machine, to try things out.",
+    description = "Starts several nodes as processes of their own and prints where they are. Ctrl-C stops all of them.")
 final class PlaygroundCommand implements Callable<Integer> {
   @CommandLine.Spec
   private CommandSpec spec;
@@ -25,13 +26,16 @@ final class PlaygroundCommand implements Callable<Integer> {
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
 
-  @Option(names = "--nodes", paramLabel = "N", defaultValue = "3", description = "How many nodes. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--nodes", paramLabel = "N", defaultValue = "3",
+      description = "How many nodes. Default: ${DEFAULT-VALUE}.")
   private int nodes;
 
-  @Option(names = "--port", paramLabel = "PORT", defaultValue = "7001", description = "Redis port of the first node; the others follow. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--port", paramLabel = "PORT", defaultValue = "7001",
+      description = "Redis port of the first node; the others follow. Default: ${DEFAULT-VALUE}.")
   private int port;
 
-  @Option(names = "--data", paramLabel = "DIR", description = "Folder of the data, kept. Default: a temporary folder, removed at the end.")
+  @Option(names = "--data", paramLabel = "DIR",
+      description = "Folder of the data, kept. Default: a temporary folder, removed at the end.")
   private Path data;
 
   @Override

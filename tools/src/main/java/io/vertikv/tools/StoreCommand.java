@@ -11,29 +11,35 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv store}: what is done to the data folder of a node that does not run. */
-@Command(name = "store", sortOptions = false, header = "Work on the data folder of a node that does not run.", synopsisSubcommandLabel = "COMMAND")
+@Command(name = "store", sortOptions = false, header = "Work on the data folder of a node that does not run.",
+    synopsisSubcommandLabel = "COMMAND")
 final class StoreCommand implements Callable<Integer> {
   @CommandLine.Spec
   private CommandSpec spec;
 
-  @Option(names = {"-h", "--help"}, usageHelp = true, scope = CommandLine.ScopeType.INHERIT, description = "Show this help.")
+  @Option(names = {"-h", "--help"}, usageHelp = true, scope = CommandLine.ScopeType.INHERIT,
+      description = "Show this help.")
   private boolean help;
 
   @Override
   public Integer call() { throw new CommandLine.ParameterException(spec.commandLine(), "A command is needed."); }
 
-  @Command(name = "reset", description = "Put the data of a store that lost its place aside; the node then joins its cluster as a new store. Deletes nothing.")
+  @Command(name = "reset",
+      description = "Put the data of a store that lost its place aside; the node then joins its cluster as a new store. Deletes nothing.")
   int reset(
-      @Option(names = "--store", required = true, paramLabel = "ID", description = "The store that the folder is expected to hold.") long store,
+      @Option(names = "--store", required = true, paramLabel = "ID",
+          description = "The store that the folder is expected to hold.") long store,
       @Option(names = "--data", required = true, paramLabel = "FOLDER", description = "The data folder.") Path data) {
     spec.commandLine().getOut().println(StoreReset.run(data, store));
     spec.commandLine().getOut().flush();
     return ExitCode.OK;
   }
 
-  @Command(name = "revive", description = "Let a region's replica take part again that was found broken, when too few others are left to replace it.")
+  @Command(name = "revive",
+      description = "Let a region's replica take part again that was found broken, when too few others are left to replace it.")
   int revive(
-      @Option(names = "--region", required = true, paramLabel = "ID", description = "The region, by the id that `vertikv ctl regions` shows.") long region,
+      @Option(names = "--region", required = true, paramLabel = "ID",
+          description = "The region, by the id that `vertikv ctl regions` shows.") long region,
       @Option(names = "--data", required = true, paramLabel = "FOLDER", description = "The data folder.") Path data) {
     spec.commandLine().getOut().println(UnsafeRecovery.revive(data, region));
     spec.commandLine().getOut().flush();

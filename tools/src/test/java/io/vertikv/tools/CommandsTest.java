@@ -30,7 +30,8 @@ class CommandsTest {
   void theHelpOfStartNamesTheEverydayFlagsOnly() {
     assertEquals(ExitCode.OK, run("start", "--help"));
     String help = out.toString();
-    for (String flag : new String[]{"--port", "--bind", "--admin-port", "--node-port", "--data", "--sync", "--config", "--cluster", "--join", "--founders", "--advertise", "--roles"})
+    for (String flag : new String[]{"--port", "--bind", "--admin-port", "--node-port", "--data", "--sync", "--config",
+        "--cluster", "--join", "--founders", "--advertise", "--roles"})
       assertTrue(help.contains("      " + flag + "="), flag + " is missing in\n" + help);
     assertTrue(!help.contains("--slowlog-length"), help);
   }
@@ -52,7 +53,10 @@ class CommandsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"config --requirepas sesame", "config --requirepas=sesame", "config --requirepass open sesame", "config --requirepass sesame --server-requirepass sesame", "config --masterauth sesame", "--requirepass sesame config", "confg --requirepass sesame", "ctl --pasword sesame stores"})
+  @ValueSource(
+      strings = {"config --requirepas sesame", "config --requirepas=sesame", "config --requirepass open sesame",
+          "config --requirepass sesame --server-requirepass sesame", "config --masterauth sesame",
+          "--requirepass sesame config", "confg --requirepass sesame", "ctl --pasword sesame stores"})
   void aSlipOnTheCommandLineDoesNotShowAPassword(String line) {
     assertEquals(ExitCode.USAGE, run(line.split(" ")));
     assertFalse((out.toString() + err).contains("sesame"), err.toString());
@@ -68,9 +72,9 @@ class CommandsTest {
   void aRefusedConfigurationIsExplainedLineByLine() {
     assertEquals(ExitCode.USAGE, run("config", "--port", "x", "--sync", "y"));
     assertEquals("""
-                 vertikv: port = x (--port): must be a whole number from 0 to 65535
-                 vertikv: sync = y (--sync): must be one of always, interval, never
-                 """, err.toString());
+        vertikv: port = x (--port): must be a whole number from 0 to 65535
+        vertikv: sync = y (--sync): must be one of always, interval, never
+        """, err.toString());
   }
 
   @Test

@@ -13,7 +13,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PlainStartTest {
   @ParameterizedTest
-  @ValueSource(strings = {"start", "start --port 1", "start --port=1 --data ./x", "start --config a.conf --limits-bulk-length 1MiB", "start --server-requirepass a=b", "start --cluster shop --bind 0.0.0.0 --requirepass secret --join a:16379,b:16379,c:16379"})
+  @ValueSource(strings = {"start", "start --port 1", "start --port=1 --data ./x",
+      "start --config a.conf --limits-bulk-length 1MiB", "start --server-requirepass a=b",
+      "start --cluster shop --bind 0.0.0.0 --requirepass secret --join a:16379,b:16379,c:16379"})
   void aPlainStartIsReadAsPicocliReadsIt(String line) {
     String[] arguments = line.split(" ");
     Map<String, String> usual = SettingOptions
@@ -22,7 +24,9 @@ class PlainStartTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "config", "start --help", "start --port", "start --port=", "start --port --bind", "start --prot 1", "start --port 1 --port 2", "start --requirepass a --server-requirepass b", "start 6379", "start -h", "--version"})
+  @ValueSource(strings = {"", "config", "start --help", "start --port", "start --port=", "start --port --bind",
+      "start --prot 1", "start --port 1 --port 2", "start --requirepass a --server-requirepass b", "start 6379",
+      "start -h", "--version"})
   void everythingElseIsLeftToPicocli(String line) {
     assertEquals(Optional.empty(), PlainStart.flags(line.isEmpty() ? new String[0] : line.split(" ")));
   }

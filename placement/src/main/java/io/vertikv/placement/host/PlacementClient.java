@@ -71,7 +71,8 @@ public final class PlacementClient {
           lastLeader = 0;
           done.accept(later);
         }
-        case PlacementAnswer.OfStore _,PlacementAnswer.OfRegions _,PlacementAnswer.Done _,PlacementAnswer.Text _,PlacementAnswer.Refused _ -> {
+        case PlacementAnswer.OfStore _, PlacementAnswer.OfRegions _, PlacementAnswer.Done _, PlacementAnswer.Text _,
+            PlacementAnswer.Refused _ -> {
           lastLeader = store;
           done.accept(answer);
         }

@@ -144,7 +144,8 @@ public final class PlacementHost implements ClusterWatcher {
       case CommandOutcome.Decided(CommandResult.Ids ids) when asking == driver ->
         asking.idsReserved(ids.first(), ids.count());
       case CommandOutcome.Decided(CommandResult.Refused(String why)) -> LOG.info("{} is refused: {}", wish, why);
-      case CommandOutcome.Decided _,CommandOutcome.NotLeader _,CommandOutcome.Unavailable _,CommandOutcome.Unknown _ ->
+      case CommandOutcome.Decided _, CommandOutcome.NotLeader _, CommandOutcome.Unavailable _,
+          CommandOutcome.Unknown _ ->
         LOG.debug("{}: {}", wish, outcome);
     }
   }

@@ -119,7 +119,7 @@ public final class RaftRegion implements RegionReplica {
       case Step.RemovePeer remove -> remove(remove);
       case Step.TransferLeader transfer -> transfer(transfer);
       case Step.Split split -> splitter.split(split, RegionPeers.of(group.membership(), group.addresses()));
-      case Step.MergeInto _,Step.AcceptMerge _ -> "refused: not yet in this version";
+      case Step.MergeInto _, Step.AcceptMerge _ -> "refused: not yet in this version";
     };
   }
 

@@ -112,7 +112,7 @@ public final class Operator {
     return switch (steps.get(index)) {
       case Step.MergeInto merge -> merge.target() == other;
       case Step.Split split -> split.parts().stream().anyMatch(part -> part.region() == other);
-      case Step.AcceptMerge _,Step.ChangePeers _,Step.TransferLeader _ -> false;
+      case Step.AcceptMerge _, Step.ChangePeers _, Step.TransferLeader _ -> false;
     };
   }
 
@@ -125,8 +125,8 @@ public final class Operator {
 
   private boolean rangeChangeWasTheWish() {
     return switch (steps.get(index)) {
-      case Step.Split _,Step.AcceptMerge _ -> true;
-      case Step.MergeInto _,Step.ChangePeers _,Step.TransferLeader _ -> false;
+      case Step.Split _, Step.AcceptMerge _ -> true;
+      case Step.MergeInto _, Step.ChangePeers _, Step.TransferLeader _ -> false;
     };
   }
 
@@ -200,7 +200,7 @@ public final class Operator {
         case Step.EnterJoint joint -> goes(joint.removed(), region, found);
         case Step.RemovePeer remove -> goes(remove.peer(), region, found);
         case Step.LeaveJoint leave -> leaving(region, found, i == index);
-        case Step.Promote _,Step.Split _,Step.MergeInto _,Step.AcceptMerge _ -> {}
+        case Step.Promote _, Step.Split _, Step.MergeInto _, Step.AcceptMerge _ -> {}
       }
     }
     return found;

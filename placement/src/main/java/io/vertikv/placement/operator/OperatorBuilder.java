@@ -44,9 +44,10 @@ final class OperatorBuilder {
 
   private static int idsFor(OperatorGoal wish, RegionEntry region) {
     return switch (wish) {
-      case OperatorGoal.AddReplica _,OperatorGoal.ReplaceReplica _ -> 1;
+      case OperatorGoal.AddReplica _, OperatorGoal.ReplaceReplica _ -> 1;
       case OperatorGoal.SplitRegion split -> (split.pieces() - 1) * (1 + region.peers().size());
-      case OperatorGoal.RemoveReplica _,OperatorGoal.PromoteReplica _,OperatorGoal.MoveLeader _,OperatorGoal.FinishJoint _,OperatorGoal.MergeInto _ ->
+      case OperatorGoal.RemoveReplica _, OperatorGoal.PromoteReplica _, OperatorGoal.MoveLeader _,
+          OperatorGoal.FinishJoint _, OperatorGoal.MergeInto _ ->
         0;
     };
   }

@@ -119,7 +119,8 @@ public final class OperatorTable {
             && !mayGive(stores.get(replace.fromStore()), config, now);
         yield spared ? Reason.REMOVE_RATE : takesNone(stores.get(replace.toStore()), config, now);
       }
-      case OperatorGoal.RemoveReplica _,OperatorGoal.PromoteReplica _,OperatorGoal.MoveLeader _,OperatorGoal.FinishJoint _,OperatorGoal.SplitRegion _,OperatorGoal.MergeInto _ ->
+      case OperatorGoal.RemoveReplica _, OperatorGoal.PromoteReplica _, OperatorGoal.MoveLeader _,
+          OperatorGoal.FinishJoint _, OperatorGoal.SplitRegion _, OperatorGoal.MergeInto _ ->
         null;
     };
   }
@@ -129,7 +130,8 @@ public final class OperatorTable {
       case OperatorGoal.AddReplica add -> stores.get(add.store()) == null;
       case OperatorGoal.ReplaceReplica replace ->
         stores.get(replace.toStore()) == null || stores.get(replace.fromStore()) == null;
-      case OperatorGoal.RemoveReplica _,OperatorGoal.PromoteReplica _,OperatorGoal.MoveLeader _,OperatorGoal.FinishJoint _,OperatorGoal.SplitRegion _,OperatorGoal.MergeInto _ ->
+      case OperatorGoal.RemoveReplica _, OperatorGoal.PromoteReplica _, OperatorGoal.MoveLeader _,
+          OperatorGoal.FinishJoint _, OperatorGoal.SplitRegion _, OperatorGoal.MergeInto _ ->
         false;
     };
   }

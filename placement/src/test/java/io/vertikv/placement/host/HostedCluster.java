@@ -260,7 +260,7 @@ final class HostedCluster {
           leads = peers.at(peers.positionOf(transfer.peer())).store();
           term++;
         }
-        case Step.Split _,Step.MergeInto _,Step.AcceptMerge _ -> throw new AssertionError(step);
+        case Step.Split _, Step.MergeInto _, Step.AcceptMerge _ -> throw new AssertionError(step);
       }
       return "done";
     }

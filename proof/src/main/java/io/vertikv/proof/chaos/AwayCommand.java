@@ -12,7 +12,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv away-test}. */
-@Command(name = "away-test", hidden = true, sortOptions = false, header = "Let a node of a cluster miss data under load, and return.", description = "Fails when it returns another way than by the one named, or without all that was acknowledged. Use 1024 for a gigabyte.")
+@Command(name = "away-test", hidden = true, sortOptions = false,
+    header = "Let a node of a cluster miss data under load, and return.",
+    description = "Fails when it returns another way than by the one named, or without all that was acknowledged. Use 1024 for a gigabyte.")
 public final class AwayCommand implements Callable<Integer> {
   private static final int MEGABYTES_MAX = 8192;
 
@@ -22,10 +24,12 @@ public final class AwayCommand implements Callable<Integer> {
   @Mixin
   private TrialOptions options;
 
-  @Option(names = "--megabytes", paramLabel = "N", defaultValue = "64", description = "How much it misses. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--megabytes", paramLabel = "N", defaultValue = "64",
+      description = "How much it misses. Default: ${DEFAULT-VALUE}.")
   private int megabytes;
 
-  @Option(names = "--by", paramLabel = "WAY", defaultValue = "log", description = "log: the others keep their log for it; snapshot: they cut it. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--by", paramLabel = "WAY", defaultValue = "log",
+      description = "log: the others keep their log for it; snapshot: they cut it. Default: ${DEFAULT-VALUE}.")
   private String by;
 
   @Override

@@ -12,7 +12,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv bank-test}. */
-@Command(name = "bank-test", hidden = true, sortOptions = false, header = "Let many clients move money between few accounts in several regions.", description = "Fails when the slowest client gets less than a third of the median, or when the total is not exact.")
+@Command(name = "bank-test", hidden = true, sortOptions = false,
+    header = "Let many clients move money between few accounts in several regions.",
+    description = "Fails when the slowest client gets less than a third of the median, or when the total is not exact.")
 public final class BankCommand implements Callable<Integer> {
   private static final int CLIENTS_MAX = 1_000;
   private static final int SECONDS_MAX = 3_600;
@@ -23,10 +25,12 @@ public final class BankCommand implements Callable<Integer> {
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
 
-  @Option(names = "--clients", paramLabel = "N", defaultValue = "64", description = "How many clients. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--clients", paramLabel = "N", defaultValue = "64",
+      description = "How many clients. Default: ${DEFAULT-VALUE}.")
   private int clients;
 
-  @Option(names = "--seconds", paramLabel = "N", defaultValue = "30", description = "For how long. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--seconds", paramLabel = "N", defaultValue = "30",
+      description = "For how long. Default: ${DEFAULT-VALUE}.")
   private int seconds;
 
   @Override

@@ -19,8 +19,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv chaos}. */
-@Command(name = "chaos", hidden = true, sortOptions = false, header = "Trouble a cluster of real nodes under load and check all that clients saw.", description = "Starts nodes on throw-away data behind proxies, kills, pauses, partitions and slows them as the seed says, "
-    + "and judges the histories of all clients: linearizable, nothing lost, nothing twice.")
+@Command(name = "chaos", hidden = true, sortOptions = false,
+    header = "Trouble a cluster of real nodes under load and check all that clients saw.",
+    description = "Starts nodes on throw-away data behind proxies, kills, pauses, partitions and slows them as the seed says, "
+        + "and judges the histories of all clients: linearizable, nothing lost, nothing twice.")
 public final class ChaosCommand implements Callable<Integer> {
   @CommandLine.Spec
   private CommandSpec spec;
@@ -28,16 +30,20 @@ public final class ChaosCommand implements Callable<Integer> {
   @Mixin
   private TrialOptions options;
 
-  @Option(names = "--minutes", paramLabel = "M", defaultValue = "2", description = "How long. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--minutes", paramLabel = "M", defaultValue = "2",
+      description = "How long. Default: ${DEFAULT-VALUE}.")
   private double minutes;
 
-  @Option(names = "--faults", paramLabel = "KINDS", split = ",", description = "Some of kill, pause, partition, slow-network, reset, slow-disk, disk-full, all-down. Default: all but all-down.")
+  @Option(names = "--faults", paramLabel = "KINDS", split = ",",
+      description = "Some of kill, pause, partition, slow-network, reset, slow-disk, disk-full, all-down. Default: all but all-down.")
   private List<String> faults = List.of();
 
-  @Option(names = "--workloads", paramLabel = "NAMES", split = ",", description = "Some of registers, large, counters, lists, bank, transactions, scripts, predicates, queues, caches, streams, users, copy. Default: all but predicates, which get slower by the hour.")
+  @Option(names = "--workloads", paramLabel = "NAMES", split = ",",
+      description = "Some of registers, large, counters, lists, bank, transactions, scripts, predicates, queues, caches, streams, users, copy. Default: all but predicates, which get slower by the hour.")
   private List<String> workloads = List.of();
 
-  @Option(names = "--regions", paramLabel = "N", defaultValue = "4", description = "Split the key space into so many first. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--regions", paramLabel = "N", defaultValue = "4",
+      description = "Split the key space into so many first. Default: ${DEFAULT-VALUE}.")
   private int regions;
 
   @Option(names = "--all-down", description = "Also kill all nodes at once, now and then.")

@@ -13,7 +13,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv failover-test}. */
-@Command(name = "failover-test", hidden = true, sortOptions = false, header = "Kill the leader of a cluster under load, again and again.", description = "How long until the next write is acknowledged, how many requests fail, and whether every increment has happened once.")
+@Command(name = "failover-test", hidden = true, sortOptions = false,
+    header = "Kill the leader of a cluster under load, again and again.",
+    description = "How long until the next write is acknowledged, how many requests fail, and whether every increment has happened once.")
 public final class FailoverCommand implements Callable<Integer> {
   @CommandLine.Spec
   private CommandSpec spec;
@@ -21,7 +23,8 @@ public final class FailoverCommand implements Callable<Integer> {
   @Mixin
   private TrialOptions options;
 
-  @Option(names = "--kills", paramLabel = "N", defaultValue = "20", description = "How many kills. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--kills", paramLabel = "N", defaultValue = "20",
+      description = "How many kills. Default: ${DEFAULT-VALUE}.")
   private int kills;
 
   @Override

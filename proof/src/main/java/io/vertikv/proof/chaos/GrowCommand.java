@@ -12,7 +12,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv grow-test}. */
-@Command(name = "grow-test", hidden = true, sortOptions = false, header = "Let a cluster split, grow by a node and lose another, under load.", description = "Fails when a request fails that was not lost with the killed node, or when data is missing in the end.")
+@Command(name = "grow-test", hidden = true, sortOptions = false,
+    header = "Let a cluster split, grow by a node and lose another, under load.",
+    description = "Fails when a request fails that was not lost with the killed node, or when data is missing in the end.")
 public final class GrowCommand implements Callable<Integer> {
   private static final int MEGABYTES_MAX = 65_536;
   private static final int REGIONS_MAX = 900;
@@ -23,11 +25,13 @@ public final class GrowCommand implements Callable<Integer> {
   @Mixin
   private TrialOptions options;
 
-  @Option(names = "--megabytes", paramLabel = "N", defaultValue = "512", description = "How much is loaded. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--megabytes", paramLabel = "N", defaultValue = "512",
+      description = "How much is loaded. Default: ${DEFAULT-VALUE}.")
   private int megabytes;
 
-  @Option(names = "--regions", paramLabel = "N", defaultValue = "16", description = "Into how many regions at least, from 2 to "
-      + REGIONS_MAX + ". Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--regions", paramLabel = "N", defaultValue = "16",
+      description = "Into how many regions at least, from 2 to "
+          + REGIONS_MAX + ". Default: ${DEFAULT-VALUE}.")
   private int regions;
 
   @Override

@@ -12,7 +12,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv hot-test}. */
-@Command(name = "hot-test", hidden = true, sortOptions = false, header = "Put all load on one range, and see it spread.", description = "Fails when a request fails, or when some node still leads much more or less of the load than others after ten minutes.")
+@Command(name = "hot-test", hidden = true, sortOptions = false,
+    header = "Put all load on one range, and see it spread.",
+    description = "Fails when a request fails, or when some node still leads much more or less of the load than others after ten minutes.")
 public final class HotCommand implements Callable<Integer> {
   private static final int CLIENTS_MAX = 1_000;
 
@@ -22,7 +24,8 @@ public final class HotCommand implements Callable<Integer> {
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
 
-  @Option(names = "--clients", paramLabel = "N", defaultValue = "24", description = "How many clients. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--clients", paramLabel = "N", defaultValue = "24",
+      description = "How many clients. Default: ${DEFAULT-VALUE}.")
   private int clients;
 
   @Override

@@ -12,7 +12,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv many-test}. */
-@Command(name = "many-test", hidden = true, sortOptions = false, header = "Split the data into thousands of regions, and see what they cost.", description = "Memory and CPU of idle regions, failover of a store that leads a third of them, and its restart.")
+@Command(name = "many-test", hidden = true, sortOptions = false,
+    header = "Split the data into thousands of regions, and see what they cost.",
+    description = "Memory and CPU of idle regions, failover of a store that leads a third of them, and its restart.")
 public final class ManyCommand implements Callable<Integer> {
   private static final int REGIONS_MAX = 16_384;
 
@@ -22,7 +24,8 @@ public final class ManyCommand implements Callable<Integer> {
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
 
-  @Option(names = "--regions", paramLabel = "N", defaultValue = "10000", description = "How many regions. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--regions", paramLabel = "N", defaultValue = "10000",
+      description = "How many regions. Default: ${DEFAULT-VALUE}.")
   private int regions;
 
   @Override

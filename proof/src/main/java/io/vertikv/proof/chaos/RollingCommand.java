@@ -12,7 +12,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv rolling-test}. */
-@Command(name = "rolling-test", hidden = true, sortOptions = false, header = "Restart every node of a cluster under load.", description = "Each node in turn gets SIGTERM and is started again, while clients use the others: no request may fail.")
+@Command(name = "rolling-test", hidden = true, sortOptions = false,
+    header = "Restart every node of a cluster under load.",
+    description = "Each node in turn gets SIGTERM and is started again, while clients use the others: no request may fail.")
 public final class RollingCommand implements Callable<Integer> {
   @CommandLine.Spec
   private CommandSpec spec;
@@ -20,7 +22,8 @@ public final class RollingCommand implements Callable<Integer> {
   @Mixin
   private TrialOptions options;
 
-  @Option(names = "--rounds", paramLabel = "N", defaultValue = "1", description = "How often each node is restarted. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--rounds", paramLabel = "N", defaultValue = "1",
+      description = "How often each node is restarted. Default: ${DEFAULT-VALUE}.")
   private int rounds;
 
   @Override

@@ -30,19 +30,23 @@ final class TrialOptions {
   @Option(names = "--nodes", paramLabel = "N", defaultValue = "3", description = "3 or 5. Default: ${DEFAULT-VALUE}.")
   private int nodes;
 
-  @Option(names = "--clients", paramLabel = "N", defaultValue = "12", description = "How many clients. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--clients", paramLabel = "N", defaultValue = "12",
+      description = "How many clients. Default: ${DEFAULT-VALUE}.")
   private int clients;
 
-  @Option(names = "--rate", paramLabel = "N", defaultValue = "2000", description = "About so many requests a second of all clients together; 0: as many as they can. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--rate", paramLabel = "N", defaultValue = "2000",
+      description = "About so many requests a second of all clients together; 0: as many as they can. Default: ${DEFAULT-VALUE}.")
   private int rate;
 
   @Option(names = "--seed", paramLabel = "SEED", description = "What all is drawn from. Default: a new one.")
   private Long seed;
 
-  @Option(names = "--sync", paramLabel = "MODE", defaultValue = "always", description = "always, interval or never. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--sync", paramLabel = "MODE", defaultValue = "always",
+      description = "always, interval or never. Default: ${DEFAULT-VALUE}.")
   private String sync;
 
-  @Option(names = "--folder", paramLabel = "FOLDER", description = "Where to put data, output and histories; must be new. Default: a temporary folder, removed when all is well.")
+  @Option(names = "--folder", paramLabel = "FOLDER",
+      description = "Where to put data, output and histories; must be new. Default: a temporary folder, removed when all is well.")
   private Path folder;
 
   /** The words are the command and its own options, for the command line that does the same again. */

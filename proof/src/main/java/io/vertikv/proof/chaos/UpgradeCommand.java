@@ -17,7 +17,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv upgrade-test}. */
-@Command(name = "upgrade-test", hidden = true, sortOptions = false, header = "Upgrade a cluster from an earlier program, node by node, under load.", description = "Regions split, move and change leaders while both programs are members. No request may fail, nothing may be lost, and the cluster's version must rise in the end.")
+@Command(name = "upgrade-test", hidden = true, sortOptions = false,
+    header = "Upgrade a cluster from an earlier program, node by node, under load.",
+    description = "Regions split, move and change leaders while both programs are members. No request may fail, nothing may be lost, and the cluster's version must rise in the end.")
 public final class UpgradeCommand implements Callable<Integer> {
   @CommandLine.Spec
   private CommandSpec spec;
@@ -25,7 +27,8 @@ public final class UpgradeCommand implements Callable<Integer> {
   @Mixin
   private TrialOptions options;
 
-  @Option(names = "--from", paramLabel = "COMMIT", defaultValue = "503a928", description = "The program to upgrade from; built from git the first time. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--from", paramLabel = "COMMIT", defaultValue = "503a928",
+      description = "The program to upgrade from; built from git the first time. Default: ${DEFAULT-VALUE}.")
   private String from;
 
   @Option(names = "--from-build", paramLabel = "FOLDER", description = "The same as an unpacked distribution, instead.")

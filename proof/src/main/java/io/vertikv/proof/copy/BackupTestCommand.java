@@ -12,7 +12,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code vertikv backup-test}. */
-@Command(name = "backup-test", hidden = true, mixinStandardHelpOptions = true, header = "Back up three nodes under load while one is killed; restore on one and on five.")
+@Command(name = "backup-test", hidden = true, mixinStandardHelpOptions = true,
+    header = "Back up three nodes under load while one is killed; restore on one and on five.")
 public final class BackupTestCommand implements Callable<Integer> {
   @Spec
   private CommandLine.Model.CommandSpec spec;

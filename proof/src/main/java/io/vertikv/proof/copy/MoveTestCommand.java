@@ -12,7 +12,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code vertikv move-test}. */
-@Command(name = "move-test", hidden = true, mixinStandardHelpOptions = true, header = "Move from a Redis under load to a node, and back. Empties both.")
+@Command(name = "move-test", hidden = true, mixinStandardHelpOptions = true,
+    header = "Move from a Redis under load to a node, and back. Empties both.")
 public final class MoveTestCommand implements Callable<Integer> {
   @Spec
   private CommandLine.Model.CommandSpec spec;
@@ -26,7 +27,8 @@ public final class MoveTestCommand implements Callable<Integer> {
   @Option(names = "--keys", paramLabel = "N", defaultValue = "2000000", description = "Default: ${DEFAULT-VALUE}.")
   private int keys;
 
-  @Option(names = "--seconds", paramLabel = "N", defaultValue = "20", description = "Of following. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--seconds", paramLabel = "N", defaultValue = "20",
+      description = "Of following. Default: ${DEFAULT-VALUE}.")
   private int seconds;
 
   @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "Default: ${DEFAULT-VALUE}.")

@@ -16,8 +16,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv crash-test}: kills a node of its own under load, again and again, and looks for what was promised. */
-@Command(name = "crash-test", hidden = true, sortOptions = false, header = "Kill a node under load and check that nothing is lost.", description = "Starts a node of its own on throw-away data, kills it with SIGKILL at random moments, starts it again and "
-    + "checks that every acknowledged write is there and every other one as a whole or not at all.")
+@Command(name = "crash-test", hidden = true, sortOptions = false,
+    header = "Kill a node under load and check that nothing is lost.",
+    description = "Starts a node of its own on throw-away data, kills it with SIGKILL at random moments, starts it again and "
+        + "checks that every acknowledged write is there and every other one as a whole or not at all.")
 public final class CrashTestCommand implements Callable<Integer> {
   private static final List<String> SYNC_MODES = List.of("always", "interval", "never");
 
@@ -27,13 +29,15 @@ public final class CrashTestCommand implements Callable<Integer> {
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
 
-  @Option(names = "--kills", paramLabel = "N", defaultValue = "100", description = "How many kills under load. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--kills", paramLabel = "N", defaultValue = "100",
+      description = "How many kills under load. Default: ${DEFAULT-VALUE}.")
   private int kills;
 
   @Option(names = "--seed", paramLabel = "SEED", description = "What all is drawn from. Default: a new one.")
   private Long seed;
 
-  @Option(names = "--sync", paramLabel = "MODE", defaultValue = "always", description = "always, interval or never; a kill loses nothing with any of them. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--sync", paramLabel = "MODE", defaultValue = "always",
+      description = "always, interval or never; a kill loses nothing with any of them. Default: ${DEFAULT-VALUE}.")
   private String sync;
 
   @Option(names = "--connections", paramLabel = "N", defaultValue = ""
@@ -44,7 +48,8 @@ public final class CrashTestCommand implements Callable<Integer> {
       + CrashPlan.WRITES_MAX, description = "Most writes between two kills. Default: ${DEFAULT-VALUE}.")
   private int writes;
 
-  @Option(names = "--folder", paramLabel = "FOLDER", description = "Where to put data and output; must be new. Default: a temporary folder, removed when all is well.")
+  @Option(names = "--folder", paramLabel = "FOLDER",
+      description = "Where to put data and output; must be new. Default: a temporary folder, removed when all is well.")
   private Path folder;
 
   @Override

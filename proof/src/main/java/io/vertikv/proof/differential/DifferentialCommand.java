@@ -13,8 +13,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv differential-test}. */
-@Command(name = "differential-test", hidden = true, sortOptions = false, header = "Compare one region, many regions and a real Redis.", description = "Sends random pipelines of all commands to a single node, to three nodes whose regions split and move meanwhile, "
-    + "and to a redis-server where one is installed. Every reply must be the same.")
+@Command(name = "differential-test", hidden = true, sortOptions = false,
+    header = "Compare one region, many regions and a real Redis.",
+    description = "Sends random pipelines of all commands to a single node, to three nodes whose regions split and move meanwhile, "
+        + "and to a redis-server where one is installed. Every reply must be the same.")
 public final class DifferentialCommand implements Callable<Integer> {
   @CommandLine.Spec
   private CommandSpec spec;
@@ -22,22 +24,27 @@ public final class DifferentialCommand implements Callable<Integer> {
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
 
-  @Option(names = "--minutes", paramLabel = "M", defaultValue = "1", description = "Begin no round after so many minutes. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--minutes", paramLabel = "M", defaultValue = "1",
+      description = "Begin no round after so many minutes. Default: ${DEFAULT-VALUE}.")
   private double minutes;
 
-  @Option(names = "--rounds", paramLabel = "N", description = "At most so many rounds. Default: as many as there is time for.")
+  @Option(names = "--rounds", paramLabel = "N",
+      description = "At most so many rounds. Default: as many as there is time for.")
   private Long rounds;
 
-  @Option(names = "--seed", paramLabel = "SEED", description = "What the first round is drawn from; the next one has the next seed. Default: a new one.")
+  @Option(names = "--seed", paramLabel = "SEED",
+      description = "What the first round is drawn from; the next one has the next seed. Default: a new one.")
   private Long seed;
 
-  @Option(names = "--redis", paramLabel = "HOST:PORT", description = "Compare with this server, which must be Redis 7.2, AND EMPTY IT. Default: a redis-server 7.2 of the PATH is started, where there is one.")
+  @Option(names = "--redis", paramLabel = "HOST:PORT",
+      description = "Compare with this server, which must be Redis 7.2, AND EMPTY IT. Default: a redis-server 7.2 of the PATH is started, where there is one.")
   private String redis;
 
   @Option(names = "--go-on", description = "Go on after a difference, and report each command once.")
   private boolean goesOn;
 
-  @Option(names = "--newer", description = "Only what Redis has learnt since 7.2; --redis must then be a Redis 8.4 or later.")
+  @Option(names = "--newer",
+      description = "Only what Redis has learnt since 7.2; --redis must then be a Redis 8.4 or later.")
   private boolean newer;
 
   @Override

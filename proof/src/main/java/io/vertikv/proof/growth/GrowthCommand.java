@@ -11,7 +11,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv growth-bench}. */
-@Command(name = "growth-bench", hidden = true, sortOptions = false, header = "Measure what ten times the data costs.", description = "Builds, reads, removes and lets expire data of every type, and lets a queue of each type go round. What grows like the data has a ratio of ten.")
+@Command(name = "growth-bench", hidden = true, sortOptions = false, header = "Measure what ten times the data costs.",
+    description = "Builds, reads, removes and lets expire data of every type, and lets a queue of each type go round. What grows like the data has a ratio of ten.")
 public final class GrowthCommand implements Callable<Integer> {
   private static final int ELEMENTS_MAX = 1_000_000;
   private static final int TURNS_MIN = 1_000;
@@ -22,10 +23,12 @@ public final class GrowthCommand implements Callable<Integer> {
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
 
-  @Option(names = "--elements", paramLabel = "N", defaultValue = "20000", description = "The smaller number. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--elements", paramLabel = "N", defaultValue = "20000",
+      description = "The smaller number. Default: ${DEFAULT-VALUE}.")
   private int elements;
 
-  @Option(names = "--turns", paramLabel = "N", defaultValue = "1000000", description = "Of each queue. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--turns", paramLabel = "N", defaultValue = "1000000",
+      description = "Of each queue. Default: ${DEFAULT-VALUE}.")
   private int turns;
 
   @Override

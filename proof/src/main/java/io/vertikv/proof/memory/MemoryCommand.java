@@ -14,7 +14,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv memory-test}. */
-@Command(name = "memory-test", hidden = true, sortOptions = false, header = "Use values of all sizes on a node with little memory.", description = "Values, elements, counts and pipelines have sizes from one byte to 16 MiB, and some clients do not take their replies. Others hoard subscriptions, watches and unread messages. Fails when the node ends, lacks anything that it has acknowledged, or turns away a client that holds little.")
+@Command(name = "memory-test", hidden = true, sortOptions = false,
+    header = "Use values of all sizes on a node with little memory.",
+    description = "Values, elements, counts and pipelines have sizes from one byte to 16 MiB, and some clients do not take their replies. Others hoard subscriptions, watches and unread messages. Fails when the node ends, lacks anything that it has acknowledged, or turns away a client that holds little.")
 public final class MemoryCommand implements Callable<Integer> {
   private static final int MINUTES_MAX = 24 * 60;
   private static final int CLIENTS_MAX = 100;
@@ -26,13 +28,16 @@ public final class MemoryCommand implements Callable<Integer> {
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
 
-  @Option(names = "--minutes", paramLabel = "M", defaultValue = "1", description = "How long. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--minutes", paramLabel = "M", defaultValue = "1",
+      description = "How long. Default: ${DEFAULT-VALUE}.")
   private int minutes;
 
-  @Option(names = "--clients", paramLabel = "N", defaultValue = "6", description = "How many at the same time; each may take some hundred megabytes here. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--clients", paramLabel = "N", defaultValue = "6",
+      description = "How many at the same time; each may take some hundred megabytes here. Default: ${DEFAULT-VALUE}.")
   private int clients;
 
-  @Option(names = "--heap", paramLabel = "MB", defaultValue = "375", description = "Of the node: what it has on a machine with 1.5 GB. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--heap", paramLabel = "MB", defaultValue = "375",
+      description = "Of the node: what it has on a machine with 1.5 GB. Default: ${DEFAULT-VALUE}.")
   private int heapMegabytes;
 
   @Option(names = "--seed", paramLabel = "N", description = "What the clients draw from. Default: a new one.")

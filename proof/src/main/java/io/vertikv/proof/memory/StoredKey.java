@@ -12,8 +12,10 @@ import java.util.Set;
 final class StoredKey {
   enum Type {
     STRING(List.of("SET"), List.of("GET")), LIST(List.of("RPUSH"), List.of("LRANGE", "0", "-1")), HASH(List.of("HSET"),
-        List.of("HGETALL")), SET(List.of("SADD"),
-            List.of("SMEMBERS")), ZSET(List.of("ZADD"), List.of("ZRANGE", "0", "-1"));
+        List.of("HGETALL")),
+    SET(List.of("SADD"),
+        List.of("SMEMBERS")),
+    ZSET(List.of("ZADD"), List.of("ZRANGE", "0", "-1"));
 
     private final List<String> adds;
     private final List<String> reads;

@@ -13,7 +13,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv pause-test}. */
-@Command(name = "pause-test", hidden = true, sortOptions = false, header = "Measure how long heavy commands keep another client waiting.", description = "Each scenario has a node of its own, with little memory. Fails when the node ends, or an answer is neither right nor a refusal that names a limit. Long pauses are reported and fail nothing.")
+@Command(name = "pause-test", hidden = true, sortOptions = false,
+    header = "Measure how long heavy commands keep another client waiting.",
+    description = "Each scenario has a node of its own, with little memory. Fails when the node ends, or an answer is neither right nor a refusal that names a limit. Long pauses are reported and fail nothing.")
 public final class PauseCommand implements Callable<Integer> {
   private static final int HEAP_MIN = 128;
 
@@ -23,10 +25,12 @@ public final class PauseCommand implements Callable<Integer> {
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
 
-  @Option(names = "--only", paramLabel = "NAME", split = ",", description = "Of ${COMPLETION-CANDIDATES}. Default: all.")
+  @Option(names = "--only", paramLabel = "NAME", split = ",",
+      description = "Of ${COMPLETION-CANDIDATES}. Default: all.")
   private List<Scenario> scenarios = List.of(Scenario.values());
 
-  @Option(names = "--heap", paramLabel = "MB", defaultValue = "375", description = "Of the node: what it has on a machine with 1.5 GB. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--heap", paramLabel = "MB", defaultValue = "375",
+      description = "Of the node: what it has on a machine with 1.5 GB. Default: ${DEFAULT-VALUE}.")
   private int heapMegabytes;
 
   @Override

@@ -13,7 +13,8 @@ public enum PeerProgram {
   /** The version whose replies this server follows. */
   REDIS_7_2("redis-server 7.2", "redis-server", "--version", "Redis server v=7\\.2\\."), REDIS_8("redis-server 8",
       "redis-server", "--version",
-      "Redis server v=8\\."), VALKEY_9("valkey-server 9", "valkey-server", "--version", "Valkey server v=9\\."),
+      "Redis server v=8\\."),
+  VALKEY_9("valkey-server 9", "valkey-server", "--version", "Valkey server v=9\\."),
   /** An S3 server. */
   SEAWEEDFS("weed, of SeaweedFS,", "weed", "version", "version");
 

@@ -15,8 +15,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv sim}: runs seeds, and does one again. */
-@Command(name = "sim", hidden = true, sortOptions = false, header = "Simulate a cluster in virtual time and check what must hold.", description = "Runs the code that ships on one thread, with a lossy network, disks that forget, drifting clocks and crashes, "
-    + "all drawn from a seed. The same seed does the same again.")
+@Command(name = "sim", hidden = true, sortOptions = false,
+    header = "Simulate a cluster in virtual time and check what must hold.",
+    description = "Runs the code that ships on one thread, with a lossy network, disks that forget, drifting clocks and crashes, "
+        + "all drawn from a seed. The same seed does the same again.")
 public final class SimCommand implements Callable<Integer> {
   private static final double NANOS_PER_SECOND = 1e9;
   private static final long FOREVER_DAYS = 3_650;
@@ -31,13 +33,15 @@ public final class SimCommand implements Callable<Integer> {
   @Option(names = "--seed", paramLabel = "N", description = "The first seed. Default: a new one.")
   private Long seed;
 
-  @Option(names = "--seeds", paramLabel = "COUNT", description = "How many seeds, one after the other. Default: 1; with --minutes as many as there is time for.")
+  @Option(names = "--seeds", paramLabel = "COUNT",
+      description = "How many seeds, one after the other. Default: 1; with --minutes as many as there is time for.")
   private Integer seeds;
 
   @Option(names = "--minutes", paramLabel = "M", description = "Begin no seed after so many minutes.")
   private Double minutes;
 
-  @Option(names = "--threads", paramLabel = "N", defaultValue = "1", description = "How many seeds at the same time. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--threads", paramLabel = "N", defaultValue = "1",
+      description = "How many seeds at the same time. Default: ${DEFAULT-VALUE}.")
   private int threads;
 
   @Option(names = "--steps", paramLabel = "N", defaultValue = ""
@@ -47,8 +51,9 @@ public final class SimCommand implements Callable<Integer> {
   @Option(names = "--trace", description = "Show the last lines of the trace, whatever happens.")
   private boolean text;
 
-  @Option(names = "--mutation", paramLabel = "NAME", description = "Break the code in a named way and count the seeds until it is noticed; "
-      + "\"all\": each in turn, \"list\": show them.")
+  @Option(names = "--mutation", paramLabel = "NAME",
+      description = "Break the code in a named way and count the seeds until it is noticed; "
+          + "\"all\": each in turn, \"list\": show them.")
   private String mutation;
 
   @Override

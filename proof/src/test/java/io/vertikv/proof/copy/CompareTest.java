@@ -79,31 +79,32 @@ class CompareTest {
   private ToolRun compare(String... options) { return compare(one.port(), other.port(), (Object[]) options); }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock = """
-                                          SET k v                     | DEL k                       | only at the source
-                                          PING                        | SET k v                     | only at the target
-                                          SET k v                     | DEL k; SADD k v             | the type is "string" at the source, "set" at the target
-                                          SET k v                     | SET k w                     | the value is "v" at the source, "w" at the target
-                                          SET k v                     | APPEND k w                  | "vw" at the target
-                                          SET k v PXAT 4000000000000  | PERSIST k                   | the expiry is 2096-10-02T07:06:40Z at the source, none at
-                                          SET k v PXAT 4000000000000  | PEXPIREAT k 4000000001001   | 07:06:41.001Z at the target
-                                          RPUSH k a b                 | LSET k 1 c                  | element 1 is "b" at the source, "c" at
-                                          SADD k a                    | SADD k b                    | the length is 1 at the source, 2 at
-                                          SADD k a b                  | SREM k a; SADD k c          | the member "a" is only at the source
-                                          ZADD k 1 a inf b            | ZADD k 1.5 a                | the score of "a" is "1" at the source, "1.5" at
-                                          ZADD k 1 a                  | ZADD k 1 b; ZREM k a        | the member of rank 0 is "a"
-                                          HSET k a 1                  | HSET k b 1; HDEL k a        | the field "a" is "1" at the source, missing at
-                                          HSET k a 1                  | HEXPIRE k 1000 FIELDS 1 a   | the expiry of the field "a" is none at the source
-                                          HSET k a 1                  | HSET k b 1                  | the field "b" is only at the target
-                                          PFADD k a                   | PFADD k b                   | the value is "HYLL
-                                          XADD k 1 f v                | DEL k; XADD k 1 f w         | an entry is ["1-0" ["f" "v"]]
-                                          XADD k 1 f v                | XSETID k 5                  | last-generated-id is "1-0"
-                                          XADD k 1 f v                | XGROUP CREATE k g 0         | the group "g" is only at the target
-                                          XADD k 1 f v; XGROUP CREATE k g 0 | XGROUP SETID k g 1    | group "g": last-delivered-id
-                                          XADD k 1 f v; XGROUP CREATE k g 0 | XGROUP CREATECONSUMER k g c | the consumer "c" is only at the target
-                                          XADD k 1 f v; XGROUP CREATE k g 0; XCLAIM k g c 0 1 FORCE TIME 5 | XCLAIM k g c 0 1 TIME 5 RETRYCOUNT 9 | a pending entry
-                                          XADD k 1 f v; XGROUP CREATE k g 0; XCLAIM k g c 0 1 FORCE TIME 5 | XCLAIM k g c 0 1 TIME 5000 JUSTID    | a pending entry
-                                          """)
+  @CsvSource(delimiter = '|',
+      textBlock = """
+          SET k v                     | DEL k                       | only at the source
+          PING                        | SET k v                     | only at the target
+          SET k v                     | DEL k; SADD k v             | the type is "string" at the source, "set" at the target
+          SET k v                     | SET k w                     | the value is "v" at the source, "w" at the target
+          SET k v                     | APPEND k w                  | "vw" at the target
+          SET k v PXAT 4000000000000  | PERSIST k                   | the expiry is 2096-10-02T07:06:40Z at the source, none at
+          SET k v PXAT 4000000000000  | PEXPIREAT k 4000000001001   | 07:06:41.001Z at the target
+          RPUSH k a b                 | LSET k 1 c                  | element 1 is "b" at the source, "c" at
+          SADD k a                    | SADD k b                    | the length is 1 at the source, 2 at
+          SADD k a b                  | SREM k a; SADD k c          | the member "a" is only at the source
+          ZADD k 1 a inf b            | ZADD k 1.5 a                | the score of "a" is "1" at the source, "1.5" at
+          ZADD k 1 a                  | ZADD k 1 b; ZREM k a        | the member of rank 0 is "a"
+          HSET k a 1                  | HSET k b 1; HDEL k a        | the field "a" is "1" at the source, missing at
+          HSET k a 1                  | HEXPIRE k 1000 FIELDS 1 a   | the expiry of the field "a" is none at the source
+          HSET k a 1                  | HSET k b 1                  | the field "b" is only at the target
+          PFADD k a                   | PFADD k b                   | the value is "HYLL
+          XADD k 1 f v                | DEL k; XADD k 1 f w         | an entry is ["1-0" ["f" "v"]]
+          XADD k 1 f v                | XSETID k 5                  | last-generated-id is "1-0"
+          XADD k 1 f v                | XGROUP CREATE k g 0         | the group "g" is only at the target
+          XADD k 1 f v; XGROUP CREATE k g 0 | XGROUP SETID k g 1    | group "g": last-delivered-id
+          XADD k 1 f v; XGROUP CREATE k g 0 | XGROUP CREATECONSUMER k g c | the consumer "c" is only at the target
+          XADD k 1 f v; XGROUP CREATE k g 0; XCLAIM k g c 0 1 FORCE TIME 5 | XCLAIM k g c 0 1 TIME 5 RETRYCOUNT 9 | a pending entry
+          XADD k 1 f v; XGROUP CREATE k g 0; XCLAIM k g c 0 1 FORCE TIME 5 | XCLAIM k g c 0 1 TIME 5000 JUSTID    | a pending entry
+          """)
   void eachDifferenceIsNamed(String atBoth, String atTarget, String said) throws IOException {
     both(atBoth);
     compare().expect(0, "0 differences");

@@ -125,16 +125,17 @@ class ImportInputTest {
     Files.write(Path.of(URI.create(folder.toUri() + "%ff.9.aof")), bytes(push('b')));
     Files.write(folder.resolve("it is.10.aof"), bytes(push('c')));
     Files.write(folder.resolve("a.manifest"), """
-                                              file "k\\xc3\\xa4se\\t\\"\\\\.1.aof" seq 1 type b
-                                              file 'it is.10.aof' seq 10 type i
-                                              file "\\xff.9.aof" seq 9 type i startoffset 0 endoffset 31
-                                              """.getBytes(Charset.forName(encoding)));
+        file "k\\xc3\\xa4se\\t\\"\\\\.1.aof" seq 1 type b
+        file 'it is.10.aof' seq 10 type i
+        file "\\xff.9.aof" seq 9 type i startoffset 0 endoffset 31
+        """.getBytes(Charset.forName(encoding)));
     importing(folder).expect(0, "3 commands");
     assertEquals(List.of("a", "b", "c"), target.lrange("l", 0, -1));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"file \"..\\x2fa.aof\" seq 1 type i", "file \"a.aof seq 1 type i", "file .. seq 1 type b", "file a.aof seq 1 type i\nfile a.aof seq 2 type i"})
+  @ValueSource(strings = {"file \"..\\x2fa.aof\" seq 1 type i", "file \"a.aof seq 1 type i", "file .. seq 1 type b",
+      "file a.aof seq 1 type i\nfile a.aof seq 2 type i"})
   void aDamagedManifestImportsNothing(String text) throws IOException {
     Files.write(folder.resolve("a.aof"), bytes(push('a')));
     Files.writeString(folder.resolve("a.manifest"), text);

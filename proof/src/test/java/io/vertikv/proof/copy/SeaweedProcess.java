@@ -18,8 +18,8 @@ final class SeaweedProcess implements AutoCloseable {
   private static final List<String> STORAGE = List.of("filer", "master", "volume");
   private static final long POLL_MILLIS = 50;
   private static final String USERS = """
-                                      {"identities": [{"name": "test", "actions": ["Admin", "Read", "Write", "List"],
-                                        "credentials": [{"accessKey": "test", "secretKey": "test-secret"}]}]}""";
+      {"identities": [{"name": "test", "actions": ["Admin", "Read", "Write", "List"],
+        "credentials": [{"accessKey": "test", "secretKey": "test-secret"}]}]}""";
 
   private final Path folder;
   private final ChaosPorts ports = ChaosPorts.free(1).getFirst();

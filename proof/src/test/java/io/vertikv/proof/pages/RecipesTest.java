@@ -138,8 +138,7 @@ class RecipesTest {
     for (String line : lines(MIGRATION, "The way back")) {
       if (line.contains("new-redis INFO"))
         terminal.run("until " + line + " | grep master_link_status:up; do sleep 0.1; done");
-      else
-        terminal.run(line);
+      else terminal.run(line);
     }
     assertEquals("ada", terminal.run("redis-cli -h new-redis HGET user:1 name"));
     assertTrue(Files.size(folder.resolve("dump.rdb")) > 0);

@@ -67,12 +67,12 @@ final class Terminal implements AutoCloseable {
         .map(word -> "'" + word + "'").collect(Collectors.joining(" "));
     script("vertikv",
         """
-        case $1 in
-          ctl) set -- "$@" --admin "127.0.0.1:$ADMIN_PORT" ;;
-          import | backup | restore) case $2 in list | verify | prune) ;; *) set -- "$@" --port "$PORT" ;; esac ;;
-        esac
-        exec %s "$@"
-        """.formatted(
+            case $1 in
+              ctl) set -- "$@" --admin "127.0.0.1:$ADMIN_PORT" ;;
+              import | backup | restore) case $2 in list | verify | prune) ;; *) set -- "$@" --port "$PORT" ;; esac ;;
+            esac
+            exec %s "$@"
+            """.formatted(
             java));
     Path client = Installed.orSkip(PeerProgram.REDIS_7_2).resolveSibling("redis-cli");
     script("redis-cli", "exec '" + client + "' -e -p \"$PORT\" \"$@\"\n");

@@ -45,9 +45,9 @@ class DiscoveryTest {
   void name() throws IOException {
     ports = ChaosPorts.free(1).getFirst();
     Files.writeString(folder.resolve("hosts"), """
-                                               127.0.0.1 localhost node1.test nodes.shop.test
-                                               127.0.0.2 node2.test nodes.shop.test
-                                               """);
+        127.0.0.1 localhost node1.test nodes.shop.test
+        127.0.0.2 node2.test nodes.shop.test
+        """);
   }
 
   @AfterEach
@@ -60,7 +60,8 @@ class DiscoveryTest {
 
   @Test
   void podsFindEachOtherThroughAHeadlessServiceAndOneThatLosesThePasswordIsTurnedAway() throws Exception {
-    String[] kubernetes = {"--discovery-mode", "kubernetes", "--discovery-kubernetes-service", "nodes.shop.test", "--founders", "2"};
+    String[] kubernetes = {"--discovery-mode", "kubernetes", "--discovery-kubernetes-service", "nodes.shop.test",
+        "--founders", "2"};
     form(kubernetes).kill();
     assertEquals(ExitCode.NOT_STARTED, start(1, "", kubernetes).awaitEnd());
     // A folder that an older program ran last has no such mark. Then the other nodes refuse it.

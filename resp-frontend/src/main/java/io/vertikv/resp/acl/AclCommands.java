@@ -264,9 +264,8 @@ public final class AclCommands {
     String user = session.login().user().shownName();
     access.shared().change(change, session.loop(), failure -> {
       if (failure == null) access.audit("change", user, session.peerAddress(), told);
-      else
-        if (failure.text().startsWith("UNKNOWN"))
-          access.audit("change-of-unknown-outcome", user, session.peerAddress(), told);
+      else if (failure.text().startsWith("UNKNOWN"))
+        access.audit("change-of-unknown-outcome", user, session.peerAddress(), told);
       answer.reply(failure == null ? reply.get() : RespReply.error(failure.text()));
     });
   }

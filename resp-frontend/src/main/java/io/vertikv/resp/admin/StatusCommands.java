@@ -26,13 +26,13 @@ final class StatusCommands {
   private static final CommandError NOTHING_TO_SAVE = new CommandError(
       "ERR SHUTDOWN SAVE has no meaning here: every write is in the log already. Use SHUTDOWN or SHUTDOWN NOSAVE");
   private static final String PICTURE = """
-                                            /\\
-                                           /  \\      V e r t i K V
-                                          / /\\ \\
-                                         / /  \\ \\    one log below,
-                                        / /    \\ \\   many keys above
-                                        \\/      \\/
-                                        """;
+          /\\
+         /  \\      V e r t i K V
+        / /\\ \\
+       / /  \\ \\    one log below,
+      / /    \\ \\   many keys above
+      \\/      \\/
+      """;
 
   private StatusCommands() {}
 

@@ -74,7 +74,8 @@ final class RegionTour {
       each.accept(reply, new KeyRange(start, end));
       if (end.length == 0) then.run();
       // Not within this call: there may be thousands.
-      else session.loop().execute(() -> from(end, asOf, task, each, then));
+      else
+        session.loop().execute(() -> from(end, asOf, task, each, then));
     });
   }
 

@@ -71,7 +71,7 @@ final class RestorePartCommand {
         for (RdbValue.Scored each : members) zset.put(each.member(), zset.score(each.member()), each.score());
         zset.save();
       }
-      case RdbValue.Hash _,RdbValue.ExpiringHash _ -> DumpCommands.write(tx, key, value);
+      case RdbValue.Hash _, RdbValue.ExpiringHash _ -> DumpCommands.write(tx, key, value);
       case RdbValue.StreamOf(StreamValue part) -> append(RedisStream.find(tx, key), offset, part);
     }
     if (!KeyEntry.of(tx, key).exists()) throw GAP;

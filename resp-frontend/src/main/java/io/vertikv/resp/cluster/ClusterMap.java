@@ -107,8 +107,7 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
         throw new IllegalArgumentException("slot " + next.first() + " stands in two ranges");
       if (before != null && next.continues(before))
         joined.set(joined.size() - 1, new Range(before.first(), next.last(), next.leader(), next.replicas()));
-      else
-        joined.add(next);
+      else joined.add(next);
     }
     return List.copyOf(joined);
   }

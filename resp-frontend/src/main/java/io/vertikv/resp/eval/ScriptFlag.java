@@ -5,8 +5,11 @@ import java.util.List;
 
 /** What a script or a function says of itself, in the order in which Redis tells it. Their bits are stored with libraries, and known to redis.lua. */
 enum ScriptFlag {
-  NO_WRITES("no-writes"), ALLOW_OOM("allow-oom"), ALLOW_STALE("allow-stale"), NO_CLUSTER(
-      "no-cluster"), ALLOW_CROSS_SLOT_KEYS("allow-cross-slot-keys");
+  NO_WRITES("no-writes"),
+  ALLOW_OOM("allow-oom"),
+  ALLOW_STALE("allow-stale"),
+  NO_CLUSTER("no-cluster"),
+  ALLOW_CROSS_SLOT_KEYS("allow-cross-slot-keys");
 
   private final String word;
 

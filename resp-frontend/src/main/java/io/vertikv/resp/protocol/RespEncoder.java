@@ -172,7 +172,7 @@ public final class RespEncoder {
         lengthUpTo(items, limit) + lengthUpTo(about, limit);
       case RespReply.After(RespReply.Push push, RespReply then) -> lengthUpTo(push, limit) + lengthUpTo(then, limit);
       case RespReply.Several(List<RespReply> replies) -> lengthUpTo(replies, limit);
-      case RespReply.Int _,RespReply.Nil _,RespReply.Decimal _,RespReply.Bool _ -> HEAD_MAX;
+      case RespReply.Int _, RespReply.Nil _, RespReply.Decimal _, RespReply.Bool _ -> HEAD_MAX;
     };
   }
 

@@ -44,7 +44,7 @@ final class PartCutter {
         members.forEach(each -> member(each.member(), each.score()));
       case RdbValue.Hash(List<byte[]> flat) -> fields(flat, Collections.nCopies(flat.size() / 2, 0L));
       case RdbValue.ExpiringHash(List<byte[]> flat, List<Long> times) -> fields(flat, times);
-      case RdbValue.Text _,RdbValue.StreamOf _ -> throw new IllegalArgumentException("not a collection");
+      case RdbValue.Text _, RdbValue.StreamOf _ -> throw new IllegalArgumentException("not a collection");
     }
   }
 

@@ -136,8 +136,7 @@ public final class RdbReader {
     if (lastKey == null || expiringMember == null) return;
     if (lastType == ValueType.HASH)
       listener.command(WriteCommand.of(db, "HPEXPIREAT", lastKey, millis, "FIELDS", 1, expiringMember));
-    else
-      listener.lost(named(lastKey) + ": the time to die of the member " + KeyUnits.printable(expiringMember));
+    else listener.lost(named(lastKey) + ": the time to die of the member " + KeyUnits.printable(expiringMember));
   }
 
   private String named(byte[] key) { return KeyUnits.printable(key) + " of database " + db; }

@@ -28,8 +28,7 @@ public final class MasterOffset {
   public static void find(Session session, Consumer<OptionalLong> then) {
     if (session.frontEnd().replication().feedsReplicas())
       session.whenAnswered(() -> new MasterOffset(session, then).check());
-    else
-      then.accept(OptionalLong.empty());
+    else then.accept(OptionalLong.empty());
   }
 
   private void check() { if (marker.isSent()) finish(); }

@@ -120,9 +120,8 @@ public final class ReplicationCommands {
       else if (args.is(i, "VERSION")) replica(session).hasVersion(args.text(i + 1));
       else if (args.is(i, "CAPA")) replica(session).hasCapability(args.text(i + 1));
       else if (args.is(i, "RDB-ONLY")) replica(session).wantOnlyFile(args.integer(i + 1) != 0);
-      else
-        if (!args.is(i, "IP-ADDRESS") && !args.is(i, "FACK"))
-          throw new CommandError("ERR Unrecognized REPLCONF option: " + Errors.shown(args, i, 128));
+      else if (!args.is(i, "IP-ADDRESS") && !args.is(i, "FACK"))
+        throw new CommandError("ERR Unrecognized REPLCONF option: " + Errors.shown(args, i, 128));
     }
     return RespReply.OK;
   }

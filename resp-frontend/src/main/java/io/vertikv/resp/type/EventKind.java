@@ -5,8 +5,16 @@ import io.vertikv.txn.Tx;
 
 /** The letters of notify-keyspace-events: where something is told, and what. In the order in which CONFIG GET shows them. */
 public enum EventKind {
-  GENERIC('g'), STRING('$'), LIST('l'), SET('s'), HASH('h'), ZSET('z'), EXPIRED('x'), EVICTED('e'), STREAM('t'), MODULE(
-      'd'),
+  GENERIC('g'),
+  STRING('$'),
+  LIST('l'),
+  SET('s'),
+  HASH('h'),
+  ZSET('z'),
+  EXPIRED('x'),
+  EVICTED('e'),
+  STREAM('t'),
+  MODULE('d'),
   /** A key was made. */
   NEW('n'),
   /** On the channel of the key: what happened. */

@@ -204,11 +204,12 @@ public final class RedisHash {
   /** With the time to die of each; 0: never. */
   public void eachWithTime(ObjLongConsumer<Element> visitor) {
     if (elements == null) each((name, value) -> visitor.accept(new Element(name, value), 0));
-    else elements.each((name, record) -> {
-      if (isAlive(record.array()))
-        visitor.accept(new Element(name, FieldRecord.value(record.array())),
-            FieldRecord.expireAtMillis(record.array()));
-    });
+    else
+      elements.each((name, record) -> {
+        if (isAlive(record.array()))
+          visitor.accept(new Element(name, FieldRecord.value(record.array())),
+              FieldRecord.expireAtMillis(record.array()));
+      });
   }
 
   /** As {@link Elements#scan}; a small hash is shown at once. */

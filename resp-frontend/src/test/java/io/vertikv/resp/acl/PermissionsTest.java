@@ -31,33 +31,33 @@ class PermissionsTest {
 
   @ParameterizedTest(name = "{0}: {1}")
   @CsvSource(textBlock = """
-                         ~shop:* +@read +@write,      REPLAY n 0 1 0 3 COPY other:a shop:copy, KEY
-                         ~shop:* +@all,               REPLAY n,                                KEY
-                         %R~* +@all,                  REPLAY n 0 1 0 2 DEL a,                  KEY
-                         ~* +@write -del,             REPLAY n 0 1 0 3 SET a b 0 2 DEL a,      COMMAND
-                         ~* +@write -del,             REPLAY n 0 1 99 2 DEL a,                 COMMAND
-                         ~* +@all -xgroup|destroy,    REPLAY n 0 1 0 4 XGROUP DESTROY x g,     COMMAND
-                         ~* +@write -del,             REPLAY n 0 1 0 3 SET a b,
-                         ~* +@all,                    REPLAY n 0 1 0 2 DEL a,
-                         ~* +@read +@transaction,     LOCK k,                                  COMMAND
-                         ~* +@all -@write,            LOCK k,                                  COMMAND
-                         %R~* +@all,                  LOCK k,                                  KEY
-                         ~k +@transaction +set,       LOCK k,
-                         ~shop:* +@all,               CHANGES 1,                               KEY
-                         ~shop:* +snapshot,           SNAPSHOT SCAN 1 0,                       KEY
-                         %R~* +changes,               CHANGES 1,
-                         ~shop:* +@all,               SYNC,                                    KEY
-                         ~shop:* +psync -@admin,      PSYNC ? -1,                              COMMAND
-                         +psync +replconf +ping,      PSYNC ? -1,
-                         %R~* +@admin,                PSYNC ? -1,
-                         ~shop:* +@all,               DEBUG OBJECT other:a,                    KEY
-                         ~shop:* +@all,               DEBUG SLEEP 0,
-                         ~* alldbs +get,              GET a,
-                         (~* alldbs +get),            GET a,
-                         ~* +@json +@search +@array,  GET a,                                   COMMAND
-                         ~* +json.get +vadd,          GET a,                                   COMMAND
-                         ~* +@all -@bloom -client|capa, GET a,
-                         """)
+      ~shop:* +@read +@write,      REPLAY n 0 1 0 3 COPY other:a shop:copy, KEY
+      ~shop:* +@all,               REPLAY n,                                KEY
+      %R~* +@all,                  REPLAY n 0 1 0 2 DEL a,                  KEY
+      ~* +@write -del,             REPLAY n 0 1 0 3 SET a b 0 2 DEL a,      COMMAND
+      ~* +@write -del,             REPLAY n 0 1 99 2 DEL a,                 COMMAND
+      ~* +@all -xgroup|destroy,    REPLAY n 0 1 0 4 XGROUP DESTROY x g,     COMMAND
+      ~* +@write -del,             REPLAY n 0 1 0 3 SET a b,
+      ~* +@all,                    REPLAY n 0 1 0 2 DEL a,
+      ~* +@read +@transaction,     LOCK k,                                  COMMAND
+      ~* +@all -@write,            LOCK k,                                  COMMAND
+      %R~* +@all,                  LOCK k,                                  KEY
+      ~k +@transaction +set,       LOCK k,
+      ~shop:* +@all,               CHANGES 1,                               KEY
+      ~shop:* +snapshot,           SNAPSHOT SCAN 1 0,                       KEY
+      %R~* +changes,               CHANGES 1,
+      ~shop:* +@all,               SYNC,                                    KEY
+      ~shop:* +psync -@admin,      PSYNC ? -1,                              COMMAND
+      +psync +replconf +ping,      PSYNC ? -1,
+      %R~* +@admin,                PSYNC ? -1,
+      ~shop:* +@all,               DEBUG OBJECT other:a,                    KEY
+      ~shop:* +@all,               DEBUG SLEEP 0,
+      ~* alldbs +get,              GET a,
+      (~* alldbs +get),            GET a,
+      ~* +@json +@search +@array,  GET a,                                   COMMAND
+      ~* +json.get +vadd,          GET a,                                   COMMAND
+      ~* +@all -@bloom -client|capa, GET a,
+      """)
   void aUserOfAFileIsAllowedWhatTheRulesSay(String rules, String command, Denial.Reason reason) {
     Args args = args(command);
     Denial denial = read("user u on " + rules).check(catalog.find(args), args);
@@ -72,7 +72,8 @@ class PermissionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"user u on sesame", "user u on >open sesame", "user u on #sesame", "user u on <sesame", "user u (>sesame +get)", "user u (+get >sesame", "usr u >sesame", "requirepass sesame"})
+  @ValueSource(strings = {"user u on sesame", "user u on >open sesame", "user u on #sesame", "user u on <sesame",
+      "user u (>sesame +get)", "user u (+get >sesame", "usr u >sesame", "requirepass sesame"})
   void anErrorInAFileShowsNoPassword(String line) {
     String error = assertThrows(CommandError.class, () -> read(line)).text();
     assertTrue(error.startsWith("ERR users.acl:1: "), error);

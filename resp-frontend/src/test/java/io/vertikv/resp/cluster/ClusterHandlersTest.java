@@ -51,20 +51,20 @@ class ClusterHandlersTest {
   @Test
   void slotsNameTheLeaderFirst() throws IOException {
     assertEquals("""
-                 1) 1) (integer) 0
-                    2) (integer) 16383
-                    3) 1) "10.0.0.2"
-                       2) (integer) 6379
-                       3) "%s"
-                       4) (empty array)
-                    4) 1) "10.0.0.1"
-                       2) (integer) 6379
-                       3) "%s"
-                       4) (empty array)
-                    5) 1) "three.example"
-                       2) (integer) 6379
-                       3) "%s"
-                       4) (empty array)""".formatted(B, A, C),
+        1) 1) (integer) 0
+           2) (integer) 16383
+           3) 1) "10.0.0.2"
+              2) (integer) 6379
+              3) "%s"
+              4) (empty array)
+           4) 1) "10.0.0.1"
+              2) (integer) 6379
+              3) "%s"
+              4) (empty array)
+           5) 1) "three.example"
+              2) (integer) 6379
+              3) "%s"
+              4) (empty array)""".formatted(B, A, C),
         shown(ShardReplies.slots(oneRegion(2), false, ClientView.ANYBODY), 2));
     assertTrue(shown(ShardReplies.slots(oneRegion(2), false, ClientView.ANYBODY), 3).contains("4) (empty hash)"));
   }
@@ -80,32 +80,32 @@ class ClusterHandlersTest {
   @Test
   void shardsAreMapsInTheNewerProtocolAndFlatInTheOlder() throws IOException {
     assertEquals("""
-                 1) 1# "slots" => 1) (integer) 0
-                       2) (integer) 16383
-                    2# "nodes" => 1) 1# "id" => "%s"
-                          2# "port" => (integer) 6379
-                          3# "tls-port" => (integer) 6380
-                          4# "ip" => "10.0.0.2"
-                          5# "endpoint" => "10.0.0.2"
-                          6# "role" => "master"
-                          7# "replication-offset" => (integer) 9
-                          8# "health" => "online"
-                       2) 1# "id" => "%s"
-                          2# "port" => (integer) 6379
-                          3# "tls-port" => (integer) 6380
-                          4# "ip" => "10.0.0.1"
-                          5# "endpoint" => "10.0.0.1"
-                          6# "role" => "replica"
-                          7# "replication-offset" => (integer) 7
-                          8# "health" => "online"
-                       3) 1# "id" => "%s"
-                          2# "port" => (integer) 6379
-                          3# "ip" => "three.example"
-                          4# "endpoint" => "three.example"
-                          5# "hostname" => "three.example"
-                          6# "role" => "replica"
-                          7# "replication-offset" => (integer) 0
-                          8# "health" => "online\"""".formatted(B, A, C), shown(ShardReplies.shards(oneRegion(2)), 3));
+        1) 1# "slots" => 1) (integer) 0
+              2) (integer) 16383
+           2# "nodes" => 1) 1# "id" => "%s"
+                 2# "port" => (integer) 6379
+                 3# "tls-port" => (integer) 6380
+                 4# "ip" => "10.0.0.2"
+                 5# "endpoint" => "10.0.0.2"
+                 6# "role" => "master"
+                 7# "replication-offset" => (integer) 9
+                 8# "health" => "online"
+              2) 1# "id" => "%s"
+                 2# "port" => (integer) 6379
+                 3# "tls-port" => (integer) 6380
+                 4# "ip" => "10.0.0.1"
+                 5# "endpoint" => "10.0.0.1"
+                 6# "role" => "replica"
+                 7# "replication-offset" => (integer) 7
+                 8# "health" => "online"
+              3) 1# "id" => "%s"
+                 2# "port" => (integer) 6379
+                 3# "ip" => "three.example"
+                 4# "endpoint" => "three.example"
+                 5# "hostname" => "three.example"
+                 6# "role" => "replica"
+                 7# "replication-offset" => (integer) 0
+                 8# "health" => "online\"""".formatted(B, A, C), shown(ShardReplies.shards(oneRegion(2)), 3));
     assertTrue(shown(ShardReplies.shards(oneRegion(2)), 2).startsWith("1) 1) \"slots\"\n   2) 1) (integer) 0\n"));
   }
 

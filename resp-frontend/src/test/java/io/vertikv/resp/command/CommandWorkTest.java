@@ -143,7 +143,10 @@ class CommandWorkTest {
 
   /** What a command reads or announces is all that can take it off the event loop. */
   @ParameterizedTest
-  @ValueSource(strings = {"GEOSEARCHSTORE to geo FROMLONLAT 10 50 BYRADIUS 500 km", "ZRANGESTORE to geo 0 -1", "GEOSEARCH geo FROMLONLAT 10 50 BYRADIUS 500 km DESC COUNT 1", "ZREMRANGEBYRANK geo 1 -1", "COPY s to", "XGROUP DELCONSUMER s g c", "XAUTOCLAIM s g d 0 0 COUNT 9999", "XTRIM s DELREF MAXLEN 1", "XREADGROUP GROUP g c STREAMS s 0"})
+  @ValueSource(strings = {"GEOSEARCHSTORE to geo FROMLONLAT 10 50 BYRADIUS 500 km", "ZRANGESTORE to geo 0 -1",
+      "GEOSEARCH geo FROMLONLAT 10 50 BYRADIUS 500 km DESC COUNT 1", "ZREMRANGEBYRANK geo 1 -1", "COPY s to",
+      "XGROUP DELCONSUMER s g c", "XAUTOCLAIM s g d 0 0 COUNT 9999", "XTRIM s DELREF MAXLEN 1",
+      "XREADGROUP GROUP g c STREAMS s 0"})
   void workOnManyElementsIsCountedForEach(String command) {
     if (command.contains(" geo ")) places(2_000);
     else stream(2_000);

@@ -12,7 +12,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SyntaxTest {
   @ParameterizedTest
-  @CsvSource(delimiter = ';', value = {"key value [NX | XX] [EX seconds | PERSIST]; key value [NX | XX] [EX seconds | PERSIST]", "key...; key [key ...]", "key (field value)...; key field value [field value ...]", "[WEIGHTS weight...]; [WEIGHTS weight [weight ...]]", "[(GET pattern)...]; [GET pattern [GET pattern ...]]", "[section...]; [section [section ...]]", "source <LEFT | RIGHT>; source <LEFT | RIGHT>", "[AGGREGATE <SUM | MIN>]; [AGGREGATE <SUM | MIN>]", "key [start [end [BYTE | BIT]]]; key [start [end [BYTE | BIT]]]", "[(a | [O <X | Y>] <S v | I w>)...]; [<a | [O <X | Y>] <S v | I w>> [<a | [O <X | Y>] <S v | I w>> ...]]", "<ip:port | (ID id | TYPE <A | B>)...>; <ip:port | <ID id | TYPE <A | B>> [<ID id | TYPE <A | B>> ...]>", "[LIMIT offset count]; [LIMIT offset count]"})
+  @CsvSource(delimiter = ';',
+      value = {"key value [NX | XX] [EX seconds | PERSIST]; key value [NX | XX] [EX seconds | PERSIST]",
+          "key...; key [key ...]", "key (field value)...; key field value [field value ...]",
+          "[WEIGHTS weight...]; [WEIGHTS weight [weight ...]]", "[(GET pattern)...]; [GET pattern [GET pattern ...]]",
+          "[section...]; [section [section ...]]", "source <LEFT | RIGHT>; source <LEFT | RIGHT>",
+          "[AGGREGATE <SUM | MIN>]; [AGGREGATE <SUM | MIN>]",
+          "key [start [end [BYTE | BIT]]]; key [start [end [BYTE | BIT]]]",
+          "[(a | [O <X | Y>] <S v | I w>)...]; [<a | [O <X | Y>] <S v | I w>> [<a | [O <X | Y>] <S v | I w>> ...]]",
+          "<ip:port | (ID id | TYPE <A | B>)...>; <ip:port | <ID id | TYPE <A | B>> [<ID id | TYPE <A | B>> ...]>",
+          "[LIMIT offset count]; [LIMIT offset count]"})
   void whatIsWrittenIsShownAsInTheCommandReference(String text, String shown) {
     assertEquals(shown, Syntax.shown(Syntax.parse(text)));
   }

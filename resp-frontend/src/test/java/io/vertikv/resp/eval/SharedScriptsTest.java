@@ -48,10 +48,11 @@ class SharedScriptsTest {
     public void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply) {
       sentBytes += payload.length;
       if (random.nextInt(100) < lost) tasks.add(() -> reply.failed(RequestFailure.LOST));
-      else tasks.add(() -> stores.get((int) store).shared.asked(id, payload, answer -> {
-        if (random.nextInt(100) < lost) tasks.add(() -> reply.failed(RequestFailure.LOST));
-        else tasks.add(() -> reply.answered(answer));
-      }));
+      else
+        tasks.add(() -> stores.get((int) store).shared.asked(id, payload, answer -> {
+          if (random.nextInt(100) < lost) tasks.add(() -> reply.failed(RequestFailure.LOST));
+          else tasks.add(() -> reply.answered(answer));
+        }));
     }
 
     @Override

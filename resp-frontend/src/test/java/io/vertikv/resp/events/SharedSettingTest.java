@@ -50,10 +50,11 @@ class SharedSettingTest {
     @Override
     public void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply) {
       if (random.nextInt(100) < lost) tasks.add(() -> reply.failed(RequestFailure.LOST));
-      else tasks.add(() -> stores.get((int) store).setting.asked(id, payload, answer -> {
-        if (random.nextInt(100) < lost) tasks.add(() -> reply.failed(RequestFailure.LOST));
-        else tasks.add(() -> reply.answered(answer));
-      }));
+      else
+        tasks.add(() -> stores.get((int) store).setting.asked(id, payload, answer -> {
+          if (random.nextInt(100) < lost) tasks.add(() -> reply.failed(RequestFailure.LOST));
+          else tasks.add(() -> reply.answered(answer));
+        }));
     }
 
     @Override

@@ -20,16 +20,16 @@ class LuaMachineTest {
   private static final long BYTES_MAX = 8 << 20;
   private static final long INSTRUCTIONS_MAX = 300_000;
   private static final byte[] PRELUDE = """
-                                        local host = ...
-                                        do
-                                          local function deeper() host() pcall(deeper) end
-                                          pcall(deeper)
-                                          local function down(levels) if levels <= 0 then host(1, 2) else pcall(down, levels - 1) end end
-                                          down(host(1))
-                                        end
-                                        local globals = {host = host, pcall = pcall, error = error, string = string, coroutine = coroutine, tostring = tostring}
-                                        return function(script, a, b) return script(a, b) end, function(raised) return raised end, globals
-                                        """
+      local host = ...
+      do
+        local function deeper() host() pcall(deeper) end
+        pcall(deeper)
+        local function down(levels) if levels <= 0 then host(1, 2) else pcall(down, levels - 1) end end
+        down(host(1))
+      end
+      local globals = {host = host, pcall = pcall, error = error, string = string, coroutine = coroutine, tostring = tostring}
+      return function(script, a, b) return script(a, b) end, function(raised) return raised end, globals
+      """
       .getBytes(UTF_8);
 
   private static final class TooLong extends RuntimeException {
@@ -107,18 +107,21 @@ class LuaMachineTest {
   void whatTheHostThrowsPassesCoroutines() {
     assertThrows(IllegalStateException.class,
         () -> run("""
-                  local inner = coroutine.create(function() host() end)
-                  local outer = coroutine.create(function() coroutine.resume(inner) while true do end end)
-                  coroutine.resume(outer)
-                  while true do end
-                  """, stack -> {
+            local inner = coroutine.create(function() host() end)
+            local outer = coroutine.create(function() coroutine.resume(inner) while true do end end)
+            coroutine.resume(outer)
+            while true do end
+            """, stack -> {
           throw new IllegalStateException();
         }, (stack, failed) -> null));
     assertEquals("3.0", run("return 1 + 2"));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"while true do end", "while true do pcall(function() while true do end end) end", "coroutine.wrap(function() while true do end end)()", "while true do coroutine.resume(coroutine.create(function() while true do end end)) end", "local function f() return f() end return f()"
+  @ValueSource(strings = {"while true do end", "while true do pcall(function() while true do end end) end",
+      "coroutine.wrap(function() while true do end end)()",
+      "while true do coroutine.resume(coroutine.create(function() while true do end end)) end",
+      "local function f() return f() end return f()"
   })
   void whatNeverEndsIsEnded(String script) {
     try {
@@ -138,7 +141,8 @@ class LuaMachineTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"local function f() return (string.gsub('a', 'a', f)) end return f()", "local function f() return coroutine.wrap(f)() end return f()"
+  @ValueSource(strings = {"local function f() return (string.gsub('a', 'a', f)) end return f()",
+      "local function f() return coroutine.wrap(f)() end return f()"
   })
   void callsNestOnlyAsDeepAsTheStackOfAThreadIs(String script) throws InterruptedException {
     String[] outcome = new String[1];

@@ -82,31 +82,31 @@ class RespDecoderTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-                                          *2147483648 | invalid multibulk length
-                                          *9223372036854775808 | invalid multibulk length
-                                          *1025 | invalid multibulk length
-                                          *+1 | invalid multibulk length
-                                          *01 | invalid multibulk length
-                                          *-0 | invalid multibulk length
-                                          *1x | invalid multibulk length
-                                          * 1 | invalid multibulk length
-                                          * | invalid multibulk length
-                                          *1~:5 | expected '$', got ':'
-                                          *1~*1 | expected '$', got '*'
-                                          *1~% | expected '$', got '%'
-                                          *1~x | expected '$', got 'x'
-                                          *1~$-1 | invalid bulk length
-                                          *1~$-2 | invalid bulk length
-                                          *1~$+3 | invalid bulk length
-                                          *1~$03 | invalid bulk length
-                                          *1~$ 3 | invalid bulk length
-                                          *1~$3x | invalid bulk length
-                                          *1~$0x3 | invalid bulk length
-                                          *1~$ | invalid bulk length
-                                          *1~$1048577 | invalid bulk length
-                                          *1~$2147483647 | invalid bulk length
-                                          *1~$99999999999999999999 | invalid bulk length
-                                          """)
+      *2147483648 | invalid multibulk length
+      *9223372036854775808 | invalid multibulk length
+      *1025 | invalid multibulk length
+      *+1 | invalid multibulk length
+      *01 | invalid multibulk length
+      *-0 | invalid multibulk length
+      *1x | invalid multibulk length
+      * 1 | invalid multibulk length
+      * | invalid multibulk length
+      *1~:5 | expected '$', got ':'
+      *1~*1 | expected '$', got '*'
+      *1~% | expected '$', got '%'
+      *1~x | expected '$', got 'x'
+      *1~$-1 | invalid bulk length
+      *1~$-2 | invalid bulk length
+      *1~$+3 | invalid bulk length
+      *1~$03 | invalid bulk length
+      *1~$ 3 | invalid bulk length
+      *1~$3x | invalid bulk length
+      *1~$0x3 | invalid bulk length
+      *1~$ | invalid bulk length
+      *1~$1048577 | invalid bulk length
+      *1~$2147483647 | invalid bulk length
+      *1~$99999999999999999999 | invalid bulk length
+      """)
   void refusesAMalformedLengthWithRedisText(String input, String text) {
     assertEquals("ERR Protocol error: " + text, error(input.replace("~", "\r\n") + "\r\n"));
   }

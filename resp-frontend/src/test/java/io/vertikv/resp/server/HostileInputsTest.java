@@ -55,23 +55,23 @@ class HostileInputsTest {
   /** 1, 3, 5, 9, 10, 16, 17: each ends the connection with Redis' words, in one packet and byte by byte, known or stranger. */
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-                                                                *2147483647~ | invalid multibulk length
-                                                                *9223372036854775808~ | invalid multibulk length
-                                                                *1~$2147483647~ | invalid bulk length
-                                                                *1~$-2~ | invalid bulk length
-                                                                *1~$+3~GET | invalid bulk length
-                                                                *1~$03~GET | invalid bulk length
-                                                                *1~$ 3~GET | invalid bulk length
-                                                                *1~$3x~GET | invalid bulk length
-                                                                *1~$0x3~GET | invalid bulk length
-                                                                *1~$4~PINGxx | expected CRLF behind the argument
-                                                                *1~:5~ | expected '$', got ':'
-                                                                *1~*1~*1~ | expected '$', got '*'
-                                                                *1~%1~ | expected '$', got '%'
-                                                                *-0~ | invalid multibulk length
-                                                                SET "a~ | unbalanced quotes in request
-                                                                SET 'a'b~ | unbalanced quotes in request
-                                                                """)
+      *2147483647~ | invalid multibulk length
+      *9223372036854775808~ | invalid multibulk length
+      *1~$2147483647~ | invalid bulk length
+      *1~$-2~ | invalid bulk length
+      *1~$+3~GET | invalid bulk length
+      *1~$03~GET | invalid bulk length
+      *1~$ 3~GET | invalid bulk length
+      *1~$3x~GET | invalid bulk length
+      *1~$0x3~GET | invalid bulk length
+      *1~$4~PINGxx | expected CRLF behind the argument
+      *1~:5~ | expected '$', got ':'
+      *1~*1~*1~ | expected '$', got '*'
+      *1~%1~ | expected '$', got '%'
+      *-0~ | invalid multibulk length
+      SET "a~ | unbalanced quotes in request
+      SET 'a'b~ | unbalanced quotes in request
+      """)
   void malformedFramesEndTheConnectionWithAnAnswer(String input, String answer) {
     byte[] bytes = input.replace("~", "\r\n").getBytes(StandardCharsets.ISO_8859_1);
     for (TestServer server : List.of(open, locked)) {

@@ -63,7 +63,8 @@ class ScriptsOfServerTest {
       block.ask("EVAL", READS, "0");
       admin.ask("CLIENT", "PAUSE", "100000", "WRITE");
       writer.command("EVAL", "return 'held'", "0");
-      for (String[] reads : new String[][]{{"EVAL", READS, "0"}, {"EVALSHA", hash, "0"}, {"FCALL", "r", "0"}, {"EVAL_RO", "return 'read'", "0"}})
+      for (String[] reads : new String[][]{{"EVAL", READS, "0"}, {"EVALSHA", hash, "0"}, {"FCALL", "r", "0"},
+          {"EVAL_RO", "return 'read'", "0"}})
         assertEquals("\"read\"", client.ask(reads), reads[0]);
       assertEquals("1) \"read\"", block.ask("EXEC"));
       while (!admin.ask("CLIENT", "LIST").contains("flags=b ")) Thread.onSpinWait();

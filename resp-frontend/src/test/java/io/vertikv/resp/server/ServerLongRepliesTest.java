@@ -40,7 +40,11 @@ class ServerLongRepliesTest {
   static void stop() { server.close(); }
 
   @ParameterizedTest
-  @ValueSource(strings = {"LPOP list 6", "RPOP list 6", "LMPOP 2 none list LEFT COUNT 6", "SPOP set 6", "ZPOPMIN zset 6", "ZPOPMAX zset 6", "ZMPOP 1 zset MIN COUNT 6", "GETDEL string", "GETSET string x", "SET string x GET", "GETEX string PX 1", "GET string", "DUMP list", "LRANGE list 0 -1", "SMEMBERS set", "SUNION set set", "SRANDMEMBER set -9", "ZRANGE zset 0 -1", "HGETALL hash", "HVALS hash", "HMGET hash f0 f1 f2 f3 f4 f5", "MGET string string", "SORT list ALPHA", "SSCAN set 0 COUNT 100"})
+  @ValueSource(strings = {"LPOP list 6", "RPOP list 6", "LMPOP 2 none list LEFT COUNT 6", "SPOP set 6",
+      "ZPOPMIN zset 6", "ZPOPMAX zset 6", "ZMPOP 1 zset MIN COUNT 6", "GETDEL string", "GETSET string x",
+      "SET string x GET", "GETEX string PX 1", "GET string", "DUMP list", "LRANGE list 0 -1", "SMEMBERS set",
+      "SUNION set set", "SRANDMEMBER set -9", "ZRANGE zset 0 -1", "HGETALL hash", "HVALS hash",
+      "HMGET hash f0 f1 f2 f3 f4 f5", "MGET string string", "SORT list ALPHA", "SSCAN set 0 COUNT 100"})
   void itTakesNothing(String command) {
     try (Wire wire = server.connect()) {
       assertEquals(REFUSED, wire.ask(command.split(" ")));

@@ -70,7 +70,8 @@ class ClusterTrackingTest {
       requests++;
       Runnable arrives = () -> {
         if (deaf.contains(store)) reply.failed(RequestFailure.DEADLINE);
-        else stores.get((int) store - 1).cluster.asked(id, payload, answer -> tasks.add(() -> reply.answered(answer)));
+        else
+          stores.get((int) store - 1).cluster.asked(id, payload, answer -> tasks.add(() -> reply.answered(answer)));
       };
       if (slow) waiting.add(arrives);
       else tasks.add(arrives);

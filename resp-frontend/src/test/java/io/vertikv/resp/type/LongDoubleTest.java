@@ -52,7 +52,8 @@ class LongDoubleTest {
 
   @Test
   void whatIsOutOfRangeIsNoNumber() {
-    for (String text : new String[]{"1e4933", "1e-4951", "0x1p16384", "0x1p-16447", "1e999999999999", "nan", "", "1e", "--1", "0x", "0x.p1", "1p3", "0x1p", "1 "}) {
+    for (String text : new String[]{"1e4933", "1e-4951", "0x1p16384", "0x1p-16447", "1e999999999999", "nan", "", "1e",
+        "--1", "0x", "0x.p1", "1p3", "0x1p", "1 "}) {
       assertNull(read(text), text);
     }
     assertEquals("0", sum("0e999999999999", "-0.0"));

@@ -114,7 +114,8 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
         case PlacementAnswer.Text(String text) when PlacementQuestion.Answer.of(text).status() == 409 -> promise
             .complete(answer("refused", PlacementQuestion.Answer.of(text).body().getString("error", "by placement")));
         case PlacementAnswer.NotNow(String why) -> promise.complete(answer("working", why));
-        case PlacementAnswer.Text _,PlacementAnswer.Refused _,PlacementAnswer.Elsewhere _,PlacementAnswer.Done _,PlacementAnswer.OfStore _,PlacementAnswer.OfRegions _ ->
+        case PlacementAnswer.Text _, PlacementAnswer.Refused _, PlacementAnswer.Elsewhere _, PlacementAnswer.Done _,
+            PlacementAnswer.OfStore _, PlacementAnswer.OfRegions _ ->
           agreed.run();
       }
     });
@@ -143,8 +144,7 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
     Progress progress = here(member, action, store);
     if (progress instanceof Progress.Elsewhere(long leader) && leader != 0 && leader != stores.self && mayAsk)
       ask(leader, member, action, store, then);
-    else
-      then.accept(told(progress));
+    else then.accept(told(progress));
   }
 
   private Progress here(Member member, Action action, long store) {

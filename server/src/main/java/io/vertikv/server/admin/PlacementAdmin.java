@@ -149,8 +149,7 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
     boolean later = refused == Reason.NO_IDS || refused == Reason.REGION_BUSY;
     if (operators.isEmpty() && refused != null)
       reply.accept(error(later ? UNAVAILABLE : CONFLICT, "not now: " + refused.label()));
-    else
-      reply.accept(ok(new JsonObject().put("done", false).put("operators", operators)));
+    else reply.accept(ok(new JsonObject().put("done", false).put("operators", operators)));
   }
 
   /** Before its replicas are taken away by hand, so that they are not given back. Asked again and again. */

@@ -36,7 +36,8 @@ public final class PlacementPages {
       case PlacementAnswer.Text(String text) -> PlacementQuestion.Answer.of(text);
       case PlacementAnswer.NotNow(String why) -> unavailable(why);
       case PlacementAnswer.Refused(String why) -> unavailable(why);
-      case PlacementAnswer.Elsewhere _,PlacementAnswer.Done _,PlacementAnswer.OfStore _,PlacementAnswer.OfRegions _ ->
+      case PlacementAnswer.Elsewhere _, PlacementAnswer.Done _, PlacementAnswer.OfStore _,
+          PlacementAnswer.OfRegions _ ->
         unavailable("the placement leader's answer is not understood");
     };
   }

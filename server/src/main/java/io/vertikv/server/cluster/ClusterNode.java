@@ -278,11 +278,12 @@ public final class ClusterNode implements AutoCloseable {
   private void opened(ControlPlane open) {
     plane = open;
     if (thread.isShutdown()) open.close();
-    else run(() -> {
-      retryMillis = RETRY_MILLIS_MIN;
-      doors.forEach(open::open);
-      formation.announceSoon();
-    });
+    else
+      run(() -> {
+        retryMillis = RETRY_MILLIS_MIN;
+        doors.forEach(open::open);
+        formation.announceSoon();
+      });
   }
 
   private static String reason(Throwable failure) {

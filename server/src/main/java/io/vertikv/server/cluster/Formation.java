@@ -180,7 +180,7 @@ final class Formation {
     switch (standing) {
       case Reserved ours when ours.manifest().clusterId() == theirs.clusterId() -> promised(nodeId);
       case Formed ours when ours.manifest().clusterId() == theirs.clusterId() -> {} // they commit when they hear of it
-      case Unformed _,Reserved _,Formed _ -> send.add(new Release(nodeId, theirs.clusterId()));
+      case Unformed _, Reserved _, Formed _ -> send.add(new Release(nodeId, theirs.clusterId()));
     }
   }
 
@@ -250,9 +250,8 @@ final class Formation {
       hindrance = "there are " + clusters.size() + " clusters named " + terms.clusterName() + ", "
           + clusters.stream().map(Formation::hex).sorted().collect(Collectors.joining(" and "))
           + ": this node joins neither; name one of them otherwise, or leave its nodes out of join";
-    else
-      if (clusters.size() == 1) seekAdmission(members);
-      else found();
+    else if (clusters.size() == 1) seekAdmission(members);
+    else found();
   }
 
   private void seekAdmission(List<Announcement> members) {

@@ -71,11 +71,9 @@ public final class ConfigReader {
     for (SettingsFile.Entry entry : file.entries()) {
       if (!known.containsKey(entry.path()) && withSecret.contains(entry.where()))
         problems.add("unknown setting (" + entry.where() + "); if it is part of the password, quote the password");
-      else
-        if (known.containsKey(entry.path()) && entry.text().indexOf('\uFFFD') >= 0)
-          problems.add(entry.path() + " (" + entry.where() + "): is not UTF-8; save the file as UTF-8");
-        else
-          take(entry.path(), entry.text(), SettingOrigin.Source.FILE, entry.where());
+      else if (known.containsKey(entry.path()) && entry.text().indexOf('\uFFFD') >= 0)
+        problems.add(entry.path() + " (" + entry.where() + "): is not UTF-8; save the file as UTF-8");
+      else take(entry.path(), entry.text(), SettingOrigin.Source.FILE, entry.where());
     }
   }
 

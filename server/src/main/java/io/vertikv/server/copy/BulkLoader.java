@@ -71,9 +71,8 @@ public final class BulkLoader implements Closeable {
   private void refuse(WriteCommand command, String why) throws IOException {
     KeyPart part = KeyPart.of(command);
     if (part == null) lost.accept(shown(command) + ": " + why);
-    else
-      if (refused.add(new Key(part.db(), part.key())))
-        lost.accept(KeyUnits.printable(part.key()) + " of database " + part.db() + ": " + why);
+    else if (refused.add(new Key(part.db(), part.key())))
+      lost.accept(KeyUnits.printable(part.key()) + " of database " + part.db() + ": " + why);
     if (refused.size() > REFUSED_KEYS_MAX)
       throw new IOException("more than " + REFUSED_KEYS_MAX + " keys were refused, the last one because " + why);
   }

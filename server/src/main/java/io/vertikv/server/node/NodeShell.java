@@ -146,8 +146,7 @@ public final class NodeShell {
     if (config.node().watch().logFormat() == LogFormat.JSON)
       log.info("VertiKV {} ready after {} ms, listening on {}, data in {}", version, sinceLaunch.toMillis(),
           listening(), data.path());
-    else
-      out.print(Banner.text(version, config.node(), data.path(), listening(), sinceLaunch));
+    else out.print(Banner.text(version, config.node(), data.path(), listening(), sinceLaunch));
     out.flush();
   }
 

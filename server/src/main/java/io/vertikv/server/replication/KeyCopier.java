@@ -99,7 +99,8 @@ final class KeyCopier implements RdbReader.Listener {
     if (refusal == null) read(keys);
     else if (keys.size() == 1) stale.notCopied(keys.getFirst(), refusal);
     // The user may be allowed to read some of them.
-    else for (Key key : keys) copyTogether(List.of(key));
+    else
+      for (Key key : keys) copyTogether(List.of(key));
   }
 
   /** Null if the reply to EXEC comes next; otherwise the master's error. */

@@ -42,12 +42,10 @@ final class DiskWatch implements DiskRoom {
   void seen(long freeBytes) {
     long needed = tooLittleFree == null ? freeBytesMin : freeBytesMin + freeBytesMin / HYSTERESIS_PART;
     if (freeBytes >= needed) tooLittleFree = null;
-    else
-      if (freeBytes < freeBytesMin)
-        tooLittleFree = mebibytes(freeBytes)
-            + " are free, less than disk.free-min, which is " + mebibytes(freeBytesMin) + ".";
-      else
-        tooLittleFree = mebibytes(freeBytes) + " are free, data is taken again from " + mebibytes(needed) + " on.";
+    else if (freeBytes < freeBytesMin)
+      tooLittleFree = mebibytes(freeBytes)
+          + " are free, less than disk.free-min, which is " + mebibytes(freeBytesMin) + ".";
+    else tooLittleFree = mebibytes(freeBytes) + " are free, data is taken again from " + mebibytes(needed) + " on.";
     String lacking = lacking();
     if (lacking != null && !told) LOG.error("commands that may add data are refused: {}", lacking);
     if (lacking == null && told) LOG.warn("there is room on the disk again: all commands are taken");

@@ -347,9 +347,8 @@ public final class StoreDisk {
   private void seen(long freeBytes) throws IOException {
     watch.seen(Math.max(0, freeBytes - reserve.lentBytes()));
     if (freeBytes < reserve.fullBytes() / 2) reserve.release();
-    else
-      if (watch.lacking() == null && freeBytes >= context.config().storage().freeBytesMin() + reserve.fullBytes())
-        reserve.take();
+    else if (watch.lacking() == null && freeBytes >= context.config().storage().freeBytesMin() + reserve.fullBytes())
+      reserve.take();
   }
 
   /** The engine's gauges, as of a moment ago. */

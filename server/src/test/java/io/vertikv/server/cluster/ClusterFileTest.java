@@ -51,19 +51,19 @@ class ClusterFileTest {
   void theTextIsThis() {
     ClusterRecord record = new ClusterRecord(-3, 7, "test", new Formed(2, MANIFEST), MANIFEST.addresses(), true);
     assertEquals("""
-                 vertikv cluster 1
-                 node = fffffffffffffffd
-                 incarnation = 7
-                 name = test
-                 standing = formed
-                 store = 2
-                 cluster = 00000000000062aa
-                 proposer = fffffffffffffffd
-                 founder.1 = 0000000000000005 [::1]:16380
-                 founder.2 = fffffffffffffffd b:16379
-                 address.1 = [::1]:16380
-                 address.2 = b:16379
-                 """, ClusterRecordText.write(record).replaceFirst("checksum = [0-9a-f]{8}\n$", ""));
+        vertikv cluster 1
+        node = fffffffffffffffd
+        incarnation = 7
+        name = test
+        standing = formed
+        store = 2
+        cluster = 00000000000062aa
+        proposer = fffffffffffffffd
+        founder.1 = 0000000000000005 [::1]:16380
+        founder.2 = fffffffffffffffd b:16379
+        address.1 = [::1]:16380
+        address.2 = b:16379
+        """, ClusterRecordText.write(record).replaceFirst("checksum = [0-9a-f]{8}\n$", ""));
     assertTrue(ClusterRecordText.write(record.withLegacy(false)).contains("name = test\nlegacy = false\nstanding"));
   }
 

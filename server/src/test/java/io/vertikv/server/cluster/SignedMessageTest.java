@@ -17,9 +17,9 @@ class SignedMessageTest {
   private static final ClusterMessage ASKED = new ClusterMessage.AdmissionAsked(1, new StoreAddress("a", 16379), 2);
   /** The proof was computed with Python's hashlib and hmac. */
   private static final String SEALED = """
-                                       {"version":1,"is":"admission-asked","node":"0000000000000001","address":"a:16379","to":"0000000000000002",\
-                                       "sender":{"requires-secret":true,"legacy":false,"password":true},\
-                                       "proofs":["86e723a725136ac6473958f84c2699f73069540351b5d09a649ab404b96c26c4"]}""";
+      {"version":1,"is":"admission-asked","node":"0000000000000001","address":"a:16379","to":"0000000000000002",\
+      "sender":{"requires-secret":true,"legacy":false,"password":true},\
+      "proofs":["86e723a725136ac6473958f84c2699f73069540351b5d09a649ab404b96c26c4"]}""";
 
   @Test
   void aSealedMessageHasItsTextAndOlderProgramsReadIt() {

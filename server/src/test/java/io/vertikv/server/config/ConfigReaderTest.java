@@ -53,36 +53,40 @@ class ConfigReaderTest {
   }
 
   @ParameterizedTest(name = "{0} = {1}")
-  @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-                                                                port                 | 65536      | must be a whole number from 0 to 65535
-                                                                port                 | -1         | must be a whole number from 0 to 65535
-                                                                port                 | six        | must be a whole number from 0 to 65535
-                                                                port                 | 6379.5     | must be a whole number from 0 to 65535
-                                                                port                 | 99999999999999999999 | must be a whole number from 0 to 65535
-                                                                bind                 | a b        | must be a host name or address
-                                                                sync                 | sometimes  | must be one of always, interval, never
-                                                                data                 | ~~         | must be the path of a folder
-                                                                cluster              | My Cluster | must be 1 to 63 lower-case letters, digits and hyphens, beginning with a letter or digit
-                                                                join                 | nowhere    | must be at most 64 values separated by commas, each host:port or [address]:port
-                                                                roles                | king       | must be at most 4 values separated by commas, each one of all, placement, store, frontend
-                                                                limits.bulk-length   | 65MiB      | must be a size from 1KiB to 64MiB, such as 512KiB or 16MiB
-                                                                limits.bulk-length   | 16m        | must be a size from 1KiB to 64MiB, such as 512KiB or 16MiB
-                                                                limits.bulk-length   | -1         | must be a size from 1KiB to 64MiB, such as 512KiB or 16MiB
-                                                                limits.bulk-length   | 999999999999999GiB | must be a size from 1KiB to 64MiB, such as 512KiB or 16MiB
-                                                                gc.interval          | 5          | must be a time from 100ms to 1h with its unit, such as 250ms or 10s
-                                                                gc.interval          | 2h         | must be a time from 100ms to 1h with its unit, such as 250ms or 10s
-                                                                server.event-loops   | 0          | must be auto or a whole number from 1 to 256
-                                                                memory.block-cache   | lots       | must be auto or a size from 8MiB to 4096GiB, such as 512KiB or 16MiB
-                                                                server.transport     | kqueue     | must be one of auto, epoll, nio
-                                                                store.labels         | zone       | must be at most 16 values separated by commas, each name=value, both 1 to 63 of A-Z a-z 0-9 . _ / : -
-                                                                """)
+  @CsvSource(delimiter = '|', quoteCharacter = '~',
+      textBlock = """
+          port                 | 65536      | must be a whole number from 0 to 65535
+          port                 | -1         | must be a whole number from 0 to 65535
+          port                 | six        | must be a whole number from 0 to 65535
+          port                 | 6379.5     | must be a whole number from 0 to 65535
+          port                 | 99999999999999999999 | must be a whole number from 0 to 65535
+          bind                 | a b        | must be a host name or address
+          sync                 | sometimes  | must be one of always, interval, never
+          data                 | ~~         | must be the path of a folder
+          cluster              | My Cluster | must be 1 to 63 lower-case letters, digits and hyphens, beginning with a letter or digit
+          join                 | nowhere    | must be at most 64 values separated by commas, each host:port or [address]:port
+          roles                | king       | must be at most 4 values separated by commas, each one of all, placement, store, frontend
+          limits.bulk-length   | 65MiB      | must be a size from 1KiB to 64MiB, such as 512KiB or 16MiB
+          limits.bulk-length   | 16m        | must be a size from 1KiB to 64MiB, such as 512KiB or 16MiB
+          limits.bulk-length   | -1         | must be a size from 1KiB to 64MiB, such as 512KiB or 16MiB
+          limits.bulk-length   | 999999999999999GiB | must be a size from 1KiB to 64MiB, such as 512KiB or 16MiB
+          gc.interval          | 5          | must be a time from 100ms to 1h with its unit, such as 250ms or 10s
+          gc.interval          | 2h         | must be a time from 100ms to 1h with its unit, such as 250ms or 10s
+          server.event-loops   | 0          | must be auto or a whole number from 1 to 256
+          memory.block-cache   | lots       | must be auto or a size from 8MiB to 4096GiB, such as 512KiB or 16MiB
+          server.transport     | kqueue     | must be one of auto, epoll, nio
+          store.labels         | zone       | must be at most 16 values separated by commas, each name=value, both 1 to 63 of A-Z a-z 0-9 . _ / : -
+          """)
   void aBadValueIsRefusedWithNameValueAndWhatIsAllowed(String path, String text, String allowed) {
     String flag = "--" + path.replace('.', '-');
     assertEquals(List.of(path + " = " + text + " (" + flag + "): " + allowed), problems(Map.of(path, text)));
   }
 
   @ParameterizedTest(name = "{0} = {1}")
-  @CsvSource({"logging.level,WARN,warn", "sync,Always,always", "roles,ALL,all", "server.transport,NIO,nio", "tls.auth-clients,Optional,optional", "tls.auth-clients,False,no", "tls.cluster,NO,false", "server.cluster-mode,TRUE,true", "server.cluster-mode,Yes,true", "server.event-loops,AUTO,4", "memory.memtables,Auto,64MiB", "memory.block-cache,2GB,2GiB", "memory.block-cache,2gb,2GiB", "gc.interval,5S,5s"})
+  @CsvSource({"logging.level,WARN,warn", "sync,Always,always", "roles,ALL,all", "server.transport,NIO,nio",
+      "tls.auth-clients,Optional,optional", "tls.auth-clients,False,no", "tls.cluster,NO,false",
+      "server.cluster-mode,TRUE,true", "server.cluster-mode,Yes,true", "server.event-loops,AUTO,4",
+      "memory.memtables,Auto,64MiB", "memory.block-cache,2GB,2GiB", "memory.block-cache,2gb,2GiB", "gc.interval,5S,5s"})
   void wordsAndUnitsAreTakenInAnyLetterCaseFromEverywhere(String path, String text, String value) throws IOException {
     String variable = NodeConfig.settings().stream().filter(each -> each.path().equals(path)).findFirst().orElseThrow()
         .variable();
@@ -94,13 +98,14 @@ class ConfigReaderTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @CsvSource(delimiter = '|', textBlock = """
-                                          prot = 1                        | unknown setting prot (FILE: 1); did you mean port?
-                                          limits { bulk-lenght = 1 }      | unknown setting limits.bulk-lenght (FILE: 1); did you mean limits.bulk-length?
-                                          server = 5                      | unknown setting server (FILE: 1); `vertikv config --reference` lists them all
-                                          port { number = 5 }             | unknown setting port.number (FILE: 1); `vertikv config --reference` lists them all
-                                          join = [a, b]                   | join = a,b (FILE: 1): must be at most 64 values separated by commas, each host:port or [address]:port
-                                          """)
+  @CsvSource(delimiter = '|',
+      textBlock = """
+          prot = 1                        | unknown setting prot (FILE: 1); did you mean port?
+          limits { bulk-lenght = 1 }      | unknown setting limits.bulk-lenght (FILE: 1); did you mean limits.bulk-length?
+          server = 5                      | unknown setting server (FILE: 1); `vertikv config --reference` lists them all
+          port { number = 5 }             | unknown setting port.number (FILE: 1); `vertikv config --reference` lists them all
+          join = [a, b]                   | join = a,b (FILE: 1): must be at most 64 values separated by commas, each host:port or [address]:port
+          """)
   void theFileIsHeldToTheSameRules(String content, String problem) throws IOException {
     Path file = write(content);
     assertEquals(List.of(problem.replace("FILE", file.toString())),
@@ -156,20 +161,21 @@ class ConfigReaderTest {
   }
 
   @ParameterizedTest(name = "{0} = {1}")
-  @CsvSource(delimiter = '|', textBlock = """
-                                          admin-port                 | 6379   | port = 6379, admin-port = 6379, node-port = 16379: must be three different ports
-                                          join                       | a:1    | bind = 127.0.0.1: a:1 cannot reach this node there; set bind to an address of this machine, or to 0.0.0.0
-                                          join                       | ::1:1  | join = ::1:1 (--join): must be at most 64 values separated by commas, each host:port or [address]:port
-                                          join                       | [::1]:70000 | join = [::1]:70000: the port must be from 1 to 65535
-                                          founders                   | 3      | founders = 3: must be 0 or at least as many as join names, which is 0
-                                          discovery.mode             | multicast | founders = 0: must be from 1 to 64 unless discovery.mode = join
-                                          discovery.mode             | kubernetes | discovery.kubernetes-service = "": must name the service with discovery.mode = kubernetes
-                                          roles                      | store  | roles = store: nodes of different kinds come with a later release; in this one allowed is all
-                                          log.total-size             | 64MiB  | log.total-size = 64MiB: must be at least twice log.segment-size, which is 64MiB
-                                          limits.pipeline-bytes      | 8MiB   | limits.pipeline-bytes = 8MiB: must be at least limits.bulk-length, which is 16MiB
-                                          limits.unauthenticated-bulk-length | 17MiB | limits.unauthenticated-bulk-length = 17MiB: must not be over limits.bulk-length, which is 16MiB
-                                          store.labels               | zone=a,zone=b | store.labels = zone=a,zone=b: must name each label once
-                                          """)
+  @CsvSource(delimiter = '|',
+      textBlock = """
+          admin-port                 | 6379   | port = 6379, admin-port = 6379, node-port = 16379: must be three different ports
+          join                       | a:1    | bind = 127.0.0.1: a:1 cannot reach this node there; set bind to an address of this machine, or to 0.0.0.0
+          join                       | ::1:1  | join = ::1:1 (--join): must be at most 64 values separated by commas, each host:port or [address]:port
+          join                       | [::1]:70000 | join = [::1]:70000: the port must be from 1 to 65535
+          founders                   | 3      | founders = 3: must be 0 or at least as many as join names, which is 0
+          discovery.mode             | multicast | founders = 0: must be from 1 to 64 unless discovery.mode = join
+          discovery.mode             | kubernetes | discovery.kubernetes-service = "": must name the service with discovery.mode = kubernetes
+          roles                      | store  | roles = store: nodes of different kinds come with a later release; in this one allowed is all
+          log.total-size             | 64MiB  | log.total-size = 64MiB: must be at least twice log.segment-size, which is 64MiB
+          limits.pipeline-bytes      | 8MiB   | limits.pipeline-bytes = 8MiB: must be at least limits.bulk-length, which is 16MiB
+          limits.unauthenticated-bulk-length | 17MiB | limits.unauthenticated-bulk-length = 17MiB: must not be over limits.bulk-length, which is 16MiB
+          store.labels               | zone=a,zone=b | store.labels = zone=a,zone=b: must name each label once
+          """)
   void valuesThatDoNotFitTogetherAreRefused(String path, String text, String problem) {
     assertEquals(List.of(problem), problems(Map.of(path, text)));
   }

@@ -21,7 +21,8 @@ class MemoryBudgetTest {
 
   /** As the launcher divides the memory, and with a heap that was chosen by hand. */
   @ParameterizedTest
-  @CsvSource({"384, 96, 64", "512, 128, 64", "1024, 256, 128", "1500, 375, 187", "4096, 1024, 512", "16384, 4096, 2048", "262144, 4096, 2048", "262144, 65536, 2048", "3072, 2048, 384"})
+  @CsvSource({"384, 96, 64", "512, 128, 64", "1024, 256, 128", "1500, 375, 187", "4096, 1024, 512", "16384, 4096, 2048",
+      "262144, 4096, 2048", "262144, 65536, 2048", "3072, 2048, 384"})
   void allDefaultsTogetherFitIntoTheMemory(long memoryMib, long heapMib, long directMib) {
     NodeConfig node = NodeConfig.defaults(new Machine(8, memoryMib * MIB, heapMib * MIB));
     RespConfig.Limits limits = ModuleConfigs.resp(node).limits();

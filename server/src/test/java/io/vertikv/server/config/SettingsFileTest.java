@@ -30,29 +30,31 @@ class SettingsFileTest {
   private Path folder;
 
   @ParameterizedTest(name = "{0}")
-  @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
-                                                                bind = 0.0.0.0;join = a:16379,b:16379             | bind=0.0.0.0 join=a:16379,b:16379
-                                                                bind: ::;join: a:1,;  [::1]:2 # both              | bind=:: join=a:1,[::1]:2
-                                                                join = [127.0.0.1:1, localhost:2], port = 5       | port=5 join=127.0.0.1:1,localhost:2
-                                                                join = ["127.0.0.1:1"];server { advertise = a:1 } | join=127.0.0.1:1 server.advertise=a:1
-                                                                store.labels = zone=a,rack=7                      | store.labels=zone=a,rack=7
-                                                                server.requirepass = "join = a:1"                 | server.requirepass=join = a:1
-                                                                server.requirepass = 007                          | server.requirepass=007
-                                                                # Redis;PORT 7000;port 7001;timeout 30;hz 10      | port=7001 server.timeout=30s tls.plain-port=true
-                                                                requirepass "a \\x41#b";maxclients 5              | server.requirepass=a A#b limits.connections=5
-                                                                bind * -::*;loglevel warning;lua-time-limit 250   | bind=0.0.0.0 server.busy-reply-threshold=250ms logging.level=warn
-                                                                requirepass x;user default on sanitize-payload #2d711642b726b04401627ca9fbac32f5c8530fb1903cc4db02258717921a4881 ~* &* +@all | server.requirepass=x
-                                                                aclfile users.acl;dir /var/lib/redis              | acl.file=/var/lib/redis/users.acl
-                                                                admin-port 1;cluster-version-max 5;cluster-port 2 | admin-port=1 cluster-version-max=5
-                                                                port 0;tls-port 1;tls-cert-file c;tls-key-file k;tls-auth-clients no | tls.port=1 tls.plain-port=false tls.cert-file=c tls.key-file=k tls.auth-clients=no
-                                                                tls-replication yes;tls-ca-cert-file a            | replication.tls=true replication.tls-ca=a tls.ca-cert-file=a
-                                                                """)
+  @CsvSource(delimiter = '|', quoteCharacter = '^',
+      textBlock = """
+          bind = 0.0.0.0;join = a:16379,b:16379             | bind=0.0.0.0 join=a:16379,b:16379
+          bind: ::;join: a:1,;  [::1]:2 # both              | bind=:: join=a:1,[::1]:2
+          join = [127.0.0.1:1, localhost:2], port = 5       | port=5 join=127.0.0.1:1,localhost:2
+          join = ["127.0.0.1:1"];server { advertise = a:1 } | join=127.0.0.1:1 server.advertise=a:1
+          store.labels = zone=a,rack=7                      | store.labels=zone=a,rack=7
+          server.requirepass = "join = a:1"                 | server.requirepass=join = a:1
+          server.requirepass = 007                          | server.requirepass=007
+          # Redis;PORT 7000;port 7001;timeout 30;hz 10      | port=7001 server.timeout=30s tls.plain-port=true
+          requirepass "a \\x41#b";maxclients 5              | server.requirepass=a A#b limits.connections=5
+          bind * -::*;loglevel warning;lua-time-limit 250   | bind=0.0.0.0 server.busy-reply-threshold=250ms logging.level=warn
+          requirepass x;user default on sanitize-payload #2d711642b726b04401627ca9fbac32f5c8530fb1903cc4db02258717921a4881 ~* &* +@all | server.requirepass=x
+          aclfile users.acl;dir /var/lib/redis              | acl.file=/var/lib/redis/users.acl
+          admin-port 1;cluster-version-max 5;cluster-port 2 | admin-port=1 cluster-version-max=5
+          port 0;tls-port 1;tls-cert-file c;tls-key-file k;tls-auth-clients no | tls.port=1 tls.plain-port=false tls.cert-file=c tls.key-file=k tls.auth-clients=no
+          tls-replication yes;tls-ca-cert-file a            | replication.tls=true replication.tls-ca=a tls.ca-cert-file=a
+          """)
   void aFileSetsWhatItSays(String file, String settings) throws IOException {
     assertEquals(settings, set(read(write(file))));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"# caf\u00e9;port = 7000;server.requirepass = \"caf\u00e9\";", "# caf\u00e9;port 7000;requirepass caf\u00e9;"})
+  @ValueSource(strings = {"# caf\u00e9;port = 7000;server.requirepass = \"caf\u00e9\";",
+      "# caf\u00e9;port 7000;requirepass caf\u00e9;"})
   void encodingsAndLineEndsMakeNoDifference(String file) throws IOException {
     String clean = set(read(write(file)));
     assertTrue(clean.startsWith("port=7000 server.requirepass=caf\u00e9"), clean);
@@ -74,24 +76,25 @@ class SettingsFileTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
-                                                                include "gone.conf";port = 1       | gone.conf: is included, so it must be a file that can be read
-                                                                include file("gone.conf")          | gone.conf: is included, so it must be a file that can be read
-                                                                include classpath("gone.conf")     | config =
-                                                                include "a.conf"                   | includes itself
-                                                                port 1;include gone.conf           | gone.conf: is included, so it must be a file that can be read
-                                                                port 1;include gone/*.conf         | gone/*.conf: is included
-                                                                port 1;rename-command FLUSHALL ""  | rename-command (FILE: 2): is not supported, and protects something
-                                                                user default on #2d711642b726b04401627ca9fbac32f5c8530fb1903cc4db02258717921a4881 ~* &* +@all | user (FILE: 1): is not supported
-                                                                user default off                   | user (FILE: 1): is not supported, and protects something
-                                                                tls-protocols TLSv1.3              | tls-protocols (FILE: 1): is not supported, and protects something
-                                                                tls-new-rule yes                   | unknown setting tls-new-rule (FILE: 1)
-                                                                requirepas x                       | did you mean server.requirepass?
-                                                                requirepass = x                    | did you mean server.requirepass?
-                                                                requirepass " "                    | must not begin or end with a space
-                                                                port 0                             | clients would find no port
-                                                                port 1;bind = a                    | FILE: 2: the file begins like a redis.conf
-                                                                """)
+  @CsvSource(delimiter = '|', quoteCharacter = '^',
+      textBlock = """
+          include "gone.conf";port = 1       | gone.conf: is included, so it must be a file that can be read
+          include file("gone.conf")          | gone.conf: is included, so it must be a file that can be read
+          include classpath("gone.conf")     | config =
+          include "a.conf"                   | includes itself
+          port 1;include gone.conf           | gone.conf: is included, so it must be a file that can be read
+          port 1;include gone/*.conf         | gone/*.conf: is included
+          port 1;rename-command FLUSHALL ""  | rename-command (FILE: 2): is not supported, and protects something
+          user default on #2d711642b726b04401627ca9fbac32f5c8530fb1903cc4db02258717921a4881 ~* &* +@all | user (FILE: 1): is not supported
+          user default off                   | user (FILE: 1): is not supported, and protects something
+          tls-protocols TLSv1.3              | tls-protocols (FILE: 1): is not supported, and protects something
+          tls-new-rule yes                   | unknown setting tls-new-rule (FILE: 1)
+          requirepas x                       | did you mean server.requirepass?
+          requirepass = x                    | did you mean server.requirepass?
+          requirepass " "                    | must not begin or end with a space
+          port 0                             | clients would find no port
+          port 1;bind = a                    | FILE: 2: the file begins like a redis.conf
+          """)
   void whatCannotBeHonouredIsRefusedWithItsCause(String content, String cause) throws IOException {
     Path file = write(content);
     assertTrue(refusal(file).contains(cause.replace("FILE", file.toString())), refusal(file));
@@ -108,7 +111,15 @@ class SettingsFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"server.requirepass = sesame!", "server.requirepass = open:sesame", "server.requirepass = \"sesame", "server.requirepass = \"\\sesame\"", "server.requirepass = ${sesame}", "server.requirepass = open,sesame=1", "server.requirepass = open,sesame", "server.requirepass { sesame = 1 }", "server.requirepas = sesame", "port = 1;requirepass sesame", "port = 1;requirepass sesame=1", "port = 1;requirepass open.sesame = 1", "port = 1 requirepass sesame", "join = \"redis://me:sesame@host:1\"", "port = [{requirepass = sesame}]", "server = [sesame];server.port = ${server.x}", "requirepass open sesame", "requirepass \"sesame", "requirepas sesame", "requirepass open;sesame", "user ann on >sesame", "rename-command CONFIG sesame", "tls-key-file-pass sesame", "port 1 masterauth sesame", "masterauth sesame\u0001"})
+  @ValueSource(
+      strings = {"server.requirepass = sesame!", "server.requirepass = open:sesame", "server.requirepass = \"sesame",
+          "server.requirepass = \"\\sesame\"", "server.requirepass = ${sesame}", "server.requirepass = open,sesame=1",
+          "server.requirepass = open,sesame", "server.requirepass { sesame = 1 }", "server.requirepas = sesame",
+          "port = 1;requirepass sesame", "port = 1;requirepass sesame=1", "port = 1;requirepass open.sesame = 1",
+          "port = 1 requirepass sesame", "join = \"redis://me:sesame@host:1\"", "port = [{requirepass = sesame}]",
+          "server = [sesame];server.port = ${server.x}", "requirepass open sesame", "requirepass \"sesame",
+          "requirepas sesame", "requirepass open;sesame", "user ann on >sesame", "rename-command CONFIG sesame",
+          "tls-key-file-pass sesame", "port 1 masterauth sesame", "masterauth sesame\u0001"})
   void noErrorShowsAPassword(String content) throws IOException {
     Path file = write(content);
     assertTrue(refusal(file).contains(file.toString()), refusal(file));
@@ -116,7 +127,8 @@ class SettingsFileTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"VERTIKV_REQUIREPASS,sesame", "VERTIKV_PORT,1 VERTIKV_SERVER_REQUIREPASS=sesame", "VERTIKV_JOIN,me:sesame@a:1"})
+  @CsvSource({"VERTIKV_REQUIREPASS,sesame", "VERTIKV_PORT,1 VERTIKV_SERVER_REQUIREPASS=sesame",
+      "VERTIKV_JOIN,me:sesame@a:1"})
   void norDoesAnErrorInTheEnvironment(String variable, String text) {
     ConfigSources sources = new ConfigSources(Map.of(), Map.of(variable, text), Optional.empty());
     String refusal = assertThrows(ConfigRefused.class, () -> ConfigReader.read(sources, MACHINE)).getMessage();

@@ -237,14 +237,13 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
         LOG.info("group {}: snapshot for peer {}: {}", group.id(), need.peer(), outcome);
         count(group.id(), switch (outcome) {
           case SendOutcome.Sent sent -> SENT;
-          case SendOutcome.Failed _,SendOutcome.Damaged _ -> FAILED;
+          case SendOutcome.Failed _, SendOutcome.Damaged _ -> FAILED;
           case SendOutcome.Cancelled cancelled -> Tally.NONE;
         });
         if (outcome instanceof SendOutcome.Damaged(EngineFailure evidence)) groups.broke(group, evidence);
         if (outcome instanceof SendOutcome.Sent(SnapshotId snapshot))
           arrived(group, need.peer(), snapshot.last().index());
-        else
-          group.snapshotSent(need.peer(), false);
+        else group.snapshotSent(need.peer(), false);
       });
     }
 

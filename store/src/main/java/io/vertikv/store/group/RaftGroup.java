@@ -536,7 +536,7 @@ public final class RaftGroup implements AckTarget {
       }
       case LogOperation.Reset reset -> restored(restore.end());
       // One that the log had refused at first may have been all that a snapshot was waiting for.
-      case LogOperation.Truncate _,LogOperation.Compact _ -> restore.advance();
+      case LogOperation.Truncate _, LogOperation.Compact _ -> restore.advance();
       case LogOperation.Remove remove -> {}
     }
   }

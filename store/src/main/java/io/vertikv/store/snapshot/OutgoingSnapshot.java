@@ -214,11 +214,9 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
     }, failure -> {
       working = false;
       if (outcome != null) cleanUp();
-      else
-        if (failure instanceof EngineFailure damage && damage.kind() == EngineFailure.Kind.CORRUPTION)
-          end(new SendOutcome.Damaged(damage));
-      else
-          failed(failure.toString());
+      else if (failure instanceof EngineFailure damage && damage.kind() == EngineFailure.Kind.CORRUPTION)
+        end(new SendOutcome.Damaged(damage));
+      else failed(failure.toString());
     });
   }
 

@@ -24,12 +24,12 @@ import org.junit.jupiter.api.Test;
 class SnapshotManifestCodecTest {
   private static final KeyRange RANGE = new KeyRange(new byte[]{'a'}, new byte[]{'b'});
   private static final String GOLDEN = """
-                                       01 0000000000000007 0000000000000004 0000000000000002 01 61 01 62
-                                       000000000000002a 0000000000000003 02 4d4d 01
-                                       02 00 01 72 01 73 01 01 61 01 62
-                                       01 01 72 01 76
-                                       01 12 3030303030312d77726974652e7461626c65 01 05 ac02 deadbeef
-                                       %s""";
+      01 0000000000000007 0000000000000004 0000000000000002 01 61 01 62
+      000000000000002a 0000000000000003 02 4d4d 01
+      02 00 01 72 01 73 01 01 61 01 62
+      01 01 72 01 76
+      01 12 3030303030312d77726974652e7461626c65 01 05 ac02 deadbeef
+      %s""";
 
   private static SnapshotManifest manifest(DataFile... files) {
     List<FamilyRange> owned = List.of(new FamilyRange(Family.META, KeyRange.prefix(new byte[]{'r'})),

@@ -16,20 +16,24 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code vertikv backup}. */
-@Command(name = "backup", sortOptions = false, header = "Back up a running cluster; list, check and prune backups.", synopsisSubcommandLabel = "COMMAND", subcommands = RestoreCommand.class)
+@Command(name = "backup", sortOptions = false, header = "Back up a running cluster; list, check and prune backups.",
+    synopsisSubcommandLabel = "COMMAND", subcommands = RestoreCommand.class)
 public final class BackupCommand implements Callable<Integer> {
   private static final int THREADS_MAX = 64;
   private static final int HOURS_MAX = 31 * 24;
 
   /** How data is read. */
   static final class Reading {
-    @Option(names = "--threads", paramLabel = "N", defaultValue = "4", description = "Regions that are read at once, by default ${DEFAULT-VALUE}.")
+    @Option(names = "--threads", paramLabel = "N", defaultValue = "4",
+        description = "Regions that are read at once, by default ${DEFAULT-VALUE}.")
     private int threads;
 
-    @Option(names = "--mib-per-second", paramLabel = "N", defaultValue = "64", description = "At most, before packing; 0: no limit. By default ${DEFAULT-VALUE}.")
+    @Option(names = "--mib-per-second", paramLabel = "N", defaultValue = "64",
+        description = "At most, before packing; 0: no limit. By default ${DEFAULT-VALUE}.")
     private double rate;
 
-    @Option(names = "--keep-changes", paramLabel = "HOURS", defaultValue = "48", description = "For a new chain: so long the cluster keeps its changes for the next increment. By default ${DEFAULT-VALUE}.")
+    @Option(names = "--keep-changes", paramLabel = "HOURS", defaultValue = "48",
+        description = "For a new chain: so long the cluster keeps its changes for the next increment. By default ${DEFAULT-VALUE}.")
     private int hours;
 
     BackupChain chain(RespLink.Opener cluster, ClusterLink link, BackupStorage storage, Report report) {
@@ -46,15 +50,18 @@ public final class BackupCommand implements Callable<Integer> {
   @Spec
   private CommandLine.Model.CommandSpec spec;
 
-  @Option(names = {"-h", "--help"}, usageHelp = true, scope = CommandLine.ScopeType.INHERIT, description = "Show this help.")
+  @Option(names = {"-h", "--help"}, usageHelp = true, scope = CommandLine.ScopeType.INHERIT,
+      description = "Show this help.")
   private boolean help;
 
   @Override
   public Integer call() { throw new CommandLine.ParameterException(spec.commandLine(), "A command is needed."); }
 
-  @Command(name = "create", sortOptions = false, description = "Write all data of one moment, or what has changed since the last backup.")
+  @Command(name = "create", sortOptions = false,
+      description = "Write all data of one moment, or what has changed since the last backup.")
   int create(@Mixin StorageOptions where,
-      @Option(names = "--incremental", description = "Only the changes. Where the cluster has not kept them: a full backup, from which on it does.") boolean incremental,
+      @Option(names = "--incremental",
+          description = "Only the changes. Where the cluster has not kept them: a full backup, from which on it does.") boolean incremental,
       @Mixin Reading reading, @Mixin ClusterOptions options) {
     return Report.of(spec.commandLine(), report -> {
       RespLink.Opener cluster = options.connect();
@@ -66,9 +73,11 @@ public final class BackupCommand implements Callable<Integer> {
     });
   }
 
-  @Command(name = "archive", sortOptions = false, description = "Write the changes again and again, until it is stopped. Then any moment can be restored.")
+  @Command(name = "archive", sortOptions = false,
+      description = "Write the changes again and again, until it is stopped. Then any moment can be restored.")
   int archive(@Mixin StorageOptions where,
-      @Option(names = "--interval", paramLabel = "SECONDS", defaultValue = "10", description = "So much a disaster may cost, by default ${DEFAULT-VALUE}.") int seconds,
+      @Option(names = "--interval", paramLabel = "SECONDS", defaultValue = "10",
+          description = "So much a disaster may cost, by default ${DEFAULT-VALUE}.") int seconds,
       @Mixin Reading reading, @Mixin ClusterOptions options) {
     return Report.of(spec.commandLine(), report -> {
       if (seconds < 1) throw new IllegalArgumentException("--interval must be at least 1");
@@ -109,7 +118,8 @@ public final class BackupCommand implements Callable<Integer> {
     report.out().flush();
   }
 
-  @Command(name = "verify", description = "Read all complete backups, and check their checksums, their values and that no changes are missing between them.")
+  @Command(name = "verify",
+      description = "Read all complete backups, and check their checksums, their values and that no changes are missing between them.")
   int verify(@Mixin StorageOptions where) {
     return Report.of(spec.commandLine(), report -> {
       try (BackupStorage storage = where.open(report)) {
@@ -118,9 +128,11 @@ public final class BackupCommand implements Callable<Integer> {
     });
   }
 
-  @Command(name = "prune", description = "Verify the newest full backups and the changes after them; then delete older ones, and what was broken off a day ago.")
+  @Command(name = "prune",
+      description = "Verify the newest full backups and the changes after them; then delete older ones, and what was broken off a day ago.")
   int prune(@Mixin StorageOptions where,
-      @Option(names = "--keep", required = true, paramLabel = "N", description = "How many intact full backups stay, of each cluster.") int keep) {
+      @Option(names = "--keep", required = true, paramLabel = "N",
+          description = "How many intact full backups stay, of each cluster.") int keep) {
     return Report.of(spec.commandLine(), report -> {
       if (keep < 1) throw new IllegalArgumentException("--keep must be at least 1");
       try (BackupStorage storage = where.open(report)) {

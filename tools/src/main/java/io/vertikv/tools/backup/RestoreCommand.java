@@ -37,7 +37,8 @@ public final class RestoreCommand implements Callable<Integer> {
   @Mixin
   private StorageOptions where;
 
-  @Option(names = "--at", paramLabel = "MOMENT", description = "A time such as 2027-01-31T03:00:00Z, or a timestamp. By default the last moment there is.")
+  @Option(names = "--at", paramLabel = "MOMENT",
+      description = "A time such as 2027-01-31T03:00:00Z, or a timestamp. By default the last moment there is.")
   private String moment;
 
   @Option(names = "--backup", paramLabel = "ID", description = "Instead: this full backup as it is.")
@@ -182,9 +183,8 @@ public final class RestoreCommand implements Callable<Integer> {
       List<String> words = List.of(line.split(" "));
       if (!words.get(1).equals(DEFAULT_USER) && !words.get(1).equals(self))
         link.call("ACL", "SETUSER", words.get(1), "reset", words.subList(2, words.size()));
-      else
-        if (!isAmong(line, present))
-          report.warn("the user " + words.get(1) + " stays as it is here; in the backup it is: " + line);
+      else if (!isAmong(line, present))
+        report.warn("the user " + words.get(1) + " stays as it is here; in the backup it is: " + line);
     }
   }
 

@@ -16,17 +16,21 @@ final class StorageOptions {
   @Parameters(index = "0", paramLabel = "STORAGE", description = "A folder, or s3://BUCKET/PREFIX.")
   private String location;
 
-  @Option(names = "--s3-endpoint", paramLabel = "URL", description = "Of a server that is not Amazon's. Credentials come from AWS_ACCESS_KEY_ID and "
-      + "AWS_SECRET_ACCESS_KEY, a profile, a web identity or the machine's role.")
+  @Option(names = "--s3-endpoint", paramLabel = "URL",
+      description = "Of a server that is not Amazon's. Credentials come from AWS_ACCESS_KEY_ID and "
+          + "AWS_SECRET_ACCESS_KEY, a profile, a web identity or the machine's role.")
   private URI endpoint;
 
-  @Option(names = "--s3-region", paramLabel = "NAME", description = "By default AWS_REGION, AWS_DEFAULT_REGION or the profile's.")
+  @Option(names = "--s3-region", paramLabel = "NAME",
+      description = "By default AWS_REGION, AWS_DEFAULT_REGION or the profile's.")
   private String region;
 
-  @Option(names = "--s3-timeout", paramLabel = "SECONDS", defaultValue = "30", description = "A request that makes no progress for so long is sent again. By default ${DEFAULT-VALUE}.")
+  @Option(names = "--s3-timeout", paramLabel = "SECONDS", defaultValue = "30",
+      description = "A request that makes no progress for so long is sent again. By default ${DEFAULT-VALUE}.")
   private int timeoutSeconds;
 
-  @Option(names = "--s3-retry-for", paramLabel = "SECONDS", defaultValue = "120", description = "So long a request is repeated while the server is down or busy. By default ${DEFAULT-VALUE}.")
+  @Option(names = "--s3-retry-for", paramLabel = "SECONDS", defaultValue = "120",
+      description = "So long a request is repeated while the server is down or busy. By default ${DEFAULT-VALUE}.")
   private int retrySeconds;
 
   BackupStorage open(Report report) throws IOException {

@@ -15,7 +15,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv bench}: loads a server and says how it did. */
-@Command(name = "bench", sortOptions = false, header = "Put load on a server that speaks RESP, and measure it.", description = {"", "Examples:", "  vertikv bench --load --test get,set", "  vertikv bench --mix get:80,set:20 --distribution zipf --clients 50 --pipeline 16", "  vertikv bench --test get --rate 50000        latencies at a fixed rate, from intended send times", "  vertikv bench --command 'HSET user:{n} name {value}' --requests 1000000", ""})
+@Command(name = "bench", sortOptions = false, header = "Put load on a server that speaks RESP, and measure it.",
+    description = {"", "Examples:", "  vertikv bench --load --test get,set",
+        "  vertikv bench --mix get:80,set:20 --distribution zipf --clients 50 --pipeline 16",
+        "  vertikv bench --test get --rate 50000        latencies at a fixed rate, from intended send times",
+        "  vertikv bench --command 'HSET user:{n} name {value}' --requests 1000000", ""})
 public final class BenchCommand implements Callable<Integer> {
   private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -39,53 +43,69 @@ public final class BenchCommand implements Callable<Integer> {
   private List<String> tests = List.of();
   @Option(names = "--mix", description = "One test that mixes requests: get:80,set:20.")
   private String mix;
-  @Option(names = "--command", description = "One test with this request; {key}, {n} (12 digits) and {value} are filled in. Words \";\" stand between several commands that are sent together and count as one request.")
+  @Option(names = "--command",
+      description = "One test with this request; {key}, {n} (12 digits) and {value} are filled in. Words \";\" stand between several commands that are sent together and count as one request.")
   private String command;
-  @Option(names = "--etcd", description = "Instead of a server that speaks RESP: put keys into etcd, by gRPC over HTTP/2 without TLS.")
+  @Option(names = "--etcd",
+      description = "Instead of a server that speaks RESP: put keys into etcd, by gRPC over HTTP/2 without TLS.")
   private boolean etcd;
   @Option(names = "--load", description = "First SET every key of the key space.")
   private boolean load;
   @Option(names = "--load-only", description = "Only that.")
   private boolean loadOnly;
-  @Option(names = "--idle-connections", paramLabel = "N", description = "Instead of tests: open N connections and report the server's memory for each, and its CPU at rest with and without them. Needs --server-pid.")
+  @Option(names = "--idle-connections", paramLabel = "N",
+      description = "Instead of tests: open N connections and report the server's memory for each, and its CPU at rest with and without them. Needs --server-pid.")
   private int idleConnections;
-  @Option(names = "--idle-command", description = "What each of them says first, with its number as {n}: 'BLPOP nobody:{n} 0', 'SUBSCRIBE quiet:{n}'.")
+  @Option(names = "--idle-command",
+      description = "What each of them says first, with its number as {n}: 'BLPOP nobody:{n} 0', 'SUBSCRIBE quiet:{n}'.")
   private String idleCommand;
 
-  @Option(names = "--subscribers", paramLabel = "N", defaultValue = "0", description = "So many more connections hear what the test publish says.")
+  @Option(names = "--subscribers", paramLabel = "N", defaultValue = "0",
+      description = "So many more connections hear what the test publish says.")
   private int subscribers;
-  @Option(names = "--subscriber-port", paramLabel = "PORT", defaultValue = "0", description = "Another node of the same cluster, where they listen. Default: that of --port.")
+  @Option(names = "--subscriber-port", paramLabel = "PORT", defaultValue = "0",
+      description = "Another node of the same cluster, where they listen. Default: that of --port.")
   private int subscriberPort;
 
   @Option(names = {"-c", "--clients"}, defaultValue = "50", description = "Connections, by default ${DEFAULT-VALUE}.")
   private int clients;
-  @Option(names = {"-P", "--pipeline"}, defaultValue = "1", description = "Requests that a client sends at once, by default ${DEFAULT-VALUE}.")
+  @Option(names = {"-P", "--pipeline"}, defaultValue = "1",
+      description = "Requests that a client sends at once, by default ${DEFAULT-VALUE}.")
   private int pipeline;
-  @Option(names = "--rate", defaultValue = "0", description = "Requests per second of all clients (open loop). 0: as fast as replies come (closed loop).")
+  @Option(names = "--rate", defaultValue = "0",
+      description = "Requests per second of all clients (open loop). 0: as fast as replies come (closed loop).")
   private long rate;
-  @Option(names = "--threads", defaultValue = "1", description = "Event loops of the load generator, by default ${DEFAULT-VALUE}.")
+  @Option(names = "--threads", defaultValue = "1",
+      description = "Event loops of the load generator, by default ${DEFAULT-VALUE}.")
   private int threads;
-  @Option(names = {"-s", "--seconds"}, defaultValue = "10", description = "Length of a test, by default ${DEFAULT-VALUE}.")
+  @Option(names = {"-s", "--seconds"}, defaultValue = "10",
+      description = "Length of a test, by default ${DEFAULT-VALUE}.")
   private double seconds;
   @Option(names = "--requests", defaultValue = "0", description = "Length of a test as a number of requests instead.")
   private long requests;
-  @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "2", description = "Time before measuring, by default ${DEFAULT-VALUE}.")
+  @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "2",
+      description = "Time before measuring, by default ${DEFAULT-VALUE}.")
   private double warmUp;
 
-  @Option(names = {"-k", "--keys"}, defaultValue = "1000000", description = "Size of the key space, by default ${DEFAULT-VALUE}.")
+  @Option(names = {"-k", "--keys"}, defaultValue = "1000000",
+      description = "Size of the key space, by default ${DEFAULT-VALUE}.")
   private long keys;
   @Option(names = "--key-size", defaultValue = "16", description = "Bytes of a key, by default ${DEFAULT-VALUE}.")
   private int keySize;
-  @Option(names = {"-d", "--value-size"}, defaultValue = "128", description = "Bytes of a value, by default ${DEFAULT-VALUE}.")
+  @Option(names = {"-d", "--value-size"}, defaultValue = "128",
+      description = "Bytes of a value, by default ${DEFAULT-VALUE}.")
   private int valueSize;
-  @Option(names = "--distribution", defaultValue = "uniform", description = "Which keys: uniform, zipf, hot (always the same one) or sequential.")
+  @Option(names = "--distribution", defaultValue = "uniform",
+      description = "Which keys: uniform, zipf, hot (always the same one) or sequential.")
   private String distribution;
-  @Option(names = "--zipf-exponent", defaultValue = "0.99", description = "How uneven zipf is, by default ${DEFAULT-VALUE}.")
+  @Option(names = "--zipf-exponent", defaultValue = "0.99",
+      description = "How uneven zipf is, by default ${DEFAULT-VALUE}.")
   private double zipfExponent;
   @Option(names = "--seed", defaultValue = "1", description = "Of everything random, by default ${DEFAULT-VALUE}.")
   private long seed;
 
-  @Option(names = "--server-pid", paramLabel = "PID", split = ",", description = "Process of the server on this machine, or several with commas between: reports their CPU time per request and their memory, summed up.")
+  @Option(names = "--server-pid", paramLabel = "PID", split = ",",
+      description = "Process of the server on this machine, or several with commas between: reports their CPU time per request and their memory, summed up.")
   private List<Long> serverPids = List.of();
   @Option(names = "--json", description = "A JSON object for each test on standard output.")
   private boolean json;

@@ -34,7 +34,8 @@ final class Http2Frames {
   private Http2Frames() {}
 
   static byte[] head(int length, int type, int flags) {
-    return new byte[]{(byte) (length >> 16), (byte) (length >> 8), (byte) length, (byte) type, (byte) flags, 0, 0, 0, 0};
+    return new byte[]{(byte) (length >> 16), (byte) (length >> 8), (byte) length, (byte) type, (byte) flags, 0, 0, 0,
+        0};
   }
 
   /** Into the head that begins there. */

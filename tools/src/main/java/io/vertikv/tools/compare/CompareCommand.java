@@ -16,12 +16,15 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code vertikv compare}. */
-@Command(name = "compare", sortOptions = false, header = "Compare the data of two servers, key by key. It only reads.", footer = {"", "Exit codes: 0 no difference; 4 differences, which are listed; 1 it could not compare; 2 command line refused."})
+@Command(name = "compare", sortOptions = false, header = "Compare the data of two servers, key by key. It only reads.",
+    footer = {"",
+        "Exit codes: 0 no difference; 4 differences, which are listed; 1 it could not compare; 2 command line refused."})
 public final class CompareCommand implements Callable<Integer> {
   @Spec
   private CommandLine.Model.CommandSpec spec;
 
-  @Parameters(index = "0", paramLabel = "SOURCE", description = "HOST:PORT of a Redis, Valkey or VertiKV; of a cluster, any node.")
+  @Parameters(index = "0", paramLabel = "SOURCE",
+      description = "HOST:PORT of a Redis, Valkey or VertiKV; of a cluster, any node.")
   private String source;
 
   @Parameters(index = "1", paramLabel = "TARGET", description = "The same for the other side.")
@@ -30,48 +33,59 @@ public final class CompareCommand implements Callable<Integer> {
   @Option(names = "--db", split = ",", paramLabel = "N", description = "Only these databases.")
   private List<Integer> databases = List.of();
 
-  @Option(names = "--match", paramLabel = "PATTERN", description = "Only keys that match, as with SCAN. May be given several times.")
+  @Option(names = "--match", paramLabel = "PATTERN",
+      description = "Only keys that match, as with SCAN. May be given several times.")
   private List<String> patterns = List.of();
 
-  @Option(names = "--ttl-tolerance", paramLabel = "MILLIS", defaultValue = "1000", description = "By which expiry times may differ, by default ${DEFAULT-VALUE}.")
+  @Option(names = "--ttl-tolerance", paramLabel = "MILLIS", defaultValue = "1000",
+      description = "By which expiry times may differ, by default ${DEFAULT-VALUE}.")
   private long toleranceMillis;
 
-  @Option(names = "--rechecks", paramLabel = "N", defaultValue = "3", description = "How often a key that differs is checked again, by default ${DEFAULT-VALUE}.")
+  @Option(names = "--rechecks", paramLabel = "N", defaultValue = "3",
+      description = "How often a key that differs is checked again, by default ${DEFAULT-VALUE}.")
   private int rechecks;
 
-  @Option(names = "--recheck-pause", paramLabel = "MILLIS", defaultValue = "1000", description = "Before each of these, by default ${DEFAULT-VALUE}.")
+  @Option(names = "--recheck-pause", paramLabel = "MILLIS", defaultValue = "1000",
+      description = "Before each of these, by default ${DEFAULT-VALUE}.")
   private long pauseMillis;
 
-  @Option(names = "--max-differences", paramLabel = "N", defaultValue = "1000", description = "Stop after so many, by default ${DEFAULT-VALUE}; 0: never.")
+  @Option(names = "--max-differences", paramLabel = "N", defaultValue = "1000",
+      description = "Stop after so many, by default ${DEFAULT-VALUE}; 0: never.")
   private long differencesMax;
 
-  @Option(names = "--source-user", paramLabel = "NAME", defaultValue = "", description = "An ACL user of the source. The password, also of the default user, is taken from "
-      + Variables.MASTER_PASSWORD + ".")
+  @Option(names = "--source-user", paramLabel = "NAME", defaultValue = "",
+      description = "An ACL user of the source. The password, also of the default user, is taken from "
+          + Variables.MASTER_PASSWORD + ".")
   private String sourceUser;
 
   @Option(names = "--source-tls", description = "Connect to the source over TLS.")
   private boolean sourceTls;
 
-  @Option(names = "--source-cacert", paramLabel = "FILE", defaultValue = "", description = "The authorities for that; by default those that Java trusts.")
+  @Option(names = "--source-cacert", paramLabel = "FILE", defaultValue = "",
+      description = "The authorities for that; by default those that Java trusts.")
   private String sourceAuthorities;
 
-  @Option(names = "--source-cert", paramLabel = "FILE", defaultValue = "", description = "A client's certificate for the source.")
+  @Option(names = "--source-cert", paramLabel = "FILE", defaultValue = "",
+      description = "A client's certificate for the source.")
   private String sourceCertificate;
 
   @Option(names = "--source-key", paramLabel = "FILE", defaultValue = "", description = "Its key, in PKCS #8.")
   private String sourceKey;
 
-  @Option(names = "--user", paramLabel = "NAME", defaultValue = "", description = "An ACL user of the target. The password, also of the default user, is taken from "
-      + Variables.CTL_PASSWORD + ".")
+  @Option(names = "--user", paramLabel = "NAME", defaultValue = "",
+      description = "An ACL user of the target. The password, also of the default user, is taken from "
+          + Variables.CTL_PASSWORD + ".")
   private String user;
 
   @Option(names = "--tls", description = "Connect to the target over TLS.")
   private boolean tls;
 
-  @Option(names = "--cacert", paramLabel = "FILE", defaultValue = "", description = "The authorities for that; by default those that Java trusts.")
+  @Option(names = "--cacert", paramLabel = "FILE", defaultValue = "",
+      description = "The authorities for that; by default those that Java trusts.")
   private String authorities;
 
-  @Option(names = "--cert", paramLabel = "FILE", defaultValue = "", description = "A client's certificate for the target.")
+  @Option(names = "--cert", paramLabel = "FILE", defaultValue = "",
+      description = "A client's certificate for the target.")
   private String certificate;
 
   @Option(names = "--key", paramLabel = "FILE", defaultValue = "", description = "Its key, in PKCS #8.")

@@ -28,10 +28,13 @@ final class BarriersCommand implements Callable<Integer> {
     table.print(out);
   }
 
-  @Command(name = "set", description = "Keep the state of a moment, and all later ones. gc.retention must still have it, on all nodes.")
+  @Command(name = "set",
+      description = "Keep the state of a moment, and all later ones. gc.retention must still have it, on all nodes.")
   int set(@Parameters(paramLabel = "NAME") String name,
-      @Option(names = "--at", paramLabel = "TIMESTAMP", description = "As answered by BEGIN READONLY. Default: now.") Long at,
-      @Option(names = "--minutes", paramLabel = "M", defaultValue = "60", description = "For so long. Default: ${DEFAULT-VALUE}.") long minutes)
+      @Option(names = "--at", paramLabel = "TIMESTAMP",
+          description = "As answered by BEGIN READONLY. Default: now.") Long at,
+      @Option(names = "--minutes", paramLabel = "M", defaultValue = "60",
+          description = "For so long. Default: ${DEFAULT-VALUE}.") long minutes)
       throws InterruptedException {
     long ts = at == null ? Timestamps.of(System.currentTimeMillis(), 0) : at;
     return PlacementAsk.change(ctl, "barriers/put?name=" + PlacementAsk.encoded(name) + "&ts=" + ts + "&millis="

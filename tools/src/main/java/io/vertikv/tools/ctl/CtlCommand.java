@@ -14,7 +14,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code vertikv ctl}: status, members, add-peer, remove-peer, transfer-leader here; what placement knows and does in classes of its own. */
-@Command(name = "ctl", sortOptions = false, header = "Look at a cluster and change its members.", synopsisSubcommandLabel = "COMMAND", subcommands = {StoresCommand.class, RegionsCommand.class, SplitCommand.class, OperatorsCommand.class, SchedulersCommand.class, PlacementConfigCommand.class, BarriersCommand.class, TimestampCommand.class, FollowCommand.class, UnsafeRecoverCommand.class})
+@Command(name = "ctl", sortOptions = false, header = "Look at a cluster and change its members.",
+    synopsisSubcommandLabel = "COMMAND",
+    subcommands = {StoresCommand.class, RegionsCommand.class, SplitCommand.class, OperatorsCommand.class,
+        SchedulersCommand.class, PlacementConfigCommand.class, BarriersCommand.class, TimestampCommand.class,
+        FollowCommand.class, UnsafeRecoverCommand.class})
 public final class CtlCommand implements Callable<Integer> {
   private static final long PAUSE_MILLIS = 300;
   /** How long a store that was just started may take to become known to the others. */
@@ -22,17 +26,21 @@ public final class CtlCommand implements Callable<Integer> {
 
   @CommandLine.Spec
   private CommandSpec spec;
-  @Option(names = {"--admin", "--endpoint"}, defaultValue = "127.0.0.1:9379", paramLabel = "HOST:PORT", scope = CommandLine.ScopeType.INHERIT, description = "Admin port of any node, by default ${DEFAULT-VALUE}.")
+  @Option(names = {"--admin", "--endpoint"}, defaultValue = "127.0.0.1:9379", paramLabel = "HOST:PORT",
+      scope = CommandLine.ScopeType.INHERIT, description = "Admin port of any node, by default ${DEFAULT-VALUE}.")
   private String admin;
-  @Option(names = "--user", paramLabel = "NAME", scope = CommandLine.ScopeType.INHERIT, description = "An ACL user other than default. The password is read from "
-      + Variables.CTL_PASSWORD + ".")
+  @Option(names = "--user", paramLabel = "NAME", scope = CommandLine.ScopeType.INHERIT,
+      description = "An ACL user other than default. The password is read from "
+          + Variables.CTL_PASSWORD + ".")
   private String user;
 
-  @Option(names = "--seconds", defaultValue = "300", scope = CommandLine.ScopeType.INHERIT, description = "How long to wait for a change, by default ${DEFAULT-VALUE}. The change may be asked for again later.")
+  @Option(names = "--seconds", defaultValue = "300", scope = CommandLine.ScopeType.INHERIT,
+      description = "How long to wait for a change, by default ${DEFAULT-VALUE}. The change may be asked for again later.")
   private long seconds;
   @Option(names = "--json", scope = CommandLine.ScopeType.INHERIT, description = "Print JSON instead of tables.")
   private boolean json;
-  @Option(names = {"-h", "--help"}, usageHelp = true, scope = CommandLine.ScopeType.INHERIT, description = "Show this help.")
+  @Option(names = {"-h", "--help"}, usageHelp = true, scope = CommandLine.ScopeType.INHERIT,
+      description = "Show this help.")
   private boolean help;
 
   @Override

@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl follow}. */
-@Command(name = "follow", description = "Replace all data by that of a Redis and follow it; without an address, print how far that is.")
+@Command(name = "follow",
+    description = "Replace all data by that of a Redis and follow it; without an address, print how far that is.")
 final class FollowCommand implements Callable<Integer> {
   private static final long LOOK_MILLIS = 500;
   /** Well below the minute after which the admin port closes a silent connection. */
@@ -26,8 +27,9 @@ final class FollowCommand implements Callable<Integer> {
   @Parameters(arity = "0..1", paramLabel = "HOST:PORT", description = "The master, as the node reaches it.")
   private String master;
 
-  @Option(names = "--master-user", paramLabel = "NAME", defaultValue = "", description = "A user there. His password, or the default user's, is taken from "
-      + Variables.MASTER_PASSWORD + ".")
+  @Option(names = "--master-user", paramLabel = "NAME", defaultValue = "",
+      description = "A user there. His password, or the default user's, is taken from "
+          + Variables.MASTER_PASSWORD + ".")
   private String user;
 
   @Option(names = "--tls", description = "Over TLS, with the files of the node's replication.tls-* settings.")
@@ -42,7 +44,8 @@ final class FollowCommand implements Callable<Integer> {
   @Option(names = "--stop", description = "Apply the last writes, then follow nobody: REPLICAOF NO ONE.")
   private boolean stops;
 
-  @Option(names = "--force", description = "With an address: erase the data although the cluster has switched before. With --stop, after one that was incomplete: accept what is missing.")
+  @Option(names = "--force",
+      description = "With an address: erase the data although the cluster has switched before. With --stop, after one that was incomplete: accept what is missing.")
   private boolean force;
 
   @Override

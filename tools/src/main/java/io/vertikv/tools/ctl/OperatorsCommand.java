@@ -7,7 +7,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl operators}. */
-@Command(name = "operators", description = "Print what placement is doing and has done since its leader began, and why.")
+@Command(name = "operators",
+    description = "Print what placement is doing and has done since its leader began, and why.")
 final class OperatorsCommand implements Callable<Integer> {
   @ParentCommand
   private CtlCommand ctl;

@@ -8,7 +8,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl config}. */
-@Command(name = "config", description = "Print the settings of placement, which hold in the whole cluster; or change one.")
+@Command(name = "config",
+    description = "Print the settings of placement, which hold in the whole cluster; or change one.")
 final class PlacementConfigCommand implements Callable<Integer> {
   @ParentCommand
   private CtlCommand ctl;

@@ -11,7 +11,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl regions}. */
-@Command(name = "regions", description = "Print regions: slots, range, leader, peers, size, load; of one also why nothing is done about it.")
+@Command(name = "regions",
+    description = "Print regions: slots, range, leader, peers, size, load; of one also why nothing is done about it.")
 final class RegionsCommand implements Callable<Integer> {
   @ParentCommand
   private CtlCommand ctl;
@@ -26,7 +27,8 @@ final class RegionsCommand implements Callable<Integer> {
     private String key;
     @Option(names = "--store", description = "Regions with a peer on this store.")
     private Long store;
-    @Option(names = "--state", description = "down-peer, pending-peer, missing-peer, extra-peer, lost-store, joint, oversized, empty or silent.")
+    @Option(names = "--state",
+        description = "down-peer, pending-peer, missing-peer, extra-peer, lost-store, joint, oversized, empty or silent.")
     private String state;
     @Option(names = "--hot", description = "The busiest first: read or write.")
     private String hot;

@@ -9,7 +9,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl schedulers}. */
-@Command(name = "schedulers", description = "Print the schedulers and how often each was kept from acting, by reason; or switch one.")
+@Command(name = "schedulers",
+    description = "Print the schedulers and how often each was kept from acting, by reason; or switch one.")
 final class SchedulersCommand implements Callable<Integer> {
   @ParentCommand
   private CtlCommand ctl;

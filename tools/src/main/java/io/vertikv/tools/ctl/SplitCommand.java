@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl split}. */
-@Command(name = "split", description = "Let regions begin where you want them to. A region that begins there already is left alone.")
+@Command(name = "split",
+    description = "Let regions begin where you want them to. A region that begins there already is left alone.")
 final class SplitCommand implements Callable<Integer> {
   private static final long PAUSE_MILLIS = 200;
 
@@ -24,11 +25,14 @@ final class SplitCommand implements Callable<Integer> {
 
   /** One of them. */
   static final class Choice {
-    @Option(names = "--slot", paramLabel = "N", description = "A region shall begin with this slot of database 0, from 1 to 16383.")
+    @Option(names = "--slot", paramLabel = "N",
+        description = "A region shall begin with this slot of database 0, from 1 to 16383.")
     private Integer slot;
-    @Option(names = "--key", paramLabel = "KEY", description = "A region shall begin with this Redis key of database 0.")
+    @Option(names = "--key", paramLabel = "KEY",
+        description = "A region shall begin with this Redis key of database 0.")
     private String key;
-    @Option(names = "--even", paramLabel = "N", description = "Database 0 shall lie in N regions with about as many slots each; regions that are there stay.")
+    @Option(names = "--even", paramLabel = "N",
+        description = "Database 0 shall lie in N regions with about as many slots each; regions that are there stay.")
     private Integer even;
     @Option(names = "--region", paramLabel = "ID", description = "Cut this region in two where its leader sees fit.")
     private Long region;

@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl stores}. */
-@Command(name = "stores", description = "Print the stores with their states and what they hold, or change what is wanted of one.")
+@Command(name = "stores",
+    description = "Print the stores with their states and what they hold, or change what is wanted of one.")
 final class StoresCommand implements Callable<Integer> {
   /** Of 100; less is nothing that anybody need look at. */
   private static final int SLOW_SCORE = 10;
@@ -78,7 +79,8 @@ final class StoresCommand implements Callable<Integer> {
     return state.toString();
   }
 
-  @Command(name = "drain", description = "Let a store keep its replicas and lead nothing, for a restart say; waits until it does.")
+  @Command(name = "drain",
+      description = "Let a store keep its replicas and lead nothing, for a restart say; waits until it does.")
   int drain(@Parameters(paramLabel = "STORE") long store) throws InterruptedException {
     return ctl.run(client -> {
       client.reachPlacement("stores/drain?store=" + store);

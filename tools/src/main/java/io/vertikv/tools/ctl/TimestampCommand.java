@@ -9,7 +9,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl timestamp}; asks nobody. */
-@Command(name = "timestamp", description = "Print what a timestamp of the cluster means: the time, and the number within the millisecond.")
+@Command(name = "timestamp",
+    description = "Print what a timestamp of the cluster means: the time, and the number within the millisecond.")
 final class TimestampCommand implements Callable<Integer> {
   @ParentCommand
   private CtlCommand ctl;

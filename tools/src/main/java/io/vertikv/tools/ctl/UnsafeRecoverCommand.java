@@ -12,7 +12,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl unsafe-recover}: the only one of these commands that asks no node, since there is none that could decide. */
-@Command(name = "unsafe-recover", description = "After a majority of stores was lost for good: let the stores that are left decide alone. Loses writes. Works on the data folder of a node that does not run; do the same on each that is left.")
+@Command(name = "unsafe-recover",
+    description = "After a majority of stores was lost for good: let the stores that are left decide alone. Loses writes. Works on the data folder of a node that does not run; do the same on each that is left.")
 final class UnsafeRecoverCommand implements Callable<Integer> {
   private static final String ALL = "all";
 
@@ -20,11 +21,14 @@ final class UnsafeRecoverCommand implements Callable<Integer> {
   private CtlCommand ctl;
   @CommandLine.Spec
   private CommandLine.Model.CommandSpec spec;
-  @Option(names = "--stores", required = true, split = ",", paramLabel = "ID", description = "The stores that are lost for good and never come back: the same everywhere.")
+  @Option(names = "--stores", required = true, split = ",", paramLabel = "ID",
+      description = "The stores that are lost for good and never come back: the same everywhere.")
   private Set<Long> stores;
-  @Option(names = "--data", required = true, paramLabel = "FOLDER", description = "The data folder of a store that is left.")
+  @Option(names = "--data", required = true, paramLabel = "FOLDER",
+      description = "The data folder of a store that is left.")
   private Path data;
-  @Option(names = "--regions", defaultValue = ALL, paramLabel = "all|ID,...", description = "By default all that have lost their majority; 1 is the placement group.")
+  @Option(names = "--regions", defaultValue = ALL, paramLabel = "all|ID,...",
+      description = "By default all that have lost their majority; 1 is the placement group.")
   private String regions;
   @Option(names = "--yes-i-may-lose-writes", description = "Do it. Without this it is only said what would be done.")
   private boolean agreed;
@@ -33,20 +37,19 @@ final class UnsafeRecoverCommand implements Callable<Integer> {
   public Integer call() {
     int needy = UnsafeRecovery.run(data, new UnsafeRecovery.Order(new TreeSet<>(stores), chosen(), agreed), ctl.out());
     if (needy == 0) ctl.out().println("nothing to do: every group here can decide without stores " + stores);
-    else
-      if (agreed)
-        ctl.out().printf(
-            """
-            %d groups are decided by the stores that are left. What stores %s had acknowledged and no log that is left has is LOST.
-            Do the same, with the same --stores, on every other store that is left. Then start them, and never the lost ones.
-            """,
-            needy, stores);
+    else if (agreed)
+      ctl.out().printf(
+          """
+              %d groups are decided by the stores that are left. What stores %s had acknowledged and no log that is left has is LOST.
+              Do the same, with the same --stores, on every other store that is left. Then start them, and never the lost ones.
+              """,
+          needy, stores);
     ctl.out().flush();
     if (needy == 0 || agreed) return ExitCode.OK;
     spec.commandLine().getErr().printf(
         """
-        vertikv: nothing was changed. Writes that were acknowledged may be lost by this, and stores %s may never be started again: repeat \
-        the command with --yes-i-may-lose-writes if this is what you want%n""",
+            vertikv: nothing was changed. Writes that were acknowledged may be lost by this, and stores %s may never be started again: repeat \
+            the command with --yes-i-may-lose-writes if this is what you want%n""",
         stores);
     return ExitCode.FAILED;
   }

@@ -31,8 +31,7 @@ final class Natives {
     String rocksdb = ROCKSDB.get(Platform.architecture());
     if (Platform.linuxWithGlibc() && name.startsWith("rocksdbjni-") && rocksdb != null && extract(jar, rocksdb, folder))
       withoutNatives(jar, copy);
-    else
-      Files.copy(jar, copy, StandardCopyOption.COPY_ATTRIBUTES);
+    else Files.copy(jar, copy, StandardCopyOption.COPY_ATTRIBUTES);
     if (Platform.linuxWithGlibc() && name.startsWith("netty-transport-native-epoll-"))
       extract(jar, NETTY.formatted(Platform.architecture().replace("aarch64", "aarch_64")), folder);
   }

@@ -21,23 +21,27 @@ import picocli.CommandLine.Option;
 public final class ClusterOptions {
   private static final Pattern NODE = Pattern.compile("(?m)^\\S+ (\\S+:[1-9]\\d*)@");
 
-  @Option(names = "--host", defaultValue = "127.0.0.1", description = "Of any node, by default ${DEFAULT-VALUE}. Also -h HOST.")
+  @Option(names = "--host", defaultValue = "127.0.0.1",
+      description = "Of any node, by default ${DEFAULT-VALUE}. Also -h HOST.")
   private String host;
 
   @Option(names = {"-p", "--port"}, defaultValue = "6379", description = "Its Redis port, by default ${DEFAULT-VALUE}.")
   private int port;
 
-  @Option(names = "--nodes", split = ",", paramLabel = "HOST:PORT", description = "Several instead, in case one is down. The rest is found.")
+  @Option(names = "--nodes", split = ",", paramLabel = "HOST:PORT",
+      description = "Several instead, in case one is down. The rest is found.")
   private List<String> nodes = List.of();
 
-  @Option(names = "--user", paramLabel = "NAME", defaultValue = "", description = "An ACL user. His password, or the default user's, is taken from "
-      + Variables.CTL_PASSWORD + ".")
+  @Option(names = "--user", paramLabel = "NAME", defaultValue = "",
+      description = "An ACL user. His password, or the default user's, is taken from "
+          + Variables.CTL_PASSWORD + ".")
   private String user;
 
   @Option(names = "--tls", description = "Connect over TLS.")
   private boolean tls;
 
-  @Option(names = "--cacert", paramLabel = "FILE", defaultValue = "", description = "The authorities for that; by default those that Java trusts.")
+  @Option(names = "--cacert", paramLabel = "FILE", defaultValue = "",
+      description = "The authorities for that; by default those that Java trusts.")
   private String authorities;
 
   @Option(names = "--cert", paramLabel = "FILE", defaultValue = "", description = "A client's certificate.")

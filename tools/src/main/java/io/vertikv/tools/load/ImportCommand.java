@@ -15,29 +15,36 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code vertikv import}. */
-@Command(name = "import", sortOptions = false, header = "Bring RDB files and append only files of Redis into a running cluster.", footer = {"", "A key of the file replaces one of the same name. Exit code 4: all is there but what was named as left out."})
+@Command(name = "import", sortOptions = false,
+    header = "Bring RDB files and append only files of Redis into a running cluster.", footer = {"",
+        "A key of the file replaces one of the same name. Exit code 4: all is there but what was named as left out."})
 public final class ImportCommand implements Callable<Integer> {
   private static final int CONNECTIONS_MAX = 64;
 
   @Spec
   private CommandLine.Model.CommandSpec spec;
 
-  @Parameters(arity = "1..*", paramLabel = "FILE", description = "An RDB file, an append only file, or the folder of those; also packed by gzip. A pipe works too; - is standard input.")
+  @Parameters(arity = "1..*", paramLabel = "FILE",
+      description = "An RDB file, an append only file, or the folder of those; also packed by gzip. A pipe works too; - is standard input.")
   private List<Path> paths;
 
   @Option(names = "--db", split = ",", paramLabel = "N", description = "Only these databases.")
   private List<Integer> databases = List.of();
 
-  @Option(names = "--match", paramLabel = "PATTERN", description = "Only keys that match, as with SCAN. May be given several times.")
+  @Option(names = "--match", paramLabel = "PATTERN",
+      description = "Only keys that match, as with SCAN. May be given several times.")
   private List<String> patterns = List.of();
 
-  @Option(names = "--type", split = ",", paramLabel = "TYPE", description = "Only these of string, list, set, zset, hash, stream.")
+  @Option(names = "--type", split = ",", paramLabel = "TYPE",
+      description = "Only these of string, list, set, zset, hash, stream.")
   private List<String> types = List.of();
 
-  @Option(names = "--merge", description = "Run an append only file although the cluster has keys. Its commands add to those of the same names.")
+  @Option(names = "--merge",
+      description = "Run an append only file although the cluster has keys. Its commands add to those of the same names.")
   private boolean merges;
 
-  @Option(names = "--connections", paramLabel = "N", defaultValue = "4", description = "At once, by default ${DEFAULT-VALUE}.")
+  @Option(names = "--connections", paramLabel = "N", defaultValue = "4",
+      description = "At once, by default ${DEFAULT-VALUE}.")
   private int connections;
 
   @Mixin

@@ -106,8 +106,8 @@ final class InteractiveTransaction implements OpenTransaction {
     end = null;
     if (last != null && onlyReads()) home.reads().end(tx.asOf());
     if (last != null) last.run();
-    else
-      if (!locks.isEmpty()) idle = home.loop().schedule(IDLE_MILLIS_MAX, () -> spoil(new RegionFailure.IdleTimeout()));
+    else if (!locks.isEmpty())
+      idle = home.loop().schedule(IDLE_MILLIS_MAX, () -> spoil(new RegionFailure.IdleTimeout()));
   }
 
   /** Nothing will come of it: others need not wait. */
@@ -181,11 +181,9 @@ final class InteractiveTransaction implements OpenTransaction {
       public void refused(RegionFailure failure) {
         boolean patient = home.loop().nanoTime() - sinceNanos < home.patienceNanos();
         if (!Coordinator.hasMoved(failure)) refused.accept(failure);
-        else
-          if (patient)
-            home.loop().schedule(Coordinator.MOVED_MILLIS, () -> gather(wanted, sinceNanos, then, refused));
-        else
-            refused.accept(Coordinator.MOVING);
+        else if (patient)
+          home.loop().schedule(Coordinator.MOVED_MILLIS, () -> gather(wanted, sinceNanos, then, refused));
+        else refused.accept(Coordinator.MOVING);
       }
     });
   }

@@ -49,10 +49,8 @@ final class ReadPhase {
       refusal = new RegionFailure.TooLarge(tx.largestBytes(), ReadUnits.BYTES_MAX);
     if (--open > 0) return;
     if (refusal == null) told.gathered(same);
-    else
-      if (refusal instanceof RegionFailure.Unknown)
-        told.refused(new RegionFailure.Unavailable("no leader has answered"));
-      else
-        told.refused(refusal);
+    else if (refusal instanceof RegionFailure.Unknown)
+      told.refused(new RegionFailure.Unavailable("no leader has answered"));
+    else told.refused(refusal);
   }
 }

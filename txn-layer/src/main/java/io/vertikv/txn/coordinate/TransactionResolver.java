@@ -60,9 +60,10 @@ final class TransactionResolver {
     ask(Intent.CHECK, record, found -> {
       if (found == null || found.state() == State.ROLLED_BACK) return;
       if (found.primary().length == 0) settlePrimary(found, record);
-      else ask(Intent.CHECK, found.primary(), primary -> {
-        if (primary != null) settlePrimary(primary, record);
-      });
+      else
+        ask(Intent.CHECK, found.primary(), primary -> {
+          if (primary != null) settlePrimary(primary, record);
+        });
     });
   }
 

@@ -145,11 +145,9 @@ public final class PendingOperation extends ForwardingOperation {
   void fail(RegionFailure why) {
     boolean unknown = why instanceof RegionFailure.Unknown;
     if (reads()) tell(unknown ? new RegionFailure.Unavailable("no leader has answered") : why);
-    else
-      if (uncertain && !unknown)
-        tell(new RegionFailure.Unknown("the answer of a leader was lost, and asking again did not help: " + why));
-      else
-        tell(why);
+    else if (uncertain && !unknown)
+      tell(new RegionFailure.Unknown("the answer of a leader was lost, and asking again did not help: " + why));
+    else tell(why);
   }
 
   // ---- as an operation

@@ -121,8 +121,11 @@ public final class RoutedGateway implements RegionGateway {
   public static boolean bounces(RegionFailure failure) {
     return switch (failure) {
       case null -> false;
-      case RegionFailure.NotLeader _,RegionFailure.Unavailable _,RegionFailure.Unknown _ -> true;
-      case RegionFailure.EpochNotMatch _,RegionFailure.SeveralRegions _,RegionFailure.OtherSettings _,RegionFailure.Conflict _,RegionFailure.TooOld _,RegionFailure.LockTimeout _,RegionFailure.Deadlock _,RegionFailure.IdleTimeout _,RegionFailure.Busy _,RegionFailure.DiskFull _,RegionFailure.Defect _,RegionFailure.TooLarge _ ->
+      case RegionFailure.NotLeader _, RegionFailure.Unavailable _, RegionFailure.Unknown _ -> true;
+      case RegionFailure.EpochNotMatch _, RegionFailure.SeveralRegions _, RegionFailure.OtherSettings _,
+          RegionFailure.Conflict _, RegionFailure.TooOld _, RegionFailure.LockTimeout _, RegionFailure.Deadlock _,
+          RegionFailure.IdleTimeout _, RegionFailure.Busy _, RegionFailure.DiskFull _, RegionFailure.Defect _,
+          RegionFailure.TooLarge _ ->
         false;
     };
   }
@@ -373,7 +376,10 @@ public final class RoutedGateway implements RegionGateway {
         if (++pending.unknowns < UNKNOWNS_MAX) lost(pending, reason);
         else finish(pending, failure);
       }
-      case RegionFailure.EpochNotMatch _,RegionFailure.SeveralRegions _,RegionFailure.OtherSettings _,RegionFailure.Conflict _,RegionFailure.TooOld _,RegionFailure.LockTimeout _,RegionFailure.Deadlock _,RegionFailure.IdleTimeout _,RegionFailure.Busy _,RegionFailure.DiskFull _,RegionFailure.Defect _,RegionFailure.TooLarge _ ->
+      case RegionFailure.EpochNotMatch _, RegionFailure.SeveralRegions _, RegionFailure.OtherSettings _,
+          RegionFailure.Conflict _, RegionFailure.TooOld _, RegionFailure.LockTimeout _, RegionFailure.Deadlock _,
+          RegionFailure.IdleTimeout _, RegionFailure.Busy _, RegionFailure.DiskFull _, RegionFailure.Defect _,
+          RegionFailure.TooLarge _ ->
         finish(pending, failure);
     }
   }

@@ -12,7 +12,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv busy-test}. */
-@Command(name = "busy-test", hidden = true, sortOptions = false, header = "Start a script that never ends, and see who has to wait.", description = "Fails when anybody but the clients of the script's region is refused or has to wait for long, or when not everybody goes on after SCRIPT KILL.")
+@Command(name = "busy-test", hidden = true, sortOptions = false,
+    header = "Start a script that never ends, and see who has to wait.",
+    description = "Fails when anybody but the clients of the script's region is refused or has to wait for long, or when not everybody goes on after SCRIPT KILL.")
 public final class BusyCommand implements Callable<Integer> {
   private static final int SECONDS_MAX = 55;
   private static final int MILLIS_MAX = 60_000;
@@ -23,13 +25,16 @@ public final class BusyCommand implements Callable<Integer> {
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
 
-  @Option(names = "--seconds", paramLabel = "N", defaultValue = "10", description = "How long the script runs, and how long others are measured before. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--seconds", paramLabel = "N", defaultValue = "10",
+      description = "How long the script runs, and how long others are measured before. Default: ${DEFAULT-VALUE}.")
   private int seconds;
 
-  @Option(names = "--busy-reply-threshold", paramLabel = "MILLIS", defaultValue = "5000", description = "Of all nodes: after so long clients of the script's region are told BUSY. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--busy-reply-threshold", paramLabel = "MILLIS", defaultValue = "5000",
+      description = "Of all nodes: after so long clients of the script's region are told BUSY. Default: ${DEFAULT-VALUE}.")
   private int thresholdMillis;
 
-  @Option(names = "--pause", paramLabel = "MILLIS", defaultValue = "500", description = "All others may wait for so much longer than before. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--pause", paramLabel = "MILLIS", defaultValue = "500",
+      description = "All others may wait for so much longer than before. Default: ${DEFAULT-VALUE}.")
   private int pauseMillis;
 
   @Override

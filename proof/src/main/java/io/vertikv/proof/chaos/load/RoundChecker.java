@@ -75,8 +75,7 @@ final class RoundChecker {
       Optional<ClientAnswer> answer = reader.ask(request, course.recorder());
       if (answer.isEmpty())
         problems.add("no node answers " + request.commands() + " at the end of era " + era.number());
-      else
-        readings.add(new Settled(request, answer.get()));
+      else readings.add(new Settled(request, answer.get()));
     }
     History history = course.recorder().history();
     Verdict verdict = verdict(course.workload(), history);

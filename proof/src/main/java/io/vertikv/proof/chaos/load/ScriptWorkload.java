@@ -18,16 +18,16 @@ import java.util.random.RandomGenerator;
 final class ScriptWorkload implements Workload {
   /** Two arguments for each step: a key, and what is appended there; nothing is: it is read. */
   static final String TEXT = """
-                             local answers = {}
-                             for i = 1, #ARGV, 2 do
-                               if ARGV[i + 1] == '' then
-                                 answers[#answers + 1] = redis.call('LRANGE', ARGV[i], 0, -1)
-                               else
-                                 answers[#answers + 1] = redis.call('RPUSH', ARGV[i], ARGV[i + 1])
-                               end
-                             end
-                             return answers
-                             """;
+      local answers = {}
+      for i = 1, #ARGV, 2 do
+        if ARGV[i + 1] == '' then
+          answers[#answers + 1] = redis.call('LRANGE', ARGV[i], 0, -1)
+        else
+          answers[#answers + 1] = redis.call('RPUSH', ARGV[i], ARGV[i + 1])
+        end
+      end
+      return answers
+      """;
   private static final String HASH = Digest.SHA_1.hex(TEXT.getBytes(StandardCharsets.ISO_8859_1));
   private static final int TEXTS_ONE_IN = 5;
 

@@ -7,11 +7,15 @@ import java.util.stream.Stream;
 
 /** The workloads by name. */
 public enum WorkloadKind {
-  REGISTERS(RegisterWorkload::small), COUNTERS(CounterWorkload::new), LISTS(ListWorkload::new), BANK(
-      BankWorkload::new), TRANSACTIONS(
-          TransactionWorkload::new),
+  REGISTERS(RegisterWorkload::small),
+  COUNTERS(CounterWorkload::new),
+  LISTS(ListWorkload::new),
+  BANK(BankWorkload::new),
+  TRANSACTIONS(TransactionWorkload::new),
   /** Dearer the more keys there are. */
-  PREDICATES(PredicateWorkload::new), SCRIPTS(ScriptWorkload::new), LARGE(RegisterWorkload::large);
+  PREDICATES(PredicateWorkload::new),
+  SCRIPTS(ScriptWorkload::new),
+  LARGE(RegisterWorkload::large);
 
   /** For programs of any version, and for the simulator, whose seeds rest on them. */
   public static final List<WorkloadKind> BASIC = List.of(REGISTERS, COUNTERS, LISTS, BANK, TRANSACTIONS);

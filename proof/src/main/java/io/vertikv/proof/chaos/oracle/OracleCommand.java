@@ -12,7 +12,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv oracle-bench}. */
-@Command(name = "oracle-bench", hidden = true, sortOptions = false, header = "Measure how a cluster gives out timestamps.", description = "How many a second and how soon, and how long there are none when the node that gives them is killed. Fails when they do not rise or one is given out twice.")
+@Command(name = "oracle-bench", hidden = true, sortOptions = false,
+    header = "Measure how a cluster gives out timestamps.",
+    description = "How many a second and how soon, and how long there are none when the node that gives them is killed. Fails when they do not rise or one is given out twice.")
 public final class OracleCommand implements Callable<Integer> {
   private static final int STORES_MAX = 64;
   private static final int SECONDS_MAX = 600;
@@ -23,13 +25,16 @@ public final class OracleCommand implements Callable<Integer> {
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
 
-  @Option(names = "--stores", paramLabel = "N", defaultValue = "4", description = "So many other stores ask at once. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--stores", paramLabel = "N", defaultValue = "4",
+      description = "So many other stores ask at once. Default: ${DEFAULT-VALUE}.")
   private int stores;
 
-  @Option(names = "--seconds", paramLabel = "N", defaultValue = "10", description = "How long each measurement takes. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--seconds", paramLabel = "N", defaultValue = "10",
+      description = "How long each measurement takes. Default: ${DEFAULT-VALUE}.")
   private int seconds;
 
-  @Option(names = "--kills", paramLabel = "N", defaultValue = "10", description = "How many kills. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--kills", paramLabel = "N", defaultValue = "10",
+      description = "How many kills. Default: ${DEFAULT-VALUE}.")
   private int kills;
 
   @Override

@@ -83,11 +83,10 @@ public final class CacheLoad implements SideLoad {
       if (reply instanceof WireReply.Number(long count)) {
         writes.acknowledged(key, count, System.nanoTime());
         written.increment();
-      } else
-        if (!(reply instanceof WireReply.Failure(String why))
-            || RequestOutcome.ofError(why) instanceof RequestOutcome.Strange) {
-              problem("INCR " + key + " was answered " + reply);
-            }
+      } else if (!(reply instanceof WireReply.Failure(String why))
+          || RequestOutcome.ofError(why) instanceof RequestOutcome.Strange) {
+        problem("INCR " + key + " was answered " + reply);
+      }
     } catch (IOException unknown) {
       // Whether it was counted does not matter: only what is acknowledged must be seen.
     }

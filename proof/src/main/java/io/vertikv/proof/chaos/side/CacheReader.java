@@ -84,8 +84,7 @@ final class CacheReader implements Runnable {
   private void forget(WireReply keys) {
     if (keys instanceof WireReply.Items(List<WireReply> some))
       for (WireReply each : some) cache.remove(((WireReply.Text) each).value());
-    else
-      cache.clear();
+    else cache.clear();
     load.told(way);
   }
 

@@ -11,10 +11,11 @@ import java.util.function.BiFunction;
 
 /** What is done beside the {@linkplain WorkloadKind workloads}, by name. */
 public enum SideKind {
-  QUEUES(QueueLoad::start), CACHES(CacheLoad::start), STREAMS(
-      (nodes, plan) -> OnlineLoad.start(nodes, plan, StreamWorkload::new)), USERS(
-          (nodes, plan) -> OnlineLoad.start(nodes, plan, UserWorkload::new)), COPY(
-              (nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new CopyWorkload(violation, true, true)));
+  QUEUES(QueueLoad::start),
+  CACHES(CacheLoad::start),
+  STREAMS((nodes, plan) -> OnlineLoad.start(nodes, plan, StreamWorkload::new)),
+  USERS((nodes, plan) -> OnlineLoad.start(nodes, plan, UserWorkload::new)),
+  COPY((nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new CopyWorkload(violation, true, true)));
 
   public static final List<SideKind> ALL = List.of(values());
 

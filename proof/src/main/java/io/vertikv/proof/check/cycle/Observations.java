@@ -85,9 +85,8 @@ final class Observations {
       String key = steps.get(i).key();
       if (steps.get(i) instanceof ClientAction.Append append)
         own.computeIfAbsent(key, k -> new Own()).appended.add(append.element());
-      else
-        if (steps.get(i) instanceof ClientAction.ReadList)
-          noteReading(transaction, key, elements(answers.get(i), operation), own.computeIfAbsent(key, k -> new Own()));
+      else if (steps.get(i) instanceof ClientAction.ReadList)
+        noteReading(transaction, key, elements(answers.get(i), operation), own.computeIfAbsent(key, k -> new Own()));
     }
   }
 
@@ -111,9 +110,8 @@ final class Observations {
     }
     List<String> outside = values.subList(0, outsideSize);
     if (own.outside == null) list(key).readings().add(new Reading(reader, outside));
-    else
-      if (!own.outside.equals(outside))
-        findings.add(Anomaly.INTERNAL, key + " was read as " + own.outside + " and then as " + outside, reader);
+    else if (!own.outside.equals(outside))
+      findings.add(Anomaly.INTERNAL, key + " was read as " + own.outside + " and then as " + outside, reader);
     if (own.outside == null) own.outside = outside;
   }
 }

@@ -128,14 +128,13 @@ public final class CopyWorkload implements OnlineWorkload {
     return new Question(List.of(command), reply -> {
       if (!(reply instanceof WireReply.Failure(String message))) {
         answered.accept(reply);
-      } else
-        if (flushed && command[0].equals("SNAPSHOT") && message.startsWith("TOOOLD")
-            || dropped == leases && message.matches("(TOOOLD|NOLEASE) .*")) {
-              abandoned.add(lease());
-              ts = 0;
-            } else {
-              violation.accept(String.join(" ", command) + " was answered: " + message);
-            }
+      } else if (flushed && command[0].equals("SNAPSHOT") && message.startsWith("TOOOLD")
+          || dropped == leases && message.matches("(TOOOLD|NOLEASE) .*")) {
+        abandoned.add(lease());
+        ts = 0;
+      } else {
+        violation.accept(String.join(" ", command) + " was answered: " + message);
+      }
     }, _ -> {});
   }
 

@@ -100,9 +100,8 @@ public final class NamesChecker {
   private void judge(Listing less, Listing more) {
     if (!more.names.containsAll(less.names))
       found("each has missed what the other saw", less.operation, more.operation);
-    else
-      if (more.adds() && less.names.contains(more.added))
-        found(more.added + " was seen before it was added", less.operation, more.operation);
+    else if (more.adds() && less.names.contains(more.added))
+      found(more.added + " was seen before it was added", less.operation, more.operation);
   }
 
   /** @param listings those with less first */

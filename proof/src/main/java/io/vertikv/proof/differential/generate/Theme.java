@@ -7,10 +7,11 @@ import java.util.function.Predicate;
 
 /** What a round is mostly about. Groups of consumers, places and users need many commands of their kind before anything comes of them. */
 enum Theme {
-  ANYTHING(_ -> true), STREAMS(line -> line.command().doc().group() == CommandSpec.Group.STREAM), PLACES(
-      line -> line.command().doc().group() == CommandSpec.Group.GEO), SKETCHES(
-          line -> line.command().doc().group() == CommandSpec.Group.HYPERLOGLOG), USERS(
-              line -> line.name().startsWith("ACL|")),
+  ANYTHING(_ -> true),
+  STREAMS(line -> line.command().doc().group() == CommandSpec.Group.STREAM),
+  PLACES(line -> line.command().doc().group() == CommandSpec.Group.GEO),
+  SKETCHES(line -> line.command().doc().group() == CommandSpec.Group.HYPERLOGLOG),
+  USERS(line -> line.name().startsWith("ACL|")),
   /** What Redis has learnt since 7.2, and the commands that meet it. */
   NEWER(line -> Rules.isNewer(line.command())
       || line.name().matches("SET|GET|TTL|BITOP|RENAME|COPY|X(ADD|TRIM|READGROUP|PENDING|LEN|GROUP.CREATE)")

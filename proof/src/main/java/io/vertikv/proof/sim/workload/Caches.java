@@ -127,8 +127,7 @@ public final class Caches {
       if (random.nextInt(3) != 0) cached.removeAll(both);
       if (random.nextInt(3) == 0)
         ask(List.of(List.of("MULTI"), List.of("INCR", both.get(0)), List.of("INCR", both.get(1)), List.of("EXEC")));
-      else
-        ask(List.of(List.of("INCR", both.getFirst())));
+      else ask(List.of(List.of("INCR", both.getFirst())));
     }
 
     @Override
@@ -184,8 +183,7 @@ public final class Caches {
       if (reply instanceof WireReply.Items(List<WireReply> push)
           && push.getFirst().equals(new WireReply.Text("invalidate")))
         forget(push.getLast());
-      else
-        super.heard(reply);
+      else super.heard(reply);
     }
 
     private void forget(WireReply keys) {
@@ -194,8 +192,7 @@ public final class Caches {
           0);
       if (keys instanceof WireReply.Items(List<WireReply> some))
         some.forEach(each -> cache.remove(((WireReply.Text) each).value()));
-      else
-        cache.clear();
+      else cache.clear();
     }
 
     @Override

@@ -144,12 +144,10 @@ final class Queues {
     public void heard(WireReply reply) {
       SimViolation.check(asked != null, "%s was answered what it had not asked: %s", this, reply);
       if (!(reply instanceof WireReply.Failure(String message))) end(null, reply);
-      else
-        if (message.startsWith(TOO_EARLY) || RequestOutcome.REFUSALS.contains(message.split(" ", 2)[0]))
-          end(new RequestOutcome.Refused(message), null);
-        else
-          if (message.startsWith(RequestOutcome.UNKNOWN)) end(new RequestOutcome.Unknown(message), null);
-          else throw new SimViolation(asked + " was answered: " + message);
+      else if (message.startsWith(TOO_EARLY) || RequestOutcome.REFUSALS.contains(message.split(" ", 2)[0]))
+        end(new RequestOutcome.Refused(message), null);
+      else if (message.startsWith(RequestOutcome.UNKNOWN)) end(new RequestOutcome.Unknown(message), null);
+      else throw new SimViolation(asked + " was answered: " + message);
     }
 
     /** @param fate null: it was done */
@@ -182,7 +180,7 @@ final class Queues {
       return switch (fate) {
         case null -> reply instanceof WireReply.Nil ? "has waited in vain" : "uses a queue";
         case RequestOutcome.Refused(String why) -> "is refused a queue, " + why.split(" ", 2)[0];
-        case RequestOutcome.Unknown _,RequestOutcome.Done _,RequestOutcome.Strange _ -> "does not know of a queue";
+        case RequestOutcome.Unknown _, RequestOutcome.Done _, RequestOutcome.Strange _ -> "does not know of a queue";
       };
     }
 

@@ -252,12 +252,10 @@ public final class RespClients implements SimTraffic {
       boolean first = WatchedCounters.isFirstHalf(asked);
       if (first && !refused) ask(WatchedCounters.secondHalf(asked, replies.getLast()));
       else if (first) giveUpWatching();
-      else
-        if (asked != task.request() && replies.getLast() instanceof WireReply.Nil)
-          end(new RequestOutcome.Refused("overtaken"));
-        else
-          if (isTooEarly(replies.getLast())) end(new RequestOutcome.Refused("the cluster is being upgraded"));
-          else end(RequestOutcome.of(asked, replies));
+      else if (asked != task.request() && replies.getLast() instanceof WireReply.Nil)
+        end(new RequestOutcome.Refused("overtaken"));
+      else if (isTooEarly(replies.getLast())) end(new RequestOutcome.Refused("the cluster is being upgraded"));
+      else end(RequestOutcome.of(asked, replies));
     }
 
     /** Blocks flush several regions only once every program understands it. */

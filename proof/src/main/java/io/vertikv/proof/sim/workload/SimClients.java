@@ -229,7 +229,8 @@ public final class SimClients implements SimTraffic {
           case RegionFailure.EpochNotMatch moved -> back(() -> refused(0));
           case RegionFailure.SeveralRegions several ->
             throw new SimViolation("an operation of one key met two regions");
-          case RegionFailure.Conflict _,RegionFailure.LockTimeout _,RegionFailure.Deadlock _,RegionFailure.IdleTimeout _ ->
+          case RegionFailure.Conflict _, RegionFailure.LockTimeout _, RegionFailure.Deadlock _,
+              RegionFailure.IdleTimeout _ ->
             throw new SimViolation("nobody has opened a transaction");
           case RegionFailure.OtherSettings other -> throw new SimViolation("nobody has asked by any settings");
           case RegionFailure.TooOld old -> throw new SimViolation("nobody has asked for the past");

@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 
 class NodeStateTest {
   private static final String INFO = """
-                                     # Replication
-                                     role:master
-                                     raft_store:3
-                                     raft_leader_store:%d
-                                     raft_term:7
-                                     raft_applied_index:1234
-                                     """;
+      # Replication
+      role:master
+      raft_store:3
+      raft_leader_store:%d
+      raft_term:7
+      raft_applied_index:1234
+      """;
 
   @Test
   void aNodeLeadsWhenItsStoreIsTheLeaders() {

@@ -190,11 +190,11 @@ class AnomaliesTest {
   @Test
   void theTraceNamesTheTransactionsAndTheReasons() {
     assertEquals("""
-                   T1: process 0: ["EXEC",["LRANGE","x"],["RPUSH","y","1"]] -> [[], OK]  (0 to 1000)
-                   T2: process 1: ["EXEC",["LRANGE","y"],["RPUSH","x","1"]] -> [[], OK]  (1 to 1001)
-                   T1 < T2: T1 read x without 1, which T2 appended (rw)
-                   T2 < T1: T2 read y without 1, which T1 appended (rw)
-                 """, checker.anomalies(Written.overlapping("x= y+1", "y= x+1", "x=1 y=1")).getFirst().trace());
+          T1: process 0: ["EXEC",["LRANGE","x"],["RPUSH","y","1"]] -> [[], OK]  (0 to 1000)
+          T2: process 1: ["EXEC",["LRANGE","y"],["RPUSH","x","1"]] -> [[], OK]  (1 to 1001)
+          T1 < T2: T1 read x without 1, which T2 appended (rw)
+          T2 < T1: T2 read y without 1, which T1 appended (rw)
+        """, checker.anomalies(Written.overlapping("x= y+1", "y= x+1", "x=1 y=1")).getFirst().trace());
   }
 
   @Test

@@ -270,15 +270,15 @@ class LinearizabilityCheckerTest {
         OK);
     Verdict.Broken verdict = assertInstanceOf(Verdict.Broken.class, checker.check(written.history()));
     assertEquals("""
-                 not linearizable: x
-                   explained in this order: 3 of 5 operations:
-                     process 0: ["SET","x","1"] -> OK  (1 to 2)
-                     process 2: ["GET","x"] -> "1"  (4 to 8)
-                     process 1: ["SET","x","2"] -> OK  (3 to 6)
-                   then the state is "2"
-                   and this does not fit, wherever it is placed:
-                     process 3: ["GET","x"] -> "1"  (9 to 10), here it would be "2"
-                 """, verdict.findings().getFirst().toString());
+        not linearizable: x
+          explained in this order: 3 of 5 operations:
+            process 0: ["SET","x","1"] -> OK  (1 to 2)
+            process 2: ["GET","x"] -> "1"  (4 to 8)
+            process 1: ["SET","x","2"] -> OK  (3 to 6)
+          then the state is "2"
+          and this does not fit, wherever it is placed:
+            process 3: ["GET","x"] -> "1"  (9 to 10), here it would be "2"
+        """, verdict.findings().getFirst().toString());
   }
 
   @Test

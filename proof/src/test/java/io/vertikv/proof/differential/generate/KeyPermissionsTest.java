@@ -102,11 +102,9 @@ class KeyPermissionsTest {
     for (CommandLine line : table.all()) {
       List<TestCommand> sendingAll = named(line, SENDING_ALL);
       if (!sendingAll.isEmpty()) checkRefused(sendingAll.getFirst());
-      else
-        if (FOR_OPERATORS.contains(line.name())) assertTrue(line.command().is(CommandSpec.Flag.ADMIN), line.name());
-        else
-          if (!WITHOUT_DATA.contains(line.name()) && !exercise(line))
-            faults.put(line.name(), "never succeeded, or never touched a key: add a sample. Last reply: " + lastReply);
+      else if (FOR_OPERATORS.contains(line.name())) assertTrue(line.command().is(CommandSpec.Flag.ADMIN), line.name());
+      else if (!WITHOUT_DATA.contains(line.name()) && !exercise(line))
+        faults.put(line.name(), "never succeeded, or never touched a key: add a sample. Last reply: " + lastReply);
     }
     assertEquals("", String.join("\n", faults.entrySet().stream().map(Object::toString).toList()));
   }

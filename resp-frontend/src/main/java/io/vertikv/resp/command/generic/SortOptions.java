@@ -65,9 +65,8 @@ record SortOptions(SortPattern by, boolean descending, boolean alphabetic, long 
     for (int i = 2; i + 1 < args.count(); i++) {
       if (args.is(i, "LIMIT")) i += 2;
       else if (args.is(i, "STORE")) i++;
-      else
-        if ((args.is(i, "BY") || args.is(i, "GET")) && !SortPattern.of(args, ++i).isConstant())
-          return args.is(i - 1, "BY") ? "BY" : "GET";
+      else if ((args.is(i, "BY") || args.is(i, "GET")) && !SortPattern.of(args, ++i).isConstant())
+        return args.is(i - 1, "BY") ? "BY" : "GET";
     }
     return null;
   }

@@ -186,9 +186,12 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
   /** What keeps a command that waits from running keeps it only for a while. */
   private static boolean neverRan(RegionFailure failure) {
     return switch (failure) {
-      case RegionFailure.NotLeader _,RegionFailure.Unavailable _,RegionFailure.EpochNotMatch _,RegionFailure.OtherSettings _,RegionFailure.SeveralRegions _,RegionFailure.LockTimeout _,RegionFailure.Conflict _,RegionFailure.Busy _ ->
+      case RegionFailure.NotLeader _, RegionFailure.Unavailable _, RegionFailure.EpochNotMatch _,
+          RegionFailure.OtherSettings _, RegionFailure.SeveralRegions _, RegionFailure.LockTimeout _,
+          RegionFailure.Conflict _, RegionFailure.Busy _ ->
         true;
-      case RegionFailure.Unknown _,RegionFailure.TooOld _,RegionFailure.Deadlock _,RegionFailure.IdleTimeout _,RegionFailure.DiskFull _,RegionFailure.Defect _,RegionFailure.TooLarge _ ->
+      case RegionFailure.Unknown _, RegionFailure.TooOld _, RegionFailure.Deadlock _, RegionFailure.IdleTimeout _,
+          RegionFailure.DiskFull _, RegionFailure.Defect _, RegionFailure.TooLarge _ ->
         false;
     };
   }

@@ -55,11 +55,9 @@ record MigrationArgs(String host, int port, int timeoutMillis, boolean copies, b
       if (args.is(at, "COPY")) copies = true;
       else if (args.is(at, "REPLACE")) replaces = true;
       else if (args.is(at, "AUTH") && at + 1 < args.count()) greeting.add(List.of(word("AUTH"), args.bytes(++at)));
-      else
-        if (args.is(at, "AUTH2") && at + 2 < args.count())
-          greeting.add(List.of(word("AUTH"), args.bytes(++at), args.bytes(++at)));
-        else
-          throw CommandError.SYNTAX;
+      else if (args.is(at, "AUTH2") && at + 2 < args.count())
+        greeting.add(List.of(word("AUTH"), args.bytes(++at), args.bytes(++at)));
+      else throw CommandError.SYNTAX;
     }
     if (at < args.count() && args.length(KEY_AT) > 0) throw KEY_TWICE;
     long timeout = args.integer(5);

@@ -61,8 +61,7 @@ final class ShareRun {
     end = tx.range().end();
     if (command.route().mode == Mode.EXCLUSIVE && tx.leases().keep(RetentionLease.Kind.CHANGES))
       command.says(ONLY_AT_ONCE);
-    else
-      command.runShare(tx, databases, frontEnd.events(), replyBytesMax);
+    else command.runShare(tx, databases, frontEnd.events(), replyBytesMax);
   }
 
   void writeTo(ByteWriter out) {

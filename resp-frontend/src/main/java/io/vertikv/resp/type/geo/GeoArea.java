@@ -20,7 +20,8 @@ public record GeoArea(GeoPoint center, boolean round, double reachEast, double r
   /** Towards the poles cells get narrow: one level less behind each. */
   private static final double[] NARROW_LATITUDES = {66, 80};
   /** Columns and rows from the center's cell. */
-  private static final int[][] NEIGHBOURS = {{0, 0}, {0, 1}, {0, -1}, {1, 0}, {-1, 0}, {1, 1}, {-1, 1}, {1, -1}, {-1, -1}};
+  private static final int[][] NEIGHBOURS = {{0, 0}, {0, 1}, {0, -1}, {1, 0}, {-1, 0}, {1, 1}, {-1, 1}, {1, -1},
+      {-1, -1}};
 
   public record Found(Slice member, double score, GeoPoint point, double meters) {}
 

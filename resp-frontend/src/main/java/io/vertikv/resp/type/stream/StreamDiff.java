@@ -130,9 +130,8 @@ public final class StreamDiff {
       KeyRange consumers = after.keys().consumers(group.after.number());
       change.rows(consumers).forEach((key, consumer) -> {
         if (consumer == null) left.add(StreamKeys.name(consumers, key));
-        else
-          if (change.was().get(key) == null)
-            change.emit("XGROUP", "CREATECONSUMER", name, of, StreamKeys.name(consumers, key));
+        else if (change.was().get(key) == null)
+          change.emit("XGROUP", "CREATECONSUMER", name, of, StreamKeys.name(consumers, key));
       });
     }
     group.pending.put().forEach((id, stored) -> {

@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RedisZsetTest {
   private static final Key KEY = new Key(3, bytes("zset"));
-  private static final double[] SCORES = {0, 1, 1.5, -2, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY, 1e300, -1e-9};
+  private static final double[] SCORES = {0, 1, 1.5, -2, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY, 1e300,
+      -1e-9};
 
   private final MemoryTx tx = new MemoryTx();
   private final Map<String, Double> model = new HashMap<>();

@@ -91,9 +91,8 @@ final class RedisDirectives {
     if (directive.arguments().size() > 1)
       problems.add(
           place(directive) + "takes one value; quote a value that has spaces, and put a comment on a line of its own");
-    else
-      if (!text.equals(text.strip())) problems.add(place(directive) + "must not begin or end with a space");
-      else entries.add(new SettingsFile.Entry(path, text, directive.where()));
+    else if (!text.equals(text.strip())) problems.add(place(directive) + "must not begin or end with a space");
+    else entries.add(new SettingsFile.Entry(path, text, directive.where()));
   }
 
   private void file(Directive directive) {
@@ -119,9 +118,8 @@ final class RedisDirectives {
     String difference = UnusedDirectives.difference(directive);
     if (remedy != null)
       problems.add(place(directive) + "is not supported, and protects something. Remove it; instead, " + remedy);
-    else
-      if (difference != null) notes.add(place(directive) + "has no effect: " + difference);
-      else unused.add(directive.name());
+    else if (difference != null) notes.add(place(directive) + "has no effect: " + difference);
+    else unused.add(directive.name());
   }
 
   /** As a replica, Redis trusts the authority of its clients, and shows its server certificate unless it has another. */

@@ -52,13 +52,14 @@ final class UnusedDirectives {
       "stream-", "syslog-", "tls-session-", "ts-", "unixsocket", "vset-", "zset-");
   private static final Set<String> OTHERS = Set.of(
       """
-      acllog-max-len always-show-logo availability-zone bgsave-cpulist bgsave_cpulist bind-source-addr bio-cpulist
-      bio_cpulist client-output-buffer-limit dbfilename disable-thp dual-channel-replication-enabled dynamic-hz
-      extended-redis-compatibility hide-user-data-from-log hll-sparse-max-bytes hz ignore-warnings import-mode
-      jemalloc-bg-thread key-memory-histograms locale-collate lookahead mptcp no-appendfsync-on-rewrite pidfile
-      prefetch-batch-max-size proc-title-template propagation-error-behavior sanitize-dump-payload save server-cpulist
-      server_cpulist socket-mark-id stop-writes-on-bgsave-error supervised tls-auto-reload-interval tls-dh-params-file
-      tls-prefer-server-ciphers tracking-table-max-keys""".split("\\s+"));
+          acllog-max-len always-show-logo availability-zone bgsave-cpulist bgsave_cpulist bind-source-addr bio-cpulist
+          bio_cpulist client-output-buffer-limit dbfilename disable-thp dual-channel-replication-enabled dynamic-hz
+          extended-redis-compatibility hide-user-data-from-log hll-sparse-max-bytes hz ignore-warnings import-mode
+          jemalloc-bg-thread key-memory-histograms locale-collate lookahead mptcp no-appendfsync-on-rewrite pidfile
+          prefetch-batch-max-size proc-title-template propagation-error-behavior sanitize-dump-payload save server-cpulist
+          server_cpulist socket-mark-id stop-writes-on-bgsave-error supervised tls-auto-reload-interval tls-dh-params-file
+          tls-prefer-server-ciphers tracking-table-max-keys"""
+          .split("\\s+"));
 
   private UnusedDirectives() {}
 

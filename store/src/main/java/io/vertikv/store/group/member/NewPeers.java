@@ -128,7 +128,7 @@ public final class NewPeers implements RequestDispatcher.RequestHandler {
       case CreatePeerAnswer.Empty _ -> group.peerEmpty(peer);
       case CreatePeerAnswer.Refused(String reason) -> LOG.debug("peer {} of group {} is not created yet: {}", peer,
           group.id(), reason);
-      case CreatePeerAnswer.Restoring _,CreatePeerAnswer.Settled _ -> {}
+      case CreatePeerAnswer.Restoring _, CreatePeerAnswer.Settled _ -> {}
     }
   }
 

@@ -169,11 +169,9 @@ final class OutgoingLink {
       }
       case OPEN -> {
         if (silence.beat()) end("no sign of life for " + config.intervals().silenceMillis() + " ms", false);
-        else
-          if (transport.exchange().objection(attempt.peer) != null)
-            attempt.refuse(transport.exchange().objection(attempt.peer));
-          else
-            attempt.beat();
+        else if (transport.exchange().objection(attempt.peer) != null)
+          attempt.refuse(transport.exchange().objection(attempt.peer));
+        else attempt.beat();
       }
     }
   }

@@ -184,7 +184,8 @@ public final class StoreNetwork {
     if (certificates.filter(contents::equals).isPresent()) return Future.succeededFuture(false);
     List<Future<Boolean>> updates = new ArrayList<>(List.of(client.updateSSLOptions(contents.forClient())));
     if (listen.plainToo()) updates.add(optional.use(vertx, contents).map(true));
-    else for (NetServer server : servers) updates.add(server.updateSSLOptions(contents.forServer(ClientAuth.REQUIRED)));
+    else
+      for (NetServer server : servers) updates.add(server.updateSSLOptions(contents.forServer(ClientAuth.REQUIRED)));
     return Future.all(updates).map(done -> {
       certificates = Optional.of(contents);
       LOG.info("certificates of connections between stores read anew");

@@ -155,8 +155,10 @@ class RefusalTest {
   @Test
   void aDamagedFrameEndsTheConnectionAndNothingOfItIsDelivered() {
     byte[][] damaged = {{0, 0, 0, 0}, {0x7F, 0, 0, 0}, frame(FrameKind.RAFT.number(), new byte[]{0, 0, 0, 1, 2}), frame(
-        FrameKind.REQUEST.number(), new byte[11]), frame(FrameKind.WELCOME.number(),
-            new byte[26]), frame(0, new byte[3]), frame(FrameKind.RESPONSE.number(), new byte[12])};
+        FrameKind.REQUEST.number(), new byte[11]),
+        frame(FrameKind.WELCOME.number(),
+            new byte[26]),
+        frame(0, new byte[3]), frame(FrameKind.RESPONSE.number(), new byte[12])};
     for (byte[] each : damaged) {
       MemoryNet.End store = welcomed();
       store.sendRaw(each);

@@ -158,7 +158,8 @@ public final class BatchQueue {
       if (state.asOf == 0) state.asOf = open.commitTs;
       if (last == null) state.settle();
       // The row may hide an older pending write: it stays dirty until that one is applied.
-      else last.states.add(state);
+      else
+        last.states.add(state);
       state.batch = last;
     }
     open = new Batch(++sequence);

@@ -252,8 +252,7 @@ public final class OperationRunner {
       RegionOperation operation = inbox.remove();
       if (operation.isOfClient() && !exclusive.isBehind(operation))
         outcomes.failed(operation, new RegionFailure.Busy(reason));
-      else
-        inbox.add(operation);
+      else inbox.add(operation);
     }
   }
 

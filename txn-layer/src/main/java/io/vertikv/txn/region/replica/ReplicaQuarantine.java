@@ -178,7 +178,7 @@ public final class ReplicaQuarantine implements ReplicaGuard.Breakdown {
 
   private static boolean isOfTheStore(RuntimeException evidence) {
     return switch (evidence) {
-      case CorruptLog _,LogPoisoned _ -> true;
+      case CorruptLog _, LogPoisoned _ -> true;
       case EngineFailure failure -> failure.kind() != EngineFailure.Kind.CORRUPTION;
       default -> false;
     };
