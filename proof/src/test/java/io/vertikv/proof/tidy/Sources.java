@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -73,9 +74,19 @@ final class Sources {
     return found(line -> !COMMENT.matcher(line).matches() && pattern.matcher(line).find());
   }
 
-  private List<String> found(Predicate<String> wanted) {
+  /** The same files with only their code: see {@link Layout#codeOf}. */
+  Sources withoutTextsAndComments() {
+    Map<Path, List<String>> code = new TreeMap<>(files);
+    code.replaceAll((_, lines) -> Layout.codeOf(lines));
+    return new Sources(code);
+  }
+
+  private List<String> found(Predicate<String> wanted) { return where((lines, i) -> wanted.test(lines.get(i))); }
+
+  /** The test gets the lines of a file and the index of one. */
+  List<String> where(BiPredicate<List<String>, Integer> wanted) {
     List<String> found = new ArrayList<>();
-    files.forEach((file, lines) -> IntStream.range(0, lines.size()).filter(i -> wanted.test(lines.get(i)))
+    files.forEach((file, lines) -> IntStream.range(0, lines.size()).filter(i -> wanted.test(lines, i))
         .forEach(i -> found.add(file + ":" + (i + 1) + ": " + lines.get(i).strip())));
     return found;
   }

@@ -1,5 +1,6 @@
 package io.vertikv.proof.tidy;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -14,6 +15,8 @@ class TidyTest {
   private static final List<String> NO_VIOLATIONS = List.of();
   private static final String[] SHELL = {"/vertikv/server/", "/vertikv/tools/", "/vertikv/proof/"};
   private static final int PACKAGE_FILES_MAX = 32;
+  /** The formatter wraps at 120 where it can. Strings and comments do not count. */
+  private static final int CODE_WIDTH_MAX = 130;
   private final Sources sources = Sources.ofTheProject();
 
   TidyTest() throws IOException {}
@@ -96,6 +99,19 @@ class TidyTest {
 
   @Test
   void nothingIsImportedInVain() { assertEquals(NO_VIOLATIONS, sources.all().unusedImports()); }
+
+  @Test
+  void theFormatterHasLeftTheCodeReadable() {
+    Sources code = sources.withoutTextsAndComments();
+    assertAll(
+        () -> assertEquals(NO_VIOLATIONS, code.lines(".{" + (CODE_WIDTH_MAX + 1) + ",}"), "break these lines"),
+        () -> assertEquals(NO_VIOLATIONS, code.code(",[\\w\"]"), "put a space after the comma"),
+        () -> assertEquals(NO_VIOLATIONS, code.code(", [A-Z][A-Z_\\d]+\\($"),
+            "give each enum constant a line"),
+        () -> assertEquals(NO_VIOLATIONS, code.where(Layout::splitsElseIf), "keep else and if on one line"),
+        () -> assertEquals(NO_VIOLATIONS, code.where(Layout::misplacesElse),
+            "use braces: the else is not under its if"));
+  }
 
   @Test
   void theThermometerIsPrinted() { System.out.println(sources.main().thermometer()); }
