@@ -18,6 +18,7 @@ import io.vertikv.proof.differential.DifferentialCommand;
 import io.vertikv.proof.growth.GrowthCommand;
 import io.vertikv.proof.memory.MemoryCommand;
 import io.vertikv.proof.pause.PauseCommand;
+import io.vertikv.proof.programs.ProgramsCommand;
 import io.vertikv.proof.sim.SimCommand;
 import io.vertikv.server.NodeAssembly;
 import io.vertikv.tools.Main;
@@ -34,6 +35,7 @@ public final class ProofMain {
     return List.of(new CrashTestCommand(), new SimCommand(), new DifferentialCommand(), new ChaosCommand(),
         new FailoverCommand(), new RollingCommand(), new UpgradeCommand(), new AwayCommand(), new GrowCommand(),
         new HotCommand(), new BankCommand(), new BusyCommand(), new MemoryCommand(), new GrowthCommand(),
-        new PauseCommand(), new ManyCommand(), new OracleCommand(), new MoveTestCommand(), new BackupTestCommand());
+        new PauseCommand(), new ManyCommand(), new OracleCommand(), new MoveTestCommand(), new BackupTestCommand(),
+        new ProgramsCommand());
   }
 }

@@ -1,0 +1,35 @@
+package io.vertikv.proof.programs;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A small program that uses a library and checks the results. Its arguments are a name for its keys and the servers'
+ * addresses. If all held, it prints the library's version and a summary as its last line, and exits with 0.
+ *
+ * @param source its file among the resources
+ * @param interpreter the command that runs that file
+ * @param manifests the resources that pin the versions of its libraries
+ * @param installer the command that installs these into the working folder; empty if the machine must have them
+ */
+record LibraryProgram(String name, String source, List<String> interpreter, List<String> manifests,
+    List<String> installer) {
+  static final List<LibraryProgram> ALL = List.of(node("bullmq", "bullmq.mjs"), sidekiq(), redisson(),
+      node("rate-limiter-flexible", "rate-limiter.mjs"));
+
+  private static LibraryProgram node(String name, String source) {
+    return new LibraryProgram(name, source, List.of("node"), List.of("package.json", "package-lock.json"),
+        List.of("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund"));
+  }
+
+  private static LibraryProgram sidekiq() {
+    return new LibraryProgram("sidekiq", "sidekiq-jobs.rb", List.of("ruby"), List.of(), List.of());
+  }
+
+  private static LibraryProgram redisson() {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    String copy = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
+    return new LibraryProgram("redisson", "Locks.java.txt", List.of(java, "-XX:TieredStopAtLevel=1", "-cp", "lib/*"),
+        List.of("pom.xml"), List.of("mvn", "-B", "-q", copy, "-DoutputDirectory=lib"));
+  }
+}
