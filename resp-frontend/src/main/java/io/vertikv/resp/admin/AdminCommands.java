@@ -34,7 +34,6 @@ public final class AdminCommands {
 
   /** What a container's HELP answers. */
   public static SessionCommand help(String... lines) {
-    RespReply reply = RespReply.array(List.of(lines).stream().map(RespReply::simple).toList());
-    return (session, args) -> reply;
+    return SessionCommand.help(List.of(lines));
   }
 }

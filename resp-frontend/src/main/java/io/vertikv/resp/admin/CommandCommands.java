@@ -1,11 +1,13 @@
 package io.vertikv.resp.admin;
 
+import static io.vertikv.resp.session.SessionCommand.ofNode;
+
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.type.Glob;
 import java.nio.charset.StandardCharsets;
@@ -52,39 +54,37 @@ final class CommandCommands {
     CommandCommands commands = new CommandCommands(new CommandDescription(hints));
     CommandKeys keys = new CommandKeys(hints);
     return Map.of(
-        "COMMAND", commands::everything,
-        "COMMAND|INFO", commands::info,
-        "COMMAND|DOCS", commands::docs,
-        "COMMAND|COUNT", (session, args) -> RespReply.integer(table(session).all().size()),
-        "COMMAND|LIST", commands::list,
-        "COMMAND|GETKEYS", (session, args) -> keys.names(table(session), args),
-        "COMMAND|GETKEYSANDFLAGS", (session, args) -> keys.namesAndFlags(table(session), args),
+        "COMMAND", ofNode(commands::everything),
+        "COMMAND|INFO", ofNode(commands::info),
+        "COMMAND|DOCS", ofNode(commands::docs),
+        "COMMAND|COUNT", ofNode((frontEnd, args) -> RespReply.integer(frontEnd.table().all().size())),
+        "COMMAND|LIST", ofNode(commands::list),
+        "COMMAND|GETKEYS", ofNode((frontEnd, args) -> keys.names(frontEnd.table(), args)),
+        "COMMAND|GETKEYSANDFLAGS", ofNode((frontEnd, args) -> keys.namesAndFlags(frontEnd.table(), args)),
         "COMMAND|HELP", HELP);
   }
 
-  private static CommandTable table(Session session) { return session.frontEnd().table(); }
-
-  private RespReply everything(Session session, Args args) {
-    return RespReply.array(table(session).all().stream().map(command -> infoOf(new Named(null, command))).toList());
+  private RespReply everything(FrontEnd frontEnd, Args args) {
+    return RespReply.array(frontEnd.table().all().stream().map(command -> infoOf(new Named(null, command))).toList());
   }
 
-  private RespReply info(Session session, Args args) {
-    if (args.count() == 2) return everything(session, args);
+  private RespReply info(FrontEnd frontEnd, Args args) {
+    if (args.count() == 2) return everything(frontEnd, args);
     List<RespReply> found = new ArrayList<>();
     for (int i = 2; i < args.count(); i++) {
-      Named named = find(table(session), args.text(i));
+      Named named = find(frontEnd.table(), args.text(i));
       found.add(named == null ? RespReply.NIL : infoOf(named));
     }
     return RespReply.array(found);
   }
 
-  private RespReply docs(Session session, Args args) {
+  private RespReply docs(FrontEnd frontEnd, Args args) {
     List<RespReply> flat = new ArrayList<>();
     if (args.count() == 2) {
-      for (CommandSpec command : table(session).all()) addDocs(new Named(null, command), flat);
+      for (CommandSpec command : frontEnd.table().all()) addDocs(new Named(null, command), flat);
     }
     for (int i = 2; i < args.count(); i++) {
-      Named named = find(table(session), args.text(i));
+      Named named = find(frontEnd.table(), args.text(i));
       if (named != null) addDocs(named, flat);
     }
     return RespReply.map(flat);
@@ -116,10 +116,10 @@ final class CommandCommands {
   }
 
   /** Each container before its subcommands. */
-  private RespReply list(Session session, Args args) {
+  private RespReply list(FrontEnd frontEnd, Args args) {
     Predicate<Named> filter = args.count() == 2 ? named -> true : filter(args);
     List<RespReply> names = new ArrayList<>();
-    for (CommandSpec command : table(session).all()) {
+    for (CommandSpec command : frontEnd.table().all()) {
       add(new Named(null, command), filter, names);
       for (CommandSpec sub : command.subcommands()) add(new Named(command, sub), filter, names);
     }

@@ -7,7 +7,9 @@ import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.txn.Tx;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -26,9 +28,15 @@ final class InfoCommand implements SessionCommand {
   record Database(int number, long keys, long expires, long averageTtlMillis) {}
 
   /** Everything that sections are written from. */
-  record Findings(Session session, ServerFacts facts, List<Database> databases,
-      SortedMap<String, Histogram> latencies, OptionalLong masterOffset) {
-    FrontEnd frontEnd() { return session.frontEnd(); }
+  record Findings(FrontEnd frontEnd, ServerFacts facts, long nowMillis, Port port, List<Database> databases,
+      SortedMap<String, Histogram> latencies, OptionalLong masterOffset) {}
+
+  /** The port on which the question came. */
+  record Port(String number, boolean forClusterClients) {
+    static Port of(Session session) {
+      String address = session.localAddress();
+      return new Port(address.substring(address.lastIndexOf(':') + 1), session.isClusterClient());
+    }
   }
 
   @Override
@@ -38,9 +46,23 @@ final class InfoCommand implements SessionCommand {
     ReplyPromise answer = session.later();
     libraries(session, wanted, () -> databases(session, wanted, databases -> latencies(session, wanted,
         latencies -> offset(session, wanted,
-            offset -> answer.reply(write(wanted, new Findings(session, facts, databases, latencies, offset))))),
+            offset -> answer.reply(write(wanted,
+                new Findings(session.frontEnd(), facts, session.loop().wallMillis(), Port.of(session), databases,
+                    latencies, offset))))),
         answer));
     return LATER;
+  }
+
+  @Override
+  public InScript inScript() { return this::runInScript; }
+
+  private RespReply runInScript(FrontEnd frontEnd, Tx tx, Args args) {
+    Set<InfoSection> wanted = wanted(args);
+    Port port = new Port(Integer.toString(facts.cluster().own().port(false)), false);
+    return write(wanted, new Findings(frontEnd, facts, tx.nowMillis(), port,
+        wanted.contains(InfoSection.KEYSPACE) ? KeyspaceFigures.of(frontEnd, tx, args) : List.of(),
+        wanted.contains(InfoSection.LATENCYSTATS) ? frontEnd.latencies() : Collections.emptySortedMap(),
+        OptionalLong.empty()));
   }
 
   private static RespReply write(Set<InfoSection> wanted, Findings findings) {
@@ -93,7 +115,7 @@ final class InfoCommand implements SessionCommand {
   private static void latencies(Session session, Set<InfoSection> wanted,
       Consumer<SortedMap<String, Histogram>> then) {
     if (wanted.contains(InfoSection.LATENCYSTATS)) session.frontEnd().latencies(session.loop(), then);
-    else then.accept(java.util.Collections.emptySortedMap());
+    else then.accept(Collections.emptySortedMap());
   }
 
   private static RespReply text(String text) {

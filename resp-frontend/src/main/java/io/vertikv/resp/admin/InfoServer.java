@@ -16,12 +16,12 @@ final class InfoServer {
 
   static void server(Findings findings, Lines lines) {
     ServerFacts.Identity identity = findings.facts().identity();
-    long nowMillis = findings.session().loop().wallMillis();
+    long nowMillis = findings.nowMillis();
     long upSeconds = Math.max(0, nowMillis - identity.startedUnixMillis()) / 1000;
     lines.put("redis_version", FrontEnd.REDIS_VERSION)
         .put("vertikv_version", identity.version())
         .put("vertikv_cluster_version", findings.facts().clusterVersion())
-        .put("vertikv_cluster_client_port", findings.session().isClusterClient() ? 1 : 0)
+        .put("vertikv_cluster_client_port", findings.port().forClusterClients() ? 1 : 0)
         .put("redis_git_sha1", "00000000").put("redis_git_dirty", 0).put("redis_build_id", 0)
         .put("redis_mode", findings.frontEnd().config().mode())
         .put("os", identity.os())
@@ -30,7 +30,7 @@ final class InfoServer {
         .put("process_id", identity.processId())
         .put("process_supervised", "no")
         .put("run_id", identity.runId())
-        .put("tcp_port", port(findings.session().localAddress()))
+        .put("tcp_port", findings.port().number())
         .put("server_time_usec", nowMillis * 1000)
         .put("uptime_in_seconds", upSeconds)
         .put("uptime_in_days", upSeconds / SECONDS_PER_DAY)
@@ -39,8 +39,6 @@ final class InfoServer {
         .put("config_file", identity.configFile())
         .put("io_threads_active", 0);
   }
-
-  private static String port(String address) { return address.substring(address.lastIndexOf(':') + 1); }
 
   static void clients(Findings findings, Lines lines) {
     lines.put("connected_clients", findings.frontEnd().clients().connected())

@@ -2,12 +2,16 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.resp.admin.InfoCommand.Database;
 import io.vertikv.resp.change.KeyCounts;
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Scope;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Errors;
+import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.operation.RegionVisit;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,6 +41,15 @@ final class KeyspaceFigures {
     keys = new long[count];
     expires = new long[count];
     ttlMillis = new long[count];
+  }
+
+  /** For a script: the figures as its transaction sees them, with its own writes. */
+  static List<Database> of(FrontEnd frontEnd, Tx tx, Args args) {
+    Scope.KEYSPACE.require(tx, args);
+    List<Database> found = new ArrayList<>();
+    for (KeyCounts.Count count : KeyCounts.count(tx, frontEnd.databasesFor(tx)))
+      if (count.keys() > 0) found.add(database(count.number(), count.keys(), count.expires(), count.ttlMillis()));
+    return found;
   }
 
   void start() { ask(LEAST); }
@@ -99,10 +112,12 @@ final class KeyspaceFigures {
   private List<Database> databases() {
     List<Database> found = new ArrayList<>();
     for (int number = 0; number < keys.length; number++) {
-      if (keys[number] <= 0) continue;
-      long average = expires[number] <= 0 ? 0 : Math.max(0, ttlMillis[number] / expires[number]);
-      found.add(new Database(number, keys[number], expires[number], average));
+      if (keys[number] > 0) found.add(database(number, keys[number], expires[number], ttlMillis[number]));
     }
     return found;
+  }
+
+  private static Database database(int number, long keys, long expires, long ttlMillis) {
+    return new Database(number, keys, expires, expires <= 0 ? 0 : Math.max(0, ttlMillis / expires));
   }
 }

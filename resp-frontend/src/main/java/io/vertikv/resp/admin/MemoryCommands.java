@@ -1,5 +1,8 @@
 package io.vertikv.resp.admin;
 
+import static io.vertikv.resp.session.SessionCommand.ofNode;
+
+import io.vertikv.resp.admin.InfoCommand.Database;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.ReplyPromise;
@@ -35,10 +38,11 @@ final class MemoryCommands {
 
   static Map<String, SessionCommand> all(ServerFacts facts) {
     return Map.of(
-        "MEMORY|DOCTOR", (session, args) -> text(advice(facts.memory())),
-        "MEMORY|MALLOC-STATS", (session, args) -> text(kinds(facts.memory())),
-        "MEMORY|PURGE", (session, args) -> RespReply.OK,
-        "MEMORY|STATS", (session, args) -> statistics(facts, session),
+        "MEMORY|DOCTOR", ofNode((frontEnd, args) -> text(advice(facts.memory()))),
+        "MEMORY|MALLOC-STATS", ofNode((frontEnd, args) -> text(kinds(facts.memory()))),
+        "MEMORY|PURGE", ofNode((frontEnd, args) -> RespReply.OK),
+        "MEMORY|STATS", SessionCommand.of((session, args) -> statistics(facts, session),
+            (frontEnd, tx, args) -> statistics(facts.memory(), KeyspaceFigures.of(frontEnd, tx, args), frontEnd)),
         "MEMORY|HELP", HELP);
   }
 
@@ -61,11 +65,11 @@ final class MemoryCommands {
   private static RespReply statistics(ServerFacts facts, Session session) {
     ReplyPromise answer = session.later();
     new KeyspaceFigures(session, databases -> answer.reply(statistics(facts.memory(),
-        databases.stream().mapToLong(database -> database.keys()).sum(), session.frontEnd())), answer).start();
+        databases, session.frontEnd())), answer).start();
     return SessionCommand.LATER;
   }
 
-  private static RespReply statistics(ServerFacts.Memory memory, long keys, FrontEnd frontEnd) {
+  private static RespReply statistics(ServerFacts.Memory memory, List<Database> databases, FrontEnd frontEnd) {
     List<RespReply> flat = new ArrayList<>();
     put(flat, "peak.allocated", RespReply.integer(memory.residentPeak()));
     put(flat, "total.allocated", RespReply.integer(memory.used()));
@@ -77,7 +81,7 @@ final class MemoryCommands {
     put(flat, "aof.buffer", RespReply.integer(0));
     put(flat, "lua.caches", RespReply.integer(0));
     put(flat, "functions.caches", RespReply.integer(0));
-    put(flat, "keys.count", RespReply.integer(keys));
+    put(flat, "keys.count", RespReply.integer(databases.stream().mapToLong(Database::keys).sum()));
     put(flat, "keys.bytes-per-key", RespReply.integer(0));
     put(flat, "dataset.bytes", RespReply.integer(memory.engine()));
     put(flat, "allocator.allocated", RespReply.integer(memory.used()));

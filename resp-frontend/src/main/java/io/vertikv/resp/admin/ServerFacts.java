@@ -4,7 +4,7 @@ import io.vertikv.resp.cluster.ClusterMap;
 
 /**
  * What the commands of the server group ask of the process around them. Implemented where the process is put together. Called
- * on event loops: must not block.
+ * on event loops and by scripts on workers: must not block.
  */
 public interface ServerFacts {
   Identity identity();

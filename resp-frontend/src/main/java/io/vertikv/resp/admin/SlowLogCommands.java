@@ -1,9 +1,11 @@
 package io.vertikv.resp.admin;
 
+import static io.vertikv.resp.session.SessionCommand.ofNode;
+
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.stats.SlowLog;
 import java.util.Map;
@@ -33,17 +35,17 @@ final class SlowLogCommands {
 
   static Map<String, SessionCommand> all() {
     return Map.of(
-        "SLOWLOG|GET", SlowLogCommands::get,
-        "SLOWLOG|LEN", (session, args) -> RespReply.integer(session.frontEnd().slowLog().size()),
-        "SLOWLOG|RESET", SlowLogCommands::reset,
+        "SLOWLOG|GET", ofNode(SlowLogCommands::get),
+        "SLOWLOG|LEN", ofNode((frontEnd, args) -> RespReply.integer(frontEnd.slowLog().size())),
+        "SLOWLOG|RESET", ofNode(SlowLogCommands::reset),
         "SLOWLOG|HELP", HELP);
   }
 
-  private static RespReply get(Session session, Args args) {
+  private static RespReply get(FrontEnd frontEnd, Args args) {
     if (args.count() > 3) throw TOO_MANY;
     long count = args.count() == 2 ? SHOWN : args.integer(2, BAD_COUNT);
     if (count < -1) throw BAD_COUNT;
-    SlowLog log = session.frontEnd().slowLog();
+    SlowLog log = frontEnd.slowLog();
     return RespReply.array(log.newest().limit(count < 0 ? Long.MAX_VALUE : count).map(SlowLogCommands::shown).toList());
   }
 
@@ -54,8 +56,8 @@ final class SlowLogCommands {
         RespReply.bulk(entry.client()));
   }
 
-  private static RespReply reset(Session session, Args args) {
-    session.frontEnd().slowLog().clear();
+  private static RespReply reset(FrontEnd frontEnd, Args args) {
+    frontEnd.slowLog().clear();
     return RespReply.OK;
   }
 }

@@ -1,5 +1,7 @@
 package io.vertikv.resp.admin;
 
+import static io.vertikv.resp.session.SessionCommand.ofNode;
+
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
@@ -39,10 +41,12 @@ final class StatusCommands {
   static Map<String, SessionCommand> all(ServerFacts facts) {
     return Map.of(
         "TIME", StatusCommands::time,
-        "LASTSAVE", (session, args) -> RespReply.integer(InfoServer.lastSaveSeconds(facts, session.frontEnd())),
-        "WAIT", (session, args) -> waitForReplicas(facts, session, args),
-        "WAITAOF", (session, args) -> waitForDisks(facts, session, args),
-        "LOLWUT", (session, args) -> picture(facts, args),
+        "LASTSAVE", ofNode((frontEnd, args) -> RespReply.integer(InfoServer.lastSaveSeconds(facts, frontEnd))),
+        "WAIT", SessionCommand.of((session, args) -> waitForReplicas(facts, session, args),
+            (frontEnd, tx, args) -> replicas(facts, args, tx.nowMillis()).atOnce()),
+        "WAITAOF", SessionCommand.of((session, args) -> waitForDisks(facts, session, args),
+            (frontEnd, tx, args) -> disks(facts, args, tx.nowMillis()).atOnce()),
+        "LOLWUT", ofNode((frontEnd, args) -> picture(facts, args)),
         "SHUTDOWN", (session, args) -> shutDown(facts, session, args));
   }
 
@@ -57,20 +61,26 @@ final class StatusCommands {
    * majority have all earlier writes of the connection. Whether more of them have is looked at only when more are wanted.
    */
   private static RespReply waitForReplicas(ServerFacts facts, Session session, Args args) {
-    long timeoutMillis = timeoutMillis(session, args, 2);
+    return ReplicaWait.countingRedis(session, replicas(facts, args, session.loop().wallMillis()), args.integer(2));
+  }
+
+  private static Requirement replicas(ServerFacts facts, Args args, long nowMillis) {
+    checkTimeout(args, 2, nowMillis);
     long wanted = Math.min(args.integer(1), Integer.MAX_VALUE);
-    int majority = facts.replication().quorum();
-    return ReplicaWait.countingRedis(session,
-        new Requirement(Where.LOGS, wanted + 1, majority, stores -> RespReply.integer(stores - 1)),
-        timeoutMillis);
+    return new Requirement(Where.LOGS, wanted + 1, facts.replication().quorum(),
+        stores -> RespReply.integer(stores - 1));
   }
 
   private static RespReply waitForDisks(ServerFacts facts, Session session, Args args) {
+    return ReplicaWait.of(session, disks(facts, args, session.loop().wallMillis()), args.integer(3));
+  }
+
+  private static Requirement disks(ServerFacts facts, Args args, long nowMillis) {
     long local = args.integer(1);
     if (local < 0 || local > 1) throw BAD_NUMLOCAL;
     long replicas = args.integer(2, MUST_BE_POSITIVE);
     if (replicas < 0) throw MUST_BE_POSITIVE;
-    long timeoutMillis = timeoutMillis(session, args, 3);
+    checkTimeout(args, 3, nowMillis);
     // Which of them is the local one makes no difference: any of them may lead next.
     long stores = replicas == 0 ? local : Math.min(replicas, Integer.MAX_VALUE) + 1;
     Requirement wish = switch (facts.storage().sync()) {
@@ -79,18 +89,17 @@ final class StatusCommands {
       default -> new Requirement(Where.NOWHERE, stores, 0, StatusCommands::disks);
     };
     if (wish.where() == Where.NOWHERE && local > 0) throw NEVER_SYNCED;
-    return ReplicaWait.of(session, wish, timeoutMillis);
+    return wish;
   }
 
   private static RespReply disks(int stores) {
     return RespReply.array(RespReply.integer(Math.min(stores, 1)), RespReply.integer(Math.max(stores - 1, 0)));
   }
 
-  private static long timeoutMillis(Session session, Args args, int at) {
+  private static void checkTimeout(Args args, int at, long nowMillis) {
     long millis = args.integer(at, BAD_TIMEOUT);
     if (millis < 0) throw NEGATIVE_TIMEOUT;
-    if (millis > Long.MAX_VALUE - session.loop().wallMillis()) throw LATE_TIMEOUT;
-    return millis;
+    if (millis > Long.MAX_VALUE - nowMillis) throw LATE_TIMEOUT;
   }
 
   private static RespReply picture(ServerFacts facts, Args args) {

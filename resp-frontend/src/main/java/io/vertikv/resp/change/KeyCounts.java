@@ -28,15 +28,26 @@ public record KeyCounts(int databases) implements RegionTask {
   /** The same with a given map, which before cluster version 2 only the asking node has. */
   public static RespReply read(Tx tx, Databases map) {
     List<RespReply> figures = new ArrayList<>(List.of(RespReply.integer(tx.settings().number())));
+    for (Count count : count(tx, map)) {
+      for (long figure : new long[]{count.number, count.keys, count.expires, count.ttlMillis})
+        figures.add(RespReply.integer(figure));
+    }
+    return RespReply.array(figures);
+  }
+
+  /** The figures of one database. */
+  public record Count(int number, long keys, long expires, long ttlMillis) {}
+
+  public static List<Count> count(Tx tx, Databases map) {
+    List<Count> counts = new ArrayList<>();
     for (int number = 0; number < map.count(); number++) {
       int stored = map.stored(number);
       if (tx.counter(KeyEntry.keysCounter(stored)) == 0) continue;
       long expires = tx.counter(KeyEntry.expiresCounter(stored));
       long ttlMillis = tx.counter(KeyEntry.dueCounter(stored)) - expires * tx.nowMillis();
-      for (long figure : new long[]{number, Keyspace.size(tx, stored), expires, ttlMillis})
-        figures.add(RespReply.integer(figure));
+      counts.add(new Count(number, Keyspace.size(tx, stored), expires, ttlMillis));
     }
-    return RespReply.array(figures);
+    return counts;
   }
 
   @Override

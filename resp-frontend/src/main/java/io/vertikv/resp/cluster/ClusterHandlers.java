@@ -1,5 +1,7 @@
 package io.vertikv.resp.cluster;
 
+import static io.vertikv.resp.session.SessionCommand.ofNode;
+
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
@@ -18,41 +20,51 @@ public final class ClusterHandlers {
 
   private ClusterHandlers(Supplier<ClusterMap> map) { this.map = map; }
 
-  /** By the names of the table. {@code current}: as of now; asked for with each command, on the connection's loop. */
+  /** By the names of the table. {@code current}: as of now; asked for with each command, on any thread. */
   public static Map<String, SessionCommand> all(Supplier<ClusterMap> current) {
     Supplier<ClusterMap> map = () -> current.get().shown();
     ClusterHandlers handlers = new ClusterHandlers(map);
     return Map.ofEntries(
-        Map.entry("ASKING", (session, args) -> RespReply.OK),
-        Map.entry("CLUSTER|COUNT-FAILURE-REPORTS", (session, args) -> {
+        Map.entry("ASKING", ofNode((frontEnd, args) -> RespReply.OK)),
+        Map.entry("CLUSTER|COUNT-FAILURE-REPORTS", ofNode((frontEnd, args) -> {
           node(map.get(), args);
           return RespReply.integer(0);
-        }),
-        Map.entry("CLUSTER|HELP", (session, args) -> HELP),
-        Map.entry("CLUSTER|INFO", (session, args) -> text(ClusterText.info(current.get()))),
-        Map.entry("CLUSTER|KEYSLOT", (session, args) -> RespReply.integer(KeyHash.slot(args.bytes(2)))),
-        Map.entry("CLUSTER|LINKS", (session, args) -> RespReply.EMPTY_ARRAY),
-        Map.entry("CLUSTER|MYID", (session, args) -> RespReply.bulk(map.get().own().id())),
-        Map.entry("CLUSTER|MYSHARDID", (session, args) -> RespReply.bulk(ownShard(map.get()).id())),
-        Map.entry("CLUSTER|NODES", handlers::nodes),
-        Map.entry("CLUSTER|REPLICAS", handlers::replicas),
-        Map.entry("CLUSTER|SHARDS", (session, args) -> ShardReplies.shards(map.get())),
-        Map.entry("CLUSTER|SLAVES", handlers::replicas),
-        Map.entry("CLUSTER|SLOTS", handlers::slots));
+        })),
+        Map.entry("CLUSTER|HELP", HELP),
+        Map.entry("CLUSTER|INFO", ofNode((frontEnd, args) -> text(ClusterText.info(current.get())))),
+        Map.entry("CLUSTER|KEYSLOT", ofNode((frontEnd, args) -> RespReply.integer(KeyHash.slot(args.bytes(2))))),
+        Map.entry("CLUSTER|LINKS", ofNode((frontEnd, args) -> RespReply.EMPTY_ARRAY)),
+        Map.entry("CLUSTER|MYID", ofNode((frontEnd, args) -> RespReply.bulk(map.get().own().id()))),
+        Map.entry("CLUSTER|MYSHARDID", ofNode((frontEnd, args) -> RespReply.bulk(ownShard(map.get()).id()))),
+        Map.entry("CLUSTER|NODES", handlers.forReader(ClusterHandlers::nodes)),
+        Map.entry("CLUSTER|REPLICAS", handlers.forReader(ClusterHandlers::replicas)),
+        Map.entry("CLUSTER|SHARDS", ofNode((frontEnd, args) -> ShardReplies.shards(map.get()))),
+        Map.entry("CLUSTER|SLAVES", handlers.forReader(ClusterHandlers::replicas)),
+        Map.entry("CLUSTER|SLOTS", handlers.forReader(ClusterHandlers::slots)));
   }
 
   private static RespReply text(String text) {
     return new RespReply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private RespReply nodes(Session session, Args args) {
-    ClusterMap shown = map.get();
-    return text(ClusterText.nodes(shown, overTls(session, shown), ClientView.of(session)));
+  /** A reply that depends on its reader. */
+  private interface Description {
+    RespReply of(ClusterMap map, boolean overTls, ClientView view, Args args);
   }
 
-  private RespReply slots(Session session, Args args) {
-    ClusterMap shown = map.get();
-    return ShardReplies.slots(shown, overTls(session, shown), ClientView.of(session));
+  private SessionCommand forReader(Description description) {
+    return SessionCommand.of((session, args) -> {
+      ClusterMap shown = map.get();
+      return description.of(shown, overTls(session, shown), ClientView.of(session), args);
+    }, (frontEnd, tx, args) -> description.of(map.get(), false, ClientView.ANYBODY, args));
+  }
+
+  private static RespReply nodes(ClusterMap shown, boolean overTls, ClientView view, Args args) {
+    return text(ClusterText.nodes(shown, overTls, view));
+  }
+
+  private static RespReply slots(ClusterMap shown, boolean overTls, ClientView view, Args args) {
+    return ShardReplies.slots(shown, overTls, view);
   }
 
   /** In replies with one port for each node, who has come over TLS is told the other one. */
@@ -72,17 +84,15 @@ public final class ClusterHandlers {
     return Shard.of(map).stream().filter(shard -> shard.holds(map.own())).findFirst().orElseThrow();
   }
 
-  private RespReply replicas(Session session, Args args) {
-    ClusterMap shown = map.get();
+  private static RespReply replicas(ClusterMap shown, boolean overTls, ClientView view, Args args) {
     Node node = node(shown, args);
-    boolean overTls = overTls(session, shown);
     return Shard.of(shown).stream().filter(shard -> shard.master().equals(node)).findFirst()
         .map(shard -> RespReply.array(shard.replicas().stream()
             .map(replica -> RespReply.bulk(ClusterText.line(shown, shard, replica, overTls))).toList()))
         .orElseThrow(() -> new CommandError("ERR The specified node is not a master"));
   }
 
-  private static final RespReply HELP = RespReply.array(List.of(
+  private static final SessionCommand HELP = SessionCommand.help(List.of(
       "CLUSTER <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "COUNT-FAILURE-REPORTS <node-id>",
       "    Return number of failure reports for <node-id>.",
@@ -112,5 +122,5 @@ public final class ClusterHandlers {
       "    Return information about all network links between this node and its peers.",
       "    Output format is an array where each array element is a map containing attributes of a link",
       "HELP",
-      "    Print this help.").stream().map(RespReply::simple).toList());
+      "    Print this help."));
 }

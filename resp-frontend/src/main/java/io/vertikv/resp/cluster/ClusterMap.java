@@ -41,7 +41,7 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
   public record Node(long store, String id, String host, int port, int tlsPort, int busPort, boolean reached,
       long offset, int clusterClientOffset, long sinceMillis) {
     /** Where it serves plain clients. */
-    int port(boolean overTls) {
+    public int port(boolean overTls) {
       return port == 0 || overTls && tlsPort != 0 ? tlsPort : port;
     }
 
@@ -116,7 +116,7 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
 
   Optional<Node> node(String id) { return nodes.stream().filter(node -> node.id().equals(id)).findFirst(); }
 
-  Node own() { return node(self).orElseThrow(); }
+  public Node own() { return node(self).orElseThrow(); }
 
   boolean hasClusterClientPorts() { return nodes.stream().anyMatch(node -> node.clusterClientOffset() != 0); }
 

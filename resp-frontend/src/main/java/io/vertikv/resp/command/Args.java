@@ -23,6 +23,7 @@ public final class Args {
   private final Databases databases;
   private ReplyMeter meter = ReplyMeter.NONE;
   private Caller caller;
+  private ScriptListener listener;
 
   /** Takes ownership of both arrays. */
   public Args(byte[] buffer, int[] bounds, int count, int db) {
@@ -66,6 +67,11 @@ public final class Args {
     return databases == null ? number : databases.stored(number);
   }
 
+  /** The number by which clients know {@link #db}. */
+  public int dbNumber() {
+    return databases == null ? db : databases.numberOf(db);
+  }
+
   /** Numbers that the client may name are below it. */
   public int databaseCount() {
     return databases == null ? Databases.COUNT : databases.count();
@@ -91,9 +97,23 @@ public final class Args {
   /** Null: whatever it calls is allowed. */
   public Caller caller() { return caller; }
 
+  /** The same arguments, for one run of a script. */
+  public Args heardBy(ScriptListener listener) {
+    this.listener = listener;
+    return this;
+  }
+
+  /** Null unless it is a script that runs. */
+  public ScriptListener listener() { return listener; }
+
   /** Where the items of a reply go that is as long as the data. */
   public List<RespReply> replyItems() {
     return new ReplyItems(meter);
+  }
+
+  /** The same arguments in the database behind a number, by a map that has changed since they were bound. */
+  public Args in(int number, Databases map) {
+    return new Args(buffer, bounds, count, map.stored(number), map);
   }
 
   /** The same arguments for another database. */

@@ -25,11 +25,13 @@ final class ClusterCommands {
   private static final List<CommandSpec> SUBCOMMANDS = List.of(
       open("COUNT-FAILURE-REPORTS", 3).with(Flag.ADMIN).syntax("node-id").doc(CLUSTER, "3.0.0", "O(1)",
           "Counts the nodes that hold a node for failed: always 0, the replicas of a region decide that among themselves."),
-      CommandSpec.read("COUNTKEYSINSLOT", 3, Keys.NONE, ClusterCommands::countKeys).without(Flag.READONLY)
+      CommandSpec.read("COUNTKEYSINSLOT", 3, Keys.NONE, ClusterCommands::countKeys).over(Scope.SLOT)
+          .without(Flag.READONLY)
           .with(Flag.STALE)
           .syntax("slot")
           .doc(CLUSTER, "3.0.0", "O(N) with N keys in the slot", "Counts the keys of a slot."),
-      CommandSpec.read("GETKEYSINSLOT", 4, Keys.NONE, ClusterCommands::keys).without(Flag.READONLY).with(Flag.STALE)
+      CommandSpec.read("GETKEYSINSLOT", 4, Keys.NONE, ClusterCommands::keys).over(Scope.SLOT).without(Flag.READONLY)
+          .with(Flag.STALE)
           .syntax("slot count")
           .doc(CLUSTER, "3.0.0", "O(N) with N keys asked for", "Returns the names of keys of a slot."),
       open("HELP", 2).with(Flag.LOADING).doc(CLUSTER, "5.0.0", "O(1)", "Lists the subcommands."),

@@ -53,6 +53,7 @@ public final class CommandSpec {
   private final Handler handler;
   private final Doc doc;
   private final boolean exclusive;
+  private final Scope scope;
   private final List<CommandSpec> subcommands;
   private final Wait wait;
   private final BeforeSend departure;
@@ -67,7 +68,7 @@ public final class CommandSpec {
   }
 
   private CommandSpec(String name, int arity, Set<Flag> flags, Keys keys, Handler handler, Doc doc, boolean exclusive,
-      List<CommandSpec> subcommands, Wait wait, BeforeSend departure, Need need) {
+      Scope scope, List<CommandSpec> subcommands, Wait wait, BeforeSend departure, Need need) {
     this.name = name;
     this.arity = arity;
     this.flags = flags;
@@ -75,6 +76,7 @@ public final class CommandSpec {
     this.handler = handler;
     this.doc = doc;
     this.exclusive = exclusive;
+    this.scope = scope;
     this.subcommands = subcommands;
     this.wait = wait;
     this.departure = departure;
@@ -83,25 +85,29 @@ public final class CommandSpec {
 
   /** A data command that never writes. Name in upper case; arity as in Redis: negative means at least. */
   public static CommandSpec read(String name, int arity, Keys keys, Handler handler) {
-    return new CommandSpec(name, arity, EnumSet.of(Flag.READONLY), keys, handler, Doc.NONE, false, List.of(), null,
+    return new CommandSpec(name, arity, EnumSet.of(Flag.READONLY), keys, handler, Doc.NONE, false, Scope.KEYS,
+        List.of(), null,
         null, null);
   }
 
   /** A data command that may write. */
   public static CommandSpec write(String name, int arity, Keys keys, Handler handler) {
-    return new CommandSpec(name, arity, EnumSet.of(Flag.WRITE), keys, handler, Doc.NONE, false, List.of(), null, null,
+    return new CommandSpec(name, arity, EnumSet.of(Flag.WRITE), keys, handler, Doc.NONE, false, Scope.KEYS, List.of(),
+        null, null,
         null);
   }
 
   /** A command that the connection answers by itself; its handler is found by name in the session layer. */
   public static CommandSpec session(String name, int arity) {
-    return new CommandSpec(name, arity, EnumSet.noneOf(Flag.class), Keys.NONE, null, Doc.NONE, false, List.of(), null,
+    return new CommandSpec(name, arity, EnumSet.noneOf(Flag.class), Keys.NONE, null, Doc.NONE, false, Scope.KEYS,
+        List.of(), null,
         null, null);
   }
 
   /** The same for one whose arguments name keys, as WATCH does. */
   public static CommandSpec session(String name, int arity, Keys keys) {
-    return new CommandSpec(name, arity, EnumSet.noneOf(Flag.class), keys, null, Doc.NONE, false, List.of(), null, null,
+    return new CommandSpec(name, arity, EnumSet.noneOf(Flag.class), keys, null, Doc.NONE, false, Scope.KEYS, List.of(),
+        null, null,
         null);
   }
 
@@ -113,13 +119,13 @@ public final class CommandSpec {
   public CommandSpec with(Flag... more) {
     EnumSet<Flag> all = flags.isEmpty() ? EnumSet.noneOf(Flag.class) : EnumSet.copyOf(flags);
     all.addAll(List.of(more));
-    return new CommandSpec(name, arity, all, keys, handler, doc, exclusive, subcommands, wait, departure, need);
+    return new CommandSpec(name, arity, all, keys, handler, doc, exclusive, scope, subcommands, wait, departure, need);
   }
 
   public CommandSpec without(Flag flag) {
     EnumSet<Flag> left = EnumSet.copyOf(flags);
     left.remove(flag);
-    return new CommandSpec(name, arity, left, keys, handler, doc, exclusive, subcommands, wait, departure, need);
+    return new CommandSpec(name, arity, left, keys, handler, doc, exclusive, scope, subcommands, wait, departure, need);
   }
 
   public CommandSpec fast() { return with(Flag.FAST); }
@@ -129,32 +135,40 @@ public final class CommandSpec {
   public CommandSpec doc(Group group, String since, String complexity, String summary) {
     return new CommandSpec(name, arity, flags, keys, handler,
         new Doc(group, since, complexity, summary, doc.arguments()),
-        exclusive, subcommands, wait, departure, need);
+        exclusive, scope, subcommands, wait, departure, need);
   }
 
   /** What may follow the name, see {@link Syntax}. */
   public CommandSpec syntax(String text) {
     Doc told = new Doc(doc.group(), doc.since(), doc.complexity(), doc.summary(), Syntax.parse(text));
-    return new CommandSpec(name, arity, flags, keys, handler, told, exclusive, subcommands, wait, departure, need);
+    return new CommandSpec(name, arity, flags, keys, handler, told, exclusive, scope, subcommands, wait, departure,
+        need);
   }
 
   /** Runs alone in its region, and in a block makes the block run alone: FLUSHALL, SWAPDB. */
   public CommandSpec alone() {
-    return new CommandSpec(name, arity, flags, keys, handler, doc, true, subcommands, wait, departure, need);
+    return new CommandSpec(name, arity, flags, keys, handler, doc, true, scope, subcommands, wait, departure, need);
+  }
+
+  /** It works on more than the keys that it names. */
+  public CommandSpec over(Scope scope) {
+    return new CommandSpec(name, arity, flags, keys, handler, doc, exclusive, scope, subcommands, wait, departure,
+        need);
   }
 
   /** What it would answer with nothing is what it answers in a block; elsewhere it waits. */
   public CommandSpec waiting(Wait how) {
-    return new CommandSpec(name, arity, flags, keys, handler, doc, exclusive, subcommands, how, departure, need)
+    return new CommandSpec(name, arity, flags, keys, handler, doc, exclusive, scope, subcommands, how, departure, need)
         .with(Flag.BLOCKING);
   }
 
   public CommandSpec departing(BeforeSend departure) {
-    return new CommandSpec(name, arity, flags, keys, handler, doc, exclusive, subcommands, wait, departure, need);
+    return new CommandSpec(name, arity, flags, keys, handler, doc, exclusive, scope, subcommands, wait, departure,
+        need);
   }
 
   public CommandSpec needing(Feature feature, Predicate<Args> when) {
-    return new CommandSpec(name, arity, flags, keys, handler, doc, exclusive,
+    return new CommandSpec(name, arity, flags, keys, handler, doc, exclusive, scope,
         subcommands.stream().map(each -> each.needing(feature, when)).toList(), wait, departure,
         new Need(feature, when));
   }
@@ -166,7 +180,8 @@ public final class CommandSpec {
 
   /** A container whose second argument names a subcommand. */
   public CommandSpec containing(List<CommandSpec> subcommands) {
-    return new CommandSpec(name, arity, flags, keys, handler, doc, exclusive, List.copyOf(subcommands), wait, departure,
+    return new CommandSpec(name, arity, flags, keys, handler, doc, exclusive, scope, List.copyOf(subcommands), wait,
+        departure,
         need);
   }
 
@@ -188,6 +203,8 @@ public final class CommandSpec {
   public Doc doc() { return doc; }
 
   public boolean exclusive() { return exclusive; }
+
+  public Scope scope() { return scope; }
 
   /** Null: it goes as it is. */
   public BeforeSend departure() { return departure; }

@@ -24,7 +24,7 @@ public final class DatabaseMap {
   static CommandSpec swap(Databases databases) {
     return CommandSpec.write("SWAPDB", 3, Keys.NONE, (tx, args) -> swap(tx, args, databases)).syntax("index1 index2")
         .fast()
-        .alone()
+        .alone().over(Scope.KEYSPACE)
         .doc(SERVER, "4.0.0", "O(1)", "Swaps two databases for all clients at once.");
   }
 

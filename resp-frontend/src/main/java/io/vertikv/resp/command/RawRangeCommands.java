@@ -29,13 +29,16 @@ public final class RawRangeCommands {
   private static final int BYTES_MAX = 1 << 20;
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.read("RAW.SCAN", -3, new RangeKeys(), RawRangeCommands::scan).syntax("from to [COUNT count] [REV]")
+      CommandSpec.read("RAW.SCAN", -3, new RangeKeys(), RawRangeCommands::scan).over(Scope.RANGE)
+          .syntax("from to [COUNT count] [REV]")
           .doc(RAW, RawCommands.SINCE, "O(N) with N keys returned",
               "Returns where to go on, and keys with their values, in order or backwards."),
-      CommandSpec.read("RAW.CHECKSUM", 3, new RangeKeys(), RawRangeCommands::checksum).syntax("from to")
+      CommandSpec.read("RAW.CHECKSUM", 3, new RangeKeys(), RawRangeCommands::checksum).over(Scope.RANGE)
+          .syntax("from to")
           .doc(RAW, RawCommands.SINCE, "O(N) with N keys looked at",
               "Returns where to go on, then of the keys and values: a checksum to be combined by XOR, their number, their bytes."),
-      CommandSpec.write("RAW.DELRANGE", 3, new RangeKeys(), RawRangeCommands::delete).syntax("from to").alone()
+      CommandSpec.write("RAW.DELRANGE", 3, new RangeKeys(), RawRangeCommands::delete).over(Scope.RANGE)
+          .syntax("from to").alone()
           .doc(RAW, RawCommands.SINCE, "O(1)",
               "Removes all raw keys of a range, region by region; returns where to go on."));
 

@@ -101,7 +101,7 @@ public final class ServerCommands {
           .doc(SERVER, "2.6.0", "O(1)", "Tells the server's time."),
       CommandSpec.session("WAIT", 3).syntax("numreplicas timeout")
           .doc(GENERIC, "3.0.0", "O(1)", "Waits until so many other replicas have all earlier writes."),
-      CommandSpec.session("WAITAOF", 4).syntax("numlocal numreplicas timeout").with(Flag.NOSCRIPT)
+      CommandSpec.session("WAITAOF", 4).syntax("numlocal numreplicas timeout")
           .doc(GENERIC, "7.2.0", "O(1)", "Waits until so many replicas have all earlier writes on disk."));
 
   private ServerCommands() {}

@@ -126,7 +126,7 @@ final class FunctionCommands {
 
   static Map<String, SessionCommand> code(Functions functions) {
     return Map.of(
-        "FUNCTION|HELP", (session, args) -> RespReply.array(HELP.stream().map(RespReply::simple).toList()));
+        "FUNCTION|HELP", SessionCommand.help(HELP));
   }
 
   private static CommandError arity(String name) {

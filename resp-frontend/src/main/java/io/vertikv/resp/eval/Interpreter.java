@@ -25,7 +25,7 @@ final class Interpreter implements AutoCloseable {
 
   void serve(FrontEnd frontEnd) {
     this.frontEnd = frontEnd;
-    calls = new ScriptCalls(frontEnd.table());
+    calls = new ScriptCalls(frontEnd.routes());
   }
 
   /** What runs ends, and so does whatever begins. */

@@ -1,89 +1,52 @@
 package io.vertikv.resp.eval;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Flag;
-import io.vertikv.resp.command.CommandSpec.Group;
-import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.EventKind;
-import io.vertikv.resp.type.RedisKeys;
-import io.vertikv.txn.Tx;
-import java.util.Set;
-import java.util.function.Consumer;
+import io.vertikv.resp.session.BoundCommand;
+import io.vertikv.resp.session.BoundCommands;
+import java.util.Map;
+import java.util.stream.IntStream;
 
-/** The commands that scripts may call, with the checks of {@code scriptCall} in Redis' order. */
+/** The commands that scripts may call: all without the flag NOSCRIPT. Immutable. */
 final class ScriptCalls {
-  static final CommandError UNKNOWN = new CommandError("ERR Unknown Redis command called from script");
-  private static final CommandError ARITY = new CommandError(
-      "ERR Wrong number of args calling Redis command from script");
-  private static final CommandError NOT_ALLOWED = new CommandError("ERR This Redis command is not allowed from script");
-  private static final CommandError READ_ONLY = new CommandError(
-      "ERR Write commands are not allowed from read-only scripts.");
-  private static final CommandError ALONE = new CommandError(
-      "ERR This command has all regions to itself, which a script has not: send it alone");
-  /** Commands without keys that concern all of them. */
-  private static final Set<String> WHOLE_KEYSPACE = Set.of("SCAN", "KEYS", "RANDOMKEY", "DBSIZE");
-
-  private final CommandTable table;
-
-  ScriptCalls(CommandTable table) { this.table = table; }
-
-  /** @throws CommandError there is none, or the script may not call it */
-  CommandSpec find(Args args) {
-    CommandSpec command = lookUp(args);
-    if (command == null) throw UNKNOWN;
-    if (!command.accepts(args.count())) throw ARITY;
-    if (command.is(Flag.NOSCRIPT)) throw NOT_ALLOWED;
-    return command;
+  /** Runs one call. */
+  interface Code {
+    RespReply run(ScriptClient client, BoundCommand route, Args args);
   }
 
-  /** @throws CommandError it is a write; Redis takes what is published for one */
-  static void refuseWrite(CommandSpec command) {
-    if (command.is(Flag.WRITE) || command.doc().group() == Group.PUBSUB) throw READ_ONLY;
+  /** Session commands that work on the state of the script's client. */
+  private static final Map<String, Code> OF_CLIENT = Map.of(
+      "time", (client, route, args) -> client.time(),
+      "select", (client, route, args) -> client.select(args),
+      "publish", (client, route, args) -> client.publish(args, ChannelKind.CHANNEL),
+      "spublish", (client, route, args) -> client.publish(args, ChannelKind.SHARD));
+
+  private final BoundCommands routes;
+  /** By {@link BoundCommand#index}. */
+  private final Code[] code;
+
+  ScriptCalls(BoundCommands routes) {
+    this.routes = routes;
+    code = IntStream.range(0, routes.count()).mapToObj(routes::at).map(ScriptCalls::codeOf).toArray(Code[]::new);
   }
 
-  /** Null: there is none. */
-  CommandSpec lookUp(Args args) {
-    CommandSpec command = table.find(args);
-    if (command == null || command.subcommands().isEmpty() || args.count() < 2) return command;
-    for (CommandSpec each : command.subcommands()) if (args.is(1, each.name())) return each;
-    return null;
+  private static Code codeOf(BoundCommand route) {
+    if (route.command.is(Flag.NOSCRIPT)) return null;
+    if (route.inScript != null) return ScriptClient::askNode;
+    if (route.handler == null) return OF_CLIENT.get(route.name);
+    if (!route.command.exclusive()) return ScriptClient::runOnData;
+    // RAW.DELRANGE works on one region at a time.
+    return route.wholeKeyspace ? ScriptClient::runExclusive : null;
   }
 
-  /** One that fails leaves nothing. */
-  RespReply run(CommandSpec command, Tx tx, Args args) {
-    CommandSpec.Handler handler = command.handler() != null ? command.handler() : containing(args);
-    if (handler == null) throw NOT_ALLOWED;
-    if (command.waits() != null && command.waits().isOptional() && command.waits().isAsked(args))
-      throw new CommandError("ERR " + args.text(0) + " command is not allowed with BLOCK option from scripts");
-    if (command.exclusive()) throw ALONE;
-    if (WHOLE_KEYSPACE.contains(command.name())) {
-      // A key outside of the region sends the script to where it sees all.
-      if (!tx.range().contains(RedisKeys.first())) tx.get(RedisKeys.first());
-      if (!tx.range().contains(RedisKeys.last())) tx.get(RedisKeys.last());
-    }
-    Consumer<byte[]> tracking = tx.tally().readListener();
-    if (tracking != null && command.is(Flag.READONLY)) command.keys().each(args, i -> tracking.accept(args.bytes(i)));
-    int savepoint = tx.savepoint();
-    int events = tx.tally().events().happened().size();
-    EventKind.tellMisses(tx, !command.is(Flag.WRITE));
-    RespReply reply;
-    try {
-      reply = handler.run(tx, args.measuredBy(tx::keep));
-    } catch (CommandError error) {
-      reply = RespReply.error(error.text());
-    }
-    if (reply instanceof RespReply.Failure) {
-      tx.rollbackTo(savepoint);
-      tx.tally().events().undoAfter(events);
-    }
-    return reply;
+  /** The command or subcommand; null: there is none. */
+  BoundCommand find(Args args) {
+    BoundCommand route = routes.find(args);
+    return route == null || route.subcommands.isEmpty() || args.count() < 2 ? route : route.subcommand(args);
   }
 
-  /** The code of some subcommands is with their container. */
-  private CommandSpec.Handler containing(Args args) {
-    return table.find(args).handler();
-  }
+  /** Null: scripts may not call it. */
+  Code code(BoundCommand route) { return code[route.index]; }
 }

@@ -4,22 +4,40 @@ import io.vertikv.resp.acl.User;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Flag;
+import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.Publication;
 import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.reply.ReplyMeter;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.BoundCommand;
 import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.session.handler.ConnectionHandlers;
+import io.vertikv.resp.type.EventKind;
 import io.vertikv.resp.type.Numbers;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.AccessCounts;
+import io.vertikv.txn.KeyEvents;
 import io.vertikv.txn.Tx;
+import java.util.List;
+import java.util.function.Consumer;
 
 /** The client through which one run of a script calls commands, like Redis' script client. Used by the thread that runs the script. */
 final class ScriptClient {
   /** The answer to {@code redis.acl_check_cmd}. */
   enum Permission { UNKNOWN_COMMAND, WRONG_ARITY, DENIED, ALLOWED }
 
-  private static final RespReply PONG = RespReply.simple("PONG");
+  /** Calls of FLUSHDB, FLUSHALL and SWAPDB in one script: the transaction keeps each until it ends. */
+  private static final int EXCLUSIVE_CALLS_MAX = 1_000;
+  private static final CommandError UNKNOWN = new CommandError("ERR Unknown Redis command called from script");
+  private static final CommandError ARITY = new CommandError(
+      "ERR Wrong number of args calling Redis command from script");
+  private static final CommandError NOT_ALLOWED = new CommandError("ERR This Redis command is not allowed from script");
+  private static final CommandError READ_ONLY = new CommandError(
+      "ERR Write commands are not allowed from read-only scripts.");
+  private static final CommandError TOO_MANY_EXCLUSIVE = new CommandError(
+      "ERR A script may call FLUSHDB, FLUSHALL and SWAPDB at most " + EXCLUSIVE_CALLS_MAX + " times");
 
   private final ScriptCalls calls;
   private final FrontEnd frontEnd;
@@ -29,9 +47,15 @@ final class ScriptClient {
   private final ScriptBudget budget;
   /** Null: everything is allowed. */
   private final User user;
+  private final ReplyMeter meter;
   private Runnable writeListener;
   private boolean wrote;
+  /** The stored database behind {@link #dbNumber}. */
   private int db;
+  private int dbNumber;
+  /** The map of the databases after the script's last SWAPDB; null: it has called none. */
+  private Databases swapped;
+  private int exclusiveCalls;
   private RespReply time;
 
   /** @param script the EVAL or FCALL command */
@@ -42,7 +66,9 @@ final class ScriptClient {
     this.script = script;
     this.readOnly = readOnly;
     this.budget = budget;
+    meter = tx::keep;
     db = script.db();
+    dbNumber = script.dbNumber();
     user = script.caller() == null ? null : frontEnd.access().userOf(script.caller());
   }
 
@@ -58,7 +84,7 @@ final class ScriptClient {
   /** A command's error is a {@link RespReply.Failure}. Anything thrown ends this run of the script, which must not catch it. */
   RespReply call(Args args) {
     try {
-      return run(args);
+      return run(swapped == null ? args : args.in(dbNumber, swapped));
     } catch (CommandError error) {
       if (error == ScriptBudget.TOO_LARGE) throw error;
       return RespReply.error(error.text());
@@ -66,33 +92,85 @@ final class ScriptClient {
   }
 
   Permission mayCall(Args args) {
-    CommandSpec command = calls.lookUp(args);
-    if (command == null) return Permission.UNKNOWN_COMMAND;
-    if (!command.accepts(args.count())) return Permission.WRONG_ARITY;
+    BoundCommand route = calls.find(args);
+    if (route == null) return Permission.UNKNOWN_COMMAND;
+    if (!route.command.accepts(args.count())) return Permission.WRONG_ARITY;
     return user == null || frontEnd.access().allows(user, args) ? Permission.ALLOWED : Permission.DENIED;
   }
 
+  /** The checks are those of Redis' {@code scriptCall}, in its order. */
   private RespReply run(Args args) {
-    CommandSpec command = calls.find(args);
+    BoundCommand route = calls.find(args);
+    if (route == null) throw UNKNOWN;
+    CommandSpec command = route.command;
+    if (!command.accepts(args.count())) throw ARITY;
+    ScriptCalls.Code code = calls.code(route);
+    if (code == null) throw NOT_ALLOWED;
     if (user != null) frontEnd.access().checkCall(user, script.caller(), args, tx.nowMillis());
-    if (readOnly) ScriptCalls.refuseWrite(command);
+    if (readOnly && route.mayWrite()) throw READ_ONLY;
     if (!frontEnd.isUnderstood(command, args)) throw Errors.UNKNOWN_TO_SOME;
     // What a script has written stays when it fails, and MISCONF promises that nothing was done.
-    String lacking = wrote || !command.is(Flag.DENYOOM) ? null : frontEnd.roomLacking();
+    String lacking = wrote || !route.grows ? null : frontEnd.roomLacking();
     if (lacking != null) throw noRoom(lacking);
     if (!wrote && command.is(Flag.WRITE)) {
       wrote = true;
       if (writeListener != null) writeListener.run();
     }
-    return switch (command.name()) {
-      case "PING" -> ping(args);
-      case "ECHO" -> RespReply.bulk(args.bytes(1));
-      case "TIME" -> time();
-      case "SELECT" -> select(args);
-      case "PUBLISH" -> publish(args, ChannelKind.CHANNEL);
-      case "SPUBLISH" -> publish(args, ChannelKind.SHARD);
-      default -> calls.run(command, tx, args);
-    };
+    return code.run(this, route, args);
+  }
+
+  RespReply askNode(BoundCommand route, Args args) { return route.inScript.run(frontEnd, tx, args); }
+
+  /** A command that fails leaves nothing. A blocking command answers as if its time were over. */
+  RespReply runOnData(BoundCommand route, Args args) {
+    CommandSpec command = route.command;
+    command.scope().require(tx, args);
+    AccessCounts tally = tx.tally();
+    Consumer<byte[]> tracking = tally.readListener();
+    if (tracking != null && command.is(Flag.READONLY)) command.keys().each(args, i -> tracking.accept(args.bytes(i)));
+    int savepoint = tx.savepoint();
+    int events = tally.events().happened().size();
+    EventKind.tellMisses(tx, !command.is(Flag.WRITE));
+    RespReply reply;
+    try {
+      reply = route.handler.run(tx, args.measuredBy(meter));
+    } catch (CommandError error) {
+      reply = RespReply.error(error.text());
+    }
+    if (reply instanceof RespReply.Failure) {
+      tx.rollbackTo(savepoint);
+      tally.events().undoAfter(events);
+    }
+    if (swapped != null) queueEvents();
+    return reply;
+  }
+
+  /**
+   * FLUSHDB, FLUSHALL and SWAPDB. On a region's loop, later calls would still see a deleted range. A script that takes time runs alone
+   * in its region, as these commands do, and on a transaction that hides the range.
+   */
+  RespReply runExclusive(BoundCommand route, Args args) {
+    if (++exclusiveCalls > EXCLUSIVE_CALLS_MAX) throw TOO_MANY_EXCLUSIVE;
+    // Before cluster version 2 a swap changes the node's map at once, which an aborted run could not undo.
+    if (!route.mayCloseRegions(frontEnd) && tx.settings().number() == 0) throw Errors.UNKNOWN_TO_SOME;
+    route.command.scope().require(tx, args);
+    if (!tx.hasTime()) tx.takeTime();
+    if (!route.swaps) return runOnData(route, args);
+    queueEvents();
+    RespReply reply = runOnData(route, args);
+    swapped = frontEnd.databasesFor(tx);
+    db = swapped.stored(dbNumber);
+    return reply;
+  }
+
+  /** Puts the keyspace notifications so far in line, with the database numbers that hold now. */
+  private void queueEvents() {
+    KeyEvents events = tx.tally().events();
+    if (events.happened().isEmpty()) return;
+    List<KeyEvents.Event> happened = List.copyOf(events.happened());
+    Databases databases = frontEnd.databasesFor(tx);
+    events.undoAfter(0);
+    script.listener().unlessUndone(() -> frontEnd.events().leave(tx, databases, happened));
   }
 
   private static CommandError noRoom(String lacking) {
@@ -101,20 +179,17 @@ final class ScriptClient {
   }
 
   /** When the script's transaction is committed; if it runs again, only what the last run says. */
-  private RespReply publish(Args args, ChannelKind kind) {
+  RespReply publish(Args args, ChannelKind kind) {
     budget.publishes(args.totalBytes());
     Bytes channel = Bytes.of(args.bytes(1));
-    frontEnd.events().publish(tx, new Publication(kind, channel, new RespReply.Bulk(args.bytes(2), 0, args.length(2))));
+    Publication message = new Publication(kind, channel, new RespReply.Bulk(args.bytes(2), 0, args.length(2)));
+    queueEvents();
+    script.listener().unlessUndone(() -> frontEnd.events().publish(tx, message));
     return RespReply.integer(frontEnd.channels().receivers(kind, channel));
   }
 
-  private static RespReply ping(Args args) {
-    if (args.count() > 2) throw new CommandError("ERR wrong number of arguments for 'ping' command");
-    return args.count() == 1 ? PONG : RespReply.bulk(args.bytes(1));
-  }
-
   /** The same for the whole script. Within a millisecond it differs from run to run: people make names of it. */
-  private RespReply time() {
+  RespReply time() {
     if (time == null) {
       long millis = tx.nowMillis();
       long micros = readOnly ? 0 : Math.floorMod(tx.uniqueId(), 1000L);
@@ -125,10 +200,9 @@ final class ScriptClient {
   }
 
   /** For what the script calls from here on. */
-  private RespReply select(Args args) {
-    long number = args.integer(1);
-    if (number < 0 || number >= args.databaseCount()) throw new CommandError("ERR DB index is out of range");
-    db = args.stored((int) number);
+  RespReply select(Args args) {
+    dbNumber = ConnectionHandlers.database(frontEnd, args);
+    db = args.stored(dbNumber);
     return RespReply.OK;
   }
 }

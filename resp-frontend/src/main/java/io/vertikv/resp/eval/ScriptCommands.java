@@ -111,7 +111,7 @@ final class ScriptCommands {
         "SCRIPT|DEBUG", (session, args) -> debug(args),
         "SCRIPT|EXISTS", (session, args) -> exist(scripts, args),
         "SCRIPT|FLUSH", (session, args) -> flush(scripts, session, args),
-        "SCRIPT|HELP", (session, args) -> RespReply.array(HELP.stream().map(RespReply::simple).toList()),
+        "SCRIPT|HELP", SessionCommand.help(HELP),
         "SCRIPT|KILL", (session, args) -> scripts.kill(session, false),
         "SCRIPT|LOAD", (session, args) -> scripts.load(session, args.bytes(2)));
   }

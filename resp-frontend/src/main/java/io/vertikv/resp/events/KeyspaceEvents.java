@@ -96,7 +96,8 @@ public final class KeyspaceEvents {
     if (way != null) tx.afterCommit(() -> way.take(message));
   }
 
-  private void leave(Tx tx, Databases databases, List<KeyEvents.Event> events) {
+  /** Tells of these events as soon as the transaction is committed. */
+  public void leave(Tx tx, Databases databases, List<KeyEvents.Event> events) {
     if (!events.isEmpty()) tx.afterCommit(() -> way.take(events, databases));
   }
 

@@ -3,6 +3,7 @@ package io.vertikv.resp.session;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Flag;
+import io.vertikv.resp.command.Scope;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.List;
 import java.util.Locale;
@@ -17,21 +18,11 @@ public final class BoundCommand {
   private static final Set<String> WHILE_LISTENING = Set.of("SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "UNSUBSCRIBE",
       "PUNSUBSCRIBE", "SUNSUBSCRIBE", "PING", "QUIT", "RESET");
 
-  /** Commands without keys that concern all of them. */
-  private static final Set<String> WHOLE_KEYSPACE = Set.of("SCAN", "KEYS", "RANDOMKEY", "DBSIZE", "FLUSHDB", "FLUSHALL",
-      "SWAPDB");
-
   private static final Set<String> FLUSHES = Set.of("FLUSHDB", "FLUSHALL");
 
   /** They change what all regions agree on: which libraries there are. */
   private static final Set<String> ON_LIBRARIES = Set.of("FUNCTION|DELETE", "FUNCTION|FLUSH", "FUNCTION|LOAD",
       "FUNCTION|RESTORE");
-
-  /** Commands without keys that concern one slot, their second argument. */
-  private static final Set<String> ON_SLOT = Set.of("CLUSTER|COUNTKEYSINSLOT", "CLUSTER|GETKEYSINSLOT");
-
-  /** Commands on all keys of a range. */
-  private static final Set<String> ON_RANGE = Set.of("RAW.SCAN", "RAW.CHECKSUM", "RAW.DELRANGE");
 
   public final CommandSpec command;
   /** As Redis names it in errors and statistics: {@code client|kill}. */
@@ -40,6 +31,8 @@ public final class BoundCommand {
   public final int index;
   /** Null for a data command. */
   final SessionCommand session;
+  /** Null for a data command, and for a session command that has no code for scripts. */
+  public final SessionCommand.InScript inScript;
   /** Null for a session command. */
   public final CommandSpec.Handler handler;
   public final Mode mode;
@@ -51,6 +44,7 @@ public final class BoundCommand {
   final boolean neverQueued;
   final boolean whileListening;
   public final boolean isExec;
+  public final boolean runsScript;
   /** Its reply may be as long as data are. */
   public final boolean repliesWithData;
   public final boolean wholeKeyspace;
@@ -76,6 +70,7 @@ public final class BoundCommand {
     this.name = name.toLowerCase(Locale.ROOT);
     this.index = index;
     this.session = session;
+    inScript = session == null ? null : session.inScript();
     this.handler = handler;
     this.subcommands = subcommands;
     mode = command.exclusive() ? Mode.EXCLUSIVE : command.mayWrite() ? Mode.WRITE : Mode.READ;
@@ -85,13 +80,14 @@ public final class BoundCommand {
     neverQueued = NEVER_QUEUED.contains(name);
     whileListening = WHILE_LISTENING.contains(name);
     isExec = name.equals("EXEC");
-    repliesWithData = isExec || handler != null && (mode == Mode.READ || command.runsScript());
+    runsScript = command.runsScript();
+    repliesWithData = isExec || handler != null && (mode == Mode.READ || runsScript);
     boolean onLibraries = ON_LIBRARIES.contains(name);
-    wholeKeyspace = WHOLE_KEYSPACE.contains(name) || onLibraries;
+    wholeKeyspace = command.scope() == Scope.KEYSPACE || onLibraries;
     swaps = name.equals("SWAPDB");
     settles = swaps || onLibraries;
-    onSlot = ON_SLOT.contains(name.toUpperCase(Locale.ROOT));
-    onRange = ON_RANGE.contains(name);
+    onSlot = command.scope() == Scope.SLOT;
+    onRange = command.scope() == Scope.RANGE;
     sorts = name.equals("SORT") || name.equals("SORT_RO");
     blocks = command.waits() != null;
     departure = command.departure();

@@ -280,6 +280,11 @@ public final class FrontEnd {
         parts -> then.accept(Latencies.sum(parts)));
   }
 
+  /** The same at once, from any thread: a moment's view, not a snapshot. */
+  public SortedMap<String, Histogram> latencies() {
+    return Latencies.sum(clients.loops().stream().map(loop -> Latencies.copyOf(routes, loop.statistics())).toList());
+  }
+
   /** LATENCY RESET, as far as it concerns {@link #latencies}. */
   public void forgetLatencies() {
     for (FrontLoop each : clients.loops()) each.loop().execute(each.statistics()::forgetLatencies);

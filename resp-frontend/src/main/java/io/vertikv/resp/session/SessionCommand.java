@@ -3,6 +3,9 @@ package io.vertikv.resp.session;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.txn.Tx;
+import java.util.List;
+import java.util.function.BiFunction;
 
 /**
  * A command that the front end answers by itself: PING, CLIENT, CONFIG, INFO. It runs on the connection's loop, in the
@@ -13,12 +16,47 @@ import io.vertikv.resp.reply.RespReply;
  * at the data. A failure is thrown as {@link CommandError} or returned as {@link RespReply.Failure}.
  *
  * <p>Registered by name: the command's line in the table is {@code Command.session("NAME", arity)}, its code is put into
- * the map that {@link FrontEnd} is built from, under "NAME" or, for a subcommand with code of its own, "NAME|SUB".
+ * the map that {@link FrontEnd} is built from, under "NAME" or, for a subcommand with code of its own, "NAME|SUB". A command
+ * without the flag NOSCRIPT also needs code for scripts: see {@link #ofNode} and {@link #of}.
  */
 @FunctionalInterface
 public interface SessionCommand {
   /** Not a reply: the answer comes through the {@link ReplyPromise} that was taken. Compared by identity, never sent. */
   RespReply LATER = new RespReply.Simple("the answer comes later");
 
+  /**
+   * Answers a script's call at once, on the thread and the node that run the script. May run more than once for one call, like a
+   * data command.
+   */
+  @FunctionalInterface
+  interface InScript {
+    RespReply run(FrontEnd frontEnd, Tx tx, Args args);
+  }
+
   RespReply run(Session session, Args args);
+
+  /** Null: it needs a connection. */
+  default InScript inScript() { return null; }
+
+  /** A command that needs only the node, and so answers connections and scripts alike. Its code runs on any thread. */
+  static SessionCommand ofNode(BiFunction<FrontEnd, Args, RespReply> code) {
+    return of((session, args) -> code.apply(session.frontEnd(), args),
+        (frontEnd, tx, args) -> code.apply(frontEnd, args));
+  }
+
+  static SessionCommand of(SessionCommand forConnections, InScript forScripts) {
+    return new SessionCommand() {
+      @Override
+      public RespReply run(Session session, Args args) { return forConnections.run(session, args); }
+
+      @Override
+      public InScript inScript() { return forScripts; }
+    };
+  }
+
+  /** A container's HELP. */
+  static SessionCommand help(List<String> lines) {
+    RespReply reply = RespReply.array(lines.stream().map(RespReply::simple).toList());
+    return ofNode((frontEnd, args) -> reply);
+  }
 }

@@ -39,6 +39,27 @@ public final class Keyspace {
     return tx.range().equals(KeyRange.ALL) && tx.counter(KeyEntry.keysCounter(db)) == 0;
   }
 
+  /** Reads a key outside the transaction's range, if there is one. That sends the operation to where it sees all regions. */
+  public static void requireAll(Tx tx) {
+    require(tx, RedisKeys.first());
+    require(tx, RedisKeys.last());
+  }
+
+  /** The same for the keys of a {@link #slot}. */
+  public static void requireSlot(Tx tx, int db, String number) {
+    KeyRange slot = slot(db, number);
+    require(tx, slot.start());
+    if (!slot.unbounded()) require(tx, RedisKeys.lastOf(slot));
+  }
+
+  private static void require(Tx tx, byte[] key) { if (!tx.range().contains(key)) tx.get(key); }
+
+  /** The keys of the slot that a client names. If there is no such slot, any region can report that. */
+  public static KeyRange slot(int db, String number) {
+    boolean exists = number.matches("\\d{1,5}") && Integer.parseInt(number) < KeyHash.SLOTS;
+    return exists ? RedisKeys.slot(db, Integer.parseInt(number)) : new KeyRange(RedisKeys.first(), new byte[0]);
+  }
+
   /** Removes everything of a database. Reminders stay; the sweep drops them. Only where the operation runs alone. */
   public static void clear(Tx tx, int db) {
     tx.deleteRange(RedisKeys.database(db));

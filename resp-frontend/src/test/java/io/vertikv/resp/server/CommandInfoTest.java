@@ -19,9 +19,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class CommandInfoTest {
   private static final Path REDIS = Path.of("src/test/resources/command-info.txt");
   private static final String SEPARATOR = ": ";
-  /** The slow log never shows the first two; one node answers for all of them what the next six ask; REPLICAOF takes FORCE. See redis-differences.md. */
+  /** The slow log never shows the first two; one node answers for all of them what the next six ask; REPLICAOF takes FORCE; scripts may call WAITAOF, as in Redis 8. See redis-differences.md. */
   private static final Set<String> EXPLAINED = Set.of("auth", "hello", "dbsize", "flushall", "flushdb", "keys",
-      "randomkey", "scan", "replicaof");
+      "randomkey", "scan", "replicaof", "waitaof");
 
   @Test
   void everyCommandIsDescribedAsInRedis() throws IOException {

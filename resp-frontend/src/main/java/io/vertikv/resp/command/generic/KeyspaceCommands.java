@@ -7,6 +7,7 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.ScanArgs;
+import io.vertikv.resp.command.Scope;
 import io.vertikv.resp.command.string.StringCommands;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
@@ -27,19 +28,22 @@ public final class KeyspaceCommands {
       "ERR the names would fill more than " + StringCommands.REPLY_BYTES_MAX + " bytes, use SCAN");
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.read("SCAN", -2, Keys.NONE, KeyspaceCommands::scan)
+      CommandSpec.read("SCAN", -2, Keys.NONE, KeyspaceCommands::scan).over(Scope.KEYSPACE)
           .syntax("cursor [MATCH pattern] [COUNT count] [TYPE type]")
           .doc(GENERIC, "2.8.0", "O(1) for each call, O(N) for a whole walk with N keys",
               "Walks over the keys of the database, some with each call."),
-      CommandSpec.read("KEYS", 2, Keys.NONE, KeyspaceCommands::keys).syntax("pattern")
+      CommandSpec.read("KEYS", 2, Keys.NONE, KeyspaceCommands::keys).over(Scope.KEYSPACE).syntax("pattern")
           .doc(GENERIC, "1.0.0", "O(N) with N keys in the database", "Returns all key names that match a pattern."),
-      CommandSpec.read("RANDOMKEY", 1, Keys.NONE, KeyspaceCommands::randomKey)
+      CommandSpec.read("RANDOMKEY", 1, Keys.NONE, KeyspaceCommands::randomKey).over(Scope.KEYSPACE)
           .doc(GENERIC, "1.0.0", "O(1)", "Returns the name of some key."),
       CommandSpec.read("DBSIZE", 1, Keys.NONE, (tx, args) -> RespReply.integer(Keyspace.size(tx, args.db()))).fast()
+          .over(Scope.KEYSPACE)
           .doc(SERVER, "1.0.0", "O(1)", "Counts the keys of the database."),
-      CommandSpec.write("FLUSHDB", -1, Keys.NONE, KeyspaceCommands::flushDatabase).syntax("[ASYNC | SYNC]").alone()
+      CommandSpec.write("FLUSHDB", -1, Keys.NONE, KeyspaceCommands::flushDatabase).over(Scope.KEYSPACE)
+          .syntax("[ASYNC | SYNC]").alone()
           .doc(SERVER, "1.0.0", "O(1)", "Removes all keys of the database."),
-      CommandSpec.write("FLUSHALL", -1, Keys.NONE, KeyspaceCommands::flushAll).syntax("[ASYNC | SYNC]").alone()
+      CommandSpec.write("FLUSHALL", -1, Keys.NONE, KeyspaceCommands::flushAll).over(Scope.KEYSPACE)
+          .syntax("[ASYNC | SYNC]").alone()
           .doc(SERVER, "1.0.0", "O(1)", "Removes all keys of all databases."));
 
   private KeyspaceCommands() {}

@@ -13,7 +13,6 @@ import io.vertikv.resp.session.client.ClientInfo;
 import io.vertikv.resp.session.client.ClientType;
 import io.vertikv.resp.session.client.CloseReason;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -55,7 +54,7 @@ public final class ClientHandlers {
         Map.entry("CLIENT|PAUSE", ClientHandlers::pause),
         Map.entry("CLIENT|UNPAUSE", ClientHandlers::unpause),
         Map.entry("CLIENT|UNBLOCK", ClientHandlers::unblock),
-        Map.entry("CLIENT|HELP", (session, args) -> help()));
+        Map.entry("CLIENT|HELP", SessionCommand.help(HELP)));
   }
 
   private static RespReply text(String text) {
@@ -224,12 +223,6 @@ public final class ClientHandlers {
         error ? BlockedCommand.Release.ERROR : BlockedCommand.Release.TIMEOUT,
         done -> answer.reply(RespReply.integer(done ? 1 : 0)));
     return SessionCommand.LATER;
-  }
-
-  private static RespReply help() {
-    List<RespReply> lines = new ArrayList<>();
-    for (String line : HELP) lines.add(RespReply.simple(line));
-    return RespReply.array(lines);
   }
 
   private static final List<String> HELP = List.of(

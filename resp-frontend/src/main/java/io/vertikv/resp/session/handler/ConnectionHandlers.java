@@ -34,10 +34,10 @@ public final class ConnectionHandlers {
 
   public static Map<String, SessionCommand> all() {
     return Map.of(
-        "READONLY", (session, args) -> readReplicas(session, true),
-        "READWRITE", (session, args) -> readReplicas(session, false),
-        "PING", ConnectionHandlers::ping,
-        "ECHO", (session, args) -> RespReply.bulk(args.bytes(1)),
+        "READONLY", readReplicas(true),
+        "READWRITE", readReplicas(false),
+        "PING", SessionCommand.of(ConnectionHandlers::ping, (frontEnd, tx, args) -> pong(args)),
+        "ECHO", SessionCommand.ofNode((frontEnd, args) -> RespReply.bulk(args.bytes(1))),
         "HELLO", ConnectionHandlers::hello,
         "AUTH", ConnectionHandlers::auth,
         "SELECT", ConnectionHandlers::select,
@@ -56,19 +56,27 @@ public final class ConnectionHandlers {
   }
 
   private static RespReply ping(Session session, Args args) {
+    RespReply pong = pong(args);
+    if (!session.state().onlyListens()) return pong;
+    return RespReply.array(RespReply.bulk("pong"), args.count() == 1 ? RespReply.bulk("") : pong);
+  }
+
+  private static RespReply pong(Args args) {
     if (args.count() > 2) throw Errors.arity("ping");
-    if (session.state().onlyListens())
-      return RespReply.array(RespReply.bulk("pong"),
-          args.count() == 1 ? RespReply.bulk("") : RespReply.bulk(args.bytes(1)));
     return args.count() == 1 ? PONG : RespReply.bulk(args.bytes(1));
   }
 
   private static RespReply select(Session session, Args args) {
+    session.state().select(database(session.frontEnd(), args));
+    return RespReply.OK;
+  }
+
+  /** The number that a SELECT names. @throws CommandError there is no such database */
+  public static int database(FrontEnd frontEnd, Args args) {
     long number = args.integer(1);
     if (number != (int) number) throw NOT_AN_INT;
-    if (number < 0 || number >= session.frontEnd().config().databases()) throw NO_SUCH_DATABASE;
-    session.state().select((int) number);
-    return RespReply.OK;
+    if (number < 0 || number >= frontEnd.config().databases()) throw NO_SUCH_DATABASE;
+    return (int) number;
   }
 
   /** The number that this SELECT will choose, or the one before when it will fail. */
@@ -78,9 +86,12 @@ public final class ConnectionHandlers {
     return before;
   }
 
-  private static RespReply readReplicas(Session session, boolean wanted) {
-    session.state().readsReplicas(wanted);
-    return RespReply.OK;
+  /** In a script it has no effect: the place where the script runs is already chosen. */
+  private static SessionCommand readReplicas(boolean wanted) {
+    return SessionCommand.of((session, args) -> {
+      session.state().readsReplicas(wanted);
+      return RespReply.OK;
+    }, (frontEnd, tx, args) -> RespReply.OK);
   }
 
   private static RespReply quit(Session session, Args args) {

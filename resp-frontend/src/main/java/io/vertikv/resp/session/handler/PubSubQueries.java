@@ -6,18 +6,19 @@ import io.vertikv.resp.pubsub.Channels;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Errors;
-import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.type.Glob;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /** PUBSUB: what the cluster's clients have subscribed to; for a cluster client, which asks every node, what this node's have. */
 public final class PubSubQueries {
-  private static final RespReply HELP = RespReply.array(List.of(
+  private static final SessionCommand HELP = SessionCommand.help(List.of(
       "PUBSUB <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "CHANNELS [<pattern>]",
       "    Return the currently active channels matching a <pattern> (default: '*').",
@@ -31,48 +32,58 @@ public final class PubSubQueries {
       "SHARDNUMSUB [<shardchannel> ...]",
       "    Return the number of subscribers for the specified shard level channel(s)",
       "HELP",
-      "    Print this help.").stream().map(RespReply::simple).toList());
+      "    Print this help."));
 
   private PubSubQueries() {}
 
   public static Map<String, SessionCommand> all() {
     return Map.of(
-        "PUBSUB|CHANNELS", (session, args) -> channels(session, args, ChannelKind.CHANNEL),
-        "PUBSUB|SHARDCHANNELS", (session, args) -> channels(session, args, ChannelKind.SHARD),
-        "PUBSUB|NUMSUB", (session, args) -> subscribers(session, args, ChannelKind.CHANNEL),
-        "PUBSUB|SHARDNUMSUB", (session, args) -> subscribers(session, args, ChannelKind.SHARD),
-        "PUBSUB|NUMPAT", (session, args) -> RespReply.integer(names(session, ChannelKind.PATTERN).size()),
-        "PUBSUB|HELP", (session, args) -> HELP);
+        "PUBSUB|CHANNELS", command((view, args) -> channels(view, args, ChannelKind.CHANNEL)),
+        "PUBSUB|SHARDCHANNELS", command((view, args) -> channels(view, args, ChannelKind.SHARD)),
+        "PUBSUB|NUMSUB", command((view, args) -> subscribers(view, args, ChannelKind.CHANNEL)),
+        "PUBSUB|SHARDNUMSUB", command((view, args) -> subscribers(view, args, ChannelKind.SHARD)),
+        "PUBSUB|NUMPAT", command((view, args) -> RespReply.integer(view.names(ChannelKind.PATTERN).size())),
+        "PUBSUB|HELP", HELP);
   }
 
-  private static boolean countsAll(Session session) {
-    return session.frontEnd().clusterClients().countsAllSubscribers(session);
+  /** The subscriptions of the cluster, or of this node. */
+  private record View(Channels channels, boolean ofCluster) {
+    Collection<Bytes> names(ChannelKind kind) {
+      return ofCluster ? channels.namesInCluster(kind) : channels.names(kind);
+    }
+
+    long subscribers(ChannelKind kind, Bytes name) {
+      return ofCluster ? channels.subscribersInCluster(kind, name) : channels.subscribersOf(kind, name);
+    }
   }
 
-  private static Collection<Bytes> names(Session session, ChannelKind kind) {
-    Channels channels = session.frontEnd().channels();
-    return countsAll(session) ? channels.namesInCluster(kind) : channels.names(kind);
+  /** A script counts the cluster, so that its answer does not depend on the node that runs it. */
+  private static SessionCommand command(BiFunction<View, Args, RespReply> query) {
+    return SessionCommand.of(
+        (session,
+            args) -> query.apply(new View(session.frontEnd().channels(),
+                session.frontEnd().clusterClients().countsAllSubscribers(session)), args),
+        (frontEnd, tx, args) -> query.apply(new View(frontEnd.channels(), frontEnd.supports(Feature.SUBSCRIBER_COUNTS)),
+            args));
   }
 
-  private static RespReply channels(Session session, Args args, ChannelKind kind) {
+  private static RespReply channels(View view, Args args, ChannelKind kind) {
     if (args.count() > 3)
       throw new CommandError("ERR unknown subcommand or wrong number of arguments for '" + Errors.shown(args, 1, 128)
           + "'. Try PUBSUB HELP.");
     Glob pattern = args.count() == 3 ? Glob.of(args.bytes(2)) : null;
     List<RespReply> found = new ArrayList<>();
-    for (Bytes name : names(session, kind))
+    for (Bytes name : view.names(kind))
       if (pattern == null || pattern.matches(name.array())) found.add(RespReply.bulk(name.array()));
     return RespReply.array(found);
   }
 
-  private static RespReply subscribers(Session session, Args args, ChannelKind kind) {
-    Channels channels = session.frontEnd().channels();
-    boolean all = countsAll(session);
+  private static RespReply subscribers(View view, Args args, ChannelKind kind) {
     List<RespReply> flat = new ArrayList<>();
     for (int i = 2; i < args.count(); i++) {
       Bytes name = Bytes.of(args.bytes(i));
       flat.add(RespReply.bulk(name.array()));
-      flat.add(RespReply.integer(all ? channels.subscribersInCluster(kind, name) : channels.subscribersOf(kind, name)));
+      flat.add(RespReply.integer(view.subscribers(kind, name)));
     }
     return RespReply.array(flat);
   }

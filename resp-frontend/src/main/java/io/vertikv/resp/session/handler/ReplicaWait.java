@@ -41,7 +41,12 @@ public final class ReplicaWait implements BlockedCommand {
    * @param certain so many have all that was acknowledged in any case
    * @param reply   what is answered to so many
    */
-  public record Requirement(Where where, long stores, int certain, IntFunction<RespReply> reply) {}
+  public record Requirement(Where where, long stores, int certain, IntFunction<RespReply> reply) {
+    /** The reply where there is no waiting: in a block, a transaction or a script. */
+    public RespReply atOnce() {
+      return reply.apply(certain);
+    }
+  }
 
   private final Session session;
   private final Requirement wish;
@@ -83,7 +88,7 @@ public final class ReplicaWait implements BlockedCommand {
   private static RespReply start(Session session, Requirement wish, boolean countsRedis, long timeoutMillis) {
     boolean waits = !session.isInExec() && session.state().transaction() == null
         && session.frontEnd().supports(Feature.COPIES);
-    if (wish.stores <= wish.certain || !waits) return wish.reply.apply(wish.certain);
+    if (wish.stores <= wish.certain || !waits) return wish.atOnce();
     new ReplicaWait(session, wish, countsRedis).begin(timeoutMillis);
     return SessionCommand.LATER;
   }

@@ -54,11 +54,11 @@ public final class TrackingHandlers {
     all.put("CLIENT|GETREDIR", (session, args) -> redirect(session));
     all.put("CLIENT|TRACKING", TrackingHandlers::tracking);
     all.put("CLIENT|TRACKINGINFO", (session, args) -> info(session));
-    all.replaceAll((name, command) -> (session, args) -> {
+    all.replaceAll((name, command) -> SessionCommand.of((session, args) -> {
       RespReply reply = command.run(session, args);
       if (session.state().tracking() != null) session.state().tracking().keepCaching();
       return reply;
-    });
+    }, command.inScript()));
     all.put("CLIENT|CACHING", TrackingHandlers::caching);
     return all;
   }

@@ -93,7 +93,8 @@ final class BlockRun {
       command.run(tx, databases, frontEnd.events(), room);
       room = left(room, command.replyBytes());
       command.took(clock.nanoTime() - start);
-      if (command.route().swaps) databases = frontEnd.databasesReloaded(tx);
+      boolean mayHaveSwapped = command.route().swaps || command.route().runsScript && tx.settings().number() != 0;
+      if (mayHaveSwapped) databases = frontEnd.databasesReloaded(tx);
     }
   }
 

@@ -2,6 +2,7 @@ package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.command.Scope;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.reply.CommandError;
@@ -13,7 +14,7 @@ import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.client.ScriptReads;
 import io.vertikv.resp.session.output.ReplyMemory;
-import io.vertikv.resp.type.KeyHash;
+import io.vertikv.resp.type.Keyspace;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
@@ -47,12 +48,15 @@ final class CommandRun implements ReplyMeter {
   private long nanos;
   /** Null: it is no script, or its client does not cache. */
   private ScriptReads scriptReads;
+  /** Null: it is no script. */
+  private final ScriptTrail trail;
 
   /** @param memory where replies are counted while they are made */
   CommandRun(BoundCommand route, Args args, ReplyMemory memory) {
     this.memory = memory;
     this.route = route;
     this.args = args;
+    trail = route.runsScript ? new ScriptTrail() : null;
   }
 
   BoundCommand route() { return route; }
@@ -61,7 +65,7 @@ final class CommandRun implements ReplyMeter {
 
   /** Before it runs: if it is a script, its outcome names the keys that it has read. */
   void track() {
-    if (route.command.runsScript()) scriptReads = new ScriptReads();
+    if (route.runsScript) scriptReads = new ScriptReads();
   }
 
   boolean isTracked() { return scriptReads != null; }
@@ -84,7 +88,7 @@ final class CommandRun implements ReplyMeter {
     }
     if (route.onSlot) {
       Args bound = args.boundTo(databases);
-      KeyRange slot = slot(bound.db(), bound);
+      KeyRange slot = Keyspace.slot(bound.db(), bound.text(2));
       each.accept(slot.start());
       if (!slot.unbounded()) each.accept(RedisKeys.lastOf(slot));
       return true;
@@ -99,17 +103,6 @@ final class CommandRun implements ReplyMeter {
 
   boolean mayNeedOtherKeys() { return !route.command.keys().areAll(args); }
 
-  /**
-   * The keys of the slot that the command is about. Where there is no such slot, anybody says so.
-   *
-   * @param db the stored one
-   */
-  static KeyRange slot(int db, Args args) {
-    String slot = args.text(2);
-    boolean exists = slot.matches("\\d{1,5}") && Integer.parseInt(slot) < KeyHash.SLOTS;
-    return exists ? RedisKeys.slot(db, Integer.parseInt(slot)) : new KeyRange(RedisKeys.first(), new byte[0]);
-  }
-
   /** It was run by several regions. */
   void walked(RespReply together, long bytes, long nanos) {
     reply = together;
@@ -120,8 +113,8 @@ final class CommandRun implements ReplyMeter {
 
   /** @param replyBytesMax what the reply may take; a command whose reply would take more is refused, and leaves nothing */
   void run(Tx tx, Databases databases, KeyspaceEvents events, long replyBytesMax) {
-    if (route.wholeKeyspace) requireWholeKeyspace(tx);
-    if (route.onSlot) requireSlot(tx, args.boundTo(databases));
+    if (route.wholeKeyspace) Scope.KEYSPACE.require(tx, args);
+    if (route.onSlot) Scope.SLOT.require(tx, args.boundTo(databases));
     runShare(tx, databases, events, replyBytesMax);
   }
 
@@ -136,9 +129,11 @@ final class CommandRun implements ReplyMeter {
     events.listen(tally, route.mode == Mode.READ);
     int savepoint = tx.savepoint();
     try {
-      reply = route.handler.run(tx, args.boundTo(databases).measuredBy(this));
+      if (trail != null) trail.clear();
+      reply = route.handler.run(tx, args.boundTo(databases).measuredBy(this).heardBy(trail));
       replyBytes = RespEncoder.lengthUpTo(reply, replyBytesMax);
       if (replyBytes > replyBytesMax) throw Errors.tooLong(replyBytesMax);
+      if (trail != null) trail.finish();
     } catch (CommandError error) {
       tx.rollbackTo(savepoint);
       reply = RespReply.error(error.text());
@@ -149,7 +144,7 @@ final class CommandRun implements ReplyMeter {
       madeBytes = 0;
     }
     // What a script has done before it failed stays.
-    if (failed() && !(route.command.runsScript() && tx.savepoint() != savepoint)) {
+    if (failed() && !(route.runsScript && tx.savepoint() != savepoint)) {
       tx.rollbackTo(savepoint);
       events.leaveMisses(tx, databases);
     } else {
@@ -165,18 +160,6 @@ final class CommandRun implements ReplyMeter {
     boolean fits = memory.grow(madeBytes, bytes);
     madeBytes = fits ? wanted : 0;
     if (!fits) throw memory.refuse(wanted);
-  }
-
-  /** A key outside of the region sends the operation back. */
-  private static void requireWholeKeyspace(Tx tx) {
-    if (!tx.range().contains(RedisKeys.first())) tx.get(RedisKeys.first());
-    if (!tx.range().contains(RedisKeys.last())) tx.get(RedisKeys.last());
-  }
-
-  private static void requireSlot(Tx tx, Args bound) {
-    KeyRange slot = slot(bound.db(), bound);
-    if (!tx.range().contains(slot.start())) tx.get(slot.start());
-    if (!slot.unbounded() && !tx.range().contains(RedisKeys.lastOf(slot))) tx.get(RedisKeys.lastOf(slot));
   }
 
   /** As in Redis, only reading is hit or miss. */

@@ -5,6 +5,7 @@ import io.vertikv.resp.reply.JoinedItems;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.BoundCommand;
 import io.vertikv.resp.session.RegionFacts;
+import io.vertikv.resp.type.Keyspace;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.KeyRange;
 import java.nio.charset.StandardCharsets;
@@ -32,8 +33,8 @@ abstract class Shares {
   /** @param db the stored one */
   static Shares of(BoundCommand route, Args args, int db, RegionFacts regions) {
     return switch (route.name) {
-      case "cluster|countkeysinslot" -> new Sum(CommandRun.slot(db, args));
-      case "cluster|getkeysinslot" -> new Some(CommandRun.slot(db, args), args);
+      case "cluster|countkeysinslot" -> new Sum(Keyspace.slot(db, args.text(2)));
+      case "cluster|getkeysinslot" -> new Some(Keyspace.slot(db, args.text(2)), args);
       case "dbsize" -> new Sum(new KeyRange(LEAST, new byte[0]));
       case "flushall", "flushdb" -> new All();
       case "keys" -> new Names(RedisKeys.database(db));

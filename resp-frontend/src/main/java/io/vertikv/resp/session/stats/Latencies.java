@@ -10,7 +10,7 @@ import org.HdrHistogram.Histogram;
 public final class Latencies {
   private Latencies() {}
 
-  /** On the statistics' loop. */
+  /** Exact on the statistics' loop. Another thread may miss the latest commands: the histograms never change their size. */
   public static SortedMap<String, Histogram> copyOf(BoundCommands routes, LoopStatistics statistics) {
     SortedMap<String, Histogram> copies = new TreeMap<>();
     for (int i = 0; i < routes.count(); i++) {

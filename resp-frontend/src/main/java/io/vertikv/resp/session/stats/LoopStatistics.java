@@ -2,6 +2,7 @@ package io.vertikv.resp.session.stats;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -22,7 +23,7 @@ public final class LoopStatistics {
   public final long[] rejected;
   public final long[] failed;
   /** By route; made when a command first runs on this loop, so that an idle node carries none. Only for the loop. */
-  private final Histogram[] latencies;
+  private final AtomicReferenceArray<Histogram> latencies;
   public long commands;
   public long connections;
   long inputBytes;
@@ -52,15 +53,18 @@ public final class LoopStatistics {
     nanos = new long[routes];
     rejected = new long[routes];
     failed = new long[routes];
-    latencies = new Histogram[routes];
+    latencies = new AtomicReferenceArray<>(routes);
   }
 
   /** A command ran for so long. */
   public void ran(int route, long nanos) {
     calls[route]++;
     this.nanos[route] += nanos;
-    Histogram latency = latencies[route];
-    if (latency == null) latency = latencies[route] = new Histogram(TRACKED_NANOS_MAX, 2);
+    Histogram latency = latencies.getPlain(route);
+    if (latency == null) {
+      latency = new Histogram(TRACKED_NANOS_MAX, 2);
+      latencies.set(route, latency);
+    }
     latency.recordValue(Math.clamp(nanos, 1, TRACKED_NANOS_MAX));
   }
 
@@ -84,10 +88,12 @@ public final class LoopStatistics {
   }
 
   /** Null: never ran here. */
-  Histogram latency(int route) { return latencies[route]; }
+  Histogram latency(int route) { return latencies.get(route); }
 
   /** LATENCY RESET and CONFIG RESETSTAT. */
-  public void forgetLatencies() { java.util.Arrays.fill(latencies, null); }
+  public void forgetLatencies() {
+    for (int i = 0; i < latencies.length(); i++) latencies.set(i, null);
+  }
 
   /** Called once a second on the loop. */
   public void secondPassed() {

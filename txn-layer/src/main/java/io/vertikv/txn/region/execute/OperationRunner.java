@@ -476,7 +476,8 @@ public final class OperationRunner {
   /** Who waits for what the operation has written runs next. */
   private void feed(RegionOperation operation) {
     // Names may stand for other keys from here on, and ranges be gone.
-    if (tx.settled() || operation.mode() == RegionOperation.Mode.EXCLUSIVE) waiters.sendBack(all -> true);
+    if (tx.settled() || !batches.open().deletedRanges.isEmpty() || operation.mode() == RegionOperation.Mode.EXCLUSIVE)
+      waiters.sendBack(all -> true);
     else waiters.written(tx);
   }
 
