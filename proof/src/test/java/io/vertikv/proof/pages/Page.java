@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -16,6 +17,12 @@ record Page(String name, String text) {
   private static final Pattern COMMENT = Pattern.compile("( +#| {3}).*");
   /** "vertikv data N" is the content of a file. */
   private static final Pattern MENTION = Pattern.compile("`(?:(?:bin/)?vertikv (?!data N`)|(?=ctl ))([^`]+)`");
+  private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^()\\s]+)\\)");
+  /** A command after a prompt, and the lines up to the next prompt or the end of the code block. */
+  private static final Pattern STEP = Pattern.compile("^\\$ (.+)\\n((?:(?!\\$ |```).*\\n)*)", Pattern.MULTILINE);
+
+  /** A command of a shell session, and the output that the page shows for it. */
+  record Step(String command, String output) {}
 
   /** @param name relative to the project's root */
   static Page of(String name) throws IOException {
@@ -23,7 +30,8 @@ record Page(String name, String text) {
   }
 
   static List<Page> all() throws IOException {
-    List<Page> pages = new ArrayList<>(List.of(of("README.md"), of("CHANGELOG.md")));
+    List<Page> pages = new ArrayList<>();
+    for (String name : List.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md")) pages.add(of(name));
     try (Stream<Path> files = Files.list(ROOT.resolve("docs"))) {
       for (Path file : files.sorted().toList())
         if (file.toString().endsWith(".md")) pages.add(of("docs/" + file.getFileName()));
@@ -50,9 +58,31 @@ record Page(String name, String text) {
         .map(line -> COMMENT.matcher(line).replaceFirst("")).toList();
   }
 
+  List<Step> steps() {
+    return STEP.matcher(text).results().map(found -> new Step(found.group(1), found.group(2))).toList();
+  }
+
   /** The arguments of vertikv that sentences and tables name; they may be incomplete. */
   List<String> mentions() {
     return MENTION.matcher(text).results().map(found -> found.group(1)).toList();
+  }
+
+  /** The targets of links within the project, relative to this page. */
+  List<String> links() {
+    return LINK.matcher(text).results().map(found -> found.group(1)).toList();
+  }
+
+  /** Whether the link's file exists, and the heading if the link names one. */
+  boolean resolves(String link) throws IOException {
+    String[] parts = link.split("#", 2);
+    Path file = parts[0].isEmpty() ? Path.of(name) : Path.of(name).resolveSibling(parts[0]);
+    return Files.exists(ROOT.resolve(file)) && (parts.length == 1 || of(file.toString()).anchors().contains(parts[1]));
+  }
+
+  /** As GitHub derives them from the headings. */
+  private List<String> anchors() {
+    return text.lines().filter(line -> line.startsWith("#")).map(line -> line.replaceFirst("#+ ", ""))
+        .map(heading -> heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-')).toList();
   }
 
   @Override

@@ -75,12 +75,19 @@ class RecipesTest {
     return Page.of(page).section(section).commands();
   }
 
+  private void runOrStart(List<String> lines) throws IOException, InterruptedException {
+    for (String line : lines) {
+      if (line.startsWith("vertikv start")) terminal.start(line).await("Ready after", 1);
+      else terminal.run(line);
+    }
+  }
+
   private String name() throws IOException, InterruptedException { return terminal.run("redis-cli HGET user:1 name"); }
 
   @Test
   void noRecipeIsLeftOut() throws IOException {
-    assertEquals(List.of("Move in without a stop", "Compare before the switch", "Import files", "Settings and users",
-        "The way back"), Page.of(MIGRATION).sectionsWithCommands());
+    assertEquals(List.of("Live migration", "Comparing the data", "Importing files", "Users", "Settings",
+        "Migrating back to Redis"), Page.of(MIGRATION).sectionsWithCommands());
     assertEquals(List.of("Nightly backups", "After a disaster"), Page.of(BACKUPS).sectionsWithCommands());
     assertEquals(List.of("Forming a cluster"), Page.of(OPERATIONS).sectionsWithCommands());
     assertEquals(List.of("Users"), Page.of(SECURITY).sectionsWithCommands());
@@ -95,8 +102,8 @@ class RecipesTest {
     terminal.replace("26379", sentinel);
     terminal.run("redis-cli -p 26379 SENTINEL MONITOR mymaster 127.0.0.1 " + redis + " 1");
     terminal.run("redis-cli -h old-redis HSET user:1 name ada");
-    for (String line : lines(MIGRATION, "Move in without a stop")) terminal.run(line);
-    for (String line : lines(MIGRATION, "Compare before the switch")) terminal.run(line);
+    for (String line : lines(MIGRATION, "Live migration")) terminal.run(line);
+    for (String line : lines(MIGRATION, "Comparing the data")) terminal.run(line);
     assertEquals("ada", name());
     assertEquals("OK", terminal.run("redis-cli SET after switch"));
   }
@@ -107,11 +114,24 @@ class RecipesTest {
     terminal.run("redis-cli -h old-redis HSET user:1 name ada && redis-cli -h old-redis SAVE");
     terminal.run("cp -r " + files + "/dump.rdb " + files + "/appendonlydir .");
     terminal.run("cp dump.rdb shard1.rdb && gzip <dump.rdb >shard2.rdb.gz");
-    for (String line : lines(MIGRATION, "Import files")) {
+    for (String line : lines(MIGRATION, "Importing files")) {
       terminal.run("redis-cli FLUSHALL");
       terminal.run(line);
       assertEquals("ada", name(), line);
     }
+  }
+
+  @Test
+  void usersKeepTheirPasswordsAndRules() throws Exception {
+    startRedis("old-redis");
+    terminal.run("redis-cli -h old-redis ACL SETUSER shop on '>secret' '~shop:*' +@all");
+    ChaosPorts ports = ChaosPorts.free(1).getFirst();
+    terminal.export("VERTIKV_PORT", ports.redis());
+    terminal.export("VERTIKV_ADMIN_PORT", ports.admin());
+    terminal.use(ports.redis(), ports.admin());
+    runOrStart(lines(MIGRATION, "Users"));
+    assertEquals("OK", terminal.run("REDISCLI_AUTH=secret redis-cli --user shop SET shop:a 1"));
+    assertTrue(terminal.run("! REDISCLI_AUTH=secret redis-cli --user shop GET other").startsWith("NOPERM"));
   }
 
   @Test
@@ -123,10 +143,7 @@ class RecipesTest {
     terminal.replace("6380", ports.redis());
     terminal.export("VERTIKV_ADMIN_PORT", ports.admin());
     terminal.export("VERTIKV_NODE_PORT", ports.node());
-    for (String line : lines(MIGRATION, "Settings and users")) {
-      if (line.startsWith("vertikv start")) terminal.start(line).await("Ready after", 1);
-      else terminal.run(line);
-    }
+    runOrStart(lines(MIGRATION, "Settings"));
     assertTrue(terminal.run("! redis-cli -p 6380 PING").startsWith("NOAUTH"));
     assertEquals("PONG", terminal.run("REDISCLI_AUTH=secret redis-cli -p 6380 PING"));
   }
@@ -135,7 +152,7 @@ class RecipesTest {
   void theDataGoesBackToARedis() throws Exception {
     startRedis("new-redis");
     terminal.run("redis-cli HSET user:1 name ada");
-    for (String line : lines(MIGRATION, "The way back")) {
+    for (String line : lines(MIGRATION, "Migrating back to Redis")) {
       if (line.contains("new-redis INFO"))
         terminal.run("until " + line + " | grep master_link_status:up; do sleep 0.1; done");
       else terminal.run(line);

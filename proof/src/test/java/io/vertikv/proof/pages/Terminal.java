@@ -19,6 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -68,7 +70,7 @@ final class Terminal implements AutoCloseable {
     script("vertikv",
         """
             case $1 in
-              ctl) set -- "$@" --admin "127.0.0.1:$ADMIN_PORT" ;;
+              ctl) case $* in *--admin*) ;; *) set -- "$@" --admin "127.0.0.1:$ADMIN_PORT" ;; esac ;;
               import | backup | restore) case $2 in list | verify | prune) ;; *) set -- "$@" --port "$PORT" ;; esac ;;
             esac
             exec %s "$@"
@@ -109,9 +111,16 @@ final class Terminal implements AutoCloseable {
     return launch(line, "exec ");
   }
 
+  /** In one pass, because a free port may contain the digits of another example. */
+  private String replaceExamples(String line) {
+    if (replacements.isEmpty()) return line;
+    String examples = replacements.keySet().stream().map(Pattern::quote).collect(Collectors.joining("|"));
+    return Pattern.compile(examples).matcher(line)
+        .replaceAll(found -> Matcher.quoteReplacement(replacements.get(found.group())));
+  }
+
   private Job launch(String example, String prefix) throws IOException {
-    String line = example;
-    for (Map.Entry<String, String> each : replacements.entrySet()) line = line.replace(each.getKey(), each.getValue());
+    String line = replaceExamples(example);
     Path output = folder.resolve("output-" + started.size());
     ProcessBuilder shell = new ProcessBuilder("sh", "-c", prefix + line).directory(folder.toFile())
         .redirectErrorStream(true).redirectOutput(output.toFile());

@@ -17,7 +17,8 @@ public final class Distribution {
   private static final String LIB = "lib";
   private static final String STAMP = ".built";
   private static final String THIRD_PARTY = "THIRD-PARTY.txt";
-  private static final List<String> TEXTS = List.of("LICENSE", "README.md", "CHANGELOG.md");
+  private static final List<String> TEXTS = List.of("LICENSE", "README.md", "CHANGELOG.md", "CONTRIBUTING.md",
+      "SECURITY.md");
 
   private final Path project;
   private final Path jars;

@@ -1,0 +1,47 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # the upgrade test builds an earlier release from the history
+          persist-credentials: false
+
+      # Also registers the JDK as the Maven toolchain that the build selects.
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '25'
+          cache: maven
+
+      # .ci/run installs Redis, Valkey and an S3 server with it. Without them, some tests are skipped.
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+
+      - run: .ci/run
+
+      - name: Keep the logs of failed tests
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: test-logs
+          path: |
+            */target/surefire-reports
+            proof/target/test-folders
+          retention-days: 7
