@@ -12,13 +12,14 @@ function connection() {
   return { host, port: Number(port) };
 }
 
-// BullMQ reports a failed script as an event and goes on. Here it fails the program.
-function strict(part) {
-  return part.on('error', (error) => {
-    console.error(error);
-    process.exit(1);
-  });
+function fail(error) {
+  console.error(error.stack); // without the script and its arguments, which would fill the screen
+  process.exit(1);
 }
+process.on('uncaughtException', fail);
+
+// BullMQ reports a failed script as an event and goes on. Here it fails the program.
+const strict = (part) => part.on('error', fail);
 
 // Gives the check a queue of its own, and closes what it has opened.
 async function run(check, prefix) {

@@ -2,6 +2,7 @@
 # Those processes load this file too.
 require "sidekiq"
 require "sidekiq/api"
+Redis.silence_deprecations = true if defined?(Redis.silence_deprecations) # warnings of the client about Sidekiq 6
 
 # Records each run, and fails the given number of times first.
 class RecordedJob
@@ -18,6 +19,7 @@ end
 
 Sidekiq.configure_server do |config|
   (config.respond_to?(:[]=) ? config : config.options)[:poll_interval_average] = 0.5 # Sidekiq 6.4 has only the options
+  config.logger.level = Logger::ERROR # it would log every job
   # Sidekiq logs an error of the server and goes on. Here it fails the program.
   config.error_handlers << lambda do |error, *|
     next if error.message == "planned failure"

@@ -12,11 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** Installs the libraries of each program, runs it against some servers, and prints a line about it. */
 final class ProgramsTrial {
   private static final int STEP_MINUTES_MAX = 5;
-  private static final int LINES_SHOWN_MAX = 15;
+  private static final int LINES_SHOWN_MAX = 20;
+  /** Of Java, Node.js and Ruby. Frames would push the message of an error out of the lines shown. */
+  private static final Pattern STACK_FRAME = Pattern.compile("^\\s+(at|from) ");
 
   private final Path cache;
   private final Path outputs;
@@ -76,7 +79,7 @@ final class ProgramsTrial {
     return folder;
   }
 
-  /** Returns the lines of its output, or throws {@link TrialFailed} with the last of them. */
+  /** Returns the lines of its output without stack frames, or throws {@link TrialFailed} with the last of them. */
   private static List<String> execute(List<String> command, Path folder, Path output)
       throws IOException, InterruptedException {
     Process process;
@@ -93,7 +96,8 @@ final class ProgramsTrial {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();
     }
-    List<String> lines = new String(Files.readAllBytes(output), StandardCharsets.UTF_8).lines().toList();
+    List<String> lines = new String(Files.readAllBytes(output), StandardCharsets.UTF_8).lines()
+        .filter(STACK_FRAME.asPredicate().negate()).toList();
     if (ended && process.exitValue() == 0) return lines;
     String how = ended ? "exited with " + process.exitValue() : "did not end in " + STEP_MINUTES_MAX + " minutes";
     String last = String.join("\n", lines.subList(Math.max(0, lines.size() - LINES_SHOWN_MAX), lines.size()));
