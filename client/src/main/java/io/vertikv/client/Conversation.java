@@ -76,7 +76,7 @@ final class Conversation {
     return failure.code().nothingDone()
         ? failure
         : new VertikvException(FailureCode.TRY_AGAIN,
-            "TRYAGAIN No answer came, so the transaction is dropped. Nothing was done.",
+            "TRYAGAIN The server did not answer, so the transaction is discarded. Nothing was done.",
             failure);
   }
 

@@ -83,7 +83,7 @@ final class Line {
   }
 
   private static Heard heard(Message<BusMessage> message) {
-    if (!(message.body() instanceof Answer answer)) throw new IllegalArgumentException("what came is no answer");
+    if (!(message.body() instanceof Answer answer)) throw new IllegalArgumentException("the message is not a reply");
     List<Reply> pushes = new ArrayList<>();
     for (Reply reply : Resp.readAll(answer.replies(), pushes))
       if (reply instanceof Reply.Failure refused) throw refused.cause();
@@ -91,7 +91,7 @@ final class Line {
   }
 
   private static Answered answered(Message<BusMessage> message, boolean greeted, int commands) {
-    if (!(message.body() instanceof Answer answer)) throw new IllegalArgumentException("what came is no answer");
+    if (!(message.body() instanceof Answer answer)) throw new IllegalArgumentException("the message is not a reply");
     List<Reply> replies = new ArrayList<>(Resp.readAll(answer.replies()));
     Reply greetings = greeted && !replies.isEmpty() ? replies.remove(0) : Reply.NIL;
     while (replies.size() > commands) replies.remove(replies.size() - 1);
@@ -116,7 +116,7 @@ final class Line {
     if (failure instanceof VertikvException refused) return Future.failedFuture(refused);
     if (!(failure instanceof ReplyException reply))
       return Future.failedFuture(new VertikvException(FailureCode.UNKNOWN,
-          "UNKNOWN The answer cannot be understood: " + failure.getMessage(), failure));
+          "UNKNOWN The reply cannot be decoded: " + failure.getMessage(), failure));
     if (reply.failureType() == ReplyFailure.RECIPIENT_FAILURE)
       return Future.failedFuture(VertikvException.of(reply.getMessage()));
     if (reply.failureType() == ReplyFailure.NO_HANDLERS)
@@ -126,6 +126,6 @@ final class Line {
       return Future.failedFuture(new VertikvException(FailureCode.TRY_AGAIN,
           "TRYAGAIN The server has stopped listening. Nothing was done.", reply));
     return Future.failedFuture(new VertikvException(FailureCode.UNKNOWN,
-        "UNKNOWN No answer came: the command may or may not take effect. " + reply.getMessage(), reply));
+        "UNKNOWN The server did not answer: the command may or may not take effect. " + reply.getMessage(), reply));
   }
 }

@@ -28,7 +28,7 @@ public final class Transaction {
   }
 
   public Future<Reply> command(List<Buffer> words) {
-    if (words.isEmpty()) throw new IllegalArgumentException("a command has a name");
+    if (words.isEmpty()) throw new IllegalArgumentException("a command needs a name");
     return conversation.ask(words);
   }
 

@@ -36,7 +36,7 @@ public final class VertikvClient {
 
   /** The same with arguments of any bytes. */
   public Future<Reply> command(List<Buffer> words) {
-    if (words.isEmpty()) throw new IllegalArgumentException("a command has a name");
+    if (words.isEmpty()) throw new IllegalArgumentException("a command needs a name");
     return line.ask(words);
   }
 
@@ -55,7 +55,7 @@ public final class VertikvClient {
   }
 
   private Future<Subscription> subscribe(String command, String[] names, Handler<ChannelMessage> handler) {
-    if (names.length == 0) throw new IllegalArgumentException("a subscription has a channel");
+    if (names.length == 0) throw new IllegalArgumentException("a subscription needs a channel");
     return new Subscription(vertx, line, Command.of(command, Command.words(names).toArray(new Buffer[0])), handler)
         .begin();
   }

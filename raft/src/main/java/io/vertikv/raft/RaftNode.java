@@ -203,7 +203,7 @@ public final class RaftNode {
    * Acks of appends handed out before are still welcome and say nothing any more.
    */
   public void onSnapshotRestored(SnapshotMark snapshot) {
-    Invariant.check(snapshot.equals(replica.restoring()), "a snapshot was restored that nobody asked for");
+    Invariant.check(snapshot.equals(replica.restoring()), "a snapshot was restored without a request");
     replica.restored(snapshot);
     if (replica.leader() == 0 || replica.leader() == replica.self) return;
     long matched = snapshot.last().index();

@@ -58,7 +58,8 @@ final class ClusterService implements Service {
   /** What is odd around a node that belongs to its cluster is told, and keeps no client away. */
   private static Readiness.Check membership(ClusterNode node) {
     String said = node.hindrance();
-    if (!node.identity().isComplete()) return Readiness.Check.fail(said.isEmpty() ? "looking for the others" : said);
+    if (!node.identity().isComplete())
+      return Readiness.Check.fail(said.isEmpty() ? "looking for the other nodes" : said);
     return Readiness.Check.pass(said.isEmpty() ? "as it should be" : said);
   }
 
@@ -74,7 +75,7 @@ final class ClusterService implements Service {
           node.directory()::addresses, node.directory()::listen, node::forget,
           new StoreMembership.Clients(node.directory()::clients, node::serves), node.authentication());
     } catch (CompletionException failed) {
-      throw new StartRefused("no place in the cluster: " + failed.getCause().getMessage(), failed);
+      throw new StartRefused("cannot join or form the cluster: " + failed.getCause().getMessage(), failed);
     }
   }
 

@@ -119,7 +119,7 @@ public final class ProcessFacts implements ServerFacts {
   /** As on SIGTERM: the shutdown hook drains. A thread of its own, since exit waits for the loops. */
   @Override
   public void shutDown() {
-    LOG.info("told to stop by SHUTDOWN");
+    LOG.info("stopping on SHUTDOWN");
     Thread.ofPlatform().name("vertikv-exit").start(() -> System.exit(0));
   }
 }

@@ -24,7 +24,7 @@ public final class Commands implements Runnable {
   private static final List<String> FOOTER = List.of("", "Start with:", "  vertikv start", "  redis-cli", "",
       "`vertikv COMMAND --help` explains a command.",
       "Exit codes: 0 done; 1 failed; 2 command line or configuration refused; 3 the node could not start;",
-      "4 done, but for what was named as left out.");
+      "4 done, but the listed items were left out.");
   private static final List<String> SETTINGS = List.of("",
       "Every other setting is an option and an environment variable too: limits.bulk-length of the file is",
       "--limits-bulk-length and VERTIKV_LIMITS_BULK_LENGTH. `vertikv config --reference` lists them all.");
@@ -112,7 +112,7 @@ public final class Commands implements Runnable {
     }
     err.println("vertikv: " + withoutValues(refused));
     if (!CommandLine.UnmatchedArgumentException.printSuggestions(refused, err))
-      err.println("`" + command.getCommandSpec().qualifiedName() + " --help` says what there is.");
+      err.println("`" + command.getCommandSpec().qualifiedName() + " --help` lists the commands and options.");
     return ExitCode.USAGE;
   }
 

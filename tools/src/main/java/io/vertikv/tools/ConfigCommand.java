@@ -12,7 +12,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv config}: what would be in force, and why. */
-@Command(name = "config", sortOptions = false, header = "Print the configuration in force, value by value.")
+@Command(name = "config", sortOptions = false,
+    header = "Print the effective configuration, with the source of each value.")
 final class ConfigCommand implements Callable<Integer> {
   @CommandLine.Spec
   private CommandSpec spec;
@@ -20,7 +21,7 @@ final class ConfigCommand implements Callable<Integer> {
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
 
-  @Option(names = "--reference", description = "Print a configuration file with every setting, explained, instead.")
+  @Option(names = "--reference", description = "Instead, print a configuration file that explains every setting.")
   private boolean reference;
 
   @Override

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 
 /** {@code vertikv playground}: a cluster on this machine until Ctrl-C. */
 @Command(name = "playground", sortOptions = false, header = "Run a cluster on this machine, to try things out.",
-    description = "Starts several nodes as processes of their own and prints where they are. Ctrl-C stops all of them.")
+    description = "Starts several nodes as separate processes and prints their addresses. Ctrl-C stops all of them.")
 final class PlaygroundCommand implements Callable<Integer> {
   @CommandLine.Spec
   private CommandSpec spec;
@@ -27,15 +27,15 @@ final class PlaygroundCommand implements Callable<Integer> {
   private boolean help;
 
   @Option(names = "--nodes", paramLabel = "N", defaultValue = "3",
-      description = "How many nodes. Default: ${DEFAULT-VALUE}.")
+      description = "Number of nodes. Default: ${DEFAULT-VALUE}.")
   private int nodes;
 
   @Option(names = "--port", paramLabel = "PORT", defaultValue = "7001",
-      description = "Redis port of the first node; the others follow. Default: ${DEFAULT-VALUE}.")
+      description = "Redis port of the first node; the other nodes use the next ports. Default: ${DEFAULT-VALUE}.")
   private int port;
 
   @Option(names = "--data", paramLabel = "DIR",
-      description = "Folder of the data, kept. Default: a temporary folder, removed at the end.")
+      description = "Data folder, kept on exit. Default: a temporary folder that is removed on exit.")
   private Path data;
 
   @Override

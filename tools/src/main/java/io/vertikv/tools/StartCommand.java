@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv start}: runs a node until it is told to stop. */
-@Command(name = "start", sortOptions = false, header = "Run a node until it is told to stop.")
+@Command(name = "start", sortOptions = false, header = "Run a node until it is stopped.")
 final class StartCommand implements Callable<Integer> {
   private final NodeServices services;
 

@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv store}: what is done to the data folder of a node that does not run. */
-@Command(name = "store", sortOptions = false, header = "Work on the data folder of a node that does not run.",
+@Command(name = "store", sortOptions = false, header = "Work on the data folder of a stopped node.",
     synopsisSubcommandLabel = "COMMAND")
 final class StoreCommand implements Callable<Integer> {
   @CommandLine.Spec
@@ -25,7 +25,8 @@ final class StoreCommand implements Callable<Integer> {
   public Integer call() { throw new CommandLine.ParameterException(spec.commandLine(), "A command is needed."); }
 
   @Command(name = "reset",
-      description = "Put the data of a store that lost its place aside; the node then joins its cluster as a new store. Deletes nothing.")
+      description = "Move aside the data of a removed or damaged store, so that the "
+          + "node joins its cluster as a new store. Deletes nothing.")
   int reset(
       @Option(names = "--store", required = true, paramLabel = "ID",
           description = "The store that the folder is expected to hold.") long store,
@@ -36,7 +37,7 @@ final class StoreCommand implements Callable<Integer> {
   }
 
   @Command(name = "revive",
-      description = "Let a region's replica take part again that was found broken, when too few others are left to replace it.")
+      description = "Return a broken replica to service, when too few other replicas are left to replace it.")
   int revive(
       @Option(names = "--region", required = true, paramLabel = "ID",
           description = "The region, by the id that `vertikv ctl regions` shows.") long region,

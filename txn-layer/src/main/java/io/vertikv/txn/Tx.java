@@ -109,7 +109,7 @@ public interface Tx {
 
   /** Changes {@link #settings}, in all regions at once; only in an operation that declared itself exclusive. */
   default void settle(SharedSettings next) {
-    throw new IllegalStateException("only who has all regions to himself changes what they agree on");
+    throw new IllegalStateException("shared settings can be changed only with all regions locked");
   }
 
   /** The newest version of the key, for WATCH: compare with {@link Version#commitTs()} once committed. */

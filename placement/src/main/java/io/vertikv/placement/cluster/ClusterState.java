@@ -93,13 +93,13 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
     StoreRecord known = stores.get(put.id());
     if (known == null && stores.size() >= STORES_MAX) return refused("there are " + STORES_MAX + " stores on record");
     if (known != null && known.life() == StoreLife.REMOVED)
-      return refused("store " + put.id() + " was removed for good");
+      return refused("store " + put.id() + " was removed permanently");
     for (StoreRecord other : stores.values()) {
       boolean taken = other.id() != put.id() && other.life().stays()
           && other.addresses().store().equals(put.addresses().store());
       if (taken)
         return refused("store " + other.id() + " has the address " + put.addresses().store()
-            + "; if it is gone for good, remove it: vertikv ctl stores remove " + other.id() + " --yes");
+            + "; if it is lost permanently, remove it: vertikv ctl stores remove " + other.id() + " --yes");
     }
     StoreLife life = known == null ? StoreLife.PREPARING : known.life();
     boolean draining = known != null && known.draining();
@@ -164,7 +164,7 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
     StoreRecord store = stores.get(forget.store());
     if (store == null) return refused("no store " + forget.store());
     if (store.life() != StoreLife.REMOVED)
-      return refused("store " + store.id() + " is " + store.life() + ": only one that was removed can be forgotten");
+      return refused("store " + store.id() + " is " + store.life() + ": only a removed store can be forgotten");
     SortedMap<Long, StoreRecord> fewer = new TreeMap<>(stores);
     fewer.remove(store.id());
     return done(new ClusterState(ids, fewer, config, rules, barriers, versions.without(store.id())));

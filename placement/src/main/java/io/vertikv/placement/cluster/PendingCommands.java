@@ -29,7 +29,7 @@ public final class PendingCommands implements ClusterLog {
   @Override
   public void propose(ClusterCommand command, Consumer<CommandOutcome> done) {
     if (waiting.size() >= WAITING_MAX) {
-      done.accept(new CommandOutcome.Unavailable("too many commands are under way"));
+      done.accept(new CommandOutcome.Unavailable("too many commands are in progress"));
       return;
     }
     switch (log.apply(command)) {

@@ -89,7 +89,7 @@ public final class PlacementClient {
 
       @Override
       public void failed(Transport.RequestFailure failure) {
-        heard.accept(new PlacementAnswer.NotNow("store " + store + ", which leads, did not answer: " + failure));
+        heard.accept(new PlacementAnswer.NotNow("the leader, store " + store + ", did not answer: " + failure));
       }
     });
     transport.flush();

@@ -160,7 +160,7 @@ public final class StoreReporter {
     switch (said) {
       case WELCOME -> complaint = "";
       case UNKNOWN -> registered = false;
-      case REMOVED -> complain("this store was removed from the cluster for good: stop it");
+      case REMOVED -> complain("this store was removed from the cluster permanently: stop it");
     }
   }
 
@@ -174,7 +174,7 @@ public final class StoreReporter {
   private void notHeard(PlacementAnswer answer) {
     lastStore = null;
     anew = true;
-    if (answer instanceof PlacementAnswer.Refused(String why)) complain("placement does not take the report: " + why);
+    if (answer instanceof PlacementAnswer.Refused(String why)) complain("placement rejected the report: " + why);
     else LOG.debug("not reported: {}", answer);
   }
 
@@ -227,7 +227,7 @@ public final class StoreReporter {
       switch (said.get(i)) {
         case RegionAnswer.Nothing _ -> {}
         case RegionAnswer.Do(Order order) -> orders.add(order);
-        case RegionAnswer.Stale stale -> LOG.info("region {}: placement knows a newer one: {}", report.region().id(),
+        case RegionAnswer.Stale stale -> LOG.info("region {}: placement has a newer epoch: {}", report.region().id(),
             stale.known());
       }
     }

@@ -97,7 +97,7 @@ public final class IdClient {
         @Override
         public void failed(Transport.RequestFailure failure) {
           accept(switch (failure) {
-            case NOT_SENT -> new IdOutcome.Unavailable("the leader is out of reach");
+            case NOT_SENT -> new IdOutcome.Unavailable("the leader is unreachable");
             case LOST, DEADLINE -> new IdOutcome.Unknown();
           });
         }

@@ -35,7 +35,7 @@ public final class PendingIds implements IdSource {
     List<Consumer<IdOutcome>> sameKey = waiting.get(key);
     boolean full = sameKey == null ? waiting.size() >= WAITING_MAX : sameKey.size() >= WAITING_MAX;
     if (known != 0) done.accept(new IdOutcome.Allocated(known));
-    else if (full) done.accept(new IdOutcome.Unavailable("too many wait for ids"));
+    else if (full) done.accept(new IdOutcome.Unavailable("too many requests are waiting for ids"));
     else if (sameKey != null) sameKey.add(done);
     else propose(key, done);
   }

@@ -111,7 +111,7 @@ public final class ReplicaRepair implements RegionCheck {
     if (to == null) return null;
     if (misplaced != null) {
       return propose(region, new OperatorGoal.ReplaceReplica(misplaced.store(), to.id(), false),
-          "the rule does not want it on store " + misplaced.store());
+          "the placement rule does not allow a replica on store " + misplaced.store());
     }
     return propose(region, new OperatorGoal.AddReplica(to.id(), votes),
         "a " + (votes ? "voter" : "learner") + " is missing");
@@ -140,7 +140,8 @@ public final class ReplicaRepair implements RegionCheck {
   }
 
   private static Proposal promote(RegionEntry region, RegionPeer learner) {
-    return propose(region, new OperatorGoal.PromoteReplica(learner.store()), "a voter is missing, and a learner there");
+    return propose(region, new OperatorGoal.PromoteReplica(learner.store()),
+        "a voter is missing, and a learner can be promoted");
   }
 
   /** Learners that stand for voters vote, and the leader is where it may be. */
@@ -157,7 +158,7 @@ public final class ReplicaRepair implements RegionCheck {
       boolean can = p != leader && region.health().good(peer.id()) && view.acceptsLeaders(view.store(peer.store()));
       if (better && can) {
         return propose(region, new OperatorGoal.MoveLeader(peer.store()),
-            "the rule wants the leader on store " + peer.store());
+            "the placement rule requires the leader on store " + peer.store());
       }
     }
     return null;

@@ -33,7 +33,7 @@ public final class SplitCheck implements RegionCheck {
 
   private static String reason(RegionEntry region, Bytes edge) {
     if (edge != null) return "a placement rule begins or ends at " + edge;
-    return "it holds " + (region.bytes() >> 20) + " MiB in " + region.keys() + " keys and bears "
+    return "it holds " + (region.bytes() >> 20) + " MiB in " + region.keys() + " keys and has a load of "
         + (region.load() >> 10)
         + " KiB/s";
   }

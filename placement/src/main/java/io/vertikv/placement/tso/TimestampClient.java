@@ -225,7 +225,7 @@ public final class TimestampClient implements TimestampSource {
 
     /** Once, until it goes well again. */
     private void complain(String reason) {
-      if (!complained) LOG.warn("store {} gives no timestamps: {}", store, reason);
+      if (!complained) LOG.warn("store {} did not return timestamps: {}", store, reason);
       complained = true;
     }
   }

@@ -129,7 +129,7 @@ public final class ClusterUpgrade {
     try {
       reached.put(store, VersionPoint.ofAnswer(payload));
     } catch (MalformedBytes malformed) {
-      LOG.warn("store {} tells its version in a way that is not understood: {}", store, malformed.getMessage());
+      LOG.warn("store {} sent a version report that cannot be decoded: {}", store, malformed.getMessage());
     }
   }
 

@@ -52,7 +52,7 @@ public final class StoreVersion implements RequestDispatcher.RequestHandler {
         transport.flush();
       });
     } catch (MalformedBytes malformed) {
-      LOG.warn("store {} asks for a version in a way that is not understood: {}", fromStore, malformed.getMessage());
+      LOG.warn("store {} sent a version request that cannot be decoded: {}", fromStore, malformed.getMessage());
     }
   }
 
@@ -84,7 +84,7 @@ public final class StoreVersion implements RequestDispatcher.RequestHandler {
       if (wanted.cluster() > cluster.number()) disk.remember(wanted.cluster());
       return true;
     } catch (UncheckedIOException failed) {
-      LOG.warn("the cluster's version cannot be written down, and is asked for again: {}", failed.getMessage());
+      LOG.warn("the cluster version cannot be saved and will be requested again: {}", failed.getMessage());
       return false;
     }
   }

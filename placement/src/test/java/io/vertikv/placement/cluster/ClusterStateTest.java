@@ -65,7 +65,7 @@ class ClusterStateTest {
     done(new ClusterCommand.ChangeLife(1, StoreLife.REMOVING));
     done(new ClusterCommand.ChangeLife(1, StoreLife.REMOVED));
     done(put(5, "host1"));
-    assertTrue(refused(put(1, "host9")).contains("removed for good"));
+    assertTrue(refused(put(1, "host9")).contains("removed permanently"));
     done(new ClusterCommand.ForgetStore(1));
     assertTrue(refused(new ClusterCommand.ForgetStore(2)).contains("SERVING"));
   }

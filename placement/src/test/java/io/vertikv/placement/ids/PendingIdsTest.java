@@ -51,7 +51,7 @@ class PendingIdsTest {
   @Test
   void notMoreThanALimitedNumberWaits() {
     for (int i = 0; i <= PendingIds.WAITING_MAX; i++) line.allocate(new RequestKey(2, i), got::add);
-    assertEquals(List.of(new IdOutcome.Unavailable("too many wait for ids")), got);
+    assertEquals(List.of(new IdOutcome.Unavailable("too many requests are waiting for ids")), got);
     for (int i = 0; i < PendingIds.WAITING_MAX; i++) line.allocate(new RequestKey(2, 0), got::add);
     assertEquals(2, got.size());
     assertEquals(PendingIds.WAITING_MAX, proposed.size());

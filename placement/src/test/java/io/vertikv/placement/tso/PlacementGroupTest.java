@@ -248,7 +248,7 @@ class PlacementGroupTest {
     group.settle();
     assertEquals(List.of(new CommandOutcome.Decided(new CommandResult.Done()),
         new CommandOutcome.Decided(new CommandResult.Refused(
-            "store 4 is PREPARING: only one that was removed can be forgotten"))),
+            "store 4 is PREPARING: only a removed store can be forgotten"))),
         said);
     for (ScriptedGroup.Store store : group.stores) {
       assertEquals(Set.of(4L), store.oracle.cluster().stores().keySet());

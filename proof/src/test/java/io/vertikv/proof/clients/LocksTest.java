@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Several clients whose transactions lock first, on a whole node: what each is answered. */
 class LocksTest {
-  private static final String CIRCLE = "\\(error\\) DEADLOCK .* Begin it anew\\. "
+  private static final String CIRCLE = "\\(error\\) DEADLOCK .* Retry the transaction\\. "
       + "(\\w+) wants \"[ab]\" of (\\w+), which wants \"[ab]\" of \\1";
 
   private static String say(TcpTarget server, int client, String command) {

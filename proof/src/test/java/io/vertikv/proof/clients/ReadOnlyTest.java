@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /** {@code BEGIN READONLY}, on a whole node: the state of one moment, whatever is written meanwhile. */
 class ReadOnlyTest {
-  private static final String TOO_OLD = "(error) TOOOLD What was written since has replaced that state, and it is kept no longer "
-      + "(gc.retention). Begin anew.";
+  private static final String TOO_OLD = "(error) TOOOLD Later writes have replaced that snapshot, and it is no longer kept "
+      + "(gc.retention). Start a new transaction.";
 
   private static String say(TcpTarget server, int client, String command) throws IOException {
     List<byte[]> words = Stream.of(command.split(" ")).map(word -> word.getBytes(StandardCharsets.UTF_8)).toList();
@@ -48,7 +48,7 @@ class ReadOnlyTest {
       say(server, 3, "GET a", "\"1\"");
       say(server, 3, "SET a 3", "(error) ERR this transaction was begun with READONLY");
       say(server, 3, "COMMIT", "(error) EXECABORT Transaction discarded because of previous errors.");
-      say(server, 3, "BEGIN READONLY AT 9223372036854775807", "(error) ERR that time has not come yet");
+      say(server, 3, "BEGIN READONLY AT 9223372036854775807", "(error) ERR that time is in the future");
       say(server, 3, "BEGIN READONLY AT", "(error) ERR syntax error");
     }
   }

@@ -86,7 +86,7 @@ class LeaseLimitTest {
       String refusal = assertThrows(Refusal.class, () -> link.call("CHANGES", before)).getMessage();
       assertTrue(refusal.startsWith("TOOOLD") && refusal.contains("disk.lease-max"), refusal);
       BackupRun.start("create", backups, "--incremental", "-p", node.port())
-          .expect(0, "exceeded disk.lease-max, which a node's log says), so this is a full one");
+          .expect(0, "exceeded disk.lease-max; see the nodes' logs), so this is a full one");
     }
   }
 }

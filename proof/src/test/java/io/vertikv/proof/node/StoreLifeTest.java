@@ -109,7 +109,7 @@ class StoreLifeTest {
     delete(data(1));
     delete(data(2));
     String said = ctl(0, "unsafe-recover", "--stores", lost, "--data", data(0).toString(), "--yes-i-may-lose-writes");
-    assertTrue(said.contains("2 groups are decided by the stores that are left"), said);
+    assertTrue(said.contains("2 groups continue with the surviving stores"), said);
     start(0);
     try (Jedis client = client(0)) {
       assertEquals("1", client.get("a"));

@@ -49,16 +49,16 @@ public final class AclCommands {
       "ACL <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "CAT [<category>]", "    List the categories, or the commands of one.",
       "DELUSER <username> [<username> ...]", "    Remove users on all nodes, and close their connections.",
-      "DRYRUN <username> <command> [<arg> ...]", "    Tell whether the user may run the command.",
-      "GENPASS [<bits>]", "    Make up a password, by default of 256 bits.",
+      "DRYRUN <username> <command> [<arg> ...]", "    Check whether the user may run the command.",
+      "GENPASS [<bits>]", "    Generate a password, by default of 256 bits.",
       "GETUSER <username>", "    Describe a user.",
       "LIST", "    Show all users as the lines of a file.",
       "LOAD", "    Replace the users of all nodes by those of this node's file.",
-      "LOG [<count> | RESET]", "    Show or forget what this node has refused.",
+      "LOG [<count> | RESET]", "    Show or clear this node's log of denials.",
       "SAVE", "    Write the users to this node's file.",
-      "SETUSER <username> [<rule> ...]", "    Make or change a user on all nodes.",
+      "SETUSER <username> [<rule> ...]", "    Create or change a user on all nodes.",
       "USERS", "    List the names of the users.",
-      "WHOAMI", "    Tell the user of this connection.",
+      "WHOAMI", "    Return the user of this connection.",
       "HELP", "    Print this help.");
 
   public static final CommandSpec COMMAND = CommandSpec.session("ACL", -2).containing(List.of(
@@ -67,20 +67,20 @@ public final class AclCommands {
       changing("DELUSER", -3).syntax("username...").doc(SERVER, "6.0.0", USERS,
           "Removes users on all nodes, and closes their connections."),
       admin("DRYRUN", -4).syntax("username command [argument...]").doc(SERVER, "7.0.0", "O(1)",
-          "Tells whether a user may run a command."),
-      open("GENPASS", -2).syntax("[bits:integer]").doc(SERVER, "6.0.0", "O(1)", "Makes up a password."),
+          "Checks whether a user may run a command."),
+      open("GENPASS", -2).syntax("[bits:integer]").doc(SERVER, "6.0.0", "O(1)", "Generates a password."),
       admin("GETUSER", 3).syntax("username").doc(SERVER, "6.0.0", "O(N) with N rules", "Describes a user."),
       open("HELP", 2).without(Flag.NOSCRIPT).doc(SERVER, "6.0.0", "O(1)", "Lists the subcommands."),
       admin("LIST", 2).doc(SERVER, "6.0.0", USERS, "Shows all users as the lines of a file."),
       changing("LOAD", 2).doc(SERVER, "6.0.0", USERS, "Replaces the users of all nodes by those of this node's file."),
       admin("LOG", -2).syntax("[count | RESET]").doc(SERVER, "6.0.0", "O(N) with N entries shown",
-          "Shows or forgets what this node has refused."),
+          "Shows or clears this node's log of denials."),
       admin("SAVE", 2).doc(SERVER, "6.0.0", USERS, "Writes the users to this node's file."),
       changing("SETUSER", -3).syntax("username [rule...]").doc(SERVER, "6.0.0", USERS,
-          "Makes or changes a user on all nodes."),
+          "Creates or changes a user on all nodes."),
       admin("USERS", 2).doc(SERVER, "6.0.0", USERS, "Lists the names of the users."),
-      open("WHOAMI", 2).doc(SERVER, "6.0.0", "O(1)", "Tells the user of the connection.")))
-      .doc(SERVER, "6.0.0", "Depends on subcommand.", "Commands on users and what they may do.");
+      open("WHOAMI", 2).doc(SERVER, "6.0.0", "O(1)", "Returns the user of the connection.")))
+      .doc(SERVER, "6.0.0", "Depends on subcommand.", "A container for commands on users and permissions.");
 
   private final AclFile file;
   private final RandomGenerator random;

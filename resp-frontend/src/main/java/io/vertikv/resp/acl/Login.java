@@ -17,13 +17,15 @@ import java.util.stream.Stream;
 
 /** Who a connection is. It follows changes of its user before each command; on its session's loop. */
 public final class Login {
-  public static final CommandError LOADING = new CommandError("LOADING This node has yet to learn who the users are");
+  public static final CommandError LOADING = new CommandError(
+      "LOADING This node has not received the users of the cluster yet");
   private static final CommandError WRONG_PASSWORD = new CommandError(
       "WRONGPASS invalid username-password pair or user is disabled.");
-  public static final String PROTECTED = "DENIED VertiKV is running in protected mode because the default user has no password: "
-      + "only clients on its own machine are served. To let others in, do one of these: 1) Start it with a password, server.requirepass. "
-      + "2) From its machine, give the default user a password with 'ACL SETUSER default >PASSWORD'; that holds on all nodes. "
-      + "3) If no stranger can reach it, start it with acl.protected-mode = false, or say 'CONFIG SET protected-mode no' from its machine.";
+  public static final String PROTECTED = "DENIED VertiKV is running in protected mode because the default user has no password: only clients "
+      + "on its own machine are served. To accept other clients, do one of these: 1) Start it with a "
+      + "password, server.requirepass. 2) From its machine, give the default user a password with 'ACL SETUSER "
+      + "default >PASSWORD'; this applies to all nodes. 3) If only trusted clients can reach it, start it "
+      + "with acl.protected-mode = false, or send 'CONFIG SET protected-mode no' from its machine.";
 
   private static final String NO_LONGER = "NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC call. "
       + "This command is no longer allowed for the following reason: ";

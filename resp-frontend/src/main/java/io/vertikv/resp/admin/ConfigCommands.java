@@ -24,7 +24,8 @@ import java.util.Set;
 final class ConfigCommands {
   private static final CommandError NO_FILE = new CommandError("ERR The server is running without a config file");
   private static final CommandError NOT_REWRITTEN = new CommandError(
-      "ERR Rewriting config file: not supported, the file is the operator's. See `vertikv config`");
+      "ERR Rewriting config file: not supported, the server never "
+          + "changes its configuration file. See `vertikv config`");
   private static final SessionCommand HELP = AdminCommands.help(
       "CONFIG <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "GET <pattern>",

@@ -32,7 +32,7 @@ final class DebugCommand {
       "SET-ACTIVE-EXPIRE <0|1>",
       "    Accepted; expired keys are invisible in either case.",
       "SLEEP <seconds>",
-      "    Answer after so many seconds; the other clients are served meanwhile.",
+      "    Reply after the given number of seconds. Other clients are served meanwhile.",
       "HELP",
       "    Print this help.");
 

@@ -24,14 +24,14 @@ import java.util.stream.Stream;
 final class Directives {
   private static final long SLOW_LOG_MAX = 1_000_000;
   private static final long DENIALS_MAX = 10_000;
-  private static final String NO_SNAPSHOTS = "Invalid save parameters: nothing is saved by itself, every write is in the log";
+  private static final String NO_SNAPSHOTS = "Invalid save parameters: there are no automatic saves, every write is in the log";
   private static final String LOG_IS_ON = "the log is always on; see the setting sync";
   private static final String NO_SUCH_EVENTS = "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.";
   /** Holds on all nodes. */
   static final String EVENTS = "notify-keyspace-events";
   /** Holds on all nodes where the default user is defined. */
   static final String PASSWORD = "requirepass";
-  private static final String NO_LIMIT = "maxmemory must be 0: data lies on disk, caches have limits of their own";
+  private static final String NO_LIMIT = "maxmemory must be 0: data is stored on disk, and caches have their own limits";
   private static final String NO_EVICTION = "argument(s) must be one of the following: noeviction";
   private static final Map<String, String> FSYNC = Map.of("always", "always", "interval", "everysec", "never", "no");
 

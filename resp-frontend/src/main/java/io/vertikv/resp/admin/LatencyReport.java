@@ -33,7 +33,7 @@ final class LatencyReport {
 
   static String advice(LatencyEvents events) {
     if (events.thresholdMillis() == 0) {
-      return "Latency is not watched: CONFIG SET latency-monitor-threshold <milliseconds> switches it on.\n";
+      return "Latency monitoring is disabled. Enable it with CONFIG SET latency-monitor-threshold <milliseconds>.\n";
     }
     List<LatencyEvents.Kind> kinds = events.all();
     if (kinds.isEmpty()) return "Nothing took " + events.thresholdMillis() + " ms or longer.\n";

@@ -10,12 +10,12 @@ final class MissingCommands {
   record Group(List<String> names, String reason) {}
 
   static final List<Group> ALL = List.of(
-      group("bgrewriteaof", "Every write is in the log, which is cut by itself. There are no AOF files."),
-      group("failover", "Raft chooses the leaders, and a Redis that follows cannot take the place of one."),
+      group("bgrewriteaof", "Every write is in the log, which is truncated automatically. There are no AOF files."),
+      group("failover", "Raft elects the leaders, and a Redis replica cannot become one."),
       group(
           "cluster|addslots cluster|addslotsrange cluster|delslots cluster|delslotsrange cluster|flushslots cluster|setslot cluster|bumpepoch "
               + "cluster|set-config-epoch cluster|saveconfig",
-          "Placement splits and moves regions, and keeps where they are."),
+          "Placement splits and moves regions, and records their locations."),
       group("cluster|meet cluster|forget cluster|replicate cluster|failover cluster|reset",
           "Nodes join with `--join`; `vertikv ctl` changes members and leaders."),
       group("module|load module|loadex module|unload", "Modules are C libraries for Redis' own memory."),

@@ -55,7 +55,7 @@ final class BusConnection implements Connection {
     // Whoever wants something else need not wait until there is a message.
     if (listens) answer();
     if (asker != null) {
-      by.refuse("BUSY The conversation still has a request under way. Nothing was done.");
+      by.refuse("BUSY The conversation still has a request in progress. Nothing was done.");
       return;
     }
     asker = by;

@@ -8,8 +8,8 @@ import java.util.Map;
 
 /** The conversations of one loop, by their names. Only for that loop. */
 final class BusLoop {
-  private static final String UNKNOWN_HERE = "TRYAGAIN The conversation has ended: nothing was heard for too long, or the server was "
-      + "started again. Nothing was done.";
+  private static final String UNKNOWN_HERE = "TRYAGAIN The conversation has ended: it was idle for too "
+      + "long, or the server was restarted. Nothing was done.";
 
   private final FrontLoop loop;
   private final String address;
@@ -34,7 +34,7 @@ final class BusLoop {
       }
       conversation = new BusConnection(this, name);
       if (!conversation.open()) {
-        asker.refuse("BUSY The server takes no more clients now. Nothing was done.");
+        asker.refuse("BUSY The server accepts no more clients now. Nothing was done.");
         return;
       }
       conversations.put(name, conversation);

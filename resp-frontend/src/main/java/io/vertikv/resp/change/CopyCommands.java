@@ -66,27 +66,29 @@ public final class CopyCommands {
           help(),
           admin("LIST", 2).doc(SERVER, SINCE, "O(N) with N leases", "Lists the leases."),
           admin("RENEW", -3).syntax("name [timestamp]").doc(SERVER, SINCE, PER_REGION,
-              "Starts the seconds of a lease again, and lets go of what is older than the timestamp.")))
-          .doc(SERVER, SINCE, "Depends on subcommand.", "Commands on leases that keep the past."),
+              "Renews a lease, and releases what is older than the timestamp.")))
+          .doc(SERVER, SINCE, "Depends on subcommand.", "A container for retention lease commands."),
       admin("CHANGES", -2).syntax("timestamp [COUNT count] [BLOCK milliseconds]").doc(SERVER, SINCE,
           "O(N+M) with N regions and M changes",
-          "Returns the timestamp up to which the reply is complete, and the commits behind the given one as commands."),
+          "Returns the timestamp up to which the reply is complete, and "
+              + "the commits after the given timestamp as commands."),
       CommandSpec.session("SNAPSHOT", -2).containing(List.of(
           admin("CURSORS", 2).doc(SERVER, SINCE, PER_REGION,
               "Returns a cursor for each region, to scan them in parallel."),
           help(),
           admin("SCAN", 4).syntax("timestamp cursor").doc(SERVER, SINCE, "O(N) with N keys and elements returned",
-              "Returns the next cursor, and commands that make some keys as they were at the timestamp.")))
-          .doc(SERVER, SINCE, "Depends on subcommand.", "Commands that read all data of one moment."),
+              "Returns the next cursor, and commands that restore some keys as they were at the timestamp.")))
+          .doc(SERVER, SINCE, "Depends on subcommand.", "A container for commands that read a snapshot of all data."),
       CommandSpec.write(KeyPart.COMMAND, 5, Keys.at(1), RestorePartCommand::run).denyOom()
           .with(Flag.ADMIN, Flag.NOSCRIPT)
           .syntax("key <NEW | offset> unix-time-milliseconds serialized-value").doc(SERVER, SINCE,
               "O(N) with N elements",
-              "Makes a key of the first part of a value, or adds the next one."),
+              "Creates a key from the first part of a value, or adds the next part."),
       CommandSpec.write("REPLAY", -2, ReplayCommand.KEYS, ReplayCommand::run).denyOom()
           .with(Flag.ADMIN, Flag.NOSCRIPT, Flag.SKIP_SLOWLOG)
           .syntax("name [from to [argument...]]").doc(SERVER, SINCE, "Depends on the commands.",
-              "Runs another server's writes exactly once, with no key expired; with a name alone, tells how far they have come."))));
+              "Applies another server's writes exactly once, without "
+                  + "expiring keys. With only a name, returns the checkpoint."))));
 
   private CopyCommands() {}
 

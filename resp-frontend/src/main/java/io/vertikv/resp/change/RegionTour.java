@@ -19,9 +19,10 @@ import java.util.function.LongSupplier;
  * neither hides a region nor shows it twice. The first refusal is the command's reply. On the session's loop.
  */
 final class RegionTour {
-  private static final RespReply NOT_YET = RespReply.error("ERR that time has not come yet");
+  private static final RespReply NOT_YET = RespReply.error("ERR that time is in the future");
   private static final RespReply TOO_OLD = RespReply.error(
-      "TOOOLD That is not kept: no lease has held it all the time (a node drops one that exceeds disk.lease-max), or a flush, SWAPDB or FUNCTION has ended the snapshot. Begin anew.");
+      "TOOOLD That data is not kept: no lease has covered it continuously (a node drops a lease that "
+          + "exceeds disk.lease-max), or a flush, SWAPDB or FUNCTION has ended the snapshot. Start over.");
   private static final byte[] FIRST = new byte[0];
 
   private final Session session;

@@ -41,7 +41,7 @@ final class ReplayCommand implements Keys {
 
   private static final CommandTable TABLE = new CommandTable(DataCommands.TABLE);
   private static final CommandError MOVED = new CommandError(
-      "CHECKPOINT it is at neither of the two: somebody else replays under this name");
+      "CHECKPOINT it matches neither of the two values: another client replays under this name");
   private static final int FIRST_COMMAND = 4;
   private static final int TEXT_BYTES_MAX = 1024;
   private static final int SHOWN_BYTES_MAX = 64;

@@ -24,7 +24,7 @@ final class ClusterCommands {
 
   private static final List<CommandSpec> SUBCOMMANDS = List.of(
       open("COUNT-FAILURE-REPORTS", 3).with(Flag.ADMIN).syntax("node-id").doc(CLUSTER, "3.0.0", "O(1)",
-          "Counts the nodes that hold a node for failed: always 0, the replicas of a region decide that among themselves."),
+          "Counts the failure reports for a node: always 0, because Raft detects failures per region."),
       CommandSpec.read("COUNTKEYSINSLOT", 3, Keys.NONE, ClusterCommands::countKeys).over(Scope.SLOT)
           .without(Flag.READONLY)
           .with(Flag.STALE)
@@ -33,30 +33,31 @@ final class ClusterCommands {
       CommandSpec.read("GETKEYSINSLOT", 4, Keys.NONE, ClusterCommands::keys).over(Scope.SLOT).without(Flag.READONLY)
           .with(Flag.STALE)
           .syntax("slot count")
-          .doc(CLUSTER, "3.0.0", "O(N) with N keys asked for", "Returns the names of keys of a slot."),
+          .doc(CLUSTER, "3.0.0", "O(N) with N keys requested", "Returns the names of keys of a slot."),
       open("HELP", 2).with(Flag.LOADING).doc(CLUSTER, "5.0.0", "O(1)", "Lists the subcommands."),
-      open("INFO", 2).doc(CLUSTER, "3.0.0", "O(1)", "Tells whether all slots have a leader."),
+      open("INFO", 2).doc(CLUSTER, "3.0.0", "O(1)", "Reports whether all slots have a leader."),
       open("KEYSLOT", 3).syntax("key:string").doc(CLUSTER, "3.0.0", "O(N) with N bytes in the key",
-          "Tells the slot of a key."),
+          "Returns the slot of a key."),
       open("LINKS", 2).doc(CLUSTER, "7.0.0", "O(1)",
-          "Always empty: there is no bus of Redis' kind; see the metrics of the wire between nodes."),
-      open("MYID", 2).doc(CLUSTER, "3.0.0", "O(1)", "Tells the id of this node."),
-      open("MYSHARDID", 2).doc(CLUSTER, "7.2.0", "O(1)", "Tells the id of the shard that this node belongs to."),
-      open("NODES", 2).doc(CLUSTER, "3.0.0", NODES, "Tells all nodes and the slots that they lead, as text."),
+          "Always empty: there is no Redis Cluster bus. See the vertikv_wire metrics."),
+      open("MYID", 2).doc(CLUSTER, "3.0.0", "O(1)", "Returns the id of this node."),
+      open("MYSHARDID", 2).doc(CLUSTER, "7.2.0", "O(1)", "Returns the id of the shard that this node belongs to."),
+      open("NODES", 2).doc(CLUSTER, "3.0.0", NODES, "Returns all nodes and the slots that they lead, as text."),
       open("REPLICAS", 3).with(Flag.ADMIN).syntax("node-id").doc(CLUSTER, "5.0.0", NODES,
-          "Tells the nodes that follow a leader."),
+          "Returns the nodes that follow a leader."),
       open("SHARDS", 2).with(Flag.LOADING).doc(CLUSTER, "7.0.0", NODES,
-          "Tells the leaders with their slots and followers."),
+          "Returns the leaders with their slots and followers."),
       open("SLAVES", 3).with(Flag.ADMIN).syntax("node-id").doc(CLUSTER, "3.0.0", NODES,
           "The old name of CLUSTER REPLICAS."),
       open("SLOTS", 2).with(Flag.LOADING).doc(CLUSTER, "3.0.0", NODES,
-          "Tells ranges of slots with their leaders and followers."));
+          "Returns ranges of slots with their leaders and followers."));
 
   static final List<CommandSpec> TABLE = List.of(
       CommandSpec.session("ASKING", 1).fast().doc(CLUSTER, "3.0.0", "O(1)",
-          "Does nothing: no node ever sends a client to another."),
+          "Does nothing: nodes never redirect clients."),
       CommandSpec.session("CLUSTER", -2).containing(SUBCOMMANDS)
-          .doc(CLUSTER, "3.0.0", "Depends on subcommand.", "Tells cluster-aware clients where slots are led."));
+          .doc(CLUSTER, "3.0.0", "Depends on subcommand.",
+              "A container for commands that report the leaders of slots to cluster clients."));
 
   private ClusterCommands() {}
 

@@ -29,7 +29,7 @@ public final class ConnectionCommands {
           .syntax("[TYPE <NORMAL | MASTER | REPLICA | PUBSUB>] [ID client-id...]")
           .with(Flag.ADMIN),
       client("MAINT_NOTIFICATIONS", -3, "VertiKV", "O(1)",
-          "Accepts the wish to be told of maintenance. Nothing is ever told: no client has to move.")
+          "Accepts a request for maintenance notifications. None is ever sent, because clients never have to move.")
           .syntax("<ON [MOVING-ENDPOINT-TYPE type] | OFF>"),
       client("NO-EVICT", 3, "7.0.0", "O(1)", "Sets the client eviction mode of the connection.").syntax("<ON | OFF>")
           .with(Flag.ADMIN),
@@ -45,7 +45,7 @@ public final class ConnectionCommands {
           .syntax("<LIB-NAME libname | LIB-VER libver>"),
       client("SETNAME", 3, "2.6.9", "O(1)", "Sets the connection name.").syntax("connection-name"),
       client("STALE-READS", -3, "7.2.0", "O(1)",
-          "Lets the replica of this node answer reads of the connection with what it has, however old.")
+          "Lets this node's replica serve the connection's reads, even if they are stale.")
           .syntax("<ON [MAXAGE milliseconds] | OFF>"),
       client("TRACKING", -3, "6.0.0", "O(1). Some options may introduce additional complexity.",
           "Controls server-assisted client-side caching for the connection.")
@@ -73,16 +73,16 @@ public final class ConnectionCommands {
           .with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.NO_AUTH, Flag.ALLOW_BUSY, Flag.SKIP_SLOWLOG)
           .doc(CONNECTION, "6.0.0", "O(1)", "Handshakes with the server."),
       CommandSpec.session("MONITOR", 1).with(Flag.ADMIN, Flag.NOSCRIPT, Flag.LOADING, Flag.STALE)
-          .doc(SERVER, "1.0.0", "O(1)", "Shows all commands that this node runs, as they come."),
+          .doc(SERVER, "1.0.0", "O(1)", "Streams all commands that this node runs."),
       CommandSpec.session("PING", -1).syntax("[message]").fast().doc(CONNECTION, "1.0.0", "O(1)",
           "Returns the server's liveliness response."),
       CommandSpec.session("QUIT", -1)
           .with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.NO_AUTH, Flag.ALLOW_BUSY)
           .doc(CONNECTION, "1.0.0", "O(1)", "Closes the connection."),
       CommandSpec.session("READONLY", 1).with(Flag.LOADING, Flag.STALE, Flag.FAST).doc(CLUSTER, "3.0.0", "O(1)",
-          "Lets reads of the connection be answered by the replica of the node that it is made to."),
+          "Lets this node's replica serve the connection's reads."),
       CommandSpec.session("READWRITE", 1).with(Flag.LOADING, Flag.STALE, Flag.FAST).doc(CLUSTER, "3.0.0", "O(1)",
-          "Has all commands of the connection answered by the leader again."),
+          "Sends all commands of the connection to the leader again."),
       CommandSpec.session("RESET", 1)
           .with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.NO_AUTH, Flag.ALLOW_BUSY)
           .doc(CONNECTION, "6.2.0", "O(1)", "Resets the connection."),

@@ -27,18 +27,20 @@ public final class RawCommands {
       CommandSpec.read("RAW.MGET", -2, raw(Keys.range(1, -1, 1)), RawCommands::getMany).syntax("key...").fast()
           .doc(RAW, SINCE, "O(N) with N keys", "Returns the values of many raw keys, nulls where there is none."),
       CommandSpec.write("RAW.SET", -3, raw(Keys.at(1)), RawCommands::set).syntax("key value " + EXPIRY).denyOom().fast()
-          .doc(RAW, SINCE, "O(1)", "Sets the value of a raw key, perhaps with a time to die."),
+          .doc(RAW, SINCE, "O(1)", "Sets the value of a raw key, optionally with a TTL."),
       CommandSpec.write("RAW.MSET", -3, raw(Keys.range(1, -1, 2)), RawCommands::setMany).syntax("(key value)...")
           .denyOom()
-          .doc(RAW, SINCE, "O(N) with N keys", "Sets the values of many raw keys at once, wherever they lie."),
+          .doc(RAW, SINCE, "O(N) with N keys", "Sets the values of many raw keys atomically, in any regions."),
       CommandSpec.write("RAW.CAS", -4, raw(Keys.at(1)), RawCommands::compareAndSet)
           .syntax("key <ABSENT | IS expected> value " + EXPIRY).denyOom().fast()
           .doc(RAW, SINCE, "O(1)",
-              "Sets a raw key only if it is absent, or is what was expected; returns whether it did, and the value before."),
+              "Sets a raw key only if it is absent or has the expected value. "
+                  + "Returns whether it was set, and the previous value."),
       CommandSpec.write("RAW.DEL", -2, raw(Keys.range(1, -1, 1)), RawCommands::delete).syntax("key...")
           .doc(RAW, SINCE, "O(N) with N keys", "Removes raw keys."),
       CommandSpec.read("RAW.PTTL", 2, raw(Keys.at(1)), RawCommands::timeLeft).syntax("key").fast()
-          .doc(RAW, SINCE, "O(1)", "Tells how many milliseconds a raw key has left: -1 for ever, -2 there is none."));
+          .doc(RAW, SINCE, "O(1)",
+              "Returns the TTL of a raw key in milliseconds: -1 if it has none, -2 if the key does not exist."));
 
   private RawCommands() {}
 

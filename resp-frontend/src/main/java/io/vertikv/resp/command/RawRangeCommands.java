@@ -32,15 +32,15 @@ public final class RawRangeCommands {
       CommandSpec.read("RAW.SCAN", -3, new RangeKeys(), RawRangeCommands::scan).over(Scope.RANGE)
           .syntax("from to [COUNT count] [REV]")
           .doc(RAW, RawCommands.SINCE, "O(N) with N keys returned",
-              "Returns where to go on, and keys with their values, in order or backwards."),
+              "Returns the next start key, and keys with their values, in ascending or descending order."),
       CommandSpec.read("RAW.CHECKSUM", 3, new RangeKeys(), RawRangeCommands::checksum).over(Scope.RANGE)
           .syntax("from to")
-          .doc(RAW, RawCommands.SINCE, "O(N) with N keys looked at",
-              "Returns where to go on, then of the keys and values: a checksum to be combined by XOR, their number, their bytes."),
+          .doc(RAW, RawCommands.SINCE, "O(N) with N keys examined",
+              "Returns the next start key, and the checksum (combine by XOR), number and size of the keys and values."),
       CommandSpec.write("RAW.DELRANGE", 3, new RangeKeys(), RawRangeCommands::delete).over(Scope.RANGE)
           .syntax("from to").alone()
           .doc(RAW, RawCommands.SINCE, "O(1)",
-              "Removes all raw keys of a range, region by region; returns where to go on."));
+              "Removes all raw keys of a range, region by region. Returns the next start key."));
 
   private RawRangeCommands() {}
 

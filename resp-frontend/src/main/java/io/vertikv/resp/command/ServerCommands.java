@@ -18,50 +18,50 @@ public final class ServerCommands {
 
   private static final List<CommandSpec> COMMAND = List.of(
       open("COUNT", 2).doc(SERVER, "2.8.13", "O(1)", "Counts the commands."),
-      open("DOCS", -2).syntax("[command-name...]").doc(SERVER, "7.0.0", "O(N) with N commands asked for",
-          "Tells what commands do."),
+      open("DOCS", -2).syntax("[command-name...]").doc(SERVER, "7.0.0", "O(N) with N commands requested",
+          "Returns the documentation of commands."),
       open("GETKEYS", -3).syntax("command [argument...]").doc(SERVER, "2.8.13", "O(N) with N arguments",
           "Finds the keys in a command's arguments."),
       open("GETKEYSANDFLAGS", -3).syntax("command [argument...]").doc(SERVER, "7.0.0", "O(N) with N arguments",
-          "Finds the keys in a command's arguments, and what it does with them."),
+          "Finds the keys in a command's arguments, with their access flags."),
       open("HELP", 2).doc(SERVER, "5.0.0", "O(1)", "Lists the subcommands."),
-      open("INFO", -2).syntax("[command-name...]").doc(SERVER, "2.8.13", "O(N) with N commands asked for",
-          "Tells arity, flags and key positions of commands."),
+      open("INFO", -2).syntax("[command-name...]").doc(SERVER, "2.8.13", "O(N) with N commands requested",
+          "Returns arity, flags and key positions of commands."),
       open("LIST", -2).syntax("[FILTERBY <MODULE module-name | ACLCAT category | PATTERN pattern>]").doc(SERVER,
           "7.0.0", "O(N) with N commands", "Lists the names of commands."));
 
   private static final List<CommandSpec> CONFIG = List.of(
       admin("GET", -3).syntax("parameter...").doc(SERVER, "2.0.0", OPTIONS,
-          "Tells the configuration, as far as patterns match."),
+          "Returns the configuration parameters that match the patterns."),
       open("HELP", 2).doc(SERVER, "5.0.0", "O(1)", "Lists the subcommands."),
-      admin("RESETSTAT", 2).doc(SERVER, "2.0.0", "O(1)", "Begins the statistics of INFO anew."),
+      admin("RESETSTAT", 2).doc(SERVER, "2.0.0", "O(1)", "Resets the statistics of INFO."),
       admin("REWRITE", 2).doc(SERVER, "2.8.0", "O(1)",
           "Always an error: the configuration file belongs to the operator."),
       admin("SET", -4).syntax("(parameter value)...").doc(SERVER, "2.0.0", OPTIONS,
           "Changes the configuration of the running server."));
 
   private static final List<CommandSpec> LATENCY = List.of(
-      admin("DOCTOR", 2).doc(SERVER, "2.8.13", "O(1)", "Tells in words what was slow."),
+      admin("DOCTOR", 2).doc(SERVER, "2.8.13", "O(1)", "Returns a readable latency report."),
       admin("GRAPH", 3).syntax("event").doc(SERVER, "2.8.13", "O(1)", "Draws the history of an event."),
       open("HELP", 2).doc(SERVER, "2.8.13", "O(1)", "Lists the subcommands."),
-      admin("HISTOGRAM", -2).syntax("[command...]").doc(SERVER, "7.0.0", "O(N) with N commands asked for",
-          "Tells how often commands took how long."),
-      admin("HISTORY", 3).syntax("event").doc(SERVER, "2.8.13", "O(1)", "Tells the history of an event."),
-      admin("LATEST", 2).doc(SERVER, "2.8.13", "O(1)", "Tells the latest event of each kind."),
+      admin("HISTOGRAM", -2).syntax("[command...]").doc(SERVER, "7.0.0", "O(N) with N commands requested",
+          "Returns a latency histogram for commands."),
+      admin("HISTORY", 3).syntax("event").doc(SERVER, "2.8.13", "O(1)", "Returns the history of an event."),
+      admin("LATEST", 2).doc(SERVER, "2.8.13", "O(1)", "Returns the latest event of each kind."),
       admin("RESET", -2).syntax("[event...]").doc(SERVER, "2.8.13", "O(1)", "Forgets events."));
 
   private static final List<CommandSpec> MEMORY = List.of(
-      CommandSpec.session("DOCTOR", 2).doc(SERVER, "4.0.0", "O(1)", "Tells in words how memory is used."),
+      CommandSpec.session("DOCTOR", 2).doc(SERVER, "4.0.0", "O(1)", "Returns a readable memory report."),
       open("HELP", 2).doc(SERVER, "4.0.0", "O(1)", "Lists the subcommands."),
       CommandSpec.session("MALLOC-STATS", 2).doc(SERVER, "4.0.0", "O(1)",
-          "Tells about the memory outside of the heap."),
-      CommandSpec.session("PURGE", 2).doc(SERVER, "4.0.0", "O(1)", "Does nothing: memory goes back by itself."),
-      CommandSpec.session("STATS", 2).doc(SERVER, "4.0.0", "O(1)", "Tells how memory is used."),
+          "Returns statistics of the memory outside the heap."),
+      CommandSpec.session("PURGE", 2).doc(SERVER, "4.0.0", "O(1)", "Does nothing: memory is released automatically."),
+      CommandSpec.session("STATS", 2).doc(SERVER, "4.0.0", "O(1)", "Returns memory usage statistics."),
       MemoryUsage.COMMAND);
 
   private static final List<CommandSpec> SLOWLOG = List.of(
-      shown("GET", -2).syntax("[count]").doc(SERVER, "2.2.12", "O(N) with N entries asked for",
-          "Tells the slowest commands of late."),
+      shown("GET", -2).syntax("[count]").doc(SERVER, "2.2.12", "O(N) with N entries requested",
+          "Returns the entries of the slow log."),
       open("HELP", 2).doc(SERVER, "6.2.0", "O(1)", "Lists the subcommands."),
       shown("LEN", 2).doc(SERVER, "2.2.12", "O(1)", "Counts the entries of the slow log."),
       shown("RESET", 2).doc(SERVER, "2.2.12", "O(N) with N entries", "Empties the slow log."));
@@ -70,20 +70,20 @@ public final class ServerCommands {
       AclCommands.COMMAND,
       Migration.COMMAND,
       CommandSpec.session("COMMAND", -1).with(Flag.LOADING, Flag.STALE).containing(COMMAND)
-          .doc(SERVER, "2.8.13", "O(N) with N commands", "Tells about all commands."),
+          .doc(SERVER, "2.8.13", "O(N) with N commands", "Returns details of all commands."),
       CommandSpec.session("CONFIG", -2).containing(CONFIG)
           .doc(SERVER, "2.0.0", "Depends on subcommand.", "Commands on the configuration."),
       admin("DEBUG", -2).syntax("subcommand [argument...]").doc(SERVER, "1.0.0", "Depends on subcommand.",
           "Helps tests: SLEEP, OBJECT, JMAP, SET-ACTIVE-EXPIRE."),
       open("INFO", -1).syntax("[section...]").doc(SERVER, "1.0.0", "O(1)",
-          "Tells how the server is and what it has done."),
+          "Returns information and statistics about the server."),
       CommandSpec.session("LASTSAVE", 1).with(Flag.LOADING, Flag.STALE, Flag.FAST)
           .doc(SERVER, "1.0.0", "O(1)",
               "The time of the last SAVE or BGSAVE at this node, or of its start."),
       CommandSpec.session("LATENCY", -2).containing(LATENCY)
-          .doc(SERVER, "2.8.13", "Depends on subcommand.", "Commands on what took long."),
+          .doc(SERVER, "2.8.13", "Depends on subcommand.", "Commands on latency."),
       CommandSpec.session("LOLWUT", -1).syntax("[VERSION version]").with(Flag.READONLY, Flag.FAST)
-          .doc(SERVER, "5.0.0", "O(1)", "Draws a picture and tells the version."),
+          .doc(SERVER, "5.0.0", "O(1)", "Returns a picture and the version."),
       CommandSpec.session("MEMORY", -2).containing(MEMORY)
           .doc(SERVER, "4.0.0", "Depends on subcommand.", "Commands on memory."),
       CommandSpec.session("MODULE", -2)
@@ -92,17 +92,17 @@ public final class ServerCommands {
                   "Always empty: there are no modules.")))
           .doc(SERVER, "4.0.0", "Depends on subcommand.", "Commands on modules."),
       CommandSpec.session("ROLE", 1).with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST)
-          .doc(SERVER, "2.8.12", "O(1)", "Tells the role in Redis' replication: master, unless a Redis is followed."),
+          .doc(SERVER, "2.8.12", "O(1)", "Returns the role in Redis' replication: master, unless a Redis is followed."),
       admin("SHUTDOWN", -1).syntax("[NOSAVE | SAVE] [NOW] [FORCE] [ABORT]").with(Flag.NO_MULTI, Flag.ALLOW_BUSY)
-          .doc(SERVER, "1.0.0", "O(1)", "Answers what was accepted, then ends the server."),
+          .doc(SERVER, "1.0.0", "O(1)", "Answers the accepted commands, then stops the server."),
       CommandSpec.session("SLOWLOG", -2).containing(SLOWLOG)
           .doc(SERVER, "2.2.12", "Depends on subcommand.", "Commands on the slow log."),
       CommandSpec.session("TIME", 1).with(Flag.LOADING, Flag.STALE, Flag.FAST)
-          .doc(SERVER, "2.6.0", "O(1)", "Tells the server's time."),
+          .doc(SERVER, "2.6.0", "O(1)", "Returns the server's time."),
       CommandSpec.session("WAIT", 3).syntax("numreplicas timeout")
-          .doc(GENERIC, "3.0.0", "O(1)", "Waits until so many other replicas have all earlier writes."),
+          .doc(GENERIC, "3.0.0", "O(1)", "Waits until the given number of other replicas have all earlier writes."),
       CommandSpec.session("WAITAOF", 4).syntax("numlocal numreplicas timeout")
-          .doc(GENERIC, "7.2.0", "O(1)", "Waits until so many replicas have all earlier writes on disk."));
+          .doc(GENERIC, "7.2.0", "O(1)", "Waits until the given number of replicas have all earlier writes on disk."));
 
   private ServerCommands() {}
 

@@ -17,7 +17,7 @@ public final class TransactionCommands {
               "Starts a transaction whose commands are answered at once and take effect with COMMIT."),
       CommandSpec.session("COMMIT", 1).with(Flag.NOSCRIPT)
           .doc(TRANSACTIONS, OURS, "O(N) with N keys read and written",
-              "Lets a transaction take effect, unless somebody has changed what it had read."),
+              "Commits a transaction, unless another client has changed a key that it read."),
       CommandSpec.session("DISCARD", 1).with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.ALLOW_BUSY)
           .doc(TRANSACTIONS, "2.0.0", "O(N), when N is the number of queued commands", "Discards a transaction."),
       CommandSpec.session("EXEC", 1).with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.SKIP_SLOWLOG)
@@ -25,12 +25,12 @@ public final class TransactionCommands {
               "Executes all commands in a transaction."),
       CommandSpec.session("LOCK", -2, Keys.range(1, -1, 1)).syntax("key...").with(Flag.NOSCRIPT, Flag.NO_MULTI)
           .doc(TRANSACTIONS, OURS, "O(N) with N keys",
-              "Keeps others from changing keys until the transaction ends; from there on it locks first what it writes."),
+              "Locks keys until the transaction ends, and makes the transaction pessimistic."),
       CommandSpec.session("MULTI", 1)
           .with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.ALLOW_BUSY)
           .doc(TRANSACTIONS, "1.2.0", "O(1)", "Starts a transaction."),
       CommandSpec.session("ROLLBACK", 1).with(Flag.NOSCRIPT, Flag.FAST)
-          .doc(TRANSACTIONS, OURS, "O(1)", "Drops a transaction that was started by BEGIN."),
+          .doc(TRANSACTIONS, OURS, "O(1)", "Discards a transaction that was started by BEGIN."),
       CommandSpec.session("UNWATCH", 1).with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.ALLOW_BUSY)
           .doc(TRANSACTIONS, "2.2.0", "O(1)", "Forgets about watched keys of a transaction."),
       CommandSpec.session("WATCH", -2, Keys.range(1, -1, 1)).syntax("key...")

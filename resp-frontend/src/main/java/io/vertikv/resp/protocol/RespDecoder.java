@@ -167,7 +167,7 @@ public final class RespDecoder {
     if (bulkLength == UNKNOWN && !readLength()) return false;
     int stop = at + bulkLength;
     if (end - stop < 2) return false;
-    if (buffer[stop] != '\r' || buffer[stop + 1] != '\n') throw new ProtocolError("expected CRLF behind the argument");
+    if (buffer[stop] != '\r' || buffer[stop + 1] != '\n') throw new ProtocolError("expected CRLF after the argument");
     if (2 * count == bounds.length) bounds = Arrays.copyOf(bounds, 2 * Math.min(2 * count, count + remaining));
     bounds[2 * count] = at;
     bounds[2 * count + 1] = stop;

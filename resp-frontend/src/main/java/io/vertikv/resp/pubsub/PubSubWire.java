@@ -82,13 +82,13 @@ final class PubSubWire {
     ByteReader in = new ByteReader(payload);
     if (in.u8() != RequestKind.PUBSUB.code()) throw new MalformedBytes("not about channels");
     int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("version " + version + " of what is said about channels");
+    if (version != VERSION) throw new MalformedBytes("version " + version + " of a pub/sub message");
     int what = in.u8();
     long life = in.u64();
     Body read = switch (what) {
       case INTERESTS, COUNTS -> new Interests(life, in.u64(), in.u8(), changes(in));
       case MESSAGES -> new Messages(life, in.u16(), in.u64(), publications(in));
-      default -> throw new MalformedBytes("unknown words about channels: " + what);
+      default -> throw new MalformedBytes("unknown kind of pub/sub message: " + what);
     };
     in.expectEnd();
     return read;

@@ -39,6 +39,6 @@ final class Lzf {
   }
 
   private static void expectRoom(int count, byte[] out, int at) {
-    if (count > out.length - at) throw BadPayload.content("LZF unpacks to more than it says");
+    if (count > out.length - at) throw BadPayload.content("LZF unpacks to more than its declared length");
   }
 }

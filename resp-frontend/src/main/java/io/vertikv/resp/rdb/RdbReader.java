@@ -78,7 +78,7 @@ public final class RdbReader {
     } catch (UncheckedIOException failure) {
       throw failure.getCause();
     } catch (BadPayload bad) {
-      throw new StreamCorruptedException("at byte " + source.position() + " it cannot be read on: " + bad.getMessage());
+      throw new StreamCorruptedException("at byte " + source.position() + " it is unreadable: " + bad.getMessage());
     }
   }
 
@@ -97,7 +97,7 @@ public final class RdbReader {
 
   private int version() {
     String magic = new String(in.raw(MAGIC_BYTES), StandardCharsets.ISO_8859_1);
-    if (!magic.matches("REDIS\\d{4}|VALKEY\\d{3}")) throw BadPayload.content("it is no RDB file");
+    if (!magic.matches("REDIS\\d{4}|VALKEY\\d{3}")) throw BadPayload.content("it is not an RDB file");
     ofValkey = magic.startsWith("VALKEY");
     // A later version is read as long as it holds nothing that is new.
     return Integer.parseInt(magic.substring((ofValkey ? "VALKEY" : "REDIS").length()));
@@ -136,14 +136,14 @@ public final class RdbReader {
     if (lastKey == null || expiringMember == null) return;
     if (lastType == ValueType.HASH)
       listener.command(WriteCommand.of(db, "HPEXPIREAT", lastKey, millis, "FIELDS", 1, expiringMember));
-    else listener.lost(named(lastKey) + ": the time to die of the member " + KeyUnits.printable(expiringMember));
+    else listener.lost(named(lastKey) + ": the TTL of the member " + KeyUnits.printable(expiringMember));
   }
 
   private String named(byte[] key) { return KeyUnits.printable(key) + " of database " + db; }
 
   private void key(int code, byte[] key) {
     lastKey = null;
-    if (hasModuleData) listener.lost(named(key) + ": what a module has noted on it");
+    if (hasModuleData) listener.lost(named(key) + ": the metadata of a module");
     if (code == RdbDecoder.MODULE_2) listener.lost(named(key) + ": a value of the module " + skipModule());
     else if (code == KEYDB_CRON) skipCron(key);
     else if (code == RdbDecoder.ARRAY && !ofValkey) skipArray(key);
@@ -166,7 +166,7 @@ public final class RdbReader {
     } else if (lastType == ValueType.STREAM) {
       RdbStreamDecoder stream = new RdbStreamDecoder(rdb, in, code);
       parts.end(stream.read(parts::entry), expireAtMillis);
-      if (wanted && stream.hadProducers()) listener.lost(named(key) + ": what is remembered of idempotent producers");
+      if (wanted && stream.hadProducers()) listener.lost(named(key) + ": the state of idempotent producers");
     } else {
       elements(code, parts);
       parts.end(expireAtMillis);

@@ -63,7 +63,7 @@ final class RdbStreamDecoder {
     }
     require(rdb.length() == entries, "another number of entries");
     StreamId lastId = id();
-    require(!topId.isAfter(lastId), "an entry behind the last id");
+    require(!topId.isAfter(lastId), "an entry after the last id");
     // The first id is that of the first entry.
     if (has(Form.WITH_COUNTS)) id();
     StreamId maxDeletedId = has(Form.WITH_COUNTS) ? id() : StreamId.MIN;
@@ -138,7 +138,7 @@ final class RdbStreamDecoder {
     long released = has(Form.WITH_RELEASED) ? rdb.length() : 0;
     if (released > 0) consumers.putIfAbsent(Slice.of(NOBODY), new StreamValue.Reader(NOBODY, 0, 0));
     own(NOBODY, released, unowned, pending);
-    require(unowned.isEmpty(), "an entry pending for nobody");
+    require(unowned.isEmpty(), "a pending entry without a consumer");
     pending.sort(Comparator.comparing(PendingEntry::id));
     return new StreamValue.Group(name, lastId, entriesRead, pending, List.copyOf(consumers.values()));
   }
@@ -154,7 +154,7 @@ final class RdbStreamDecoder {
   private void own(byte[] name, long count, Map<StreamId, PendingEntry> unowned, List<PendingEntry> owned) {
     for (long left = count; left > 0; left--) {
       PendingEntry entry = unowned.remove(rawId(in));
-      require(entry != null, "an entry pending for a consumer alone");
+      require(entry != null, "a consumer's pending entry that its group lacks");
       rdb.allocated(name.length);
       owned.add(new PendingEntry(entry.id(), name, entry.deliveredMillis(), entry.deliveries()));
     }

@@ -29,20 +29,20 @@ public final class ReplicationCommands {
   public static final List<CommandSpec> TABLE = Stream.concat(
       CommandSpec.needing(Feature.RETENTION, List.of(List.of(
           admin("BGSAVE", -1).syntax("[SCHEDULE]").with(Flag.NO_ASYNC_LOADING).doc(SERVER, "1.0.0", ALL_DATA,
-              "Begins to write all data as an RDB file, where the operator has named one."),
+              "Starts writing all data to the RDB file that replication.rdb-file names."),
           admin("SAVE", 1).with(Flag.NO_ASYNC_LOADING, Flag.NO_MULTI).doc(SERVER, "1.0.0", ALL_DATA,
-              "Writes all data as an RDB file and waits for it. Others go on."),
+              "Writes all data to the RDB file and waits for that. Other clients are not blocked."),
           admin("PSYNC", -3).syntax("replicationid offset").with(Flag.NO_ASYNC_LOADING, Flag.NO_MULTI).doc(SERVER,
               "2.8.0", ALL_DATA,
               "Sends a replica all data or what it has missed, then every change."),
           admin("SYNC", 1).with(Flag.NO_ASYNC_LOADING, Flag.NO_MULTI).doc(SERVER, "1.0.0", ALL_DATA,
-              "PSYNC of replicas that cannot go on."),
+              "The old form of PSYNC, without partial resynchronization."),
           following("REPLICAOF", -3, " [FORCE]").doc(SERVER, "5.0.0", "O(1)",
-              "Replaces all data by that of a Redis and follows it, or ends that."),
+              "Replaces all data with that of a Redis and follows it, or stops following."),
           following("SLAVEOF", 3, "").doc(SERVER, "1.0.0", "O(1)", "The old name of REPLICAOF.")))).stream(),
       Stream.of(admin("REPLCONF", -1).syntax("[(option value)...]").with(Flag.LOADING, Flag.STALE, Flag.ALLOW_BUSY).doc(
           SERVER, "3.0.0", "O(1)",
-          "What a replica tells of itself.")))
+          "Configures the replication connection of a replica.")))
       .toList();
 
   private ReplicationCommands() {}

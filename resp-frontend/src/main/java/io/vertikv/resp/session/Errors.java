@@ -30,7 +30,7 @@ public final class Errors {
   public static final CommandError REPLY_EXCEEDS_MEMORY = new CommandError(
       "ERR the reply would be too long (limits.total-output-buffer): nothing was done, ask for less at once");
   public static final CommandError REPLIES_OVERLOAD = new CommandError(text(new RegionFailure.Busy(
-      "Long replies that clients have not taken fill the memory for them (limits.total-output-buffer).")));
+      "Long replies that clients have not read fill their memory limit (limits.total-output-buffer).")));
   public static final CommandError TOO_MUCH_WATCHED = new CommandError(
       "ERR the keys watched exceed the limit of the server");
   public static final CommandError TOO_MUCH_SUBSCRIBED = new CommandError(
@@ -116,16 +116,19 @@ public final class Errors {
       case RegionFailure.SeveralRegions _ ->
         "CROSSREGION This needs the whole key space at once, which lies in several regions. Nothing was done.";
       case RegionFailure.Conflict _ ->
-        "CONFLICT Somebody has changed or locked what this transaction had read. Nothing was done. Begin it anew.";
+        "CONFLICT Another client has changed or locked data that this "
+            + "transaction read. Nothing was done. Retry the transaction.";
       case RegionFailure.LockTimeout _ ->
         "LOCKTIMEOUT Another transaction has locked the data and did not end in time. Nothing was done.";
       case RegionFailure.Deadlock(String circle) ->
-        "DEADLOCK Transactions wait for each other, and this one gives way. Nothing was done. Begin it anew. " + circle;
+        "DEADLOCK Transactions wait for each other, and this one was "
+            + "aborted. Nothing was done. Retry the transaction. " + circle;
       case RegionFailure.IdleTimeout _ ->
         "IDLETIMEOUT This transaction had locked keys and was not used for " + OpenTransaction.IDLE_MILLIS_MAX / 1000
-            + " seconds. Nothing was done. Begin it anew.";
+            + " seconds. Nothing was done. Retry the transaction.";
       case RegionFailure.TooOld _ ->
-        "TOOOLD What was written since has replaced that state, and it is kept no longer (gc.retention). Begin anew.";
+        "TOOOLD Later writes have replaced that snapshot, and it is no "
+            + "longer kept (gc.retention). Start a new transaction.";
       case RegionFailure.Unavailable(String reason) ->
         "TRYAGAIN The data can not be reached right now. Nothing was done. " + reason;
       case RegionFailure.Unknown(String reason) ->
@@ -135,7 +138,7 @@ public final class Errors {
       case RegionFailure.Busy(String reason) -> "BUSY The server is overloaded. Nothing was done. " + reason;
       case RegionFailure.DiskFull(String reason) -> noRoom(reason).text();
       case RegionFailure.Defect(String message) ->
-        "ERR internal error: " + message + ". Nothing was done; please report what the server's log says.";
+        "ERR internal error: " + message + ". Nothing was done; please report this with the server's log.";
       case RegionFailure.TooLarge(long bytes, long bytesMax) ->
         "ERR the command would write or hold " + bytes + " bytes at once, more than the limit of " + bytesMax
             + " (memory.work, or the size of a transaction): nothing was done";

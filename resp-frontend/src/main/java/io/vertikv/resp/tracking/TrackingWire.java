@@ -96,7 +96,7 @@ final class TrackingWire {
     Body read = switch (what) {
       case ASK -> new Subscribe(in.u64());
       case CHANGES -> new Changes(in.u64(), changes(in, self));
-      default -> throw new MalformedBytes("unknown words about changed keys: " + what);
+      default -> throw new MalformedBytes("unknown kind of tracking message: " + what);
     };
     in.expectEnd();
     return read;
@@ -127,7 +127,7 @@ final class TrackingWire {
 
   private static void version(ByteReader in) {
     int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("version " + version + " of what is said about changed keys");
+    if (version != VERSION) throw new MalformedBytes("version " + version + " of a tracking message");
   }
 
   /** Each takes a byte at least. */

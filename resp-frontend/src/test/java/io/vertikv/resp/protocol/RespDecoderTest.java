@@ -113,7 +113,7 @@ class RespDecoderTest {
 
   @Test
   void wantsTheLineEndBehindAnArgument() {
-    assertEquals("ERR Protocol error: expected CRLF behind the argument", error("*1\r\n$4\r\nPINGxx"));
+    assertEquals("ERR Protocol error: expected CRLF after the argument", error("*1\r\n$4\r\nPINGxx"));
     assertEquals("ERR Protocol error: expected LF behind CR", error("*1\rx"));
   }
 

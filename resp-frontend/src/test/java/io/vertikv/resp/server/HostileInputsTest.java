@@ -64,7 +64,7 @@ class HostileInputsTest {
       *1~$ 3~GET | invalid bulk length
       *1~$3x~GET | invalid bulk length
       *1~$0x3~GET | invalid bulk length
-      *1~$4~PINGxx | expected CRLF behind the argument
+      *1~$4~PINGxx | expected CRLF after the argument
       *1~:5~ | expected '$', got ':'
       *1~*1~*1~ | expected '$', got '*'
       *1~%1~ | expected '$', got '%'

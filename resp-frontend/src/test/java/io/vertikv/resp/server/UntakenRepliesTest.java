@@ -18,7 +18,7 @@ class UntakenRepliesTest {
   private static final int VALUE_BYTES = 256 << 10;
   private static final String VALUE = "v".repeat(VALUE_BYTES);
   private static final String BUSY = "(error) BUSY The server is overloaded. Nothing was done. "
-      + "Long replies that clients have not taken fill the memory for them (limits.total-output-buffer).";
+      + "Long replies that clients have not read fill their memory limit (limits.total-output-buffer).";
 
   private static TestServer start(long repliesBytesMax) {
     Load load = new Load(4 << 20, 256 << 20, 256 << 20, repliesBytesMax);

@@ -26,7 +26,7 @@ final class OperatorAclFile implements AclFile {
   /** Blocks. */
   byte[] content() throws IOException {
     if (!Files.isRegularFile(file) || !Files.isReadable(file))
-      throw new IOException("there is no such file that this node may read");
+      throw new IOException("the file does not exist or is not readable");
     if (Files.size(file) > BYTES_MAX) throw new IOException("it is larger than " + BYTES_MAX + " bytes");
     return Files.readAllBytes(file);
   }

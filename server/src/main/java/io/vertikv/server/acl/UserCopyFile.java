@@ -64,7 +64,7 @@ public final class UserCopyFile implements SharedUsers.Copy {
       byte[] bytes = Files.size(file) > BYTES_MAX ? new byte[0] : Files.readAllBytes(file);
       byte[] table = Arrays.copyOf(bytes, Math.max(0, bytes.length - Integer.BYTES));
       if (table.length > 0 && Arrays.equals(bytes, framed(table))) return table;
-      LOG.warn("{} is damaged: nobody is let in until the users are known again", file);
+      LOG.warn("{} is damaged: all logins are refused until this node has received the users again", file);
       return null;
     } catch (IOException unreadable) {
       throw new StartRefused(file + " cannot be read: " + unreadable, unreadable);
@@ -90,7 +90,8 @@ public final class UserCopyFile implements SharedUsers.Copy {
     try {
       AtomicFiles.replace(file, table == null ? new byte[0] : framed(table));
     } catch (IOException failed) {
-      LOG.warn("{} could not be written, so after a restart nobody is let in until the users are known again: {}", file,
+      LOG.warn("{} could not be written, so after a restart all logins are "
+          + "refused until this node has received the users again: {}", file,
           failed.toString());
       empty();
     }
@@ -101,7 +102,7 @@ public final class UserCopyFile implements SharedUsers.Copy {
       Files.write(file, new byte[0], StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
           StandardOpenOption.SYNC);
     } catch (IOException failed) {
-      LOG.error("{} may name users of an earlier time: delete it before the next start", file, failed);
+      LOG.error("{} may contain outdated users: delete it before the next start", file, failed);
     }
   }
 }

@@ -139,7 +139,7 @@ public final class AdminServer implements Service {
     if (request.path() != null && OPEN.contains(request.path())) return null;
     // Browsers add this header to every POST, and a cached password too. No page is served from here, so it is another site's.
     if (change && request.getHeader("origin") != null)
-      return new Page(403, TEXT, "web pages may not change anything\n");
+      return new Page(403, TEXT, "changes from web pages are not allowed\n");
     String credentials = credentials(request.getHeader("authorization"));
     int colon = credentials.indexOf(':');
     byte[] name = colon < 0 ? null : credentials.substring(0, colon).getBytes(StandardCharsets.ISO_8859_1);
@@ -190,7 +190,7 @@ public final class AdminServer implements Service {
           .succeededFuture(new Page(400, TEXT, "a short body of the type " + JSON + " is needed, with its length\n"));
     Context loop = vertx.getOrCreateContext();
     return request.body().map(Buffer::toJsonObject).transform(order -> {
-      if (order.failed()) return Future.succeededFuture(new Page(400, TEXT, "the body is no JSON object\n"));
+      if (order.failed()) return Future.succeededFuture(new Page(400, TEXT, "the body is not a JSON object\n"));
       Promise<Page> done = Promise.promise();
       follow.change(order.result(),
           reply -> loop.runOnContext(_ -> done.complete(reply instanceof RespReply.Failure(String text)

@@ -162,8 +162,8 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
     if (!isKnown(member.group, store)) return "there is no store " + store + " in this cluster: start it first";
     boolean deaf = store != stores.self && !stores.reaches.test(store);
     if (member.group.leads() && deaf && !member.members.includes(store) && !member.members.wasRemoved(store))
-      return "store " + store + " is not connected with store " + stores.self
-          + ", which leads: start it, or look at its network";
+      return "store " + store + " is not connected to the leader, store " + stores.self
+          + ": start it, or check its network";
     return null;
   }
 
@@ -184,7 +184,7 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
 
       @Override
       public void failed(Transport.RequestFailure failure) {
-        then.accept(answer("working", "store " + leader + ", which leads, did not answer: " + failure));
+        then.accept(answer("working", "the leader, store " + leader + ", did not answer: " + failure));
       }
     });
     transport.flush();

@@ -66,7 +66,7 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
     Optional<PlacementQuestion> question = PlacementQuestion.of(text);
     Optional<PlacementQueries> overview = host.overview();
     if (question.isEmpty() || overview.isEmpty()) {
-      reply.accept(error(UNAVAILABLE, "this version does not understand the question, or leads no more"));
+      reply.accept(error(UNAVAILABLE, "the store does not understand the request or is no longer the leader"));
       return;
     }
     try {
@@ -141,7 +141,7 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
     JsonArray operators = new JsonArray();
     Reason refused = null;
     for (Map.Entry<Long, OperatorGoal.SplitRegion> each : wish.regions().entrySet()) {
-      switch (host.submit(each.getKey(), each.getValue(), "somebody wants it").orElseThrow()) {
+      switch (host.submit(each.getKey(), each.getValue(), "requested by an administrator").orElseThrow()) {
         case AddOutcome.Added(Operator operator) -> operators.add(operator.id());
         case AddOutcome.NotAdded(Reason reason) -> refused = reason;
       }
@@ -170,8 +170,8 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
     if (repairs && full && !leaves) {
       reply
           .accept(error(CONFLICT,
-              "there are " + replicas + " replicas, as wanted. A new store gets its share by itself; for more "
-                  + "copies of everything raise `replicas`, to place them by hand pause replica-repair"));
+              "there are " + replicas + " replicas, as configured. A new store gets its share automatically; for more "
+                  + "replicas raise `replicas`, to place them manually pause replica-repair"));
     } else {
       reply.accept(ok(new JsonObject().put("done", true)));
     }
@@ -216,7 +216,8 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
       case CommandOutcome.Decided _ -> ok(new JsonObject().put("done", true));
       case CommandOutcome.NotLeader _ -> error(UNAVAILABLE, "the leader has changed: ask again");
       case CommandOutcome.Unavailable(String why) -> error(UNAVAILABLE, why);
-      case CommandOutcome.Unknown _ -> error(UNAVAILABLE, "the leader has changed meanwhile: look whether it was done");
+      case CommandOutcome.Unknown _ ->
+        error(UNAVAILABLE, "the leader changed during the request: check whether the change was made");
     };
   }
 }

@@ -28,8 +28,8 @@ final class ClusterFile {
       return Optional.of(ClusterRecordText.read(Files.readString(file, StandardCharsets.UTF_8)));
     } catch (IOException | IllegalArgumentException unreadable) {
       throw new ClusterRefused(file + " cannot be used: " + unreadable.getMessage()
-          + ". It says which store of which cluster this data is: restore it, or start with an empty data folder, and the "
-          + "node joins as a new store", unreadable);
+          + ". It identifies the store and the cluster of this data: restore it, "
+          + "or start with an empty data folder to join as a new store", unreadable);
     }
   }
 

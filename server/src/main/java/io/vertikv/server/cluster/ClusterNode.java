@@ -214,7 +214,7 @@ public final class ClusterNode implements AutoCloseable {
   public void close() {
     thread.shutdown();
     try {
-      if (!thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) LOG.warn("forming a cluster could not be ended");
+      if (!thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) LOG.warn("stopping cluster formation failed");
       ControlPlane open = plane;
       if (open != null)
         open.close().toCompletionStage().toCompletableFuture().orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS)
@@ -262,7 +262,7 @@ public final class ClusterNode implements AutoCloseable {
     known.add(address);
     ControlPlane.open(config, address, known, new Inbox()).onSuccess(this::opened).onFailure(failure -> run(() -> {
       LOG.warn(
-          "nodes cannot be looked for on {} ports {} and {} (discovery.port, discovery.bus-port): {}; trying again",
+          "discovery cannot start on {} ports {} and {} (discovery.port, discovery.bus-port): {}; trying again",
           config.listen().bind(), config.discoveryPort(), config.busPort(), reason(failure));
       retryLater();
     }));
@@ -298,7 +298,7 @@ public final class ClusterNode implements AutoCloseable {
     perform(formation.tick());
     if (record.standing() instanceof Formed ours && directory.dropReplaced(ours.storeId(), ticks)) addressesChanged();
     if (plane == null || !expectsOthers() || ++silentTicks < silentTicksMax) return;
-    LOG.info("no other node heard of for {} s: looking for them anew", silentTicks * TICK_MILLIS / 1000);
+    LOG.info("no contact with other nodes for {} s: restarting discovery", silentTicks * TICK_MILLIS / 1000);
     silentTicks = 0;
     silentTicksMax = Math.min(2 * silentTicksMax, SILENT_TICKS_MAX);
     ControlPlane silent = plane;
@@ -420,7 +420,7 @@ public final class ClusterNode implements AutoCloseable {
     try {
       thread.execute(() -> guarded(task));
     } catch (RejectedExecutionException closed) {
-      LOG.debug("closed, so nothing is done any more");
+      LOG.debug("already closed; the task is ignored");
     }
   }
 

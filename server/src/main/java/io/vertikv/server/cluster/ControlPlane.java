@@ -123,7 +123,7 @@ final class ControlPlane {
 
   private static void unregister(MessageConsumer<?> consumer) {
     consumer.unregister()
-        .onFailure(failure -> LOG.debug("a registration on the event bus could not be taken back", failure));
+        .onFailure(failure -> LOG.debug("an event bus consumer could not be unregistered", failure));
   }
 
   private void received(Message<JsonObject> message) {

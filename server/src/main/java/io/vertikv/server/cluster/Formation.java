@@ -200,7 +200,7 @@ final class Formation {
         .min(Comparator.comparing(Announcement::nodeId))
         .map(said -> said.address() + " belongs to another cluster that is also named " + terms.clusterName() + ", "
             + hex(manifestOf(said).clusterId()) + " instead of " + hex(ours.clusterId())
-            + ": it is left alone; give one of the two clusters another name")
+            + ": it is ignored; rename one of the two clusters")
         .orElse("");
   }
 
@@ -249,7 +249,7 @@ final class Formation {
     if (clusters.size() > 1)
       hindrance = "there are " + clusters.size() + " clusters named " + terms.clusterName() + ", "
           + clusters.stream().map(Formation::hex).sorted().collect(Collectors.joining(" and "))
-          + ": this node joins neither; name one of them otherwise, or leave its nodes out of join";
+          + ": this node joins neither; rename one of them, or remove its nodes from join";
     else if (clusters.size() == 1) seekAdmission(members);
     else found();
   }
@@ -320,8 +320,8 @@ final class Formation {
         .map(store -> manifest.founders().get(store).address());
     hindrance = "the node that proposed the cluster " + terms.clusterName() + " is not there: "
         + address.map(StoreAddress::toString).orElse("unknown") + " of " + manifest.text()
-        + ". Start it. If it is lost for good and none of the others has formed a cluster, remove the file "
-        + ClusterFile.NAME + " from the data folders of all of them and start them again";
+        + ". Start it. If it is lost permanently and no other node has formed a cluster, delete the file "
+        + ClusterFile.NAME + " from the data folders of all nodes and restart them";
   }
 
   /** Nodes of a cluster of this name that were heard of lately. */

@@ -11,10 +11,11 @@ public record AclConfig(boolean protectedMode, String file, String auditLog) {
   static final Setting<Boolean> PROTECTED_MODE = Setting.of("acl.protected-mode", SettingType.yesNo(), "true",
       "While the default user has no password, clients on other machines are refused, as in Redis.");
   static final Setting<String> FILE = Setting.of("acl.file", TextFormats.FILE_OR_NOTHING, "",
-      "Users in the form of Redis' aclfile. ACL LOAD makes them those of all nodes, and ACL SAVE writes it. At a start it",
-      "counts only as long as no ACL command has ever changed a user of the cluster.");
+      "File of users in the format of Redis' aclfile. ACL LOAD applies it to all nodes, and ACL SAVE writes it.",
+      "At startup it is used only if no ACL command has ever changed a user of the cluster.");
   static final Setting<String> AUDIT_LOG = Setting.of("acl.audit-log", TextFormats.FILE_OR_NOTHING, "",
-      "A file for logins, refusals and changes of users at this node, as JSON lines. At 100 MiB it is put aside; ten are kept.");
+      "File for this node's logins, denials and user changes, as "
+          + "JSON lines. Rotated at 100 MiB; ten files are kept.");
   static final List<Setting<?>> SETTINGS = List.of(PROTECTED_MODE, FILE, AUDIT_LOG);
 
   static AclConfig from(SettingValues values) {

@@ -10,13 +10,14 @@ import java.util.List;
 public record CleaningConfig(long gcRetentionMillis, long gcIntervalMillis, long expiryIntervalMillis,
     int expiryBatchKeys) {
   static final Setting<Long> GC_RETENTION = Setting.of("gc.retention", SettingType.time(0, 604_800_000), "0s",
-      "How far back reads at a past timestamp reach. 0: replaced versions are not kept, which makes a write half as dear.");
+      "How long replaced versions are kept for snapshot reads. 0: "
+          + "they are not kept, which halves the cost of a write.");
   static final Setting<Long> GC_INTERVAL = Setting.of("gc.interval", SettingType.time(100, 3_600_000), "1s",
-      "How often replaced versions that are old enough are dropped.");
+      "How often versions older than gc.retention are deleted.");
   static final Setting<Long> EXPIRY_INTERVAL = Setting.of("expiry.interval", SettingType.time(10, 60_000), "100ms",
-      "How often expired keys are swept. An expired key is invisible at once, swept or not.");
+      "How often expired keys are deleted. An expired key is invisible at once, even before it is deleted.");
   static final Setting<Integer> EXPIRY_BATCH = Setting.of("expiry.batch-keys", SettingType.integer(1, 100_000), "1000",
-      "Most keys removed in one sweep of one region.");
+      "Maximum number of keys deleted in one sweep of one region.");
   static final List<Setting<?>> GC = List.of(GC_RETENTION, GC_INTERVAL);
   static final List<Setting<?>> EXPIRY = List.of(EXPIRY_INTERVAL, EXPIRY_BATCH);
 

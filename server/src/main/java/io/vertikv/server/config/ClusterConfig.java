@@ -40,29 +40,32 @@ public record ClusterConfig(String name, List<String> join, int founders, String
   private static final int FOUNDERS_MAX = 64;
 
   static final Setting<String> CLUSTER = Setting.of("cluster", TextFormats.NAME, "vertikv",
-      "Name of the cluster. Nodes of another name are refused.");
+      "Name of the cluster. Nodes with a different name are refused.");
   static final Setting<List<String>> JOIN = Setting.of("join", SettingType.list(TextFormats.HOST_AND_PORT, 64), "",
-      "Node ports of the nodes of the cluster, this one included or not; the same list on all of them.",
-      "Nodes that start for the first time found the cluster together; later ones join it. Empty: a single node.");
+      "Addresses (host:node-port) of the cluster's nodes, with or "
+          + "without this one. Use the same list on all nodes.",
+      "At their first start these nodes form the cluster together; "
+          + "later nodes join it. Empty: run as a single node.");
   static final Setting<Integer> FOUNDERS = Setting.of("founders", SettingType.integer(0, FOUNDERS_MAX), "0",
-      "How many nodes found the cluster. They wait for each other at their first start, and never again.",
-      "0: exactly those that join names. Must be set when nodes are found in another way.");
+      "Number of nodes that form the cluster. They wait for each other only at their first start.",
+      "0: exactly the nodes in join. Required unless discovery.mode = join.");
   static final Setting<String> ADVERTISE = Setting.of("advertise", TextFormats.HOST_AND_PORT_OR_NOTHING, "",
-      "host:port at which other nodes reach the node port of this one.",
-      "Empty: the address in join that is this machine's, otherwise bind, otherwise the machine's own address.");
+      "host:port at which other nodes reach this node's node port.",
+      "Empty: this machine's address in join, otherwise bind, otherwise the machine's own address.");
   static final Setting<List<NodeRole>> ROLES = Setting.of("roles",
       SettingType.list(SettingType.choice(NodeRole.class), 4), "all",
-      "What this node does. Comes with a later release; must be all in this one.");
+      "Roles of this node. This release supports only all.");
   static final Setting<Integer> VERSION_MAX = Setting.of("cluster-version-max", SettingType.integer(0, 0xFFFF), "0",
-      "The highest cluster version that this node agrees to; 0: the newest that its program understands.",
-      "As long as one node holds it at the old one, all can go back to the program of before an upgrade.");
+      "Highest cluster version that this node allows. 0: the newest that its release supports.",
+      "While one node holds the cluster at the old version, all nodes can roll back to the previous release.");
   static final Setting<String> SECRET = Setting.of("cluster-secret", TextFormats.PASSWORD, "",
-      "What nodes prove to each other; the same on all of them. Empty: server.requirepass, if that is set.",
-      "A long random one resists guessing, and lets the password of clients change independently.").asSecret();
+      "Secret with which nodes authenticate each other; the same on all nodes. Empty: server.requirepass, if set.",
+      "A long random value resists guessing, and lets the clients' password change independently.").asSecret();
   static final Setting<String> SECRET_PREVIOUS = Setting.of("cluster-secret-previous", TextFormats.PASSWORD, "",
-      "A second secret that this node proves and accepts, while the secret is changed node by node.").asSecret();
+      "A second secret that this node uses and accepts while the secret is changed node by node.").asSecret();
   static final Setting<Boolean> SECRET_OPTIONAL = Setting.of("cluster-secret-optional", SettingType.yesNo(), "false",
-      "Accept nodes without the secret too, while a running cluster gets its first one. This leaves the cluster open.");
+      "Also accept nodes without the secret, while a running "
+          + "cluster gets its first secret. Any node can then join.");
   static final List<Setting<?>> SETTINGS = List.of(CLUSTER, JOIN, FOUNDERS, ADVERTISE, ROLES, VERSION_MAX, SECRET,
       SECRET_PREVIOUS, SECRET_OPTIONAL);
 
@@ -72,7 +75,7 @@ public record ClusterConfig(String name, List<String> join, int founders, String
     if (!roles.equals(List.of(NodeRole.ALL)))
       throw new IllegalArgumentException(
           "roles = " + ROLES.kind().write(roles)
-              + ": nodes of different kinds come with a later release; in this one allowed is all");
+              + ": this release supports only all");
     for (String address : join) checkPort("join", address);
     if (!advertise.isEmpty()) checkPort("advertise", advertise);
     boolean found = discovery.mode() != DiscoveryMode.JOIN;
@@ -84,7 +87,7 @@ public record ClusterConfig(String name, List<String> join, int founders, String
           "founders = 0: must be from 1 to " + FOUNDERS_MAX + " unless discovery.mode = join");
     if (!found && founders != 0 && founders < join.size() || !found && join.isEmpty() && founders > 0)
       throw new IllegalArgumentException(
-          "founders = " + founders + ": must be 0 or at least as many as join names, which is "
+          "founders = " + founders + ": must be 0 or at least the number of nodes in join, which is "
               + join.size());
   }
 

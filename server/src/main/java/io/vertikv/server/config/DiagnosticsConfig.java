@@ -11,19 +11,19 @@ public record DiagnosticsConfig(long slowlogThresholdMicros, int slowlogLength, 
     LogFormat logFormat, long blockedLoopMillis) {
   static final Setting<Integer> SLOWLOG_THRESHOLD = Setting.of("slowlog.threshold-micros",
       SettingType.integer(-1, Integer.MAX_VALUE), "10000",
-      "Commands that execute for longer are kept in SLOWLOG. 0: all of them. -1: none.");
+      "Commands that run for longer are recorded in SLOWLOG. 0: all commands. -1: none.");
   static final Setting<Integer> SLOWLOG_LENGTH = Setting.of("slowlog.length", SettingType.integer(0, 1_000_000), "128",
-      "How many of them are kept.");
+      "Maximum number of entries in SLOWLOG.");
   static final Setting<Integer> LATENCY_THRESHOLD = Setting.of("latency.threshold-millis",
       SettingType.integer(0, 3_600_000),
       "0",
-      "Events that take at least this long are kept for LATENCY. 0: none.");
+      "Events that take at least this long are recorded for LATENCY. 0: none.");
   static final Setting<LogLevel> LEVEL = Setting.of("logging.level", SettingType.choice(LogLevel.class), "info",
-      "The least important message that is still logged.");
+      "Lowest level that is logged.");
   static final Setting<LogFormat> FORMAT = Setting.of("logging.format", SettingType.choice(LogFormat.class), "plain",
-      "plain: a line of text for people. json: an object per line for log collectors.");
+      "plain: lines of text. json: one object per line, for log collectors.");
   static final Setting<Long> BLOCKED_LOOP = Setting.of("logging.blocked-loop", SettingType.time(1, 60_000), "500ms",
-      "An event loop that is busy with one thing for this long is logged with its stack.");
+      "An event loop that is blocked for this long is logged with its stack trace.");
   static final List<Setting<?>> SLOWLOG = List.of(SLOWLOG_THRESHOLD, SLOWLOG_LENGTH);
   static final List<Setting<?>> LATENCY = List.of(LATENCY_THRESHOLD);
   static final List<Setting<?>> LOGGING = List.of(LEVEL, FORMAT, BLOCKED_LOOP);

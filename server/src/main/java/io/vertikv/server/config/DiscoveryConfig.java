@@ -16,18 +16,18 @@ public record DiscoveryConfig(DiscoveryMode mode, int port, int busPort, String 
 
   static final Setting<DiscoveryMode> MODE = Setting.of("discovery.mode", SettingType.choice(DiscoveryMode.class),
       "join",
-      "How nodes find each other. join: at the addresses that join names.",
+      "How nodes find each other. join: at the addresses in join.",
       "multicast: in the local network. kubernetes: at the addresses of a headless service.");
   static final Setting<Integer> PORT = Setting.of("discovery.port", SettingType.integer(0, 65535), "0",
       "Port on which nodes find each other. 0: node-port + " + PORT_OFFSET
-          + ". Another distance from node-port must be",
+          + ". If you set it, its offset from node-port must be",
       "the same on all nodes.");
   static final Setting<Integer> BUS_PORT = Setting.of("discovery.bus-port", SettingType.integer(0, 65535), "0",
-      "Port on which nodes tell each other what they have found. 0: node-port + " + BUS_PORT_OFFSET + ".");
+      "Port of the event bus, on which nodes form the cluster. 0: node-port + " + BUS_PORT_OFFSET + ".");
   static final Setting<String> KUBERNETES_SERVICE = Setting.of("discovery.kubernetes-service",
       TextFormats.HOST_OR_NOTHING, "",
       "DNS name of the headless service of the nodes, with discovery.mode = kubernetes. It must publish addresses",
-      "of pods that are not ready (publishNotReadyAddresses): a node is ready only in a cluster.");
+      "of pods that are not ready (publishNotReadyAddresses), because a node becomes ready only in a cluster.");
   static final List<Setting<?>> SETTINGS = List.of(MODE, PORT, BUS_PORT, KUBERNETES_SERVICE);
 
   public DiscoveryConfig {

@@ -18,54 +18,60 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
 
   static final Setting<Integer> CONNECTIONS = Setting.of("limits.connections",
       SettingType.autoInteger(1, 1_000_000, machine -> machine.budget().connections()), "auto",
-      "Open client connections; further ones get an error and are closed.",
-      "auto: 10000 from 4GiB of memory on, fewer below.");
+      "Maximum number of client connections. Further connections get an error and are closed.",
+      "auto: 10000 with 4GiB of memory or more, fewer with less.");
   static final Setting<Long> BULK = Setting.of("limits.bulk-length", SettingType.size(1024, BULK_BYTES_HARD), "16MiB",
-      "Longest argument, and so longest key or value.");
+      "Maximum length of an argument, such as a key or a value.");
   static final Setting<Integer> MULTIBULK = Setting.of("limits.multibulk-count", SettingType.integer(64, 16 << 20),
       "4194304",
-      "Most arguments of one command.");
+      "Maximum number of arguments of one command.");
   static final Setting<Long> INLINE = Setting.of("limits.inline-length", SettingType.size(1024, 1 << 20), "64KiB",
-      "Longest inline command, and longest line of the protocol.");
+      "Maximum length of an inline command or a protocol line.");
   static final Setting<Long> UNAUTHENTICATED_BULK = Setting.of("limits.unauthenticated-bulk-length",
-      SettingType.size(512, BULK_BYTES_HARD), "16KiB", "Longest argument before AUTH, when a password is set.");
+      SettingType.size(512, BULK_BYTES_HARD), "16KiB",
+      "Maximum length of an argument before AUTH, when a password is set.");
   static final Setting<Integer> UNAUTHENTICATED_MULTIBULK = Setting.of("limits.unauthenticated-multibulk-count",
-      SettingType.integer(4, 1024), "10", "Most arguments of one command before AUTH, when a password is set.");
+      SettingType.integer(4, 1024), "10",
+      "Maximum number of arguments of one command before AUTH, when a password is set.");
   static final Setting<Integer> PIPELINE = Setting.of("limits.pipeline-commands", SettingType.integer(1, 1_000_000),
       "10000",
-      "Commands of one client that may wait for their replies; beyond it the socket is not read.");
+      "Maximum number of commands in flight per client. At the limit the node stops reading from that client.");
   static final Setting<Long> PIPELINE_BYTES = Setting.of("limits.pipeline-bytes",
       SettingType.autoSize(1 << 20, 1L << 30, machine -> machine.budget().pipeline()), "auto",
-      "Bytes of commands of one client that may wait for their replies; beyond it the socket is not read.",
-      "Also the largest request, MULTI block and transaction. auto: an eighth of the heap, from 17MiB to 64MiB.");
+      "Maximum bytes of commands in flight per client. At the limit the node stops reading from that client.",
+      "Also limits a request, a MULTI block and a transaction. auto: an eighth of the heap, from 17MiB to 64MiB.");
   static final Setting<Long> OUTPUT = Setting.of("limits.output-buffer",
       SettingType.autoSize(64 << 10, 1L << 30, machine -> Math.clamp(machine.heapBytes() / 8, 64L << 20, 1L << 30)),
       "auto",
-      "The longest reply, never less than 1MiB; longer ones are refused. Beyond 1MiB that a client does not take, the next ones wait.",
+      "Maximum size of a reply, but at least 1MiB. While a client has over 1MiB unread, its next replies wait.",
       "auto: an eighth of the heap, at least 64MiB.");
   static final Setting<Long> PIPELINES_BYTES = Setting.of("limits.total-pipeline-bytes",
       SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.budget().pipelines()), "auto",
-      "Bytes of commands of all clients that may wait for their replies; beyond it each client's wait for one another.",
+      "Maximum bytes of commands in flight for all clients. At the limit each client runs one command at a time.",
       "auto: about 3% of the heap.");
   static final Setting<Long> INPUTS_BYTES = Setting.of("limits.total-input-bytes",
       SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.budget().input()), "auto",
-      "Bytes of unfinished large requests, transactions, watched and awaited keys and tracking prefixes of all clients.",
-      "Beyond it, clients that hold much are refused with BUSY. auto: about 8% of the heap.");
+      "Maximum bytes of incomplete large requests, transactions, "
+          + "watched and blocking keys, and tracking prefixes.",
+      "It covers all clients. At the limit, clients that use a large share get BUSY. auto: about 8% of the heap.");
   static final Setting<Long> REPLIES_BYTES = Setting.of("limits.total-output-buffer",
       SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.budget().replies()), "auto",
-      "Bytes of long replies that all clients have not taken yet; beyond it who asks for another one is told BUSY.",
+      "Maximum bytes of large unread replies for all clients. At the limit, commands with large replies get BUSY.",
       "auto: an eighth of the heap.");
   static final Setting<Long> SUBSCRIBER_OUTPUT = Setting.of("limits.subscriber-output-buffer",
       SettingType.size(64 << 10, 1L << 40), "32MiB",
-      "Bytes of messages that a subscriber may owe; then it is cut off. CONFIG SET client-output-buffer-limit changes this and the next two.");
+      "A subscriber with more unread bytes is disconnected. CONFIG SET "
+          + "client-output-buffer-limit changes this and the next two.");
   static final Setting<Long> SUBSCRIBER_SOFT_OUTPUT = Setting.of("limits.subscriber-output-buffer-soft",
-      SettingType.size(64 << 10, 1L << 40), "8MiB", "Who owes more than this for too long is cut off as well.");
+      SettingType.size(64 << 10, 1L << 40), "8MiB",
+      "Soft limit: a subscriber that stays above it for too long is also disconnected.");
   static final Setting<Long> SUBSCRIBER_SOFT_TIME = Setting.of("limits.subscriber-output-buffer-soft-time",
       SettingType.time(1_000, 86_400_000), "60s",
-      "So long a subscriber may owe more than limits.subscriber-output-buffer-soft.");
+      "How long a subscriber may stay above limits.subscriber-output-buffer-soft.");
   static final Setting<Long> SUBSCRIBERS_OUTPUT = Setting.of("limits.total-subscriber-output-buffer",
       SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.budget().subscribers()), "auto",
-      "Bytes of messages that all subscribers may owe; as much again for subscriptions, and again for tracked keys.",
+      "Maximum unread bytes of all subscribers. Subscriptions and "
+          + "tracked keys each have a limit of the same size.",
       "auto: about 4% of the heap, at most 256MiB.");
   static final List<Setting<?>> SETTINGS = List.of(CONNECTIONS, BULK, MULTIBULK, INLINE, UNAUTHENTICATED_BULK,
       UNAUTHENTICATED_MULTIBULK, PIPELINE, PIPELINE_BYTES, OUTPUT, PIPELINES_BYTES, INPUTS_BYTES, REPLIES_BYTES,

@@ -10,7 +10,7 @@ import java.util.Set;
 /** Where the node is reached. */
 public record ListenConfig(int port, String bind, int adminPort, int nodePort) {
   static final Setting<Integer> PORT = Setting.of("port", SettingType.integer(0, 65535), "6379",
-      "Port for Redis clients. 0 takes any free port and prints which.");
+      "Port for Redis clients. 0: use any free port and print it.");
   static final Setting<String> BIND = Setting.of("bind", TextFormats.HOST, "127.0.0.1",
       "Address to listen on, for all ports. 0.0.0.0 or :: listens everywhere: set requirepass first.");
   static final Setting<Integer> ADMIN_PORT = Setting.of("admin-port", SettingType.integer(0, 65535), "9379",

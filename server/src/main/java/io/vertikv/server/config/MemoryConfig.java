@@ -17,25 +17,26 @@ public record MemoryConfig(long blockCacheBytes, long memtableBytes, long versio
 
   static final Setting<Long> BLOCK_CACHE = Setting.of("memory.block-cache",
       SettingType.autoSize(8 * MIB, MOST, machine -> wholeMib(machine.memoryBytes() / 4)), "auto",
-      "RocksDB's cache of blocks, outside of the heap. auto: a quarter of the memory of machine or container.");
+      "RocksDB's block cache, outside the heap. auto: a quarter of the memory of the machine or container.");
   static final Setting<Long> MEMTABLES = Setting.of("memory.memtables",
       SettingType.autoSize(8 * MIB, 1L << 36,
           machine -> wholeMib(Math.clamp(machine.memoryBytes() / 16, 16 * MIB, 64 * MIB))),
       "auto",
-      "Written data that is not in files yet, outside of the heap. auto: a sixteenth of the memory, at most 64MiB: larger ones insert more slowly.");
+      "RocksDB's memtables, outside the heap. auto: a sixteenth of the "
+          + "memory, at most 64MiB, because inserts into larger ones are slower.");
   static final Setting<Long> VERSION_CACHE = Setting.of("memory.version-cache",
       SettingType.autoSize(MIB, 1L << 40, machine -> machine.budget().cache()), "auto",
-      "Newest versions of hot keys, on the heap. auto: what the other limits leave, 15 to 25% of the heap.");
+      "Cache of hot keys, on the heap. auto: what the other limits leave, 15 to 25% of the heap.");
   static final Setting<Long> WORK = Setting.of("memory.work",
       SettingType.autoSize(MIB, 1L << 40, machine -> machine.budget().work()), "auto",
-      "What running commands gather and write, on the heap; one that needs more is refused and does nothing.",
+      "Data that running commands collect and write, on the heap. A command that needs more fails without effect.",
       "auto: a quarter of the heap, at least 32MiB.");
   static final Setting<Long> SCRIPTS = Setting.of("memory.scripts",
       SettingType.autoSize(MIB, 1L << 40, machine -> machine.budget().scripts()), "auto",
       "Texts of cached scripts, on the heap; the least recently used are evicted. auto: about 1% of the heap, at most 64MiB.");
   static final Setting<Long> SOCKETS = Setting.of("memory.sockets",
       SettingType.autoSize(MIB, 1L << 40, machine -> machine.budget().sockets()), "auto",
-      "Replies and messages that wait for the kernel, in direct memory; beyond it each client may have 8KiB instead of 1MiB.",
+      "Socket output buffers, in direct memory. At the limit each client gets 8KiB instead of 1MiB.",
       "auto: an eighth of the direct memory.");
   static final List<Setting<?>> SETTINGS = List.of(BLOCK_CACHE, MEMTABLES, VERSION_CACHE, WORK, SCRIPTS, SOCKETS);
 

@@ -19,20 +19,20 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
     TlsConfig tls, StoreConfig store, AclConfig acl, ReplicationConfig replication) {
   /** Every setting there is, in the order of the reference file. */
   static final List<ConfigSection> ROOMS = List.of(
-      new ConfigSection("", "What people set first; these are also the everyday flags.", topLevel()),
+      new ConfigSection("", "The most common settings.", topLevel()),
       new ConfigSection("discovery", "How the nodes of a cluster find each other.", DiscoveryConfig.SETTINGS),
       new ConfigSection("server", "How Redis clients are served.", ServerConfig.SETTINGS),
-      new ConfigSection("acl", "Users and what they may do.", AclConfig.SETTINGS),
-      new ConfigSection("replication", "Following a Redis, and writing its files.", ReplicationConfig.SETTINGS),
-      new ConfigSection("tls", "Encryption. Nothing is encrypted until a certificate is named.", TlsConfig.SETTINGS),
-      new ConfigSection("limits", "What clients may ask for; checked before anything is allocated.",
+      new ConfigSection("acl", "Users and permissions.", AclConfig.SETTINGS),
+      new ConfigSection("replication", "Replication from Redis, and RDB files.", ReplicationConfig.SETTINGS),
+      new ConfigSection("tls", "Encryption. It is off until a certificate is set.", TlsConfig.SETTINGS),
+      new ConfigSection("limits", "Limits for clients. They are checked before memory is allocated.",
           LimitsConfig.SETTINGS),
-      new ConfigSection("memory", "How memory is shared out. The heap is the launcher's: see the top of this file.",
+      new ConfigSection("memory", "Memory budgets. The launcher sets the heap size: see the top of this file.",
           MemoryConfig.SETTINGS),
-      new ConfigSection("store", "What placement is told of this store.", StoreConfig.SETTINGS),
-      new ConfigSection("disk", "When the disk gets full.", StorageConfig.DISK),
+      new ConfigSection("store", "What this store reports to placement.", StoreConfig.SETTINGS),
+      new ConfigSection("disk", "Limits on disk space.", StorageConfig.DISK),
       new ConfigSection("log", "The Raft log, which is also the write-ahead log.", StorageConfig.LOG),
-      new ConfigSection("region", "What may pile up inside before sockets are paused.", RegionLimitsConfig.SETTINGS),
+      new ConfigSection("region", "Backpressure and timeouts of regions.", RegionLimitsConfig.SETTINGS),
       new ConfigSection("gc", "Old versions.", CleaningConfig.GC),
       new ConfigSection("expiry", "Keys with a time to live.", CleaningConfig.EXPIRY),
       new ConfigSection("slowlog", "Slow commands.", DiagnosticsConfig.SLOWLOG),
@@ -64,7 +64,8 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
   /** What a single node may leave open, the others of a cluster must know. */
   private static void checkReachable(ListenConfig listen, ClusterConfig cluster) {
     if (listen.nodePort() == 0)
-      throw new IllegalArgumentException("node-port = 0: must be from 1 to 65535 in a cluster, others connect to it");
+      throw new IllegalArgumentException(
+          "node-port = 0: must be from 1 to 65535 in a cluster, because other nodes connect to it");
     Optional<String> remote = cluster.join().stream()
         .filter(address -> !ListenConfig
             .loopback(address.substring(0, address.lastIndexOf(':')).replaceAll("[\\[\\]]", "")))

@@ -11,22 +11,24 @@ import java.util.List;
 public record ReplicationConfig(String masteruser, String masterauth, boolean tls, String tlsCa, String tlsCert,
     String tlsKey, String rdbFile, RdbDialect rdbDialect) {
   static final Setting<String> MASTERUSER = Setting.of("replication.masteruser", TextFormats.PASSWORD, "",
-      "The user as whom REPLICAOF logs in at a Redis. Empty: its default user.");
+      "User name with which REPLICAOF logs in to Redis. Empty: the default user.");
   static final Setting<String> MASTERAUTH = Setting
-      .of("replication.masterauth", TextFormats.PASSWORD, "", "His password.").asSecret();
+      .of("replication.masterauth", TextFormats.PASSWORD, "", "Password with which REPLICAOF logs in to Redis.")
+      .asSecret();
   static final Setting<Boolean> TLS = Setting.of("replication.tls", SettingType.yesNo(), "false",
       "REPLICAOF connects over TLS.");
   static final Setting<String> TLS_CA = Setting.of("replication.tls-ca", TextFormats.FILE_OR_NOTHING, "",
-      "The authorities that vouch for the Redis, as PEM. Empty: those that Java trusts.");
+      "CA certificates that verify the Redis server, as PEM. Empty: Java's trust store.");
   static final Setting<String> TLS_CERT = Setting.of("replication.tls-cert", TextFormats.FILE_OR_NOTHING, "",
-      "A certificate for a Redis that asks for one, as PEM.");
+      "Client certificate, if the Redis server requires one, as PEM.");
   static final Setting<String> TLS_KEY = Setting.of("replication.tls-key", TextFormats.FILE_OR_NOTHING, "",
-      "Its key, as PEM in PKCS #8.");
+      "Private key of that certificate, as PEM in PKCS #8.");
   static final Setting<String> RDB_FILE = Setting.of("replication.rdb-file", TextFormats.FILE_OR_NOTHING, "",
-      "Where SAVE and BGSAVE write all data of the cluster. Empty: they are refused.");
+      "File to which SAVE and BGSAVE write all data of the cluster. Empty: these commands are refused.");
   static final Setting<RdbDialect> RDB_DIALECT = Setting.of("replication.rdb-dialect",
       SettingType.choice(RdbDialect.class), "auto",
-      "For which server TTLs of hash fields are written. auto: Redis 7.4, but Redis 7.2 for a replica that announces no version.");
+      "Format in which TTLs of hash fields are written. auto: Redis "
+          + "7.4, but Redis 7.2 for a replica that reports no version.");
 
   static final List<Setting<?>> SETTINGS = List.of(MASTERUSER, MASTERAUTH, TLS, TLS_CA, TLS_CERT, TLS_KEY, RDB_FILE,
       RDB_DIALECT);

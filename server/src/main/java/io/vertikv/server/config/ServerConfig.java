@@ -13,51 +13,62 @@ public record ServerConfig(String requirepass, int databases, int eventLoops, Tr
     long keepAliveMillis, String keyspaceEvents, long busyReplyMillis, OptionalInt clusterClientOffset) {
   static final Setting<String> REQUIREPASS = Setting.of("server.requirepass", TextFormats.PASSWORD, "",
       "Password that clients must give with AUTH or HELLO. Empty: none.",
-      "As a flag it shows in the list of processes; the environment and the file do not.").asSecret().withShortFlag();
+      "As a flag it is visible in the process list; prefer the environment or the file.").asSecret().withShortFlag();
   static final Setting<Integer> DATABASES = Setting.of("server.databases", SettingType.integer(1, 16384), "16",
       "Number of databases for SELECT.");
   static final Setting<Integer> EVENT_LOOPS = Setting.of("server.event-loops",
       SettingType.autoInteger(1, 256, machine -> Math.max(1, machine.processors() / 2)), "auto",
-      "Threads that serve sockets and regions. auto: one for two processors; the log, the engine and clients",
-      "on the same machine need the others.");
+      "Threads that serve sockets and regions. auto: one per two processors, which leaves the other processors",
+      "to the log, the engine and clients on the same machine.");
   static final Setting<TransportChoice> TRANSPORT = Setting.of("server.transport",
       SettingType.choice(TransportChoice.class),
       "auto",
-      "How sockets are served. auto: epoll where it can be loaded, otherwise nio.");
+      "Socket implementation. auto: epoll if it is available, otherwise nio.");
   static final Setting<Integer> BACKLOG = Setting.of("server.backlog", SettingType.integer(1, 65535), "1024",
       "Connections that may wait to be accepted (the kernel caps this at net.core.somaxconn).");
   static final Setting<Long> TIMEOUT = Setting.of("server.timeout", SettingType.time(0, 31_536_000_000L), "0",
       "A client idle for this long is disconnected. 0: never.");
   static final Setting<Long> KEEP_ALIVE = Setting.of("server.tcp-keepalive", SettingType.time(0, 32_767_000), "5m",
-      "A client that says nothing for this long is asked by the kernel whether it is still there, three times within as",
-      "long again; then it is disconnected. In whole seconds. 0: never.");
+      "Idle time after which the kernel sends TCP keepalive probes. "
+          + "A client that answers none of three probes within",
+      "the same time again is disconnected. In whole seconds. 0: no probes.");
   static final Setting<Long> DRAIN = Setting.of("server.drain", SettingType.time(0, 600_000), "10s",
-      "How long a stopping node may take to answer what it has accepted.");
+      "How long a stopping node may take to answer the commands that it has accepted.");
   static final Setting<String> ADVERTISE = Setting.of("server.advertise", TextFormats.HOST_AND_PORT_OR_NOTHING, "",
-      "host:port at which cluster-aware clients reach this node: what stands for port in CLUSTER SLOTS and the like, or for",
-      "tls.port when tls.plain-port = false. Empty: the host at which other nodes reach it, with the port itself.");
+      "host:port at which cluster-aware clients reach this node. "
+          + "CLUSTER SLOTS and similar commands report it for port, or for",
+      "tls.port if tls.plain-port = false. Empty: the host at "
+          + "which other nodes reach this node, with its own port.");
   static final Setting<String> CLUSTER_CLIENT_OFFSET = Setting.of("server.cluster-client-offset",
       TextFormats.AUTO_OR_PORT_OFFSET, "auto",
-      "Cluster-aware clients are sent to ports this far above port, tls.port and the port of server.advertise. There they see each",
-      "key and notification once, and not once for each master (docs/programs.md). The same on all nodes. 0: no such ports.",
-      "auto: 5000 in a cluster that was founded with them or has them; 0 in an older one, and with server.advertise.");
+      "Offset of the ports for cluster-aware clients from port, tls.port "
+          + "and the port of server.advertise. On these ports clients",
+      "see each key and notification once, not once per master "
+          + "(docs/programs.md). The same on all nodes. 0: no such ports.",
+      "auto: 5000 in a cluster that was formed with these ports or has "
+          + "them; 0 in an older cluster, and with server.advertise.");
   static final Setting<ClusterMode> CLUSTER_MODE = Setting.of("server.cluster-mode",
       SettingType.choice(ClusterMode.class),
       "auto",
-      "What tools are told that ask INFO, HELLO or CONFIG GET for a Redis cluster. auto: a node of a cluster says",
-      "cluster_enabled:1, as some cluster clients want, and redis_mode:standalone. true: every node says cluster both times.",
-      "false: none does. CLUSTER answers always, any node takes any key, SELECT is allowed. Only where cluster_enabled is 1 may",
-      "FUNCTION LOAD and DELETE be said at each node, as clients of a Redis cluster do it.");
+      "Whether INFO, HELLO and CONFIG GET report a Redis Cluster. "
+          + "auto: a node of a cluster reports cluster_enabled:1, which",
+      "some cluster clients need, and redis_mode:standalone. true: every "
+          + "node reports a cluster in both fields. false: in neither.",
+      "In every mode CLUSTER works, any node accepts any key, and "
+          + "SELECT is allowed. Only with cluster_enabled:1 may a client",
+      "repeat FUNCTION LOAD and DELETE on each node, as cluster clients do.");
   static final Setting<Boolean> EVENT_BUS = Setting.of("server.event-bus", SettingType.yesNo(), "false",
-      "Whether programs on the event bus of the cluster are served (docs/event-bus.md). Keys and values then go over",
-      "discovery.bus-port, which is not encrypted: whoever reaches it and discovery.port is a client, if he has the password.");
+      "Whether to serve clients on the cluster's event bus "
+          + "(docs/event-bus.md). Keys and values then travel unencrypted over",
+      "discovery.bus-port. Any program that reaches that port and "
+          + "discovery.port, and has the password, can be a client.");
   static final Setting<String> KEYSPACE_EVENTS = Setting.of("server.notify-keyspace-events", TextFormats.EVENT_LETTERS,
       "",
-      "What is published of keys when commands change them or they expire: Redis' setting of the same name. KEA: everything",
-      "but misses and new keys. Empty: nothing. The same on each node of a cluster; CONFIG SET at one of them changes it on all.");
+      "Keyspace notifications to publish, as in Redis. KEA: all except misses and new keys. Empty: none.",
+      "Use the same value on all nodes. CONFIG SET on one node changes it on all nodes.");
   static final Setting<Long> BUSY_REPLY = Setting.of("server.busy-reply-threshold", SettingType.time(0, 60_000), "5s",
-      "When a script has run on this node for so long, clients wait no more for the data that it keeps to itself, but are told",
-      "BUSY: Redis' setting of the same name. 0: they wait until it ends. The same on each node of a cluster.");
+      "After a script has run for this long on this node, clients that wait for its data get BUSY, as in Redis.",
+      "0: they wait until the script ends. Use the same value on all nodes.");
   static final List<Setting<?>> SETTINGS = List.of(REQUIREPASS, DATABASES, EVENT_LOOPS, TRANSPORT, BACKLOG,
       TIMEOUT, KEEP_ALIVE, DRAIN, ADVERTISE, CLUSTER_CLIENT_OFFSET, CLUSTER_MODE, EVENT_BUS, KEYSPACE_EVENTS,
       BUSY_REPLY);

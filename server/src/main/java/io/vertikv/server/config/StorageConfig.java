@@ -11,24 +11,24 @@ import java.util.List;
 public record StorageConfig(Path data, SyncSetting sync, long syncIntervalMillis, long logSegmentBytes,
     long logTotalBytes, long freeBytesMin, long leaseBytesMax) {
   static final Setting<Path> DATA = Setting.of("data", SettingType.folder(), "./data",
-      "Folder of the data, made when it is not there. One process at a time may use it.");
+      "Data folder. It is created if it does not exist. Only one process at a time may use it.");
   static final Setting<SyncSetting> SYNC = Setting.of("sync", SettingType.choice(SyncSetting.class), "always",
-      "When a write is fsynced. always: before its reply; nothing acknowledged is ever lost.",
-      "interval: every log.sync-interval; a power cut may lose that much.",
-      "never: when the operating system does; a crash of the process alone loses nothing.");
+      "When a write is fsynced. always: before its reply, so no acknowledged write is lost.",
+      "interval: every log.sync-interval; a power failure may lose the writes of that interval.",
+      "never: the operating system decides; a crash of the process alone loses nothing.");
   static final Setting<Long> SYNC_INTERVAL = Setting.of("log.sync-interval", SettingType.time(1, 60_000), "1s",
       "How often the log is fsynced with sync = interval.");
   static final Setting<Long> SEGMENT_SIZE = Setting.of("log.segment-size", SettingType.size(1 << 20, 1L << 30), "64MiB",
-      "Size of one file of the Raft log. Space is given back a file at a time.");
+      "Size of one file of the Raft log. Disk space is freed one file at a time.");
   static final Setting<Long> TOTAL_SIZE = Setting.of("log.total-size", SettingType.size(4 << 20, 1L << 40), "1GiB",
-      "When the log grows over this, the engine is flushed so that old segments can go.",
-      "More means fewer flushes and a longer replay after a crash.");
+      "When the log exceeds this size, the engine is flushed so that old segments can be deleted.",
+      "A larger value means fewer flushes and a longer replay after a crash.");
   static final Setting<Long> FREE_MIN = Setting.of("disk.free-min", SettingType.size(16 << 20, 1L << 40), "256MiB",
-      "With less free on the disk of the data folder, commands that may add data are refused with MISCONF, while",
-      "reads and deletes go on. The rest is for deletes, the log and the engine's compactions.");
+      "With less free space on the data folder's disk, commands that may add data get MISCONF; reads and deletes",
+      "still work. The remaining space is for deletes, the log and compactions.");
   static final Setting<Long> LEASE_MAX = Setting.of("disk.lease-max", SettingType.autoSize(0, 1L << 50, _ -> 0), "auto",
-      "A retention lease that keeps more on this node, such as that of a backup job that has stopped, is dropped.",
-      "auto or 0: as much as is still free above disk.free-min, and at least 64MiB.");
+      "A retention lease that retains more on this node, such as the lease of a stopped backup job, is dropped.",
+      "auto or 0: the free space above disk.free-min, and at least 64MiB.");
   static final List<Setting<?>> TOP = List.of(DATA, SYNC);
   static final List<Setting<?>> DISK = List.of(FREE_MIN, LEASE_MAX);
   static final List<Setting<?>> LOG = List.of(SYNC_INTERVAL, SEGMENT_SIZE, TOTAL_SIZE);

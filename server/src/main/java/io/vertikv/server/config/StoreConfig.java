@@ -13,8 +13,9 @@ import java.util.TreeMap;
 public record StoreConfig(List<String> labels) {
   static final Setting<List<String>> LABELS = Setting.of("store.labels",
       SettingType.list(TextFormats.LABEL, StoreLabels.LABELS_MAX), "",
-      "Where the store stands, such as zone=a,rack=7,host=h1: placement keeps the replicas of a region apart.",
-      "Empty: as set with vertikv ctl, if at all.");
+      "Location of the store, such as zone=a,rack=7,host=h1. "
+          + "Placement spreads a region's replicas over locations.",
+      "Empty: keep the labels that were set with vertikv ctl, if any.");
   static final List<Setting<?>> SETTINGS = List.of(LABELS);
 
   public StoreConfig {

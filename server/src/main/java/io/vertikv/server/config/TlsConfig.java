@@ -10,36 +10,37 @@ import java.util.List;
 public record TlsConfig(int port, boolean plainPort, String certFile, String keyFile, String caCertFile,
     ClientCertificates authClients, ClusterEncryption cluster, boolean clusterHosts, boolean admin, long reloadMillis) {
   static final Setting<Integer> PORT = Setting.of("tls.port", SettingType.integer(0, 65535), "0",
-      "Port for Redis clients that speak TLS. 0: none.");
+      "Port for Redis clients that use TLS. 0: none.");
   static final Setting<Boolean> PLAIN_PORT = Setting.of("tls.plain-port", SettingType.yesNo(), "true",
-      "Whether port is opened beside tls.port. false: clients must speak TLS.");
+      "Whether port is opened in addition to tls.port. false: clients must use TLS.");
   static final Setting<String> CERT_FILE = Setting.of("tls.cert-file", TextFormats.FILE_OR_NOTHING, "",
-      "Certificate of this node in PEM, and those between it and the authority.");
+      "Certificate of this node and any intermediate certificates, as PEM.");
   static final Setting<String> KEY_FILE = Setting.of("tls.key-file", TextFormats.FILE_OR_NOTHING, "",
-      "Its private key in PEM (PKCS 8), not encrypted: let only this user read it.");
+      "Private key of the certificate, as unencrypted PEM (PKCS 8). Make it readable only by the node's user.");
   static final Setting<String> CA_CERT_FILE = Setting.of("tls.ca-cert-file", TextFormats.FILE_OR_NOTHING, "",
-      "Certificates in PEM of the authority that signs those of nodes and clients.");
+      "Certificates of the CA that signs the certificates of nodes and clients, as PEM.");
   static final Setting<ClientCertificates> AUTH_CLIENTS = Setting.of("tls.auth-clients",
       SettingType.choice(ClientCertificates.class), "yes",
-      "Whether clients must show a certificate of the authority; optional: only one that they show must be right.");
+      "Whether clients must present a certificate from the CA. "
+          + "optional: a certificate is verified if one is presented.");
   static final Setting<ClusterEncryption> CLUSTER = Setting.of("tls.cluster",
       SettingType.choice(ClusterEncryption.class),
       "false",
-      "Whether nodes speak TLS on node-port, each showing its certificate. The same on all nodes.",
-      "optional: with all that can, and plain with the others, while nodes change over one after the other.",
-      "The ports of discovery stay plain: they carry no data and no secrets, and belong in a trusted network.");
+      "Whether nodes use mutual TLS on node-port. The same on all nodes.",
+      "optional: use TLS with the nodes that support it, for a change node by node.",
+      "The discovery ports are never encrypted. Keep them in a trusted network (docs/security.md).");
   static final Setting<Boolean> CLUSTER_HOSTS = Setting.of("tls.cluster-hosts", SettingType.yesNo(), "true",
-      "Whether a node's certificate must name the host at which others reach it.");
+      "Whether a node's certificate must name the host at which other nodes reach it.");
   static final Setting<Boolean> ADMIN = Setting.of("tls.admin", SettingType.yesNo(), "false",
-      "Whether the admin port speaks HTTPS. tls.auth-clients holds there too.");
+      "Whether the admin port uses HTTPS. tls.auth-clients applies to it too.");
   static final Setting<Long> RELOAD = Setting.of("tls.reload", SettingType.time(0, 86_400_000), "10s",
-      "How often the files are looked at; new connections use what is in them. 0: only at the start.");
+      "How often the files are checked for changes; new connections use the new files. 0: only at startup.");
   static final List<Setting<?>> SETTINGS = List.of(PORT, PLAIN_PORT, CERT_FILE, KEY_FILE, CA_CERT_FILE, AUTH_CLIENTS,
       CLUSTER, CLUSTER_HOSTS, ADMIN, RELOAD);
 
   public TlsConfig {
     if (!plainPort && port == 0)
-      throw new IllegalArgumentException("tls.plain-port = false: clients would find no port; set tls.port");
+      throw new IllegalArgumentException("tls.plain-port = false: no port would be open for clients; set tls.port");
     boolean asked = port != 0 || cluster.encrypts() || admin;
     if (asked && (certFile.isEmpty() || keyFile.isEmpty()))
       throw new IllegalArgumentException(

@@ -216,7 +216,7 @@ public final class Replayer implements Closeable {
     RespReply own = link.patiently(() -> {
       String now = stored();
       if (now.equals(checkpoint)) return RespReply.OK;
-      if (!now.equals(committed)) throw new Refusal("CHECKPOINT somebody else replays under the name " + name);
+      if (!now.equals(committed)) throw new Refusal("CHECKPOINT another client replays under the name " + name);
       return ReplyParts.items(Refusal.unless(link.once(block).getLast())).getFirst();
     });
     committed = checkpoint;

@@ -77,7 +77,8 @@ public final class RespInput {
     if (length < 0) return null;
     if (length > RedisString.BYTES_MAX) throw malformed("a string of " + length + " bytes");
     byte[] bytes = source.next((int) length);
-    if (source.next() != '\r' || source.next() != '\n') throw malformed("a string that is longer than it says");
+    if (source.next() != '\r' || source.next() != '\n')
+      throw malformed("a string that is longer than its declared length");
     return bytes;
   }
 

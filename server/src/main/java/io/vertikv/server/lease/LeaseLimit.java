@@ -61,7 +61,7 @@ public final class LeaseLimit implements Service {
       } catch (InterruptedIOException stopped) {
         return;
       } catch (IOException failure) {
-        LOG.warn("a lease over its limit could not be dropped, and is tried again: {}", failure.getMessage());
+        LOG.warn("a lease over its limit could not be dropped and will be retried: {}", failure.getMessage());
       }
     }
   }

@@ -16,8 +16,8 @@ public record LeaseMetrics(Supplier<LeaseReadings> readings, LongSupplier droppe
   @Override
   public MetricSnapshots collect() {
     LeaseReadings now = readings.get();
-    return MetricSnapshots.of(gauge("vertikv_leases", "Retention leases of the replicas here.", now.leases().size()),
-        gauge("vertikv_lease_bytes", "What the largest of them keeps on this node's disk, estimated.",
+    return MetricSnapshots.of(gauge("vertikv_leases", "Retention leases of this node's replicas.", now.leases().size()),
+        gauge("vertikv_lease_bytes", "Estimated disk space that the largest lease retains on this node.",
             (double) now.largestBytes()),
         gauge("vertikv_lease_max_bytes", "The size at which this node drops a lease: disk.lease-max.",
             (double) now.bytesMax()),
@@ -26,7 +26,7 @@ public record LeaseMetrics(Supplier<LeaseReadings> readings, LongSupplier droppe
             .dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder().value((double) dropped.getAsLong()).build())
             .build(),
         gauge("vertikv_backup_last_timestamp_seconds",
-            "The Unix time up to which a backup has the cluster's data; 0: there is none, or this node does not know.",
+            "Unix time up to which the data is backed up; 0: no backup is known to this node.",
             Timestamps.millis(now.lastBackupTs()) / MILLIS_PER_SECOND));
   }
 

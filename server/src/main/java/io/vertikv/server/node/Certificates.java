@@ -87,7 +87,7 @@ public final class Certificates {
     looking = true;
     vertx.executeBlocking(() -> files.read(vertx)).compose(this::use).onFailure(failure -> {
       String now = reason(failure);
-      if (!now.equals(complaint)) LOG.warn("the certificate files cannot be used, the old ones stay in force: {}", now);
+      if (!now.equals(complaint)) LOG.warn("the certificate files cannot be used, the old ones stay in use: {}", now);
       complaint = now;
     }).onComplete(looked -> looking = false);
   }

@@ -101,7 +101,7 @@ public final class DataFolder implements AutoCloseable {
           Files.setPosixFilePermissions(folder, OWNER_ONLY);
       } catch (FileSystemException notOurs) {
         // The root of a mounted volume, or lost+found: whoever owns it says who may read it.
-        LOG.warn("{} cannot be closed to other accounts: {}", folder, notOurs.toString());
+        LOG.warn("the permissions of {} cannot be restricted to its owner: {}", folder, notOurs.toString());
       }
     }
   }

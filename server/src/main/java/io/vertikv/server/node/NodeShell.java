@@ -164,7 +164,7 @@ public final class NodeShell {
 
   void stopForSignal() {
     if (ended.isDone()) return;
-    log.info("told to stop: draining for up to {} ms", config.node().server().drainMillis());
+    log.info("stop requested: draining for up to {} ms", config.node().server().drainMillis());
     stop();
     log.info("stopped");
   }

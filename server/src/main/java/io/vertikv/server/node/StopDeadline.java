@@ -31,7 +31,7 @@ final class StopDeadline {
     } catch (ExecutionException failed) {
       log.warn("stopping {} failed", what, failed.getCause());
     } catch (TimeoutException late) {
-      log.warn("stopping {} took longer than the drain deadline; going on without it", what);
+      log.warn("stopping {} took longer than the drain deadline; continuing without it", what);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       log.warn("interrupted while stopping {}", what);

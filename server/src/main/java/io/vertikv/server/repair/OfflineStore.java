@@ -32,7 +32,7 @@ record OfflineStore(long id, SegmentedLog log, RocksEngine engine) {
   /** Throws {@link StartRefused} when the data is in use, is none, or is damaged. Blocks. */
   static <T> T open(Path data, Work<T> work) {
     if (!Files.exists(data.resolve(DataFolder.VERSION)))
-      throw new StartRefused(data + " is no data folder of VertiKV: check --data");
+      throw new StartRefused(data + " is not a VertiKV data folder: check --data");
     try (DataFolder locked = DataFolder.open(data)) {
       StoreReset.refuseHalfway(locked.path());
       OptionalLong store = ClusterNode.storeOf(locked.path());
@@ -56,7 +56,7 @@ record OfflineStore(long id, SegmentedLog log, RocksEngine engine) {
       SnapshotStore snapshots = new SnapshotStore(DiskSnapshots.open(data.resolve(StoreDisk.SNAPSHOT_FOLDER)));
       boolean whole = log.recovery().damage().isEmpty() && SnapshotRecovery.run(engine, snapshots).broken().isEmpty();
       if (!whole)
-        throw new StartRefused("the log or a snapshot in " + data + " is damaged: start the node, it says where");
+        throw new StartRefused("the log or a snapshot in " + data + " is damaged: start the node to see where");
       return work.with(new OfflineStore(store, log, engine));
     }
   }

@@ -43,7 +43,7 @@ public final class StoreReset {
   /** Returns what was done, for people. Throws {@link StartRefused} when it must not be done. Blocks. */
   public static String run(Path data, long store) {
     if (!Files.exists(data.resolve(DataFolder.VERSION)))
-      throw new StartRefused(data + " is no data folder of VertiKV: check --data");
+      throw new StartRefused(data + " is not a VertiKV data folder: check --data");
     try (DataFolder locked = DataFolder.open(data)) {
       return new StoreReset(locked.path(), store).run();
     } catch (ClusterRefused unreadable) {
@@ -57,8 +57,8 @@ public final class StoreReset {
   /** For a node that is about to start. */
   public static void refuseHalfway(Path data) {
     if (Files.exists(data.resolve(MARKER)))
-      throw new StartRefused("`vertikv store reset` was broken off in " + data
-          + ": run it again, it goes on where it was");
+      throw new StartRefused("`vertikv store reset` was interrupted in " + data
+          + ": run it again to continue");
   }
 
   private String run() throws IOException {
@@ -79,7 +79,7 @@ public final class StoreReset {
     sync(data);
     Files.delete(marker);
     sync(data);
-    return "the data of store " + store + " lies in " + aside + " now. Start the node: it joins as a new store";
+    return "the data of store " + store + " was moved to " + aside + ". Start the node: it joins as a new store";
   }
 
   private boolean isEmpty() {
@@ -90,7 +90,7 @@ public final class StoreReset {
   private void expectStore() {
     OptionalLong found = ClusterNode.storeOf(data);
     if (found.isEmpty())
-      throw new StartRefused("the data in " + data + " is not that of a store of a cluster: nobody else has it");
+      throw new StartRefused("the data in " + data + " is not that of a store of a cluster: no other node has a copy");
     if (found.getAsLong() != store)
       throw new StartRefused("the data in " + data + " is that of store " + found.getAsLong() + ", not of store "
           + store + ": if it was put aside before, the node is a new store already, and there is nothing to do");

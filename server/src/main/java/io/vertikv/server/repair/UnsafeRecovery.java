@@ -58,7 +58,7 @@ public final class UnsafeRecovery {
   private int run() {
     if (order.lost.contains(store.id()))
       throw new StartRefused("this is the data of store " + store.id()
-          + ", which you call lost: run the command where the other stores are");
+          + ", which --stores lists as lost: run the command on the surviving stores");
     SortedSet<Long> groups = new TreeSet<>(RegionHost.found(store.engine()).keySet());
     groups.add(StoreGroups.PLACEMENT_GROUP);
     if (!groups.containsAll(order.regions))
@@ -91,9 +91,9 @@ public final class UnsafeRecovery {
       case DECIDES -> {
         if (!order.regions.isEmpty())
           throw new StartRefused(name + " still has a majority without stores " + order.lost + ", " + group.before()
-              + ": it needs no recovery, and would be torn in two by it");
+              + ": it needs no recovery, and recovery would cause a split brain");
       }
-      case STRANGER -> out.printf("%s: the replica here, peer %d, is not among those who are left of %s: untouched%n",
+      case STRANGER -> out.printf("%s: the local replica, peer %d, is not among the surviving peers of %s: unchanged%n",
           name, group.replica().peer(), group.before());
       case LOST -> {
         out.printf("%s: %s %s %s. Its log ends here at entry %d of term %d%n", name, group.before(),
@@ -124,7 +124,7 @@ public final class UnsafeRecovery {
       store.engine().write(batch);
       store.engine().flush();
       return "region " + region
-          + " takes part again from the next start on, until it breaks again. It was out of service for: "
+          + " returns to service at the next start, unless it breaks again. It was out of service for: "
           + broken.get().evidence();
     });
   }

@@ -52,7 +52,8 @@ final class FollowGuard {
       ClusterLink.pause(LOOK_MILLIS);
       FollowRecord later = FollowRecord.read(cluster);
       if (later.heartbeatMillis() > record.heartbeatMillis())
-        throw new Refusal("ERR the node of store " + later.store() + " is following a master: give the order there");
+        throw new Refusal(
+            "ERR the node of store " + later.store() + " is following a master: send the command to that node");
       record = later;
     }
     return record;
@@ -70,9 +71,10 @@ final class FollowGuard {
     }
     FollowRecord record = FollowRecord.read(cluster);
     if (record.phase() != Phase.SWITCHED && hasLease(cluster))
-      return RespReply.error("ERR this node follows nobody, but another does or did: say it there. "
-          + "If that node has ended, let this one follow first, or give up with REPLICAOF NO ONE FORCE"
-          + (record.missing().isEmpty() ? "" : ". So far " + record.missing()));
+      return RespReply
+          .error("ERR this node follows no master, but another node does or did: send the command to that node. "
+              + "If it has stopped, let this node follow first, or give up with REPLICAOF NO ONE FORCE"
+              + (record.missing().isEmpty() ? "" : ". So far " + record.missing()));
     return outcome(record.phase() != Phase.FOLLOWING
         ? record.missing()
         : "following has ended without a switch, so the master's last writes may be missing"
@@ -89,6 +91,6 @@ final class FollowGuard {
   }
 
   static RespReply outcome(String missing) {
-    return missing.isEmpty() ? RespReply.OK : RespReply.error("INCOMPLETE nobody is followed any more, but " + missing);
+    return missing.isEmpty() ? RespReply.OK : RespReply.error("INCOMPLETE following has stopped, but " + missing);
   }
 }

@@ -97,7 +97,7 @@ final class Following implements MasterFollower.Source {
         return MasterShard.ofCluster(asked.master()).stream().filter(each -> each.slots().equals(shard.slots()))
             .findFirst()
             .orElseThrow(() -> new Refusal(
-                "CHECKPOINT the slots of " + shard.master() + " have moved; follow the cluster anew"));
+                "CHECKPOINT the slots of " + shard.master() + " have moved; start following the cluster again"));
       } catch (Refusal forGood) {
         throw forGood;
       } catch (IOException silent) {

@@ -93,7 +93,7 @@ final class Lineage {
           FollowRecord.parse(ReplyParts.text(link.call("REPLAY", FollowRecord.NAME))).upstream());
     } catch (IOException failure) {
       if (failure instanceof Refusal refusal && refusal.is("LOOP")) throw refusal;
-      LOG.debug("{} does not say where its data comes from: {}", master, failure.getMessage());
+      LOG.debug("{} does not report the origin of its data: {}", master, failure.getMessage());
     }
   }
 

@@ -70,7 +70,7 @@ final class MasterConnection implements Closeable {
     try {
       link.call("REPLCONF", List.of(options));
     } catch (Refusal unknown) {
-      LOG.debug("the master does not take REPLCONF {}: {}", options[0], unknown.getMessage());
+      LOG.debug("the master rejected REPLCONF {}: {}", options[0], unknown.getMessage());
     }
   }
 
@@ -118,7 +118,7 @@ final class MasterConnection implements Closeable {
       link.tell("REPLCONF", "ACK", acknowledged);
       return true;
     } catch (IOException broken) {
-      LOG.debug("the master takes no acknowledgement: {}", broken.toString());
+      LOG.debug("the acknowledgement could not be sent to the master: {}", broken.toString());
       return false;
     }
   }

@@ -212,7 +212,7 @@ final class MasterFollower {
     shard.clear(node.cluster());
     FullCopy.store(bytes, node.cluster(), shard, stream, losses);
     bytes.next(trailingBytes);
-    LOG.info("master {}: the full copy is whole, {} bytes", shard.master(), bytes.position());
+    LOG.info("master {}: the full copy is complete, {} bytes", shard.master(), bytes.position());
   }
 
   private void replay(MasterConnection master, CommandStream stream, Replayer replayer, ClusterLink cluster,
@@ -328,7 +328,7 @@ final class MasterFollower {
           || info.field("master_replid2").equals(replicationId);
       return same ? info.offset() : 0;
     } catch (IOException silent) {
-      LOG.warn("master {} does not say how far it is: {}", shard.master(), silent.getMessage());
+      LOG.warn("master {} does not report its offset: {}", shard.master(), silent.getMessage());
       return 0;
     }
   }
@@ -343,7 +343,7 @@ final class MasterFollower {
   }
 
   private String gap(Goal goal) {
-    if (partial) return "the full copy of " + shard.master() + " is not whole";
+    if (partial) return "the full copy of " + shard.master() + " is incomplete";
     if (abandoned != null) return abandoned;
     if (state == LinkState.FAILED) return problem;
     if (!followed) return "nothing was copied from " + shard.master() + (problem.isEmpty() ? "" : ": " + problem);
@@ -352,7 +352,7 @@ final class MasterFollower {
     return goal.certain
         ? ""
         : "the last writes of " + shard.master()
-            + " may be missing: the connection has broken, and it does not say how far it is";
+            + " may be missing: the connection has broken, and the master does not report its offset";
   }
 
   /** Ends it for good. Does not block. */

@@ -42,7 +42,7 @@ record MasterShard(RedisServer master, BitSet slots) {
             .set((int) ReplyParts.integer(items.get(0)), (int) ReplyParts.integer(items.get(1)) + 1);
       }
     }
-    if (masters.isEmpty()) throw new IOException(any + " knows of no slots");
+    if (masters.isEmpty()) throw new IOException(any + " reports no slots");
     return masters.entrySet().stream().map(each -> new MasterShard(each.getKey(), each.getValue())).toList();
   }
 

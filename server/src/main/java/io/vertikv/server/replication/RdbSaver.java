@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
 final class RdbSaver {
   private static final Logger LOG = LoggerFactory.getLogger(RdbSaver.class);
   private static final CommandError NO_FILE = new CommandError(
-      "ERR no file is named for it: set replication.rdb-file, or fetch one with redis-cli --rdb. Every write is in the log anyway");
+      "ERR no RDB file is configured: set replication.rdb-file, or fetch a "
+          + "file with redis-cli --rdb. Every write is in the log anyway");
   private static final CommandError RUNNING = new CommandError("ERR Background save already in progress");
 
   private final ReplicationService.Host node;

@@ -121,9 +121,9 @@ final class ReplicaFeed {
   private void run() {
     String host = replica.host();
     try {
-      while (feed()) LOG.info("replica {} has missed too much, and gets all data again", host);
+      while (feed()) LOG.info("replica {} is too far behind and needs a full sync", host);
     } catch (IOException failure) {
-      LOG.warn("replica {} is fed no more: {}", host, failure.getMessage());
+      LOG.warn("replication to replica {} has stopped: {}", host, failure.getMessage());
     } finally {
       online = false;
       if (replica != null) replica.close(true);
@@ -271,7 +271,7 @@ final class ReplicaFeed {
       replica = back.connection;
       Optional<List<byte[]>> missed = backlog.behind(back.offset);
       if (missed.isEmpty()) return false;
-      LOG.info("replica {} goes on at offset {}", replica.host(), back.offset);
+      LOG.info("replica {} resumes at offset {}", replica.host(), back.offset);
       replica.onAcknowledged(position::acknowledge);
       say("+CONTINUE " + id + "\r\n");
       for (byte[] chunk : missed.get()) send(chunk);
@@ -288,7 +288,7 @@ final class ReplicaFeed {
     long beganNanos = System.nanoTime();
     if (bytes.length > 0) spokeNanos = beganNanos;
     for (long unsent = handOver(bytes); unsent > UNSENT_BYTES_MAX; unsent = handOver(NOTHING)) {
-      if (System.nanoTime() - beganNanos > STUCK_NANOS_MAX) throw new Gone("it takes nothing");
+      if (System.nanoTime() - beganNanos > STUCK_NANOS_MAX) throw new Gone("it does not read its connection");
       if (online) position.enter(ReplicationOffsets.State.STALLED);
       ClusterLink.pause(DRAIN_MILLIS);
     }

@@ -66,7 +66,7 @@ public final class ReplicationService implements Service, RedisReplication {
   private static final CommandError TOO_MANY_REPLICAS = new CommandError(
       "ERR this node feeds " + REPLICAS_MAX + " replicas, which is the limit");
   private static final CommandError TOO_MANY_ORDERS = new CommandError(
-      "BUSY earlier changes of the master are still under way");
+      "BUSY earlier changes of the master are still in progress");
   private static final RespReply ALREADY = RespReply.simple("OK Already connected to specified master");
   private static final Duration GLANCE = Duration.ofSeconds(2);
 
@@ -220,7 +220,7 @@ public final class ReplicationService implements Service, RedisReplication {
       }
       String missing = following.finish();
       following = null;
-      LOG.info("nobody is followed any more{}", missing.isEmpty() ? "" : ", but " + missing);
+      LOG.info("following has stopped{}", missing.isEmpty() ? "" : ", but " + missing);
       return FollowGuard.outcome(missing);
     }, done);
   }

@@ -42,7 +42,7 @@ final class Spool extends InputStream {
     } catch (InterruptedException interrupted) {
       throw ClusterLink.interrupted();
     }
-    if (closed) throw new IOException("nobody reads any more");
+    if (closed) throw new IOException("the reader has stopped");
     for (ByteBuffer rest = ByteBuffer.wrap(bytes); rest.position() < bytes.length;) {
       if (written % FILE_BYTES == 0)
         files.add(FileChannel.open(folder.resolve(name + "-" + written / FILE_BYTES), StandardOpenOption.CREATE_NEW,

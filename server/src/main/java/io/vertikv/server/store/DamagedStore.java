@@ -20,15 +20,15 @@ record DamagedStore(Path data, StoreMembership member) {
   }
 
   private String alone() {
-    return "This is the only copy of the data, and serving the rest of it would be to lie: restore " + data
-        + " from a backup, or choose an empty folder with --data to begin anew";
+    return "This is the only copy of the data, and the rest of it would give wrong results: restore " + data
+        + " from a backup, or choose an empty folder with --data to start without data";
   }
 
   private String replaceable() {
     return """
-        Store %1$d must not vote or serve with what is left; the others go on without it. To put a new store in its place:
+        Store %1$d must not vote or serve with the remaining data; the other stores continue without it. To replace it:
           1. vertikv ctl remove-peer %1$d --admin HOST:PORT     (the admin port of a node that serves)
-          2. vertikv store reset --store %1$d --data %2$s       (puts the damaged data aside)
+          2. vertikv store reset --store %1$d --data %2$s       (moves the damaged data aside)
           3. start this node as before: it joins with a new store id, which it prints
           4. vertikv ctl add-peer NEW-ID --admin HOST:PORT"""
         .formatted(member.store(), data);

@@ -31,7 +31,8 @@ record DataCheck(long store, RouteCache routes, StoreReplicas replicas, BooleanS
       return Readiness.Check.fail("store " + store + " was removed from the cluster: stop it; to use the machine "
           + "again run `vertikv store reset`");
     List<RegionRoute> known = routes.routes();
-    if (known.isEmpty()) return Readiness.Check.fail("waiting for another store to say where the data is");
+    if (known.isEmpty())
+      return Readiness.Check.fail("waiting for another store to report the locations of the regions");
     long leaderless = replicas.leaderless();
     if (leaderless != 0)
       return Readiness.Check
@@ -41,7 +42,7 @@ record DataCheck(long store, RouteCache routes, StoreReplicas replicas, BooleanS
       return Readiness.Check.fail("no region is here, and no store that leads one can be reached");
     if (!routes.several()) return Readiness.Check.pass("led by store " + leader(known.getFirst()));
     return Readiness.Check.pass(holdsNone
-        ? "no region is here: commands are passed on"
+        ? "no region is here: commands are forwarded"
         : "all regions here have leaders, " + replicas.led() + " of them this store");
   }
 

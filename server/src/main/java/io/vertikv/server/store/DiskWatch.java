@@ -45,10 +45,10 @@ final class DiskWatch implements DiskRoom {
     else if (freeBytes < freeBytesMin)
       tooLittleFree = mebibytes(freeBytes)
           + " are free, less than disk.free-min, which is " + mebibytes(freeBytesMin) + ".";
-    else tooLittleFree = mebibytes(freeBytes) + " are free, data is taken again from " + mebibytes(needed) + " on.";
+    else tooLittleFree = mebibytes(freeBytes) + " are free, writes resume when " + mebibytes(needed) + " are free.";
     String lacking = lacking();
     if (lacking != null && !told) LOG.error("commands that may add data are refused: {}", lacking);
-    if (lacking == null && told) LOG.warn("there is room on the disk again: all commands are taken");
+    if (lacking == null && told) LOG.warn("there is room on the disk again: all commands are accepted");
     told = lacking != null;
   }
 

@@ -121,7 +121,7 @@ final class FullDisk implements RequestDispatcher.RequestHandler {
 
             @Override
             public void failed(Transport.RequestFailure failure) {
-              LOG.debug("store {} does not say whether it has room: {}", store, failure);
+              LOG.debug("store {} does not report its free space: {}", store, failure);
             }
           });
     }

@@ -17,11 +17,11 @@ public record HistoryRetention(CleaningConfig cleaning, SafePoint safePoint) {
     String setting = "gc.retention = " + cleaning.gcRetention();
     if (cleaning.gcRetentionMillis() == 0)
       return Optional
-          .of(setting + ": what is replaced is not kept at all, and a barrier could only keep it for longer. "
-              + "Set it on all nodes, to more than " + StoreReporter.STORE_MILLIS / 1000 + "s");
+          .of(setting + ": replaced versions are not kept, and a barrier can only "
+              + "extend their retention. Set it on all nodes, to more than " + StoreReporter.STORE_MILLIS / 1000 + "s");
     if (cleaning.gcRetentionMillis() <= StoreReporter.STORE_MILLIS)
       return Optional.of(setting + ": must be more than " + StoreReporter.STORE_MILLIS / 1000
-          + "s on all nodes, since it takes so long until all stores know of a barrier");
+          + "s on all nodes, because a barrier takes that long to reach all stores");
     long keptMillis = nowMillis - safePoint.lagMillis(nowMillis) + StoreReporter.STORE_MILLIS;
     if (Timestamps.millis(ts) >= keptMillis) return Optional.empty();
     return Optional.of("the state of " + Instant.ofEpochMilli(Timestamps.millis(ts))

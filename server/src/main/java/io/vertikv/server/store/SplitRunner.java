@@ -72,7 +72,7 @@ public final class SplitRunner {
       return "it is split";
     }
     if (isWhole(region)) return "not now: it was found to be one piece, or damaged";
-    if (!searching.isEmpty()) return "not now: the places for region " + searching + " are being looked for";
+    if (!searching.isEmpty()) return "not now: the split keys of region " + searching + " are being searched";
     searching.add(region.id());
     KeyRange range = region.region().range();
     CutSearch.Weight weight = order.by() == SplitBy.KEYS ? CutSearch.Weight.UNITS : CutSearch.Weight.BYTES;
@@ -84,7 +84,7 @@ public final class SplitRunner {
         loop.execute(() -> notFound(region, failed));
       }
     });
-    return "the places are being looked for";
+    return "the split keys are being searched";
   }
 
   /** Other copies can replace one that is damaged; the only one goes on with what can be read of it. */
@@ -107,7 +107,7 @@ public final class SplitRunner {
       cut(region, wanted, keys);
       return;
     }
-    LOG.info("region {} is not split: all that it holds belongs together", region.id());
+    LOG.info("region {} is not split: its data cannot be divided", region.id());
     leave(region);
   }
 

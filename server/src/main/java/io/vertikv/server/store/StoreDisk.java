@@ -151,7 +151,7 @@ public final class StoreDisk {
   /** What was synced is gone, and with it perhaps what this store has voted or acknowledged. */
   private static void refuseDamage(RecoveryReport report, LogDevice device, DamagedStore lost) {
     if (report.tailBytesCut() > 0)
-      LOG.info("the log ended in {} bytes that were never acknowledged: cut", report.tailBytesCut());
+      LOG.info("the log ended in {} bytes that were never acknowledged: truncated", report.tailBytesCut());
     if (report.damage().isEmpty()) return;
     List<String> places = new ArrayList<>();
     for (RecoveryReport.Damage damage : report.damage()) {
@@ -171,10 +171,11 @@ public final class StoreDisk {
 
   /** A replica that holds neither its old state nor the new one must not take part. */
   private static void refuseBroken(SnapshotRecovery recovery, DamagedStore lost) {
-    recovery.restored().forEach(id -> LOG.info("{} was being put in place when this store died: done now", id));
+    recovery.restored().forEach(
+        id -> LOG.info("{} was being installed when this store stopped: the installation is now complete", id));
     if (recovery.broken().isEmpty()) return;
     recovery.broken().forEach(broken -> LOG.error("{} is damaged: {}", broken.id(), broken.reason()));
-    throw lost.refused("a snapshot that was being put in place is damaged (see the log above)", null);
+    throw lost.refused("a snapshot that was being installed is damaged (see the log above)", null);
   }
 
   /**
@@ -199,7 +200,7 @@ public final class StoreDisk {
       versions().remember(version);
       return true;
     } catch (UncheckedIOException failed) {
-      LOG.warn("the cluster's version cannot be written down yet: {}", failed.getMessage());
+      LOG.warn("the cluster version cannot be saved yet: {}", failed.getMessage());
       return false;
     }
   }
@@ -239,7 +240,7 @@ public final class StoreDisk {
     }
     long end = stored.lastIndex();
     if (!LogAdoption.adopt(log, group, appliedIndex, appliedTerm)) return;
-    LOG.warn("group {}: the engine has entry {}, the log ends at {}: the log starts anew behind it", group,
+    LOG.warn("group {}: the engine has entry {}, the log ends at {}: the log restarts after that entry", group,
         appliedIndex, end);
   }
 
@@ -419,7 +420,7 @@ public final class StoreDisk {
     engine.endCompactions();
     workers.shutdown();
     if (!workers.awaitTermination(WORKERS_END_SECONDS, TimeUnit.SECONDS))
-      LOG.warn("cold reads are still under way {} s after the end of the service", WORKERS_END_SECONDS);
+      LOG.warn("cold reads are still running {} s after the service stopped", WORKERS_END_SECONDS);
     flush("the next start replays the log");
     engine.close();
   }
@@ -440,8 +441,8 @@ public final class StoreDisk {
 
     @Override
     public void stallChanged(WriteStall stall) {
-      if (stall == WriteStall.NONE) LOG.info("the engine takes writes freely again");
-      else LOG.warn("the engine holds writes back: {}", stall);
+      if (stall == WriteStall.NONE) LOG.info("the engine's write stall has ended");
+      else LOG.warn("the engine stalls writes: {}", stall);
     }
 
     @Override

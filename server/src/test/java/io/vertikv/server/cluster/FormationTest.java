@@ -102,8 +102,8 @@ class FormationTest {
     for (int i = 0; i < 60; i++) second.tick();
     assertEquals(
         "the node that proposed the cluster test is not there: b:1 of 1 = a:1, 2 = b:1. Start it. If it is lost "
-            + "for good and none of the others has formed a cluster, remove the file CLUSTER from the data folders of all of "
-            + "them and start them again",
+            + "permanently and no other node has formed a cluster, delete the file CLUSTER from the data folders of all "
+            + "nodes and restart them",
         second.hindrance());
   }
 

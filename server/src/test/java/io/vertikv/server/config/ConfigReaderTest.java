@@ -132,7 +132,7 @@ class ConfigReaderTest {
     assertEquals(List.of(8001, 9001), List.of(node.discoveryPort(), node.busPort()));
     Map<String, String> without = new HashMap<>(three);
     without.put("node-port", "0");
-    assertEquals(List.of("node-port = 0: must be from 1 to 65535 in a cluster, others connect to it"),
+    assertEquals(List.of("node-port = 0: must be from 1 to 65535 in a cluster, because other nodes connect to it"),
         problems(without));
     without.put("node-port", "64900");
     assertEquals(List.of("discovery.port = 0: would follow node-port to 65900; must be set, from 1 to 65535"),
@@ -167,10 +167,10 @@ class ConfigReaderTest {
           join                       | a:1    | bind = 127.0.0.1: a:1 cannot reach this node there; set bind to an address of this machine, or to 0.0.0.0
           join                       | ::1:1  | join = ::1:1 (--join): must be at most 64 values separated by commas, each host:port or [address]:port
           join                       | [::1]:70000 | join = [::1]:70000: the port must be from 1 to 65535
-          founders                   | 3      | founders = 3: must be 0 or at least as many as join names, which is 0
+          founders                   | 3      | founders = 3: must be 0 or at least the number of nodes in join, which is 0
           discovery.mode             | multicast | founders = 0: must be from 1 to 64 unless discovery.mode = join
           discovery.mode             | kubernetes | discovery.kubernetes-service = "": must name the service with discovery.mode = kubernetes
-          roles                      | store  | roles = store: nodes of different kinds come with a later release; in this one allowed is all
+          roles                      | store  | roles = store: this release supports only all
           log.total-size             | 64MiB  | log.total-size = 64MiB: must be at least twice log.segment-size, which is 64MiB
           limits.pipeline-bytes      | 8MiB   | limits.pipeline-bytes = 8MiB: must be at least limits.bulk-length, which is 16MiB
           limits.unauthenticated-bulk-length | 17MiB | limits.unauthenticated-bulk-length = 17MiB: must not be over limits.bulk-length, which is 16MiB

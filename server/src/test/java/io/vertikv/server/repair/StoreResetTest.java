@@ -54,7 +54,7 @@ class StoreResetTest {
     DataFolder.open(folder).close();
     Files.createDirectories(folder.resolve("log"));
     StartRefused refused = assertThrows(StartRefused.class, () -> StoreReset.run(folder, 1));
-    assertTrue(refused.getMessage().contains("nobody else has it"), refused.getMessage());
+    assertTrue(refused.getMessage().contains("no other node has a copy"), refused.getMessage());
     assertTrue(Files.exists(folder.resolve("log")));
   }
 

@@ -16,7 +16,7 @@ class DiskWatchTest {
     watch.seen(255 * MIB);
     assertEquals("255 MiB are free, less than disk.free-min, which is 256 MiB.", watch.lacking());
     watch.seen(260 * MIB);
-    assertEquals("260 MiB are free, data is taken again from 288 MiB on.", watch.lacking());
+    assertEquals("260 MiB are free, writes resume when 288 MiB are free.", watch.lacking());
     watch.seen(288 * MIB);
     assertNull(watch.lacking());
   }

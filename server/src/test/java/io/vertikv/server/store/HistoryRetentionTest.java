@@ -21,7 +21,8 @@ class HistoryRetentionTest {
 
   @Test
   void aBarrierThatWouldKeepNothingIsRefusedWithTheSetting() {
-    assertTrue(objection(0, NOW_MILLIS, 0).orElseThrow().startsWith("gc.retention = 0: what is replaced is not kept"));
+    assertTrue(
+        objection(0, NOW_MILLIS, 0).orElseThrow().startsWith("gc.retention = 0: replaced versions are not kept"));
     assertTrue(objection(10_000, NOW_MILLIS, 0).orElseThrow().startsWith("gc.retention = 10s: must be more than 10s"));
     assertEquals(Optional.empty(), objection(60_000, NOW_MILLIS, 50_000));
     assertEquals("the state of 2027-01-15T07:59:09.999Z is too old to be kept, with gc.retention = 1m",

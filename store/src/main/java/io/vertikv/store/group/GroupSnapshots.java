@@ -265,19 +265,19 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
           Runnable install = replica.reread();
           place.loop().execute(() -> {
             install.run();
-            LOG.info("{} is in place", id);
+            LOG.info("{} is installed", id);
             count(id.region(), INSTALLED);
             done.restored(true);
           });
         });
         case RestoreOutcome.Unchanged(String reason) -> {
-          LOG.warn("{} was not put in place: {}", id, reason);
+          LOG.warn("{} was not installed: {}", id, reason);
           count(id.region(), FAILED);
           replica.resume();
           done.restored(false);
         }
         case RestoreOutcome.Halfway(String reason) ->
-          fatal.accept(new IllegalStateException(id + " was put in place halfway: " + reason));
+          fatal.accept(new IllegalStateException(id + " was only partly installed: " + reason));
       }
     }
   }

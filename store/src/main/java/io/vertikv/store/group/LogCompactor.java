@@ -110,7 +110,7 @@ public final class LogCompactor {
       return true;
     } catch (EngineFailure failure) {
       if (failure.kind() != EngineFailure.Kind.DISK_FULL) throw failure;
-      LOG.warn("the log cannot be cut: the disk has no room for what the engine holds in memory");
+      LOG.warn("the log cannot be truncated: the disk has no room for what the engine holds in memory");
       return false;
     }
   }

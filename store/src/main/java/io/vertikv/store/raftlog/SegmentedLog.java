@@ -393,7 +393,8 @@ public final class SegmentedLog implements AutoCloseable {
 
   private LogPoisoned poisoned(String what, Exception cause) {
     if (poison == null)
-      poison = new LogPoisoned("the log takes nothing more after a failed " + what + ": " + cause.getMessage(), cause);
+      poison = new LogPoisoned("the log accepts no more writes after a failed " + what + ": " + cause.getMessage(),
+          cause);
     return poison;
   }
 }

@@ -11,8 +11,8 @@ import java.util.List;
 
 /** Decides what {@code create} and {@code archive} write next: changes, a full backup, or nothing. For one thread. */
 final class BackupChain {
-  private static final String NOT_KEPT = "the cluster has not kept the changes since any backup here (there was no lease, or it "
-      + "lapsed, was dropped, or exceeded disk.lease-max, which a node's log says)";
+  private static final String NOT_KEPT = "the cluster has not kept the changes since any backup here (there was no lease, or "
+      + "it lapsed, was dropped, or exceeded disk.lease-max; see the nodes' logs)";
   /** An idle archive writes a manifest this often, so that the storage shows how long nothing has changed. */
   private static final Duration IDLE_MAX = Duration.ofHours(1);
 

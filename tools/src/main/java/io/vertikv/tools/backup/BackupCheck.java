@@ -26,7 +26,7 @@ final class BackupCheck {
     List<String> withFull = RestorePlan.fullOnes(all).stream().map(BackupSet::chain).toList();
     for (BackupSet set : all) {
       if (!set.isComplete()) {
-        report.warn(set.id() + " is incomplete: it is being written, or was broken off");
+        report.warn(set.id() + " is incomplete: it is being written, or was interrupted");
         continue;
       }
       long before = reached.getOrDefault(set.chain(), Long.MAX_VALUE);

@@ -25,15 +25,16 @@ public final class BackupCommand implements Callable<Integer> {
   /** How data is read. */
   static final class Reading {
     @Option(names = "--threads", paramLabel = "N", defaultValue = "4",
-        description = "Regions that are read at once, by default ${DEFAULT-VALUE}.")
+        description = "Number of regions to read in parallel, by default ${DEFAULT-VALUE}.")
     private int threads;
 
     @Option(names = "--mib-per-second", paramLabel = "N", defaultValue = "64",
-        description = "At most, before packing; 0: no limit. By default ${DEFAULT-VALUE}.")
+        description = "Rate limit, before compression; 0: no limit. By default ${DEFAULT-VALUE}.")
     private double rate;
 
     @Option(names = "--keep-changes", paramLabel = "HOURS", defaultValue = "48",
-        description = "For a new chain: so long the cluster keeps its changes for the next increment. By default ${DEFAULT-VALUE}.")
+        description = "For a new chain: how long the cluster keeps changes for the "
+            + "next incremental backup. By default ${DEFAULT-VALUE}.")
     private int hours;
 
     BackupChain chain(RespLink.Opener cluster, ClusterLink link, BackupStorage storage, Report report) {
@@ -58,10 +59,11 @@ public final class BackupCommand implements Callable<Integer> {
   public Integer call() { throw new CommandLine.ParameterException(spec.commandLine(), "A command is needed."); }
 
   @Command(name = "create", sortOptions = false,
-      description = "Write all data of one moment, or what has changed since the last backup.")
+      description = "Write a snapshot of all data, or the changes since the last backup.")
   int create(@Mixin StorageOptions where,
       @Option(names = "--incremental",
-          description = "Only the changes. Where the cluster has not kept them: a full backup, from which on it does.") boolean incremental,
+          description = "Write only the changes. If the cluster has not kept them, "
+              + "write a full backup and keep the changes from then on.") boolean incremental,
       @Mixin Reading reading, @Mixin ClusterOptions options) {
     return Report.of(spec.commandLine(), report -> {
       RespLink.Opener cluster = options.connect();
@@ -74,10 +76,10 @@ public final class BackupCommand implements Callable<Integer> {
   }
 
   @Command(name = "archive", sortOptions = false,
-      description = "Write the changes again and again, until it is stopped. Then any moment can be restored.")
+      description = "Write the changes continuously until stopped, for a restore to any point in time.")
   int archive(@Mixin StorageOptions where,
       @Option(names = "--interval", paramLabel = "SECONDS", defaultValue = "10",
-          description = "So much a disaster may cost, by default ${DEFAULT-VALUE}.") int seconds,
+          description = "Time between rounds, and so the most that a disaster can lose. By default ${DEFAULT-VALUE}.") int seconds,
       @Mixin Reading reading, @Mixin ClusterOptions options) {
     return Report.of(spec.commandLine(), report -> {
       if (seconds < 1) throw new IllegalArgumentException("--interval must be at least 1");
@@ -88,7 +90,7 @@ public final class BackupCommand implements Callable<Integer> {
     });
   }
 
-  @Command(name = "list", description = "Print the full backups, and until when each can be carried on.")
+  @Command(name = "list", description = "List the full backups, and the latest time that each can be restored to.")
   int list(@Mixin StorageOptions where) {
     return Report.of(spec.commandLine(), report -> {
       try (BackupStorage storage = where.open(report)) {
@@ -129,10 +131,11 @@ public final class BackupCommand implements Callable<Integer> {
   }
 
   @Command(name = "prune",
-      description = "Verify the newest full backups and the changes after them; then delete older ones, and what was broken off a day ago.")
+      description = "Verify the newest full backups and their changes. Then delete "
+          + "older backups, and incomplete ones over a day old.")
   int prune(@Mixin StorageOptions where,
       @Option(names = "--keep", required = true, paramLabel = "N",
-          description = "How many intact full backups stay, of each cluster.") int keep) {
+          description = "Number of intact full backups to keep per cluster.") int keep) {
     return Report.of(spec.commandLine(), report -> {
       if (keep < 1) throw new IllegalArgumentException("--keep must be at least 1");
       try (BackupStorage storage = where.open(report)) {

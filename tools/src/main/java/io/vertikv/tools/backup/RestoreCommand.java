@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code vertikv restore}, also {@code vertikv backup restore}. */
-@Command(name = "restore", sortOptions = false, header = "Fill a running, empty cluster of any size from backups.")
+@Command(name = "restore", sortOptions = false, header = "Restore backups into a running, empty cluster of any size.")
 public final class RestoreCommand implements Callable<Integer> {
   private static final int CONNECTIONS = 4;
   private static final String DEFAULT_USER = "default";
@@ -38,10 +38,11 @@ public final class RestoreCommand implements Callable<Integer> {
   private StorageOptions where;
 
   @Option(names = "--at", paramLabel = "MOMENT",
-      description = "A time such as 2027-01-31T03:00:00Z, or a timestamp. By default the last moment there is.")
+      description = "A time such as 2027-01-31T03:00:00Z, or a timestamp. By default the latest time available.")
   private String moment;
 
-  @Option(names = "--backup", paramLabel = "ID", description = "Instead: this full backup as it is.")
+  @Option(names = "--backup", paramLabel = "ID",
+      description = "Restore this full backup without later changes, instead of --at.")
   private String id;
 
   @Option(names = "--replace", description = "First remove all keys and functions that the cluster has.")

@@ -17,8 +17,8 @@ final class StorageOptions {
   private String location;
 
   @Option(names = "--s3-endpoint", paramLabel = "URL",
-      description = "Of a server that is not Amazon's. Credentials come from AWS_ACCESS_KEY_ID and "
-          + "AWS_SECRET_ACCESS_KEY, a profile, a web identity or the machine's role.")
+      description = "Endpoint of a server other than Amazon S3. Credentials come from AWS_ACCESS_KEY_ID "
+          + "and AWS_SECRET_ACCESS_KEY, a profile, a web identity or the machine's role.")
   private URI endpoint;
 
   @Option(names = "--s3-region", paramLabel = "NAME",
@@ -26,11 +26,11 @@ final class StorageOptions {
   private String region;
 
   @Option(names = "--s3-timeout", paramLabel = "SECONDS", defaultValue = "30",
-      description = "A request that makes no progress for so long is sent again. By default ${DEFAULT-VALUE}.")
+      description = "A request that makes no progress for this long is retried. By default ${DEFAULT-VALUE}.")
   private int timeoutSeconds;
 
   @Option(names = "--s3-retry-for", paramLabel = "SECONDS", defaultValue = "120",
-      description = "So long a request is repeated while the server is down or busy. By default ${DEFAULT-VALUE}.")
+      description = "How long a request is retried while the server is down or busy. By default ${DEFAULT-VALUE}.")
   private int retrySeconds;
 
   BackupStorage open(Report report) throws IOException {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv bench}: loads a server and says how it did. */
-@Command(name = "bench", sortOptions = false, header = "Put load on a server that speaks RESP, and measure it.",
+@Command(name = "bench", sortOptions = false, header = "Generate load on a RESP server and measure it.",
     description = {"", "Examples:", "  vertikv bench --load --test get,set",
         "  vertikv bench --mix get:80,set:20 --distribution zipf --clients 50 --pipeline 16",
         "  vertikv bench --test get --rate 50000        latencies at a fixed rate, from intended send times",
@@ -44,10 +44,11 @@ public final class BenchCommand implements Callable<Integer> {
   @Option(names = "--mix", description = "One test that mixes requests: get:80,set:20.")
   private String mix;
   @Option(names = "--command",
-      description = "One test with this request; {key}, {n} (12 digits) and {value} are filled in. Words \";\" stand between several commands that are sent together and count as one request.")
+      description = "One test with this request; {key}, {n} (12 digits) and {value} are filled in. The "
+          + "word \";\" separates commands that are sent together and count as one request.")
   private String command;
   @Option(names = "--etcd",
-      description = "Instead of a server that speaks RESP: put keys into etcd, by gRPC over HTTP/2 without TLS.")
+      description = "Write keys to etcd instead of a RESP server, by gRPC over HTTP/2 without TLS.")
   private boolean etcd;
   @Option(names = "--load", description = "First SET every key of the key space.")
   private boolean load;
@@ -57,14 +58,14 @@ public final class BenchCommand implements Callable<Integer> {
       description = "Instead of tests: open N connections and report the server's memory for each, and its CPU at rest with and without them. Needs --server-pid.")
   private int idleConnections;
   @Option(names = "--idle-command",
-      description = "What each of them says first, with its number as {n}: 'BLPOP nobody:{n} 0', 'SUBSCRIBE quiet:{n}'.")
+      description = "First command of each idle connection, with its number as {n}: 'BLPOP idle:{n} 0', 'SUBSCRIBE quiet:{n}'.")
   private String idleCommand;
 
   @Option(names = "--subscribers", paramLabel = "N", defaultValue = "0",
-      description = "So many more connections hear what the test publish says.")
+      description = "Number of additional connections that subscribe to the messages of the test publish.")
   private int subscribers;
   @Option(names = "--subscriber-port", paramLabel = "PORT", defaultValue = "0",
-      description = "Another node of the same cluster, where they listen. Default: that of --port.")
+      description = "Port of the node that the subscribers connect to. Default: that of --port.")
   private int subscriberPort;
 
   @Option(names = {"-c", "--clients"}, defaultValue = "50", description = "Connections, by default ${DEFAULT-VALUE}.")
@@ -99,13 +100,14 @@ public final class BenchCommand implements Callable<Integer> {
       description = "Which keys: uniform, zipf, hot (always the same one) or sequential.")
   private String distribution;
   @Option(names = "--zipf-exponent", defaultValue = "0.99",
-      description = "How uneven zipf is, by default ${DEFAULT-VALUE}.")
+      description = "Skew of the zipf distribution, by default ${DEFAULT-VALUE}.")
   private double zipfExponent;
-  @Option(names = "--seed", defaultValue = "1", description = "Of everything random, by default ${DEFAULT-VALUE}.")
+  @Option(names = "--seed", defaultValue = "1", description = "Random seed, by default ${DEFAULT-VALUE}.")
   private long seed;
 
   @Option(names = "--server-pid", paramLabel = "PID", split = ",",
-      description = "Process of the server on this machine, or several with commas between: reports their CPU time per request and their memory, summed up.")
+      description = "Process ids of the servers on this machine, separated by commas. "
+          + "Reports their total CPU time per request and their total memory.")
   private List<Long> serverPids = List.of();
   @Option(names = "--json", description = "A JSON object for each test on standard output.")
   private boolean json;

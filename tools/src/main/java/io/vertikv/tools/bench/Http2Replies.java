@@ -91,7 +91,7 @@ final class Http2Replies implements BenchProtocol.Replies {
         answers.writeBytes(Http2Frames.head(PING_BYTES, Http2Frames.PING, Http2Frames.ACK));
         answers.writeBytes(ping);
       }
-      case Http2Frames.GOAWAY -> throw new BenchFailed("the server says GOAWAY");
+      case Http2Frames.GOAWAY -> throw new BenchFailed("the server sent GOAWAY");
       default -> {}
     }
   }

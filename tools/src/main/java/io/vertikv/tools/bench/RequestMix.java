@@ -27,7 +27,7 @@ record RequestMix(String name, List<Part> parts, int weights) implements BenchPr
   private int commandsEach() {
     int commands = parts.getFirst().request().commands();
     if (parts.stream().anyMatch(part -> part.request().commands() != commands))
-      throw new IllegalArgumentException("all requests of a mix must consist of as many commands");
+      throw new IllegalArgumentException("all requests of a mix must have the same number of commands");
     return commands;
   }
 

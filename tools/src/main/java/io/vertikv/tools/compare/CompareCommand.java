@@ -27,7 +27,7 @@ public final class CompareCommand implements Callable<Integer> {
       description = "HOST:PORT of a Redis, Valkey or VertiKV; of a cluster, any node.")
   private String source;
 
-  @Parameters(index = "1", paramLabel = "TARGET", description = "The same for the other side.")
+  @Parameters(index = "1", paramLabel = "TARGET", description = "HOST:PORT of the target, in the same form.")
   private String target;
 
   @Option(names = "--db", split = ",", paramLabel = "N", description = "Only these databases.")
@@ -38,7 +38,7 @@ public final class CompareCommand implements Callable<Integer> {
   private List<String> patterns = List.of();
 
   @Option(names = "--ttl-tolerance", paramLabel = "MILLIS", defaultValue = "1000",
-      description = "By which expiry times may differ, by default ${DEFAULT-VALUE}.")
+      description = "Allowed difference between expiry times, by default ${DEFAULT-VALUE}.")
   private long toleranceMillis;
 
   @Option(names = "--rechecks", paramLabel = "N", defaultValue = "3",
@@ -46,11 +46,11 @@ public final class CompareCommand implements Callable<Integer> {
   private int rechecks;
 
   @Option(names = "--recheck-pause", paramLabel = "MILLIS", defaultValue = "1000",
-      description = "Before each of these, by default ${DEFAULT-VALUE}.")
+      description = "Pause before each recheck, by default ${DEFAULT-VALUE}.")
   private long pauseMillis;
 
   @Option(names = "--max-differences", paramLabel = "N", defaultValue = "1000",
-      description = "Stop after so many, by default ${DEFAULT-VALUE}; 0: never.")
+      description = "Stop after this many differences, by default ${DEFAULT-VALUE}; 0: never.")
   private long differencesMax;
 
   @Option(names = "--source-user", paramLabel = "NAME", defaultValue = "",
@@ -62,14 +62,15 @@ public final class CompareCommand implements Callable<Integer> {
   private boolean sourceTls;
 
   @Option(names = "--source-cacert", paramLabel = "FILE", defaultValue = "",
-      description = "The authorities for that; by default those that Java trusts.")
+      description = "CA certificates that verify the target; by default Java's trust store.")
   private String sourceAuthorities;
 
   @Option(names = "--source-cert", paramLabel = "FILE", defaultValue = "",
-      description = "A client's certificate for the source.")
+      description = "Client certificate for the source.")
   private String sourceCertificate;
 
-  @Option(names = "--source-key", paramLabel = "FILE", defaultValue = "", description = "Its key, in PKCS #8.")
+  @Option(names = "--source-key", paramLabel = "FILE", defaultValue = "",
+      description = "Private key of that certificate, in PKCS #8.")
   private String sourceKey;
 
   @Option(names = "--user", paramLabel = "NAME", defaultValue = "",
@@ -81,14 +82,15 @@ public final class CompareCommand implements Callable<Integer> {
   private boolean tls;
 
   @Option(names = "--cacert", paramLabel = "FILE", defaultValue = "",
-      description = "The authorities for that; by default those that Java trusts.")
+      description = "CA certificates that verify the target; by default Java's trust store.")
   private String authorities;
 
   @Option(names = "--cert", paramLabel = "FILE", defaultValue = "",
-      description = "A client's certificate for the target.")
+      description = "Client certificate for the target.")
   private String certificate;
 
-  @Option(names = "--key", paramLabel = "FILE", defaultValue = "", description = "Its key, in PKCS #8.")
+  @Option(names = "--key", paramLabel = "FILE", defaultValue = "",
+      description = "Private key of that certificate, in PKCS #8.")
   private String key;
 
   @Option(names = "--help", usageHelp = true, description = "Show this help.")

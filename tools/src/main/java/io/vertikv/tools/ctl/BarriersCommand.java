@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl barriers}. */
-@Command(name = "barriers", description = "Print which old states are kept, and for how long; or set a barrier.")
+@Command(name = "barriers", description = "List the barriers that keep old snapshots, or set or remove one.")
 final class BarriersCommand implements Callable<Integer> {
   @ParentCommand
   private CtlCommand ctl;
@@ -29,19 +29,19 @@ final class BarriersCommand implements Callable<Integer> {
   }
 
   @Command(name = "set",
-      description = "Keep the state of a moment, and all later ones. gc.retention must still have it, on all nodes.")
+      description = "Keep the snapshot at a timestamp, and all later ones. It must still be within gc.retention on all nodes.")
   int set(@Parameters(paramLabel = "NAME") String name,
       @Option(names = "--at", paramLabel = "TIMESTAMP",
-          description = "As answered by BEGIN READONLY. Default: now.") Long at,
+          description = "A timestamp, as returned by BEGIN READONLY. Default: now.") Long at,
       @Option(names = "--minutes", paramLabel = "M", defaultValue = "60",
-          description = "For so long. Default: ${DEFAULT-VALUE}.") long minutes)
+          description = "How long the barrier lasts. Default: ${DEFAULT-VALUE}.") long minutes)
       throws InterruptedException {
     long ts = at == null ? Timestamps.of(System.currentTimeMillis(), 0) : at;
     return PlacementAsk.change(ctl, "barriers/put?name=" + PlacementAsk.encoded(name) + "&ts=" + ts + "&millis="
         + TimeUnit.MINUTES.toMillis(minutes));
   }
 
-  @Command(name = "remove", description = "Let the old states go.")
+  @Command(name = "remove", description = "Remove a barrier, which releases its snapshots.")
   int remove(@Parameters(paramLabel = "NAME") String name) throws InterruptedException {
     return PlacementAsk.change(ctl, "barriers/remove?name=" + PlacementAsk.encoded(name));
   }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code vertikv ctl}: status, members, add-peer, remove-peer, transfer-leader here; what placement knows and does in classes of its own. */
-@Command(name = "ctl", sortOptions = false, header = "Look at a cluster and change its members.",
+@Command(name = "ctl", sortOptions = false, header = "Inspect and administer a cluster.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {StoresCommand.class, RegionsCommand.class, SplitCommand.class, OperatorsCommand.class,
         SchedulersCommand.class, PlacementConfigCommand.class, BarriersCommand.class, TimestampCommand.class,
@@ -35,7 +35,8 @@ public final class CtlCommand implements Callable<Integer> {
   private String user;
 
   @Option(names = "--seconds", defaultValue = "300", scope = CommandLine.ScopeType.INHERIT,
-      description = "How long to wait for a change, by default ${DEFAULT-VALUE}. The change may be asked for again later.")
+      description = "How long to wait for a change, by default ${DEFAULT-VALUE}. "
+          + "After a timeout it is safe to repeat the command.")
   private long seconds;
   @Option(names = "--json", scope = CommandLine.ScopeType.INHERIT, description = "Print JSON instead of tables.")
   private boolean json;
@@ -46,12 +47,12 @@ public final class CtlCommand implements Callable<Integer> {
   @Override
   public Integer call() { throw new CommandLine.ParameterException(spec.commandLine(), "A command is needed."); }
 
-  @Command(name = "status", description = "Print what the node knows of stores and groups, as JSON.")
+  @Command(name = "status", description = "Print this node's view of the stores and groups, as JSON.")
   int status() throws InterruptedException {
     return run(client -> out().println(client.status().encodePrettily()));
   }
 
-  @Command(name = "members", description = "Print the stores and who leads and follows on them, as a table.")
+  @Command(name = "members", description = "Print the stores with their leaders and followers, as a table.")
   int members() throws InterruptedException {
     return run(client -> {
       JsonObject status = client.status();
@@ -60,17 +61,17 @@ public final class CtlCommand implements Callable<Integer> {
     });
   }
 
-  @Command(name = "add-peer", description = "Give a running store a replica that votes.")
+  @Command(name = "add-peer", description = "Add a voting replica on a running store.")
   int addPeer(@Parameters(paramLabel = "STORE") long store) throws InterruptedException {
     return run(client -> reach(client, "add-peer", store));
   }
 
-  @Command(name = "remove-peer", description = "Take a store's replica away, whether the store runs or not.")
+  @Command(name = "remove-peer", description = "Remove a store's replica, even if the store is down.")
   int removePeer(@Parameters(paramLabel = "STORE") long store) throws InterruptedException {
     return run(client -> reach(client, "remove-peer", store));
   }
 
-  @Command(name = "transfer-leader", description = "Let a store lead.")
+  @Command(name = "transfer-leader", description = "Transfer leadership to a store.")
   int transferLeader(@Parameters(paramLabel = "STORE") long store) throws InterruptedException {
     return run(client -> reach(client, "transfer-leader", store));
   }
@@ -121,7 +122,8 @@ public final class CtlCommand implements Callable<Integer> {
         throw new CtlFailed("refused: " + text);
       if (waited >= seconds)
         throw new CtlFailed(
-            "not there after " + seconds + " s; it goes no further by itself, so run the command again");
+            "not finished after " + seconds
+                + " s; the change does not continue automatically, so run the command again");
       Thread.sleep(PAUSE_MILLIS);
     }
   }

@@ -15,7 +15,7 @@ import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl follow}. */
 @Command(name = "follow",
-    description = "Replace all data by that of a Redis and follow it; without an address, print how far that is.")
+    description = "Replace all data with that of a Redis and follow it. Without an address, print the progress.")
 final class FollowCommand implements Callable<Integer> {
   private static final long LOOK_MILLIS = 500;
   /** Well below the minute after which the admin port closes a silent connection. */
@@ -24,28 +24,29 @@ final class FollowCommand implements Callable<Integer> {
   @ParentCommand
   private CtlCommand ctl;
 
-  @Parameters(arity = "0..1", paramLabel = "HOST:PORT", description = "The master, as the node reaches it.")
+  @Parameters(arity = "0..1", paramLabel = "HOST:PORT", description = "Address of the master, as seen from the node.")
   private String master;
 
   @Option(names = "--master-user", paramLabel = "NAME", defaultValue = "",
-      description = "A user there. His password, or the default user's, is taken from "
+      description = "An ACL user of the master. The password, also of the default user, is taken from "
           + Variables.MASTER_PASSWORD + ".")
   private String user;
 
   @Option(names = "--tls", description = "Over TLS, with the files of the node's replication.tls-* settings.")
   private boolean tls;
 
-  @Option(names = "--cluster", description = "All masters of the Redis Cluster that it belongs to.")
+  @Option(names = "--cluster", description = "Follow all masters of the Redis Cluster that the master belongs to.")
   private boolean cluster;
 
-  @Option(names = "--wait", description = "Return when the full copy is whole and the writes since have been applied.")
+  @Option(names = "--wait", description = "Wait until the full copy is complete and the later writes are applied.")
   private boolean waits;
 
-  @Option(names = "--stop", description = "Apply the last writes, then follow nobody: REPLICAOF NO ONE.")
+  @Option(names = "--stop", description = "Apply the last writes, then stop following: REPLICAOF NO ONE.")
   private boolean stops;
 
   @Option(names = "--force",
-      description = "With an address: erase the data although the cluster has switched before. With --stop, after one that was incomplete: accept what is missing.")
+      description = "With an address: erase the data even if the cluster has switched before. "
+          + "With --stop, after an incomplete switch: accept the missing data.")
   private boolean force;
 
   @Override
@@ -74,7 +75,7 @@ final class FollowCommand implements Callable<Integer> {
       }
     }
     throw new CtlFailed("the last writes are not applied after " + ctl.seconds()
-        + " s; the node stops following when they are, and the same command tells the outcome");
+        + " s; the node stops following when they are. Repeat the command to see the outcome");
   }
 
   private JsonObject order() {
@@ -88,12 +89,14 @@ final class FollowCommand implements Callable<Integer> {
     while (true) {
       JsonObject said = client.masters();
       List<JsonObject> masters = said.getJsonArray("masters").stream().map(JsonObject.class::cast).toList();
-      if (masters.isEmpty()) throw new CtlFailed("this node follows nobody");
+      if (masters.isEmpty()) throw new CtlFailed("this node follows no master");
       if (masters.stream().allMatch(FollowCommand::isNear)) return said;
       boolean failed = masters.stream().anyMatch(each -> each.getString("state").equals("failed"));
       if (failed || System.nanoTime() - deadlineNanos > 0) {
         print(said);
-        throw new CtlFailed(failed ? "it has failed" : "not there after " + ctl.seconds() + " s; it goes on by itself");
+        throw new CtlFailed(failed
+            ? "it has failed"
+            : "not finished after " + ctl.seconds() + " s; the node continues in the background");
       }
       Thread.sleep(LOOK_MILLIS);
     }
@@ -107,7 +110,7 @@ final class FollowCommand implements Callable<Integer> {
   private void print(JsonObject status) {
     JsonArray masters = status.getJsonArray("masters");
     if (masters.isEmpty()) {
-      ctl.out().println("this node follows nobody");
+      ctl.out().println("this node follows no master");
       if (!status.getString("missing", "").isEmpty()) ctl.out().println("missing: " + status.getString("missing"));
       return;
     }

@@ -8,7 +8,7 @@ import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl operators}. */
 @Command(name = "operators",
-    description = "Print what placement is doing and has done since its leader began, and why.")
+    description = "Print the running and finished operators of the current placement leader, with their reasons.")
 final class OperatorsCommand implements Callable<Integer> {
   @ParentCommand
   private CtlCommand ctl;

@@ -9,7 +9,7 @@ import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl config}. */
 @Command(name = "config",
-    description = "Print the settings of placement, which hold in the whole cluster; or change one.")
+    description = "Print the cluster-wide placement settings, or change one.")
 final class PlacementConfigCommand implements Callable<Integer> {
   @ParentCommand
   private CtlCommand ctl;

@@ -12,7 +12,7 @@ import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl regions}. */
 @Command(name = "regions",
-    description = "Print regions: slots, range, leader, peers, size, load; of one also why nothing is done about it.")
+    description = "Print regions: slots, range, leader, peers, size, load. For one region, also print why no operator starts.")
 final class RegionsCommand implements Callable<Integer> {
   @ParentCommand
   private CtlCommand ctl;

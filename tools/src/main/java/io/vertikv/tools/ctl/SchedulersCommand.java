@@ -10,7 +10,7 @@ import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl schedulers}. */
 @Command(name = "schedulers",
-    description = "Print the schedulers and how often each was kept from acting, by reason; or switch one.")
+    description = "Print the schedulers and how often each could not act, by reason; or pause or resume one.")
 final class SchedulersCommand implements Callable<Integer> {
   @ParentCommand
   private CtlCommand ctl;
@@ -22,7 +22,7 @@ final class SchedulersCommand implements Callable<Integer> {
 
   private static void print(JsonObject said, PrintWriter out) {
     if (said.getBoolean("collecting"))
-      out.printf("The placement leader has not heard of every region yet and schedules nothing.%n%n");
+      out.printf("The placement leader is waiting for region reports and schedules nothing yet.%n%n");
     Table table = new Table("scheduler", "runs", "started", "not because");
     PlacementAsk.each(said.getJsonArray("schedulers"),
         each -> table.row(each.getString("scheduler"), each.getBoolean("runs") ? "yes" : "paused",
@@ -31,12 +31,12 @@ final class SchedulersCommand implements Callable<Integer> {
     table.print(out);
   }
 
-  @Command(name = "pause", description = "Let a scheduler start nothing more; what is under way goes on.")
+  @Command(name = "pause", description = "Pause a scheduler. Its running operators continue.")
   int pause(@Parameters(paramLabel = "NAME") String name) throws InterruptedException {
     return PlacementAsk.change(ctl, "schedulers/pause?name=" + PlacementAsk.encoded(name));
   }
 
-  @Command(name = "resume", description = "Let a scheduler run.")
+  @Command(name = "resume", description = "Resume a scheduler.")
   int resume(@Parameters(paramLabel = "NAME") String name) throws InterruptedException {
     return PlacementAsk.change(ctl, "schedulers/resume?name=" + PlacementAsk.encoded(name));
   }

@@ -14,7 +14,7 @@ import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl split}. */
 @Command(name = "split",
-    description = "Let regions begin where you want them to. A region that begins there already is left alone.")
+    description = "Split regions at the given boundaries. An existing boundary is left unchanged.")
 final class SplitCommand implements Callable<Integer> {
   private static final long PAUSE_MILLIS = 200;
 
@@ -26,15 +26,16 @@ final class SplitCommand implements Callable<Integer> {
   /** One of them. */
   static final class Choice {
     @Option(names = "--slot", paramLabel = "N",
-        description = "A region shall begin with this slot of database 0, from 1 to 16383.")
+        description = "Start a region at this slot of database 0, from 1 to 16383.")
     private Integer slot;
     @Option(names = "--key", paramLabel = "KEY",
-        description = "A region shall begin with this Redis key of database 0.")
+        description = "Start a region at this Redis key of database 0.")
     private String key;
     @Option(names = "--even", paramLabel = "N",
-        description = "Database 0 shall lie in N regions with about as many slots each; regions that are there stay.")
+        description = "Divide database 0 into N regions with about the same number of slots. Existing boundaries stay.")
     private Integer even;
-    @Option(names = "--region", paramLabel = "ID", description = "Cut this region in two where its leader sees fit.")
+    @Option(names = "--region", paramLabel = "ID",
+        description = "Split this region in two, at a key that its leader chooses.")
     private Long region;
 
     String query() {
@@ -67,10 +68,10 @@ final class SplitCommand implements Callable<Integer> {
       if (status.equals("succeeded") || status.equals("region-changed")) return;
       if (!status.equals("running"))
         throw new CtlFailed("region " + found.get().getLong("region") + " was not split: " + status
-            + "; the log of its leader's node says why");
+            + "; see the log of its leader's node");
       Thread.sleep(PAUSE_MILLIS);
     }
-    throw new CtlFailed("not there after " + ctl.seconds() + " s; look at `vertikv ctl operators`");
+    throw new CtlFailed("not finished after " + ctl.seconds() + " s; see `vertikv ctl operators`");
   }
 
   /** Empty: another placement leader has come, which knows nothing of it. */

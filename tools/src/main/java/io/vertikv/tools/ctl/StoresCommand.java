@@ -15,7 +15,7 @@ import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl stores}. */
 @Command(name = "stores",
-    description = "Print the stores with their states and what they hold, or change what is wanted of one.")
+    description = "Print the stores with their states and replicas, or drain, remove or label one.")
 final class StoresCommand implements Callable<Integer> {
   /** Of 100; less is nothing that anybody need look at. */
   private static final int SLOW_SCORE = 10;
@@ -80,7 +80,7 @@ final class StoresCommand implements Callable<Integer> {
   }
 
   @Command(name = "drain",
-      description = "Let a store keep its replicas and lead nothing, for a restart say; waits until it does.")
+      description = "Move all leaders off a store, for example before a restart, and wait for that. Its replicas stay.")
   int drain(@Parameters(paramLabel = "STORE") long store) throws InterruptedException {
     return ctl.run(client -> {
       client.reachPlacement("stores/drain?store=" + store);
@@ -100,7 +100,7 @@ final class StoresCommand implements Callable<Integer> {
       last = led;
       if (System.nanoTime() - untilNanos >= 0)
         throw new CtlFailed("store " + store + " still leads " + led + " after " + ctl.seconds()
-            + " s. It stays drained; `vertikv ctl schedulers` says what keeps evict-leaders from its work");
+            + " s. It stays drained; `vertikv ctl schedulers` shows what blocks evict-leaders");
       Thread.sleep(PAUSE_MILLIS);
     }
   }
@@ -108,7 +108,8 @@ final class StoresCommand implements Callable<Integer> {
   /** What the store leads, in words; empty: nothing. */
   private static String led(JsonObject said, long store) {
     // A placement leader that has just begun has yet to hear who leads what.
-    if (said.getBoolean("collecting", false)) return "regions perhaps: the new placement leader is yet to hear of all";
+    if (said.getBoolean("collecting", false))
+      return "an unknown number of regions: the new placement leader is waiting for region reports";
     long regions = said.getJsonArray("stores").stream().map(each -> (JsonObject) each)
         .filter(each -> each.getLong("store") == store).mapToLong(each -> each.getLong("leaders")).sum();
     List<String> led = new ArrayList<>();
@@ -122,26 +123,27 @@ final class StoresCommand implements Callable<Integer> {
     return PlacementAsk.change(ctl, "stores/undrain?store=" + store);
   }
 
-  @Command(name = "remove", description = "Move all replicas of a store elsewhere, and then let it go for good.")
+  @Command(name = "remove", description = "Move all replicas off a store, then remove the store permanently.")
   int remove(@Parameters(paramLabel = "STORE") long store,
       @Option(names = "--yes", description = "Do it.") boolean yes) throws InterruptedException {
     return PlacementAsk.change(ctl, "stores/remove?store=" + store, yes,
         "store " + store + " loses its replicas, and can never come back once it is removed");
   }
 
-  @Command(name = "keep", description = "Think better of a removal that is under way.")
+  @Command(name = "keep", description = "Cancel a removal that is in progress.")
   int keep(@Parameters(paramLabel = "STORE") long store) throws InterruptedException {
     return PlacementAsk.change(ctl, "stores/keep?store=" + store);
   }
 
-  @Command(name = "forget", description = "Strike a removed store from the record.")
+  @Command(name = "forget", description = "Delete the record of a removed store.")
   int forget(@Parameters(paramLabel = "STORE") long store,
       @Option(names = "--yes", description = "Do it.") boolean yes) throws InterruptedException {
     return PlacementAsk.change(ctl, "stores/forget?store=" + store, yes,
-        "nothing will remember that store " + store + " was removed");
+        "the cluster will keep no record that store " + store + " was removed");
   }
 
-  @Command(name = "labels", description = "Set where a store stands: zone=a,rack=7. Nothing: no labels.")
+  @Command(name = "labels",
+      description = "Set the location labels of a store, such as zone=a,rack=7. Without labels, clear them.")
   int labels(@Parameters(index = "0", paramLabel = "STORE") long store,
       @Parameters(index = "1", paramLabel = "NAME=VALUE,...", defaultValue = "") String labels)
       throws InterruptedException {

@@ -10,7 +10,7 @@ import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl timestamp}; asks nobody. */
 @Command(name = "timestamp",
-    description = "Print what a timestamp of the cluster means: the time, and the number within the millisecond.")
+    description = "Decode a timestamp of the cluster: the time, and the counter within the millisecond.")
 final class TimestampCommand implements Callable<Integer> {
   @ParentCommand
   private CtlCommand ctl;

@@ -13,7 +13,8 @@ import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl unsafe-recover}: the only one of these commands that asks no node, since there is none that could decide. */
 @Command(name = "unsafe-recover",
-    description = "After a majority of stores was lost for good: let the stores that are left decide alone. Loses writes. Works on the data folder of a node that does not run; do the same on each that is left.")
+    description = "Let the surviving stores continue after a majority was lost permanently. This loses "
+        + "writes. Run it on the data folder of each surviving node while the node is stopped.")
 final class UnsafeRecoverCommand implements Callable<Integer> {
   private static final String ALL = "all";
 
@@ -22,33 +23,34 @@ final class UnsafeRecoverCommand implements Callable<Integer> {
   @CommandLine.Spec
   private CommandLine.Model.CommandSpec spec;
   @Option(names = "--stores", required = true, split = ",", paramLabel = "ID",
-      description = "The stores that are lost for good and never come back: the same everywhere.")
+      description = "The stores that are lost permanently. Use the same list on every surviving node.")
   private Set<Long> stores;
   @Option(names = "--data", required = true, paramLabel = "FOLDER",
-      description = "The data folder of a store that is left.")
+      description = "The data folder of a surviving store.")
   private Path data;
   @Option(names = "--regions", defaultValue = ALL, paramLabel = "all|ID,...",
-      description = "By default all that have lost their majority; 1 is the placement group.")
+      description = "The regions to recover, by default all that have lost their majority; 1 is the placement group.")
   private String regions;
-  @Option(names = "--yes-i-may-lose-writes", description = "Do it. Without this it is only said what would be done.")
+  @Option(names = "--yes-i-may-lose-writes",
+      description = "Apply the plan. Without this option the command only prints it.")
   private boolean agreed;
 
   @Override
   public Integer call() {
     int needy = UnsafeRecovery.run(data, new UnsafeRecovery.Order(new TreeSet<>(stores), chosen(), agreed), ctl.out());
-    if (needy == 0) ctl.out().println("nothing to do: every group here can decide without stores " + stores);
+    if (needy == 0) ctl.out().println("nothing to do: every group here has a majority without stores " + stores);
     else if (agreed)
       ctl.out().printf(
           """
-              %d groups are decided by the stores that are left. What stores %s had acknowledged and no log that is left has is LOST.
-              Do the same, with the same --stores, on every other store that is left. Then start them, and never the lost ones.
+              %d groups continue with the surviving stores. Acknowledged writes that only stores %s had are LOST.
+              Run this command, with the same --stores, on every other surviving store. Then start them. Never start the lost stores.
               """,
           needy, stores);
     ctl.out().flush();
     if (needy == 0 || agreed) return ExitCode.OK;
     spec.commandLine().getErr().printf(
         """
-            vertikv: nothing was changed. Writes that were acknowledged may be lost by this, and stores %s may never be started again: repeat \
+            vertikv: nothing was changed. Recovery may lose acknowledged writes, and stores %s must never be started again: repeat \
             the command with --yes-i-may-lose-writes if this is what you want%n""",
         stores);
     return ExitCode.FAILED;

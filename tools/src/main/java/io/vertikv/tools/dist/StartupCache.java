@@ -34,7 +34,7 @@ final class StartupCache {
       Files.deleteIfExists(draft);
       Distribution.say(
           "NO START-UP CACHE for " + layout + ": starts will take about twice as long. The warm-up ended with "
-              + ended.status() + " and said:\n" + ended.output());
+              + ended.status() + " and printed:\n" + ended.output());
     }
   }
 }

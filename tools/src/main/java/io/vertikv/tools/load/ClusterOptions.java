@@ -22,18 +22,18 @@ public final class ClusterOptions {
   private static final Pattern NODE = Pattern.compile("(?m)^\\S+ (\\S+:[1-9]\\d*)@");
 
   @Option(names = "--host", defaultValue = "127.0.0.1",
-      description = "Of any node, by default ${DEFAULT-VALUE}. Also -h HOST.")
+      description = "Host of any node, by default ${DEFAULT-VALUE}. Also -h HOST.")
   private String host;
 
   @Option(names = {"-p", "--port"}, defaultValue = "6379", description = "Its Redis port, by default ${DEFAULT-VALUE}.")
   private int port;
 
   @Option(names = "--nodes", split = ",", paramLabel = "HOST:PORT",
-      description = "Several instead, in case one is down. The rest is found.")
+      description = "Several nodes instead of one, in case one is down. The other nodes are discovered.")
   private List<String> nodes = List.of();
 
   @Option(names = "--user", paramLabel = "NAME", defaultValue = "",
-      description = "An ACL user. His password, or the default user's, is taken from "
+      description = "An ACL user. The password, also of the default user, is taken from "
           + Variables.CTL_PASSWORD + ".")
   private String user;
 
@@ -41,13 +41,14 @@ public final class ClusterOptions {
   private boolean tls;
 
   @Option(names = "--cacert", paramLabel = "FILE", defaultValue = "",
-      description = "The authorities for that; by default those that Java trusts.")
+      description = "CA certificates that verify the nodes; by default Java's trust store.")
   private String authorities;
 
   @Option(names = "--cert", paramLabel = "FILE", defaultValue = "", description = "A client's certificate.")
   private String certificate;
 
-  @Option(names = "--key", paramLabel = "FILE", defaultValue = "", description = "Its key, in PKCS #8.")
+  @Option(names = "--key", paramLabel = "FILE", defaultValue = "",
+      description = "Private key of the client certificate, in PKCS #8.")
   private String key;
 
   /** Makes connections with one node, and with the next when that is down. Any thread. @throws IOException none of them answers now */
@@ -59,7 +60,7 @@ public final class ClusterOptions {
         nodes.isEmpty() ? List.of(named) : nodes.stream().map(named::at).toList());
     try (RespLink link = open(List.copyOf(all), new AtomicInteger())) {
       String info = ReplyParts.text(link.call("INFO", "server", "cluster"));
-      if (!info.contains("vertikv_version:")) throw new IOException("the server is no node of VertiKV");
+      if (!info.contains("vertikv_version:")) throw new IOException("the server is not a VertiKV node");
       if (info.contains("cluster_enabled:1"))
         NODE.matcher(ReplyParts.text(link.call("CLUSTER", "NODES"))).results()
             .forEach(node -> all.add(named.at(node.group(1))));

@@ -193,7 +193,7 @@ final class FileImport implements RdbReader.Listener, Closeable {
       return stream.next();
     } catch (EOFException cut) {
       if (!file.equals(files.getLast())) throw cut;
-      report.lost(file + ": an unfinished command or block behind byte " + whole);
+      report.lost(file + ": an unfinished command or block after byte " + whole);
       return null;
     }
   }

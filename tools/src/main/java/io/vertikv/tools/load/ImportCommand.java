@@ -16,8 +16,8 @@ import picocli.CommandLine.Spec;
 
 /** {@code vertikv import}. */
 @Command(name = "import", sortOptions = false,
-    header = "Bring RDB files and append only files of Redis into a running cluster.", footer = {"",
-        "A key of the file replaces one of the same name. Exit code 4: all is there but what was named as left out."})
+    header = "Import RDB files and append only files of Redis into a running cluster.", footer = {"",
+        "An imported key replaces a key of the same name. Exit code 4: done, but the listed items were left out."})
 public final class ImportCommand implements Callable<Integer> {
   private static final int CONNECTIONS_MAX = 64;
 
@@ -25,7 +25,8 @@ public final class ImportCommand implements Callable<Integer> {
   private CommandLine.Model.CommandSpec spec;
 
   @Parameters(arity = "1..*", paramLabel = "FILE",
-      description = "An RDB file, an append only file, or the folder of those; also packed by gzip. A pipe works too; - is standard input.")
+      description = "An RDB file, an append only file, or a folder of them, "
+          + "optionally gzipped. A pipe works too; - is standard input.")
   private List<Path> paths;
 
   @Option(names = "--db", split = ",", paramLabel = "N", description = "Only these databases.")
@@ -36,15 +37,16 @@ public final class ImportCommand implements Callable<Integer> {
   private List<String> patterns = List.of();
 
   @Option(names = "--type", split = ",", paramLabel = "TYPE",
-      description = "Only these of string, list, set, zset, hash, stream.")
+      description = "Only these types: string, list, set, zset, hash, stream.")
   private List<String> types = List.of();
 
   @Option(names = "--merge",
-      description = "Run an append only file although the cluster has keys. Its commands add to those of the same names.")
+      description = "Replay an append only file even if the cluster has keys. Its "
+          + "commands then apply to existing keys of the same names.")
   private boolean merges;
 
   @Option(names = "--connections", paramLabel = "N", defaultValue = "4",
-      description = "At once, by default ${DEFAULT-VALUE}.")
+      description = "Number of parallel connections, by default ${DEFAULT-VALUE}.")
   private int connections;
 
   @Mixin

@@ -129,7 +129,8 @@ public final class Playground {
     }
     int code = process.onExit().join().exitValue();
     if (!stopping)
-      say("%s has ended with exit code %d; the others go on. Ctrl-C stops them.%n".formatted(plan.name(node), code));
+      say("%s has ended with exit code %d; the other nodes keep running. Ctrl-C stops them.%n"
+          .formatted(plan.name(node), code));
   }
 
   private void say(String text) {

@@ -35,7 +35,7 @@ public final class Coordinator implements CrossRegionExecutor {
   /** Before a region that is not what was thought is asked again. */
   static final int MOVED_MILLIS = 5;
   static final RegionFailure MOVING = new RegionFailure.Unavailable(
-      "the regions of its keys do not stay where they are");
+      "the regions of its keys keep changing");
 
   /**
    * What it stands on.

@@ -121,7 +121,7 @@ final class DistributedOperation {
 
   private void regionScan(ScannedKeyspace.Missing missing) {
     if (isLate()) {
-      over(new RegionFailure.Unavailable("it takes too long to go through all keys"));
+      over(new RegionFailure.Unavailable("scanning all keys takes too long"));
       return;
     }
     scanPhase.bring(missing, failure -> {
@@ -134,7 +134,8 @@ final class DistributedOperation {
   private void refused(RegionFailure failure) {
     if (Coordinator.hasMoved(failure)) again(Coordinator.MOVING);
     else if (failure instanceof RegionFailure.Deadlock) again(failure);
-    else if (failure == ScanPhase.INTERFERENCE) again(new RegionFailure.Unavailable("others go through all keys too"));
+    else if (failure == ScanPhase.INTERFERENCE)
+      again(new RegionFailure.Unavailable("other transactions are scanning all keys too"));
     else over(failure);
   }
 
@@ -201,7 +202,7 @@ final class DistributedOperation {
   /** A value that is read in pages and changes between them would be read for ever. */
   private void runOn(boolean same) {
     if (same || ++failures < LOSSES_MAX) run();
-    else again(new RegionFailure.Unavailable("its keys change all the time"));
+    else again(new RegionFailure.Unavailable("its keys keep changing"));
   }
 
   // ---- writing
@@ -214,7 +215,7 @@ final class DistributedOperation {
       @Override
       public void lost(boolean conflict) {
         if (conflict) home.contention().lost(tx.touched().stream().map(unit -> unit.start).toList());
-        again(new RegionFailure.Unavailable("others change the same keys all the time"));
+        again(new RegionFailure.Unavailable("other clients keep changing the same keys"));
       }
 
       @Override

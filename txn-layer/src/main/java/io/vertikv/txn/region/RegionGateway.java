@@ -25,7 +25,7 @@ public interface RegionGateway {
    * </ul>
    */
   default WaitHandle await(WaitingOperation operation) {
-    throw new IllegalStateException("nobody can wait here");
+    throw new IllegalStateException("this gateway does not support blocking operations");
   }
 
   /**
@@ -34,12 +34,12 @@ public interface RegionGateway {
    * @param told once: on how many it is at least; 0: that is not known
    */
   default ReplicationWaitHandle awaitCopies(Lane lane, int wanted, IntConsumer told) {
-    throw new IllegalStateException("nobody knows here what other stores have");
+    throw new IllegalStateException("this gateway does not track the replication to other stores");
   }
 
   /** The same for disks, where stores acknowledge before they sync. */
   default ReplicationWaitHandle awaitDisks(Lane lane, int wanted, IntConsumer told) {
-    throw new IllegalStateException("nobody knows here what is on other disks");
+    throw new IllegalStateException("this gateway does not track the disk syncs of other stores");
   }
 
   /** Submits work that may have been done under this name: then it has the outcome that it had. */

@@ -66,7 +66,7 @@ public interface RegionOperation {
 
   /** The outcome of the last run, for {@link #recall}; asked for when there is a {@link #request} and something was written. */
   default byte[] outcome() {
-    throw new IllegalStateException("an operation with a request id must tell its outcome");
+    throw new IllegalStateException("an operation with a request id must encode its outcome");
   }
 
   /**
@@ -77,7 +77,7 @@ public interface RegionOperation {
 
   /** It was done before, at this leader or an earlier one, with this outcome; {@link #completed} follows. */
   default void recall(byte[] outcome) {
-    throw new IllegalStateException("an operation with a request id must take its outcome back");
+    throw new IllegalStateException("an operation with a request id must decode its outcome");
   }
 
   /**

@@ -468,7 +468,7 @@ public final class RegionRouter implements RegionGateway {
     adopt();
     long nowNanos = loop.nanoTime();
     while (!homeless.isEmpty() && homeless.getFirst().deadlineNanos - nowNanos <= 0) {
-      homeless.removeFirst().fail(new RegionFailure.Unavailable("nobody has told which region has the data"));
+      homeless.removeFirst().fail(new RegionFailure.Unavailable("the region of the data is not known yet"));
     }
     if (!homeless.isEmpty()) load();
     flush();

@@ -86,7 +86,8 @@ final class RemoteSender {
         told = OperationResponse.decode(payload);
         if (told.failure() == null) pending.operation().recall(told.outcome());
       } catch (MalformedBytes malformed) {
-        LOG.warn("store {} has answered {} with what is not understood: {}", store, pending, malformed.getMessage());
+        LOG.warn("store {} has answered {} with a reply that cannot be decoded: {}", store, pending,
+            malformed.getMessage());
         home.garbled(pending);
         return;
       }

@@ -45,7 +45,7 @@ public final class RoutedGateway implements RegionGateway {
   /** A leader that does not know what became of an earlier sending will hardly know later. */
   static final int UNKNOWNS_MAX = 3;
   private static final RegionFailure OVERTAKEN = new RegionFailure.Unavailable(
-      "its answer was lost, and what was sent behind it may have changed the data");
+      "its reply was lost, and later commands may have changed the data");
 
   /**
    * This store's replica of the region.
@@ -340,7 +340,8 @@ public final class RoutedGateway implements RegionGateway {
     Collection<PendingOperation> behind = replicaReads.release(pending);
     if (failure == null) pending.succeed();
     else if (again && !stays) take(pending);
-    else if (again) pending.fail(new RegionFailure.Unavailable("no leader vouched for what this replica has"));
+    else if (again)
+      pending.fail(new RegionFailure.Unavailable("no leader has confirmed that this replica is up to date"));
     else end(pending, failure);
     behind.forEach(this::take);
     afterLanding();

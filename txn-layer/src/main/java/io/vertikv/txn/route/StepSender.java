@@ -98,7 +98,7 @@ final class StepSender implements RegionGateway {
     List<PendingOperation> waiting = homeless;
     homeless = new ArrayList<>();
     for (PendingOperation each : waiting) {
-      if (isLate(each)) each.fail(new RegionFailure.Unavailable("nobody has told which region has the data"));
+      if (isLate(each)) each.fail(new RegionFailure.Unavailable("the region of the data is not known yet"));
       else place(each);
     }
     flush();

@@ -79,7 +79,7 @@ public final class StoreSyncs {
       in.expectEnd();
       return synced;
     } catch (MalformedBytes malformed) {
-      LOG.warn("store {} does not say whether it has synced: {}", store, malformed.getMessage());
+      LOG.warn("store {} does not report whether it has synced: {}", store, malformed.getMessage());
       return false;
     }
   }

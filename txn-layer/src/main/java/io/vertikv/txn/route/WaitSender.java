@@ -193,7 +193,8 @@ final class WaitSender {
         told = OperationResponse.decode(payload);
         if (told.failure() == null) operation.recall(told.outcome());
       } catch (MalformedBytes malformed) {
-        LOG.warn("store {} has answered {} with what is not understood: {}", store, operation, malformed.getMessage());
+        LOG.warn("store {} has answered {} with a reply that cannot be decoded: {}", store, operation,
+            malformed.getMessage());
         operation.failed(new RegionFailure.Unknown("the leader's answer was not understood"));
         return;
       }

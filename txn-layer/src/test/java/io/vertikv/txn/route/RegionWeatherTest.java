@@ -67,7 +67,7 @@ class RegionWeatherTest {
       // It may have been done where its keys lay together, and its name means nothing to several regions.
       boolean parted = note.text.indexOf('.') > 1 && note.failure instanceof RegionFailure.Unknown;
       boolean overtaken = note.mode() == Mode.READ && note.failure instanceof RegionFailure.Unavailable(String why)
-          && why.startsWith("its answer was lost");
+          && why.startsWith("its reply was lost");
       if (parted || overtaken) unknown.add(note);
       else assertNull(note.failure, replay + ": " + note);
     }

@@ -30,37 +30,37 @@ public final class BlockingCommands {
       CommandSpec.write("BLPOP", -3, ALL, (tx, args) -> popList(tx, args, ListEnd.HEAD)).waiting(FOR_LISTS)
           .syntax("key... timeout:double")
           .doc(LIST, "2.0.0", "O(N) with N keys",
-              "Takes the first element of the first list that is not empty; waits for one."),
+              "Pops the first element of the first non-empty list; blocks until there is one."),
       CommandSpec.write("BRPOP", -3, ALL, (tx, args) -> popList(tx, args, ListEnd.TAIL)).waiting(FOR_LISTS)
           .syntax("key... timeout:double")
           .doc(LIST, "2.0.0", "O(N) with N keys",
-              "Takes the last element of the first list that is not empty; waits for one."),
+              "Pops the last element of the first non-empty list; blocks until there is one."),
       CommandSpec.write("BLMOVE", 6, Keys.range(1, 2, 1), BlockingCommands::move).waiting(FOR_SOURCE)
           .syntax("source destination <LEFT | RIGHT> <LEFT | RIGHT> timeout:double").denyOom()
           .doc(LIST, "6.2.0", "O(1)",
-              "Takes an element from an end of one list and puts it at an end of another; waits for one."),
+              "Pops an element from one list and pushes it to another; blocks until there is one."),
       CommandSpec.write("BRPOPLPUSH", 4, Keys.range(1, 2, 1), BlockingCommands::rotate).waiting(FOR_SOURCE)
           .syntax("source destination timeout:double").denyOom()
           .doc(LIST, "2.2.0", "O(1)",
-              "Takes the last element of one list and puts it before the first of another; waits for one."),
+              "Pops the last element of one list and prepends it to another; blocks until there is one."),
       CommandSpec.write("BLMPOP", -5, COUNTED, BlockingCommands::popLists)
           .waiting(new Wait.ForValue(ValueType.LIST, COUNTED, 1))
           .syntax("timeout:double numkeys key... <LEFT | RIGHT> [COUNT count]")
-          .doc(LIST, "7.0.0", "O(N+M) with N keys and M elements taken",
-              "Takes elements from the first list that is not empty; waits for one."),
+          .doc(LIST, "7.0.0", "O(N+M) with N keys and M elements popped",
+              "Pops elements from the first non-empty list; blocks until there is one."),
       CommandSpec.write("BZPOPMIN", -3, ALL, (tx, args) -> popZset(tx, args, Direction.FORWARD))
           .waiting(FOR_SORTED_SETS).fast().syntax("key... timeout:double")
           .doc(SORTED_SET, "5.0.0", "O(K+log N) with K keys and N members.",
-              "Takes the member with the lowest score of the first sorted set that is not empty; waits for one."),
+              "Pops the member with the lowest score from the first non-empty sorted set; blocks until there is one."),
       CommandSpec.write("BZPOPMAX", -3, ALL, (tx, args) -> popZset(tx, args, Direction.BACKWARD))
           .waiting(FOR_SORTED_SETS).fast().syntax("key... timeout:double")
           .doc(SORTED_SET, "5.0.0", "O(K+log N) with K keys and N members.",
-              "Takes the member with the highest score of the first sorted set that is not empty; waits for one."),
+              "Pops the member with the highest score from the first non-empty sorted set; blocks until there is one."),
       CommandSpec.write("BZMPOP", -5, COUNTED, BlockingCommands::popZsets)
           .waiting(new Wait.ForValue(ValueType.ZSET, COUNTED, 1))
           .syntax("timeout:double numkeys key... <MIN | MAX> [COUNT count]")
-          .doc(SORTED_SET, "7.0.0", "O(K+M*log N) with K keys, N members and M of them taken.",
-              "Takes the lowest or highest members of the first sorted set that is not empty; waits for one."));
+          .doc(SORTED_SET, "7.0.0", "O(K+M*log N) with K keys, N members and M of them popped.",
+              "Pops the lowest or highest members from the first non-empty sorted set; blocks until there is one."));
 
   private BlockingCommands() {}
 

@@ -28,14 +28,14 @@ public final class ExpiringFieldCommands {
   private static final List<CommandSpec> OWN = List.of(
       CommandSpec.write("HGETDEL", -5, Keys.at(1), ExpiringFieldCommands::getAndDelete)
           .syntax("key " + FieldExpiryCommands.FIELDS).fast()
-          .doc(HASH, "8.0.0", FieldExpiryCommands.COST, "Returns what fields are set to, and removes them."),
+          .doc(HASH, "8.0.0", FieldExpiryCommands.COST, "Returns the values of fields, and removes the fields."),
       CommandSpec.write("HGETEX", -5, Keys.at(1), ExpiringFieldCommands::getAndExpire)
           .syntax("key [" + TIMES + " | PERSIST] " + FieldExpiryCommands.FIELDS).fast()
           .doc(HASH, "8.0.0", FieldExpiryCommands.COST,
-              "Returns what fields are set to, and sets or takes away their time to die."),
+              "Returns the values of fields, and sets or removes their TTL."),
       CommandSpec.write("HSETEX", -6, Keys.at(1), ExpiringFieldCommands::set).denyOom().fast()
           .syntax("key [FNX | FXX] [" + TIMES + " | KEEPTTL] FIELDS numfields:integer (field value)...")
-          .doc(HASH, "8.0.0", FieldExpiryCommands.COST, "Sets fields, perhaps with a condition and a time to die."));
+          .doc(HASH, "8.0.0", FieldExpiryCommands.COST, "Sets fields, optionally with a condition and a TTL."));
 
   public static final List<CommandSpec> TABLE = CommandSpec.needing(Feature.EXPIRING_FIELDS,
       List.of(FieldExpiryCommands.TABLE, OWN));

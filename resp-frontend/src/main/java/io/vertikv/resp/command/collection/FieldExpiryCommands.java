@@ -26,17 +26,18 @@ final class FieldExpiryCommands {
   static final String COST = "O(N) with N fields named.";
 
   static final List<CommandSpec> TABLE = List.of(
-      setter("HEXPIRE", ExpireTime.EX, "seconds", "Lets fields die after a number of seconds."),
-      setter("HPEXPIRE", ExpireTime.PX, "milliseconds", "Lets fields die after a number of milliseconds."),
-      setter("HEXPIREAT", ExpireTime.EXAT, "unix-time-seconds", "Lets fields die at a Unix time in seconds."),
+      setter("HEXPIRE", ExpireTime.EX, "seconds", "Sets the TTL of fields in seconds."),
+      setter("HPEXPIRE", ExpireTime.PX, "milliseconds", "Sets the TTL of fields in milliseconds."),
+      setter("HEXPIREAT", ExpireTime.EXAT, "unix-time-seconds",
+          "Sets the expiry time of fields as a Unix time in seconds."),
       setter("HPEXPIREAT", ExpireTime.PXAT, "unix-time-milliseconds",
-          "Lets fields die at a Unix time in milliseconds."),
-      getter("HTTL", true, 1000, "Tells how many seconds fields have left."),
-      getter("HPTTL", true, 1, "Tells how many milliseconds fields have left."),
-      getter("HEXPIRETIME", false, 1000, "Tells when fields die, as a Unix time in seconds."),
-      getter("HPEXPIRETIME", false, 1, "Tells when fields die, as a Unix time in milliseconds."),
+          "Sets the expiry time of fields as a Unix time in milliseconds."),
+      getter("HTTL", true, 1000, "Returns the TTL of fields in seconds."),
+      getter("HPTTL", true, 1, "Returns the TTL of fields in milliseconds."),
+      getter("HEXPIRETIME", false, 1000, "Returns the expiry time of fields as a Unix time in seconds."),
+      getter("HPEXPIRETIME", false, 1, "Returns the expiry time of fields as a Unix time in milliseconds."),
       CommandSpec.write("HPERSIST", -5, Keys.at(1), FieldExpiryCommands::persist).syntax("key " + FIELDS).fast()
-          .doc(HASH, "7.4.0", COST, "Takes away the time to die of fields."));
+          .doc(HASH, "7.4.0", COST, "Removes the TTL of fields."));
 
   private enum Condition {
     NX, XX, GT, LT;

@@ -27,14 +27,14 @@ public final class GeoCommands {
       CommandSpec
           .read("GEOPOS", -2, Keys.at(1), (tx, args) -> each(tx, args, GeoNumbers::position, RespReply.NIL_ARRAY))
           .syntax("key [member...]")
-          .doc(GEO, "3.2.0", EACH, "Tells the longitude and latitude of places."),
+          .doc(GEO, "3.2.0", EACH, "Returns the longitude and latitude of places."),
       CommandSpec
           .read("GEOHASH", -2, Keys.at(1),
               (tx, args) -> each(tx, args, point -> RespReply.bulk(point.geohash()), RespReply.NIL))
-          .syntax("key [member...]").doc(GEO, "3.2.0", EACH, "Tells the geohashes of places."),
+          .syntax("key [member...]").doc(GEO, "3.2.0", EACH, "Returns the geohashes of places."),
       CommandSpec.read("GEODIST", -4, Keys.at(1), GeoCommands::distance)
           .syntax("key member1 member2 [M | KM | FT | MI]")
-          .doc(GEO, "3.2.0", "O(1)", "Tells how far two places are apart."));
+          .doc(GEO, "3.2.0", "O(1)", "Returns the distance between two places."));
 
   public static final List<CommandSpec> TABLE = CommandSpec.needing(Feature.GEO_AND_SKETCHES,
       List.of(OWN, GeoSearchCommands.TABLE));

@@ -31,20 +31,20 @@ final class GeoSearchCommands {
   static final List<CommandSpec> TABLE = List.of(
       CommandSpec.read("GEOSEARCH", -7, Keys.at(1), (tx, args) -> search(tx, args, Form.SEARCH, false))
           .syntax("key " + AREA + DETAILS)
-          .doc(GEO, "6.2.0", COST, "Answers the places in a circle or a box."),
+          .doc(GEO, "6.2.0", COST, "Returns the places in a circle or a box."),
       CommandSpec
           .write("GEOSEARCHSTORE", -8, Keys.range(1, 2, 1),
               (tx, args) -> search(tx, args, Form.SEARCH_AND_STORE, false))
           .syntax("destination source " + AREA + "[STOREDIST]").denyOom()
           .doc(GEO, "6.2.0", COST, "Stores the places in a circle or a box, or their distances."),
       storing("GEORADIUS", Form.AROUND_POINT).syntax("key longitude latitude" + RADIUS + STORE)
-          .doc(GEO, "3.2.0", COST, "Answers or stores the places around a point."),
+          .doc(GEO, "3.2.0", COST, "Returns or stores the places around a point."),
       reading("GEORADIUS_RO", Form.AROUND_POINT).syntax("key longitude latitude" + RADIUS)
-          .doc(GEO, "3.2.10", COST, "Answers the places around a point."),
+          .doc(GEO, "3.2.10", COST, "Returns the places around a point."),
       storing("GEORADIUSBYMEMBER", Form.AROUND_MEMBER).syntax("key member" + RADIUS + STORE)
-          .doc(GEO, "3.2.0", COST, "Answers or stores the places around a member."),
+          .doc(GEO, "3.2.0", COST, "Returns or stores the places around a member."),
       reading("GEORADIUSBYMEMBER_RO", Form.AROUND_MEMBER).syntax("key member" + RADIUS)
-          .doc(GEO, "3.2.10", COST, "Answers the places around a member."));
+          .doc(GEO, "3.2.10", COST, "Returns the places around a member."));
 
   private GeoSearchCommands() {}
 

@@ -27,37 +27,37 @@ public final class HashCommands {
 
   public static final List<CommandSpec> TABLE = List.of(
       CommandSpec.write("HSET", -4, Keys.at(1), HashCommands::hset).syntax("key (field value)...").denyOom().fast()
-          .doc(HASH, "2.0.0", "O(N) with N fields set.", "Sets fields of a hash, new ones and known ones."),
+          .doc(HASH, "2.0.0", "O(N) with N fields set.", "Creates or overwrites fields of a hash."),
       CommandSpec.write("HSETNX", 4, Keys.at(1), HashCommands::hsetnx).syntax("key field value").denyOom().fast()
-          .doc(HASH, "2.0.0", "O(1)", "Sets a field of a hash unless it is there."),
+          .doc(HASH, "2.0.0", "O(1)", "Sets a field of a hash only if the field does not exist."),
       CommandSpec.read("HGET", 3, Keys.at(1), HashCommands::hget).syntax("key field").fast()
-          .doc(HASH, "2.0.0", "O(1)", "Returns what a field of a hash is set to."),
+          .doc(HASH, "2.0.0", "O(1)", "Returns the value of a field of a hash."),
       CommandSpec.read("HMGET", -3, Keys.at(1), HashCommands::hmget).syntax("key field...").fast()
-          .doc(HASH, "2.0.0", "O(N) with N fields asked for.", "Returns what several fields of a hash are set to."),
+          .doc(HASH, "2.0.0", "O(N) with N fields requested.", "Returns the values of several fields of a hash."),
       CommandSpec.write("HMSET", -4, Keys.at(1), HashCommands::hmset).syntax("key (field value)...").denyOom().fast()
-          .doc(HASH, "2.0.0", "O(N) with N fields set.", "Sets fields as HSET does, and answers OK."),
+          .doc(HASH, "2.0.0", "O(N) with N fields set.", "Sets fields as HSET does, and returns OK."),
       CommandSpec.write("HDEL", -3, Keys.at(1), HashCommands::hdel).syntax("key field...").fast()
           .doc(HASH, "2.0.0", "O(N) with N fields named.", "Removes fields, and the hash with its last one."),
       CommandSpec.read("HLEN", 2, Keys.at(1), HashCommands::hlen).syntax("key").fast()
           .doc(HASH, "2.0.0", "O(1)", "Counts the fields of a hash."),
       CommandSpec.read("HSTRLEN", 3, Keys.at(1), HashCommands::hstrlen).syntax("key field").fast()
-          .doc(HASH, "3.2.0", "O(1)", "Returns how many bytes a field is set to."),
+          .doc(HASH, "3.2.0", "O(1)", "Returns the length of a field's value in bytes."),
       CommandSpec.read("HEXISTS", 3, Keys.at(1), HashCommands::hexists).syntax("key field").fast()
-          .doc(HASH, "2.0.0", "O(1)", "Tells whether a hash has a field."),
+          .doc(HASH, "2.0.0", "O(1)", "Checks whether a hash has a field."),
       CommandSpec.read("HKEYS", 2, Keys.at(1), HashCommands::hkeys).syntax("key")
           .doc(HASH, "2.0.0", "O(N) with N fields in the hash.", "Lists the fields of a hash."),
       CommandSpec.read("HVALS", 2, Keys.at(1), HashCommands::hvals).syntax("key")
-          .doc(HASH, "2.0.0", "O(N) with N fields in the hash.", "Lists what the fields of a hash are set to."),
+          .doc(HASH, "2.0.0", "O(N) with N fields in the hash.", "Lists the values of a hash."),
       CommandSpec.read("HGETALL", 2, Keys.at(1), HashCommands::hgetall).syntax("key")
-          .doc(HASH, "2.0.0", "O(N) with N fields in the hash.", "Returns a hash as a whole."),
+          .doc(HASH, "2.0.0", "O(N) with N fields in the hash.", "Returns all fields and values of a hash."),
       CommandSpec.write("HINCRBY", 4, Keys.at(1), HashCommands::hincrby).syntax("key field increment").denyOom().fast()
-          .doc(HASH, "2.0.0", "O(1)", "Adds to the integer that a field is set to; one that is not there counts as 0."),
+          .doc(HASH, "2.0.0", "O(1)", "Increments the integer value of a field; an absent field counts as 0."),
       CommandSpec.write("HINCRBYFLOAT", 4, Keys.at(1), HashCommands::hincrbyfloat).syntax("key field increment:double")
           .denyOom().fast()
-          .doc(HASH, "2.6.0", "O(1)", "Adds to the decimal number that a field is set to; an absent one counts as 0."),
+          .doc(HASH, "2.6.0", "O(1)", "Increments the decimal value of a field; an absent field counts as 0."),
       CommandSpec.read("HSCAN", -3, Keys.at(1), HashCommands::hscan)
           .syntax("key cursor [MATCH pattern] [COUNT count] [NOVALUES]")
-          .doc(HASH, "2.8.0", PER_SCAN, "Walks over a hash in steps, a cursor from call to call."),
+          .doc(HASH, "2.8.0", PER_SCAN, "Iterates over a hash with a cursor."),
       CommandSpec.read("HRANDFIELD", -2, Keys.at(1), HashCommands::hrandfield).syntax("key [count [WITHVALUES]]")
           .doc(HASH, "6.2.0", "O(N) with N fields returned.", "Returns random fields of a hash."));
 

@@ -23,32 +23,32 @@ public final class ListCommands {
       CommandSpec.write("LPUSH", -3, Keys.at(1), (tx, args) -> push(tx, args, ListEnd.HEAD, false))
           .syntax("key element...")
           .denyOom().fast()
-          .doc(LIST, "1.0.0", "O(1) for each element", "Puts elements before the first one; makes the list."),
+          .doc(LIST, "1.0.0", "O(1) for each element", "Prepends elements to a list; creates the list if needed."),
       CommandSpec.write("RPUSH", -3, Keys.at(1), (tx, args) -> push(tx, args, ListEnd.TAIL, false))
           .syntax("key element...")
           .denyOom().fast()
-          .doc(LIST, "1.0.0", "O(1) for each element", "Puts elements behind the last one; makes the list."),
+          .doc(LIST, "1.0.0", "O(1) for each element", "Appends elements to a list; creates the list if needed."),
       CommandSpec.write("LPUSHX", -3, Keys.at(1), (tx, args) -> push(tx, args, ListEnd.HEAD, true))
           .syntax("key element...")
           .denyOom().fast()
-          .doc(LIST, "2.2.0", "O(1) for each element", "Puts elements before the first one of a list that exists."),
+          .doc(LIST, "2.2.0", "O(1) for each element", "Prepends elements to a list that exists."),
       CommandSpec.write("RPUSHX", -3, Keys.at(1), (tx, args) -> push(tx, args, ListEnd.TAIL, true))
           .syntax("key element...")
           .denyOom().fast()
-          .doc(LIST, "2.2.0", "O(1) for each element", "Puts elements behind the last one of a list that exists."),
+          .doc(LIST, "2.2.0", "O(1) for each element", "Appends elements to a list that exists."),
       CommandSpec.write("LPOP", -2, Keys.at(1), (tx, args) -> pop(tx, args, ListEnd.HEAD)).syntax("key [count]").fast()
-          .doc(LIST, "1.0.0", "O(N) with N elements taken", "Takes and answers the first elements."),
+          .doc(LIST, "1.0.0", "O(N) with N elements popped", "Removes and returns the first elements."),
       CommandSpec.write("RPOP", -2, Keys.at(1), (tx, args) -> pop(tx, args, ListEnd.TAIL)).syntax("key [count]").fast()
-          .doc(LIST, "1.0.0", "O(N) with N elements taken", "Takes and answers the last elements."),
+          .doc(LIST, "1.0.0", "O(N) with N elements popped", "Removes and returns the last elements."),
       CommandSpec.read("LLEN", 2, Keys.at(1), ListCommands::length).syntax("key").fast()
-          .doc(LIST, "1.0.0", "O(1)", "Answers the number of elements."),
+          .doc(LIST, "1.0.0", "O(1)", "Returns the number of elements."),
       CommandSpec.read("LINDEX", 3, Keys.at(1), ListCommands::index).syntax("key index")
-          .doc(LIST, "1.0.0", "O(N/128) with N elements to the nearer end", "Answers the element at an index."),
+          .doc(LIST, "1.0.0", "O(N/128) with N elements to the nearer end", "Returns the element at an index."),
       CommandSpec.write("LSET", 4, Keys.at(1), ListCommands::set).syntax("key index element").denyOom()
-          .doc(LIST, "1.0.0", "O(N/128) with N elements to the nearer end", "Puts another element at an index."),
+          .doc(LIST, "1.0.0", "O(N/128) with N elements to the nearer end", "Replaces the element at an index."),
       CommandSpec.read("LRANGE", 4, Keys.at(1), ListCommands::range).syntax("key start stop")
-          .doc(LIST, "1.0.0", "O(S/128+N) with S elements to the nearer end and N answered",
-              "Answers the elements between two indexes."),
+          .doc(LIST, "1.0.0", "O(S/128+N) with S elements to the nearer end and N returned",
+              "Returns the elements between two indexes."),
       CommandSpec.write("LTRIM", 4, Keys.at(1), ListCommands::trim).syntax("key start stop")
           .doc(LIST, "1.0.0", "O(N) with N elements kept or removed, whichever are fewer",
               "Keeps the elements between two indexes and removes the others."),
@@ -56,20 +56,21 @@ public final class ListCommands {
           .doc(LIST, "1.0.0", "O(N) with N elements in the list", "Removes elements that are equal to a given one."),
       CommandSpec.write("LINSERT", 5, Keys.at(1), ListCommands::insert).syntax("key <BEFORE | AFTER> pivot element")
           .denyOom()
-          .doc(LIST, "2.2.0", "O(N) with N elements before the pivot", "Puts an element before or behind another one."),
+          .doc(LIST, "2.2.0", "O(N) with N elements before the pivot",
+              "Inserts an element before or after another element."),
       CommandSpec.read("LPOS", -3, Keys.at(1), ListCommands::positions)
           .syntax("key element [RANK rank] [COUNT num-matches] [MAXLEN len]")
-          .doc(LIST, "6.0.6", "O(N) with N elements looked at", "Answers where elements equal to a given one stand."),
+          .doc(LIST, "6.0.6", "O(N) with N elements examined", "Returns the indexes of matching elements."),
       CommandSpec.write("LMOVE", 5, Keys.range(1, 2, 1), ListCommands::move)
           .syntax("source destination <LEFT | RIGHT> <LEFT | RIGHT>").denyOom()
-          .doc(LIST, "6.2.0", "O(1)", "Takes an element from an end of one list and puts it at an end of another."),
+          .doc(LIST, "6.2.0", "O(1)", "Pops an element from one list and pushes it to another."),
       CommandSpec.write("RPOPLPUSH", 3, Keys.range(1, 2, 1),
           (tx, args) -> move(tx, args, ListEnd.TAIL, ListEnd.HEAD)).syntax("source destination").denyOom()
-          .doc(LIST, "1.2.0", "O(1)", "Takes the last element of one list and puts it before the first of another."),
+          .doc(LIST, "1.2.0", "O(1)", "Pops the last element of one list and prepends it to another."),
       CommandSpec.write("LMPOP", -4, Keys.counted(1, 0), (tx, args) -> popFirst(tx, args, 1))
           .syntax("numkeys key... <LEFT | RIGHT> [COUNT count]")
-          .doc(LIST, "7.0.0", "O(N+M) with N keys and M elements taken",
-              "Takes elements from the first list that is not empty."));
+          .doc(LIST, "7.0.0", "O(N+M) with N keys and M elements popped",
+              "Pops elements from the first non-empty list."));
 
   private static final RespReply MINUS_ONE = RespReply.integer(-1);
   private static final CommandError RANK_ZERO = new CommandError(

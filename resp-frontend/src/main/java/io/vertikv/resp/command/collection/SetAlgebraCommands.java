@@ -29,24 +29,25 @@ public final class SetAlgebraCommands {
 
   public static final List<CommandSpec> TABLE = List.of(
       CommandSpec.read("SDIFF", -2, Keys.range(1, -1, 1), SetAlgebraCommands::sdiff).syntax("key...")
-          .doc(SET, "1.0.0", OF_ALL, "Returns what the first of several sets has and the others have not."),
+          .doc(SET, "1.0.0", OF_ALL, "Returns the difference of several sets."),
       CommandSpec.write("SDIFFSTORE", -3, Keys.range(1, -1, 1), SetAlgebraCommands::sdiffstore)
           .syntax("destination key...")
           .denyOom()
-          .doc(SET, "1.0.0", OF_ALL, "Stores what the first of several sets has and the others have not."),
+          .doc(SET, "1.0.0", OF_ALL, "Stores the difference of several sets."),
       CommandSpec.read("SINTER", -2, Keys.range(1, -1, 1), SetAlgebraCommands::sinter).syntax("key...")
-          .doc(SET, "1.0.0", OF_SMALLEST, "Returns what several sets have in common."),
+          .doc(SET, "1.0.0", OF_SMALLEST, "Returns the intersection of several sets."),
       CommandSpec.write("SINTERSTORE", -3, Keys.range(1, -1, 1), SetAlgebraCommands::sinterstore)
           .syntax("destination key...").denyOom()
-          .doc(SET, "1.0.0", OF_SMALLEST, "Stores what several sets have in common."),
+          .doc(SET, "1.0.0", OF_SMALLEST, "Stores the intersection of several sets."),
       CommandSpec.read("SINTERCARD", -3, Keys.counted(1, 0), SetAlgebraCommands::sintercard)
           .syntax("numkeys key... [LIMIT limit]")
-          .doc(SET, "7.0.0", OF_SMALLEST, "Counts what several sets have in common, up to a limit if one is given."),
+          .doc(SET, "7.0.0", OF_SMALLEST,
+              "Counts the members of the intersection of several sets, optionally up to a limit."),
       CommandSpec.read("SUNION", -2, Keys.range(1, -1, 1), SetAlgebraCommands::sunion).syntax("key...")
-          .doc(SET, "1.0.0", OF_ALL, "Returns what any of several sets has."),
+          .doc(SET, "1.0.0", OF_ALL, "Returns the union of several sets."),
       CommandSpec.write("SUNIONSTORE", -3, Keys.range(1, -1, 1), SetAlgebraCommands::sunionstore)
           .syntax("destination key...").denyOom()
-          .doc(SET, "1.0.0", OF_ALL, "Stores what any of several sets has."));
+          .doc(SET, "1.0.0", OF_ALL, "Stores the union of several sets."));
 
   private SetAlgebraCommands() {}
 

@@ -29,21 +29,21 @@ public final class SetCommands {
       CommandSpec.write("SREM", -3, Keys.at(1), SetCommands::srem).syntax("key member...").fast()
           .doc(SET, "1.0.0", "O(N) with N members named.", "Removes members, and the set with its last one."),
       CommandSpec.read("SMEMBERS", 2, Keys.at(1), SetCommands::smembers).syntax("key")
-          .doc(SET, "1.0.0", "O(N) with N members in the set.", "Returns a set as a whole."),
+          .doc(SET, "1.0.0", "O(N) with N members in the set.", "Returns all members of a set."),
       CommandSpec.read("SISMEMBER", 3, Keys.at(1), SetCommands::sismember).syntax("key member").fast()
-          .doc(SET, "1.0.0", "O(1)", "Tells whether a set has a member."),
+          .doc(SET, "1.0.0", "O(1)", "Checks whether a set has a member."),
       CommandSpec.read("SMISMEMBER", -3, Keys.at(1), SetCommands::smismember).syntax("key member...").fast()
-          .doc(SET, "6.2.0", "O(N) with N members asked for.", "Tells for several members whether a set has them."),
+          .doc(SET, "6.2.0", "O(N) with N members requested.", "Checks for several members whether a set has them."),
       CommandSpec.read("SCARD", 2, Keys.at(1), SetCommands::scard).syntax("key").fast()
           .doc(SET, "1.0.0", "O(1)", "Counts the members of a set."),
       CommandSpec.write("SPOP", -2, Keys.at(1), SetCommands::spop).syntax("key [count]").fast()
-          .doc(SET, "1.0.0", "O(N) with N members returned.", "Takes random members out of a set and returns them."),
+          .doc(SET, "1.0.0", "O(N) with N members returned.", "Removes and returns random members of a set."),
       CommandSpec.read("SRANDMEMBER", -2, Keys.at(1), SetCommands::srandmember).syntax("key [count]")
           .doc(SET, "1.0.0", "O(N) with N members returned.", "Returns random members of a set."),
       CommandSpec.write("SMOVE", 4, Keys.range(1, 2, 1), SetCommands::smove).syntax("source destination member").fast()
-          .doc(SET, "1.0.0", "O(1)", "Takes a member out of one set and adds it to another."),
+          .doc(SET, "1.0.0", "O(1)", "Moves a member from one set to another."),
       CommandSpec.read("SSCAN", -3, Keys.at(1), SetCommands::sscan).syntax("key cursor [MATCH pattern] [COUNT count]")
-          .doc(SET, "2.8.0", PER_SCAN, "Walks over a set in steps, a cursor from call to call."));
+          .doc(SET, "2.8.0", PER_SCAN, "Iterates over a set with a cursor."));
 
   private SetCommands() {}
 

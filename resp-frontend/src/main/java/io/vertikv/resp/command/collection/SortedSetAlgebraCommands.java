@@ -21,29 +21,29 @@ import java.util.Locale;
 final class SortedSetAlgebraCommands {
   private static final String UNION = "O(N+M*log M) with N members in all, M of them different.";
   private static final String INTERSECTION = "O(N*K+M*log M) with N members in the smallest of K, M of them in all.";
-  private static final String DIFFERENCE = "O(N*K+M*log M) with N members in the first of K, M of them answered.";
+  private static final String DIFFERENCE = "O(N*K+M*log M) with N members in the first of K, M of them returned.";
 
   static final List<CommandSpec> TABLE = List.of(
       answers("ZUNION", Operation.UNION)
           .syntax("numkeys key... [WEIGHTS weight:integer...] [AGGREGATE <SUM | MIN | MAX>] [WITHSCORES]")
-          .doc(SORTED_SET, "6.2.0", UNION, "Answers the members that any of several sorted sets has."),
+          .doc(SORTED_SET, "6.2.0", UNION, "Returns the union of several sorted sets."),
       answers("ZINTER", Operation.INTERSECTION)
           .syntax("numkeys key... [WEIGHTS weight:integer...] [AGGREGATE <SUM | MIN | MAX>] [WITHSCORES]")
-          .doc(SORTED_SET, "6.2.0", INTERSECTION, "Answers the members that all of several sorted sets have."),
+          .doc(SORTED_SET, "6.2.0", INTERSECTION, "Returns the intersection of several sorted sets."),
       answers("ZDIFF", Operation.DIFFERENCE).syntax("numkeys key... [WITHSCORES]")
-          .doc(SORTED_SET, "6.2.0", DIFFERENCE, "Answers the members of a sorted set that no other one has."),
+          .doc(SORTED_SET, "6.2.0", DIFFERENCE, "Returns the difference of several sorted sets."),
       stores("ZUNIONSTORE", Operation.UNION)
           .syntax("destination numkeys key... [WEIGHTS weight:integer...] [AGGREGATE <SUM | MIN | MAX>]")
-          .doc(SORTED_SET, "2.0.0", UNION, "Stores the members that any of several sorted sets has."),
+          .doc(SORTED_SET, "2.0.0", UNION, "Stores the union of several sorted sets."),
       stores("ZINTERSTORE", Operation.INTERSECTION)
           .syntax("destination numkeys key... [WEIGHTS weight:integer...] [AGGREGATE <SUM | MIN | MAX>]")
-          .doc(SORTED_SET, "2.0.0", INTERSECTION, "Stores the members that all of several sorted sets have."),
+          .doc(SORTED_SET, "2.0.0", INTERSECTION, "Stores the intersection of several sorted sets."),
       stores("ZDIFFSTORE", Operation.DIFFERENCE).syntax("destination numkeys key...")
-          .doc(SORTED_SET, "6.2.0", DIFFERENCE, "Stores the members of a sorted set that no other one has."),
+          .doc(SORTED_SET, "6.2.0", DIFFERENCE, "Stores the difference of several sorted sets."),
       CommandSpec.read("ZINTERCARD", -3, Keys.counted(1, 0), SortedSetAlgebraCommands::zintercard)
           .syntax("numkeys key... [LIMIT limit]")
           .doc(SORTED_SET, "7.0.0", "O(N*K) with N members in the smallest of K.",
-              "Counts the members that all of several sorted sets have."));
+              "Counts the members of the intersection of several sorted sets."));
 
   private SortedSetAlgebraCommands() {}
 

@@ -30,7 +30,8 @@ public final class SortedSetCommands {
   private static final List<CommandSpec> ONE_BY_ONE = List.of(
       CommandSpec.write("ZADD", -4, Keys.at(1), SortedSetCommands::zadd)
           .syntax("key [NX | XX] [GT | LT] [CH] [INCR] (score member)...").denyOom().fast()
-          .doc(SORTED_SET, "1.2.0", "O(log N) for each member.", "Gives members scores; makes the sorted set."),
+          .doc(SORTED_SET, "1.2.0", "O(log N) for each member.",
+              "Adds members or updates their scores; creates the sorted set if needed."),
       CommandSpec.write("ZINCRBY", 4, Keys.at(1), SortedSetCommands::zincrby).syntax("key increment member").denyOom()
           .fast()
           .doc(SORTED_SET, "1.2.0", "O(log N) with N members.", "Adds to a member's score, which begins at 0."),
@@ -38,37 +39,37 @@ public final class SortedSetCommands {
           .doc(SORTED_SET, "1.2.0", "O(M*log N) with N members, M of them named.",
               "Removes members, and the sorted set with its last one."),
       CommandSpec.read("ZCARD", 2, Keys.at(1), SortedSetCommands::zcard).syntax("key").fast()
-          .doc(SORTED_SET, "1.2.0", "O(1)", "Answers the number of members."),
+          .doc(SORTED_SET, "1.2.0", "O(1)", "Returns the number of members."),
       CommandSpec.read("ZSCORE", 3, Keys.at(1), SortedSetCommands::zscore).syntax("key member").fast()
-          .doc(SORTED_SET, "1.2.0", "O(1)", "Answers a member's score."),
+          .doc(SORTED_SET, "1.2.0", "O(1)", "Returns a member's score."),
       CommandSpec.read("ZMSCORE", -3, Keys.at(1), SortedSetCommands::zmscore).syntax("key member...").fast()
-          .doc(SORTED_SET, "6.2.0", "O(N) with N members named.", "Answers the scores of several members."),
+          .doc(SORTED_SET, "6.2.0", "O(N) with N members named.", "Returns the scores of several members."),
       CommandSpec.read("ZRANK", -3, Keys.at(1), (tx, args) -> rank(tx, args, Direction.FORWARD))
           .syntax("key member [WITHSCORE]").fast()
           .doc(SORTED_SET, "2.0.0", "O(log N) with N members.",
-              "Answers how many members lie before one, lowest score first."),
+              "Returns the rank of a member, lowest score first."),
       CommandSpec.read("ZREVRANK", -3, Keys.at(1), (tx, args) -> rank(tx, args, Direction.BACKWARD))
           .syntax("key member [WITHSCORE]").fast()
           .doc(SORTED_SET, "2.0.0", "O(log N) with N members.",
-              "Answers how many members lie before one, highest score first."),
+              "Returns the rank of a member, highest score first."),
       CommandSpec.write("ZPOPMIN", -2, Keys.at(1), (tx, args) -> pop(tx, args, Direction.FORWARD)).syntax("key [count]")
           .fast()
-          .doc(SORTED_SET, "5.0.0", "O(M*log N) with N members, M of them taken.",
-              "Takes and answers the members with the lowest scores."),
+          .doc(SORTED_SET, "5.0.0", "O(M*log N) with N members, M of them popped.",
+              "Removes and returns the members with the lowest scores."),
       CommandSpec.write("ZPOPMAX", -2, Keys.at(1), (tx, args) -> pop(tx, args, Direction.BACKWARD))
           .syntax("key [count]")
           .fast()
-          .doc(SORTED_SET, "5.0.0", "O(M*log N) with N members, M of them taken.",
-              "Takes and answers the members with the highest scores."),
+          .doc(SORTED_SET, "5.0.0", "O(M*log N) with N members, M of them popped.",
+              "Removes and returns the members with the highest scores."),
       CommandSpec.write("ZMPOP", -4, Keys.counted(1, 0), (tx, args) -> zmpop(tx, args, 1))
           .syntax("numkeys key... <MIN | MAX> [COUNT count]")
-          .doc(SORTED_SET, "7.0.0", "O(K+M*log N) with K keys, N members and M of them taken.",
-              "Takes the lowest or highest members of the first sorted set that is not empty."),
+          .doc(SORTED_SET, "7.0.0", "O(K+M*log N) with K keys, N members and M of them popped.",
+              "Pops the lowest or highest members from the first non-empty sorted set."),
       CommandSpec.read("ZRANDMEMBER", -2, Keys.at(1), SortedSetCommands::zrandmember).syntax("key [count [WITHSCORES]]")
-          .doc(SORTED_SET, "6.2.0", "O(N) with N members answered.", "Answers random members."),
+          .doc(SORTED_SET, "6.2.0", "O(N) with N members returned.", "Returns random members."),
       CommandSpec.read("ZSCAN", -3, Keys.at(1), SortedSetCommands::zscan)
           .syntax("key cursor [MATCH pattern] [COUNT count]")
-          .doc(SORTED_SET, "2.8.0", PER_SCAN, "Walks over a sorted set in steps, a cursor from call to call."));
+          .doc(SORTED_SET, "2.8.0", PER_SCAN, "Iterates over a sorted set with a cursor."));
 
   public static final List<CommandSpec> TABLE = Stream
       .of(ONE_BY_ONE, SortedSetRangeCommands.TABLE, SortedSetAlgebraCommands.TABLE).flatMap(List::stream).toList();

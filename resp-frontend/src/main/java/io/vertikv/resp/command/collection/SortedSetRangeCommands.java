@@ -20,24 +20,24 @@ import java.util.function.Consumer;
 
 /** Ranges of sorted sets, by rank, by score and by member: answered, counted, stored, removed. */
 final class SortedSetRangeCommands {
-  private static final String RANGE = "O(log N+M) with N members, M of them answered.";
+  private static final String RANGE = "O(log N+M) with N members, M of them returned.";
   private static final String COUNT = "O(log N) with N members; O(N) by member where scores differ.";
   private static final String REMOVAL = "O(M*log N) with N members, M of them removed.";
 
   static final List<CommandSpec> TABLE = List.of(
       range("ZRANGE", null, null)
           .syntax("key start:string stop:string [BYSCORE | BYLEX] [REV] [LIMIT offset count] [WITHSCORES]")
-          .doc(SORTED_SET, "1.2.0", RANGE, "Answers the members of a range."),
+          .doc(SORTED_SET, "1.2.0", RANGE, "Returns the members of a range."),
       range("ZREVRANGE", By.RANK, Direction.BACKWARD).syntax("key start stop [WITHSCORES]")
-          .doc(SORTED_SET, "1.2.0", RANGE, "Answers the members between two ranks, highest score first."),
+          .doc(SORTED_SET, "1.2.0", RANGE, "Returns the members between two ranks, highest score first."),
       range("ZRANGEBYSCORE", By.SCORE, Direction.FORWARD).syntax("key min max [WITHSCORES] [LIMIT offset count]")
-          .doc(SORTED_SET, "1.0.5", RANGE, "Answers the members between two scores."),
+          .doc(SORTED_SET, "1.0.5", RANGE, "Returns the members between two scores."),
       range("ZREVRANGEBYSCORE", By.SCORE, Direction.BACKWARD).syntax("key max min [WITHSCORES] [LIMIT offset count]")
-          .doc(SORTED_SET, "2.2.0", RANGE, "Answers the members between two scores, highest first."),
+          .doc(SORTED_SET, "2.2.0", RANGE, "Returns the members between two scores, highest first."),
       range("ZRANGEBYLEX", By.MEMBER, Direction.FORWARD).syntax("key min:string max:string [LIMIT offset count]")
-          .doc(SORTED_SET, "2.8.9", RANGE, "Answers the members of one score between two strings."),
+          .doc(SORTED_SET, "2.8.9", RANGE, "Returns the members of one score between two strings."),
       range("ZREVRANGEBYLEX", By.MEMBER, Direction.BACKWARD).syntax("key max:string min:string [LIMIT offset count]")
-          .doc(SORTED_SET, "2.8.9", RANGE, "Answers the members of one score between two strings, last first."),
+          .doc(SORTED_SET, "2.8.9", RANGE, "Returns the members of one score between two strings, last first."),
       CommandSpec.write("ZRANGESTORE", -5, Keys.range(1, 2, 1), SortedSetRangeCommands::zrangestore)
           .syntax("dst src min:string max:string [BYSCORE | BYLEX] [REV] [LIMIT offset count]").denyOom()
           .doc(SORTED_SET, "6.2.0", "O(log N+M) with N members, M of them stored.",

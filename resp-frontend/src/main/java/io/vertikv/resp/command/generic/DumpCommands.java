@@ -52,7 +52,7 @@ public final class DumpCommands {
           .doc(GENERIC, "2.6.0", "O(N) with N elements", "Returns a value in the format of Redis' RDB files."),
       restoring("RESTORE")
           .needing(Feature.STREAMS, args -> args.length(3) > 0 && RdbPayload.isOfNewerType(args.byteAt(3, 0)))
-          .doc(GENERIC, "2.6.0", "O(N) with N elements", "Makes a key of what DUMP returned, here or at a Redis."),
+          .doc(GENERIC, "2.6.0", "O(N) with N elements", "Creates a key from a DUMP payload of VertiKV or Redis."),
       restoring("RESTORE-ASKING").with(CommandSpec.Flag.ASKING).needing(Feature.GEO_AND_SKETCHES, args -> true)
           .doc(CommandSpec.Group.SERVER, "3.0.0", "O(N) with N elements",
               "RESTORE, as the MIGRATE of a Redis Cluster sends it."));

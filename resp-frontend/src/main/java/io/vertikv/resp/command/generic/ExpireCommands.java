@@ -29,22 +29,22 @@ public final class ExpireCommands {
   private static final int LT = 8;
 
   public static final List<CommandSpec> TABLE = List.of(
-      expire("EXPIRE", ExpireTime.EX, "1.0.0", "Lets a key die after a number of seconds.")
+      expire("EXPIRE", ExpireTime.EX, "1.0.0", "Sets the TTL of a key in seconds.")
           .syntax("key seconds [NX | XX | GT | LT]"),
-      expire("PEXPIRE", ExpireTime.PX, "2.6.0", "Lets a key die after a number of milliseconds.")
+      expire("PEXPIRE", ExpireTime.PX, "2.6.0", "Sets the TTL of a key in milliseconds.")
           .syntax("key milliseconds [NX | XX | GT | LT]"),
-      expire("EXPIREAT", ExpireTime.EXAT, "1.2.0", "Lets a key die at a Unix time in seconds.")
+      expire("EXPIREAT", ExpireTime.EXAT, "1.2.0", "Sets the expiry time of a key as a Unix time in seconds.")
           .syntax("key unix-time-seconds [NX | XX | GT | LT]"),
-      expire("PEXPIREAT", ExpireTime.PXAT, "2.6.0", "Lets a key die at a Unix time in milliseconds.")
+      expire("PEXPIREAT", ExpireTime.PXAT, "2.6.0", "Sets the expiry time of a key as a Unix time in milliseconds.")
           .syntax("key unix-time-milliseconds [NX | XX | GT | LT]"),
-      remaining("TTL", true, 1000, "1.0.0", "Tells how many seconds a key has left.").syntax("key"),
-      remaining("PTTL", true, 1, "2.6.0", "Tells how many milliseconds a key has left.").syntax("key"),
-      remaining("EXPIRETIME", false, 1000, "7.0.0", "Tells the Unix time in seconds at which a key dies.")
+      remaining("TTL", true, 1000, "1.0.0", "Returns the TTL of a key in seconds.").syntax("key"),
+      remaining("PTTL", true, 1, "2.6.0", "Returns the TTL of a key in milliseconds.").syntax("key"),
+      remaining("EXPIRETIME", false, 1000, "7.0.0", "Returns the expiry time of a key as a Unix time in seconds.")
           .syntax("key"),
-      remaining("PEXPIRETIME", false, 1, "7.0.0", "Tells the Unix time in milliseconds at which a key dies.")
+      remaining("PEXPIRETIME", false, 1, "7.0.0", "Returns the expiry time of a key as a Unix time in milliseconds.")
           .syntax("key"),
       CommandSpec.write("PERSIST", 2, Keys.at(1), ExpireCommands::persist).syntax("key").fast()
-          .doc(GENERIC, "2.2.0", "O(1)", "Takes a key's time to die away."));
+          .doc(GENERIC, "2.2.0", "O(1)", "Removes the TTL of a key."));
 
   private ExpireCommands() {}
 

@@ -24,7 +24,7 @@ public final class GenericCommands {
       CommandSpec.read("TOUCH", -2, Keys.range(1, -1, 1), GenericCommands::exists).syntax("key...").fast()
           .doc(GENERIC, "3.2.1", "O(N) with N keys", "Counts which of the named keys exist; nothing is recorded."),
       CommandSpec.read("TYPE", 2, Keys.at(1), GenericCommands::type).syntax("key").fast()
-          .doc(GENERIC, "1.0.0", "O(1)", "Names the data type of a key's value."));
+          .doc(GENERIC, "1.0.0", "O(1)", "Returns the data type of a key's value."));
 
   private GenericCommands() {}
 

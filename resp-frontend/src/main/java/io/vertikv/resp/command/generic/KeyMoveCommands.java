@@ -24,13 +24,13 @@ public final class KeyMoveCommands {
 
   public static final List<CommandSpec> TABLE = List.of(
       CommandSpec.write("RENAME", 3, Keys.range(1, 2, 1), KeyMoveCommands::rename).syntax("key newkey")
-          .doc(GENERIC, "1.0.0", COST, "Gives a key another name, in place of any key of that name."),
+          .doc(GENERIC, "1.0.0", COST, "Renames a key, and overwrites the destination."),
       CommandSpec.write("RENAMENX", 3, Keys.range(1, 2, 1), KeyMoveCommands::renameIfAbsent).syntax("key newkey").fast()
-          .doc(GENERIC, "1.0.0", COST, "Gives a key another name unless there is a key of that name."),
+          .doc(GENERIC, "1.0.0", COST, "Renames a key only if the destination does not exist."),
       CommandSpec.write("COPY", -3, Keys.alsoElsewhere(Keys.range(1, 2, 1), KeyMoveCommands::namesDatabase),
           KeyMoveCommands::copy)
           .syntax("source destination [DB destination-db] [REPLACE]").denyOom()
-          .doc(GENERIC, "6.2.0", COST, "Copies a value to another key, perhaps of another database."),
+          .doc(GENERIC, "6.2.0", COST, "Copies a value to another key, optionally in another database."),
       CommandSpec.write("MOVE", 3, Keys.alsoElsewhere(Keys.at(1), args -> true), KeyMoveCommands::move).syntax("key db")
           .fast()
           .doc(GENERIC, "1.0.0", COST, "Moves a key to another database."));

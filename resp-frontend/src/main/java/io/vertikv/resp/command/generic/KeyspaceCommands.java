@@ -30,12 +30,12 @@ public final class KeyspaceCommands {
   public static final List<CommandSpec> TABLE = List.of(
       CommandSpec.read("SCAN", -2, Keys.NONE, KeyspaceCommands::scan).over(Scope.KEYSPACE)
           .syntax("cursor [MATCH pattern] [COUNT count] [TYPE type]")
-          .doc(GENERIC, "2.8.0", "O(1) for each call, O(N) for a whole walk with N keys",
-              "Walks over the keys of the database, some with each call."),
+          .doc(GENERIC, "2.8.0", "O(1) for each call, O(N) for a complete iteration with N keys",
+              "Iterates over the keys of the database with a cursor."),
       CommandSpec.read("KEYS", 2, Keys.NONE, KeyspaceCommands::keys).over(Scope.KEYSPACE).syntax("pattern")
           .doc(GENERIC, "1.0.0", "O(N) with N keys in the database", "Returns all key names that match a pattern."),
       CommandSpec.read("RANDOMKEY", 1, Keys.NONE, KeyspaceCommands::randomKey).over(Scope.KEYSPACE)
-          .doc(GENERIC, "1.0.0", "O(1)", "Returns the name of some key."),
+          .doc(GENERIC, "1.0.0", "O(1)", "Returns a random key name."),
       CommandSpec.read("DBSIZE", 1, Keys.NONE, (tx, args) -> RespReply.integer(Keyspace.size(tx, args.db()))).fast()
           .over(Scope.KEYSPACE)
           .doc(SERVER, "1.0.0", "O(1)", "Counts the keys of the database."),

@@ -44,7 +44,7 @@ public final class ObjectCommand {
 
   private static final List<CommandSpec> SUBCOMMANDS = List.of(
       CommandSpec.read("ENCODING", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, ObjectCommand::encoding)).syntax("key")
-          .doc(GENERIC, "2.2.3", "O(1)", "Names the layout that Redis would use for the value."),
+          .doc(GENERIC, "2.2.3", "O(1)", "Returns the encoding that Redis would use for the value."),
       CommandSpec.read("FREQ", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, entry -> {
         throw NO_FREQUENCY;
       })).syntax("key")

@@ -37,7 +37,8 @@ public final class SortCommands {
       CommandSpec.write("SORT", -2, sortKeys(true), (tx, args) -> sort(tx, args, true))
           .syntax("key [BY pattern] [LIMIT offset count] [(GET pattern)...] [ASC | DESC] [ALPHA] [STORE destination]")
           .denyOom()
-          .doc(GENERIC, "1.0.0", COST, "Sorts the elements of a list, a set or a sorted set, and may keep the result."),
+          .doc(GENERIC, "1.0.0", COST,
+              "Sorts the elements of a list, a set or a sorted set, and optionally stores the result."),
       CommandSpec.read("SORT_RO", -2, sortKeys(false), (tx, args) -> sort(tx, args, false))
           .syntax("key [BY pattern] [LIMIT offset count] [(GET pattern)...] [ASC | DESC] [ALPHA]")
           .doc(GENERIC, "7.0.0", COST, "Sorts the elements of a list, a set or a sorted set."));

@@ -34,7 +34,7 @@ final class PendingEntryCommands {
           .doc(STREAM, "5.0.0", EACH, "Acknowledges entries: they are not pending any more."),
       CommandSpec.read("XPENDING", -3, Keys.at(1), PendingEntryCommands::xpending)
           .syntax("key group [[IDLE min-idle-time:integer] start:string end:string count [consumer]]")
-          .doc(STREAM, "5.0.0", "O(N) with N entries looked at; the summary: with N consumers.",
+          .doc(STREAM, "5.0.0", "O(N) with N entries examined; the summary: with N consumers.",
               "Lists the pending entries of a group, or sums them up."),
       CommandSpec.write("XCLAIM", -6, Keys.at(1), PendingEntryCommands::xclaim).fast()
           .syntax(

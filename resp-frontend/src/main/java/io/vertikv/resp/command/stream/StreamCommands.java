@@ -30,7 +30,7 @@ public final class StreamCommands {
   private static final CommandError TOO_FEW_ADDED = new CommandError(
       "ERR The entries_added specified in XSETID is smaller than the target stream length");
   private static final String TRIM = "<MAXLEN | MINID> [= | ~] threshold [LIMIT count]";
-  private static final String RANGE = "O(log N+M) with N entries, M of them answered.";
+  private static final String RANGE = "O(log N+M) with N entries, M of them returned.";
 
   private static final List<CommandSpec> OWN = List.of(
       CommandSpec.write("XADD", -5, Keys.at(1), StreamCommands::xadd).denyOom().fast()
@@ -41,17 +41,17 @@ public final class StreamCommands {
           .doc(STREAM, "5.0.0", "O(1)", "Counts the entries of a stream."),
       CommandSpec.read("XRANGE", -4, Keys.at(1), (tx, args) -> range(tx, args, 2, 3, Direction.FORWARD))
           .syntax("key start:string end:string [COUNT count]")
-          .doc(STREAM, "5.0.0", RANGE, "Answers the entries between two ids."),
+          .doc(STREAM, "5.0.0", RANGE, "Returns the entries between two ids."),
       CommandSpec.read("XREVRANGE", -4, Keys.at(1), (tx, args) -> range(tx, args, 3, 2, Direction.BACKWARD))
           .syntax("key end:string start:string [COUNT count]")
-          .doc(STREAM, "5.0.0", RANGE, "Answers the entries between two ids, newest first."),
+          .doc(STREAM, "5.0.0", RANGE, "Returns the entries between two ids, newest first."),
       CommandSpec.write("XTRIM", -4, Keys.at(1), StreamCommands::xtrim)
           .syntax("key " + TRIM + " [KEEPREF | DELREF | ACKED]")
           .doc(STREAM, "5.0.0", "O(log N) with N entries; with DELREF or ACKED, for each entry removed.",
               "Removes the oldest entries of a stream."),
       CommandSpec.write("XSETID", -3, Keys.at(1), StreamCommands::xsetid).denyOom().fast()
           .syntax("key last-id [ENTRIESADDED entries-added:integer] [MAXDELETEDID max-deleted-id]")
-          .doc(STREAM, "5.0.0", "O(1)", "Sets the id behind which a stream goes on."));
+          .doc(STREAM, "5.0.0", "O(1)", "Sets the last id of a stream."));
 
   public static final List<CommandSpec> TABLE = CommandSpec.needing(Feature.STREAMS,
       List.of(OWN, StreamDeleteCommands.TABLE,

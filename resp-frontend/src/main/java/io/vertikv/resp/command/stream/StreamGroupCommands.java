@@ -28,7 +28,7 @@ final class StreamGroupCommands {
   private static final RespReply HELP = StreamReplies.help(List.of(
       "XGROUP <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "CREATE <key> <group> <id|$> [MKSTREAM] [ENTRIESREAD <count>]",
-      "    Make a group that reads from behind the id. MKSTREAM makes the stream too.",
+      "    Create a group that reads the entries after the id. MKSTREAM also creates the stream.",
       "CREATECONSUMER <key> <group> <consumer>",
       "    Add a consumer to the group.",
       "DELCONSUMER <key> <group> <consumer>",
@@ -36,14 +36,14 @@ final class StreamGroupCommands {
       "DESTROY <key> <group>",
       "    Remove the group.",
       "SETID <key> <group> <id|$> [ENTRIESREAD <count>]",
-      "    Let the group read on from behind the id.",
+      "    Set the last delivered id of the group.",
       "HELP",
       "    Print this help."));
 
   static final List<CommandSpec> TABLE = List.of(CommandSpec.session("XGROUP", -2).containing(List.of(
       CommandSpec.write("CREATE", -5, Keys.at(2), StreamGroupCommands::create)
           .syntax("key group <id | $> [MKSTREAM] " + READ).denyOom()
-          .doc(STREAM, "5.0.0", "O(1)", "Makes a group of consumers."),
+          .doc(STREAM, "5.0.0", "O(1)", "Creates a consumer group."),
       CommandSpec.write("CREATECONSUMER", 5, Keys.at(2), StreamGroupCommands::createConsumer)
           .syntax("key group consumer").denyOom()
           .doc(STREAM, "6.2.0", "O(1)", "Adds a consumer to a group."),
@@ -53,7 +53,7 @@ final class StreamGroupCommands {
       CommandSpec.write("DESTROY", 4, Keys.at(2), StreamGroupCommands::destroy).syntax("key group")
           .doc(STREAM, "5.0.0", "O(1)", "Removes a group."),
       CommandSpec.write("SETID", -5, Keys.at(2), StreamGroupCommands::setId).syntax("key group <id | $> " + READ)
-          .doc(STREAM, "5.0.0", "O(1)", "Sets the id behind which a group reads on."),
+          .doc(STREAM, "5.0.0", "O(1)", "Sets the last delivered id of a group."),
       CommandSpec.help(HELP).doc(STREAM, "5.0.0", "O(1)", "Lists the subcommands.")))
       .doc(STREAM, "5.0.0", "Depends on subcommand.", "Commands on the groups of a stream."));
 

@@ -39,7 +39,7 @@ final class StreamInfoCommands {
       CommandSpec.read("GROUPS", 3, Keys.at(2), StreamInfoCommands::groups).syntax("key")
           .doc(STREAM, "5.0.0", "O(N) with N groups.", "Describes the groups of a stream."),
       CommandSpec.read("STREAM", -3, Keys.at(2), StreamInfoCommands::stream).syntax("key [FULL ([COUNT count])]")
-          .doc(STREAM, "5.0.0", "O(log N) with N entries; in full, O(N) with N things answered.",
+          .doc(STREAM, "5.0.0", "O(log N) with N entries; in full, O(N) with N items returned.",
               "Describes a stream."),
       CommandSpec.help(HELP).doc(STREAM, "5.0.0", "O(1)", "Lists the subcommands.")))
       .doc(STREAM, "5.0.0", "Depends on subcommand.", "Commands that describe a stream."));

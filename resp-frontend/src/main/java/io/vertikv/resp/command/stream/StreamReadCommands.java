@@ -22,12 +22,13 @@ import java.util.stream.IntStream;
 final class StreamReadCommands {
   private static final CommandError NOT_OF_GROUP = new CommandError(
       "ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.");
-  private static final String COST = "O(log N+M) for each stream, with N entries and M of them answered.";
+  private static final String COST = "O(log N+M) for each stream, with N entries and M of them returned.";
 
   static final List<CommandSpec> TABLE = List.of(
       CommandSpec.read("XREAD", -4, ReadOptions.KEYS, StreamReadCommands::xread).waiting(StreamWait.READER)
           .syntax("[COUNT count] [BLOCK milliseconds] (STREAMS key... id...)")
-          .doc(STREAM, "5.0.0", COST, "Answers the entries of streams behind given ids; may wait for one."),
+          .doc(STREAM, "5.0.0", COST,
+              "Returns the entries of streams after the given ids; may block until there is one."),
       CommandSpec.write("XREADGROUP", -7, ReadOptions.KEYS, StreamReadCommands::xreadgroup).waiting(StreamWait.CONSUMER)
           .syntax("(GROUP group consumer) [COUNT count] [BLOCK milliseconds] [NOACK] (STREAMS key... id...)")
           .doc(STREAM, "5.0.0", COST,

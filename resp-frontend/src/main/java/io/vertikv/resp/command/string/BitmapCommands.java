@@ -36,7 +36,7 @@ public final class BitmapCommands {
           .doc(BITMAP, "2.8.7", "O(N) with N bytes stored", "Finds the first one or zero in a key's string."),
       CommandSpec.write("BITOP", -4, Keys.range(2, -1, 1), BitmapCommands::operation).syntax("operation destkey key...")
           .denyOom()
-          .doc(BITMAP, "2.6.0", "O(N) with N bytes stored", "Combines strings bit by bit and keeps the result."));
+          .doc(BITMAP, "2.6.0", "O(N) with N bytes stored", "Combines strings bit by bit and stores the result."));
 
   private BitmapCommands() {}
 

@@ -40,14 +40,14 @@ public final class ConditionalStringCommands {
       CommandSpec.write("DELEX", -2, Keys.at(1), ConditionalStringCommands::delete)
           .syntax("key [" + StringCondition.SYNTAX + "]").fast()
           .doc(STRING, "8.4.0", "O(N) with N bytes compared.",
-              "Removes a key, perhaps only if its string is as expected."),
+              "Removes a key, optionally only if its string matches a condition."),
       CommandSpec.read("DIGEST", 2, Keys.at(1), ConditionalStringCommands::digest).syntax("key").fast()
           .doc(STRING, "8.4.0", "O(N) with N bytes.", "Returns the XXH3 hash of a key's string."),
       CommandSpec.write("MSETEX", -4, PAIRS, ConditionalStringCommands::setMany).denyOom()
           .syntax(
               "numkeys (key value)... [NX | XX] [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | KEEPTTL]")
           .doc(STRING, "8.4.0", "O(N) with N keys",
-              "Sets the strings of many keys at once, perhaps with a condition and a time to die."))));
+              "Sets the strings of many keys at once, optionally with a condition and a TTL."))));
 
   private ConditionalStringCommands() {}
 

@@ -24,12 +24,12 @@ public final class CounterCommands {
       CommandSpec.write("INCR", 2, Keys.at(1), (tx, args) -> add(tx, args, 1)).syntax("key").denyOom().fast()
           .doc(STRING, "1.0.0", "O(1)", "Adds one to the number in a key; an absent key counts as 0."),
       CommandSpec.write("DECR", 2, Keys.at(1), (tx, args) -> add(tx, args, -1)).syntax("key").denyOom().fast()
-          .doc(STRING, "1.0.0", "O(1)", "Takes one from the number in a key; an absent key counts as 0."),
+          .doc(STRING, "1.0.0", "O(1)", "Subtracts one from the number in a key; an absent key counts as 0."),
       CommandSpec.write("INCRBY", 3, Keys.at(1), (tx, args) -> add(tx, args, args.integer(2))).syntax("key increment")
           .denyOom().fast()
           .doc(STRING, "1.0.0", "O(1)", "Adds an integer to the number in a key."),
       CommandSpec.write("DECRBY", 3, Keys.at(1), CounterCommands::decrementBy).syntax("key decrement").denyOom().fast()
-          .doc(STRING, "1.0.0", "O(1)", "Takes an integer from the number in a key."),
+          .doc(STRING, "1.0.0", "O(1)", "Subtracts an integer from the number in a key."),
       CommandSpec.write("INCRBYFLOAT", 3, Keys.at(1), CounterCommands::addDecimal).syntax("key increment:double")
           .denyOom()
           .fast()

@@ -16,13 +16,13 @@ import java.util.List;
 public final class HyperLogLogCommands {
   public static final List<CommandSpec> TABLE = CommandSpec.needing(Feature.GEO_AND_SKETCHES, List.of(List.of(
       CommandSpec.write("PFADD", -2, Keys.at(1), HyperLogLogCommands::add).syntax("key [element...]").denyOom().fast()
-          .doc(HYPERLOGLOG, "2.8.9", "O(1) for each element.", "Shows elements to a HyperLogLog."),
+          .doc(HYPERLOGLOG, "2.8.9", "O(1) for each element.", "Adds elements to a HyperLogLog."),
       CommandSpec.read("PFCOUNT", -2, Keys.range(1, -1, 1), HyperLogLogCommands::count).syntax("key...")
           .doc(HYPERLOGLOG, "2.8.9", "O(N) with N keys.",
-              "Estimates how many different elements HyperLogLogs have seen together."),
+              "Estimates the number of distinct elements in the union of HyperLogLogs."),
       CommandSpec.write("PFMERGE", -2, Keys.range(1, -1, 1), HyperLogLogCommands::merge)
           .syntax("destkey [sourcekey:key...]").denyOom()
-          .doc(HYPERLOGLOG, "2.8.9", "O(N) with N keys.", "Adds to a HyperLogLog what others have seen."))));
+          .doc(HYPERLOGLOG, "2.8.9", "O(N) with N keys.", "Merges HyperLogLogs into one."))));
 
   private HyperLogLogCommands() {}
 

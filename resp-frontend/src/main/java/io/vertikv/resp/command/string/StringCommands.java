@@ -33,23 +33,23 @@ public final class StringCommands {
               + "] [GET] [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | KEEPTTL]")
           .denyOom()
           .doc(STRING, "1.0.0", "O(1)",
-              "Sets a key's string, whatever it held, perhaps with conditions and a time to die."),
+              "Sets a key's string, whatever its type was, optionally with conditions and a TTL."),
       CommandSpec.write("SETNX", 3, Keys.at(1), StringCommands::setIfAbsent).syntax("key value").denyOom().fast()
           .doc(STRING, "1.0.0", "O(1)", "Sets a key's string only where the key does not exist."),
       CommandSpec.write("SETEX", 4, Keys.at(1), (tx, args) -> setExpiring(tx, args, ExpireTime.EX, "setex"))
           .syntax("key seconds value").denyOom()
-          .doc(STRING, "2.0.0", "O(1)", "Sets a key's string and lets it die after a number of seconds."),
+          .doc(STRING, "2.0.0", "O(1)", "Sets a key's string and its TTL in seconds."),
       CommandSpec.write("PSETEX", 4, Keys.at(1), (tx, args) -> setExpiring(tx, args, ExpireTime.PX, "psetex"))
           .syntax("key milliseconds value").denyOom()
-          .doc(STRING, "2.6.0", "O(1)", "Sets a key's string and lets it die after a number of milliseconds."),
+          .doc(STRING, "2.6.0", "O(1)", "Sets a key's string and its TTL in milliseconds."),
       CommandSpec.write("GETSET", 3, Keys.at(1), StringCommands::getAndSet).syntax("key value").denyOom().fast()
-          .doc(STRING, "1.0.0", "O(1)", "Sets a key's string and returns the one before."),
+          .doc(STRING, "1.0.0", "O(1)", "Sets a key's string and returns the previous one."),
       CommandSpec.write("GETDEL", 2, Keys.at(1), StringCommands::getAndDelete).syntax("key").fast()
           .doc(STRING, "6.2.0", "O(1)", "Returns the string of a key and removes the key."),
       CommandSpec.write("GETEX", -2, Keys.at(1), StringCommands::getAndExpire)
           .syntax("key [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | PERSIST]")
           .fast()
-          .doc(STRING, "6.2.0", "O(1)", "Returns the string of a key and sets or takes away its time to die."),
+          .doc(STRING, "6.2.0", "O(1)", "Returns the string of a key and sets or removes its TTL."),
       CommandSpec.read("MGET", -2, Keys.range(1, -1, 1), StringCommands::getMany).syntax("key...").fast()
           .doc(STRING, "1.0.0", "O(N) with N keys", "Returns the strings of many keys, nulls where there is none."),
       CommandSpec.write("MSET", -3, Keys.range(1, -1, 2), StringCommands::setMany).syntax("(key value)...").denyOom()

@@ -7,7 +7,7 @@ public enum CloseReason {
   IDLE(Level.INFO, "it was idle for longer than server.timeout"), //
   KILLED(Level.INFO, "CLIENT KILL"), //
   PROTOCOL_ERROR(Level.INFO, "it broke the protocol"), //
-  HTTP_REQUEST(Level.WARN, "it sent an HTTP request, perhaps a browser that a web page has sent here"), //
+  HTTP_REQUEST(Level.WARN, "it sent an HTTP request, possibly from a web page in a browser"), //
   PROTECTED_MODE(Level.INFO, "protected mode admits only clients of this machine"), //
   USER_CHANGED(Level.INFO, "its user was deleted, or has lost a channel that it subscribed to"), //
   STOPPING(Level.INFO, "the node is stopping"), //

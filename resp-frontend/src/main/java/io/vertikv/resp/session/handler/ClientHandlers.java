@@ -281,7 +281,7 @@ public final class ClientHandlers {
       "NO-TOUCH (ON|OFF)",
       "    Will not touch LRU/LFU stats when this mode is on.",
       "STALE-READS (ON [MAXAGE <milliseconds>]|OFF)",
-      "    Let the replica of this node answer reads of this connection with what it has.",
+      "    Let this node's replica serve the reads of this connection, even if they are stale.",
       "HELP",
       "    Print this help.");
 }

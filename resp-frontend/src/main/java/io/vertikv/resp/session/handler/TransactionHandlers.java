@@ -31,8 +31,8 @@ public final class TransactionHandlers {
   private static final CommandError OPEN = new CommandError("ERR a transaction is open: COMMIT or ROLLBACK it first");
   private static final CommandError NOT_OPEN = new CommandError("ERR no transaction is open: BEGIN one first");
 
-  private static final CommandError TOO_LONG_AGO = new CommandError("ERR that is longer ago than a year");
-  private static final String NOT_YET = "ERR that time has not come yet";
+  private static final CommandError TOO_LONG_AGO = new CommandError("ERR that time is more than a year ago");
+  private static final String NOT_YET = "ERR that time is in the future";
   private static final long AGO_MILLIS_MAX = Duration.ofDays(365).toMillis();
 
   private TransactionHandlers() {}

@@ -244,7 +244,7 @@ public final class RedisList {
   }
 
   private static ListBlock required(ListBlock block) {
-    if (block == null) throw new IllegalStateException("a list is shorter than its header says");
+    if (block == null) throw new IllegalStateException("a list is shorter than the length in its header");
     return block;
   }
 }

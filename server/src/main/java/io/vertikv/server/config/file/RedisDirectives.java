@@ -117,7 +117,7 @@ final class RedisDirectives {
     String remedy = UnusedDirectives.remedy(directive);
     String difference = UnusedDirectives.difference(directive);
     if (remedy != null)
-      problems.add(place(directive) + "is not supported, and protects something. Remove it; instead, " + remedy);
+      problems.add(place(directive) + "is a security setting that is not supported. Remove it; instead, " + remedy);
     else if (difference != null) notes.add(place(directive) + "has no effect: " + difference);
     else unused.add(directive.name());
   }

@@ -73,7 +73,7 @@ final class RocksHealth {
     } else if (lacksRoom()) {
       quietLooks.set(0);
       if (quiet == QUIET_LOOKS)
-        LOG.warn("the disk has no room for a flush or a compaction: it is tried again until there is");
+        LOG.warn("the disk has no room for a flush or a compaction: retrying until it has");
     }
   }
 

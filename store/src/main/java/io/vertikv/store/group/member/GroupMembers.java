@@ -143,7 +143,7 @@ public final class GroupMembers {
         return new Progress.Working("leadership goes to store " + group.addresses().storeOf(other.peer()));
       }
     }
-    return new Progress.Working("this store leads, and nobody could take over yet");
+    return new Progress.Working("this store leads, and no other peer can take over yet");
   }
 
   /** Null: a majority of the others answers. */

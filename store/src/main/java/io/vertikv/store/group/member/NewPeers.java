@@ -111,7 +111,7 @@ public final class NewPeers implements RequestDispatcher.RequestHandler {
         try {
           told(group, peer, CreatePeerAnswer.decode(payload));
         } catch (MalformedBytes unknown) {
-          LOG.warn("store {} answers what this version does not understand: {}", store, unknown.getMessage());
+          LOG.warn("store {} sent a reply that this version cannot decode: {}", store, unknown.getMessage());
         }
       }
 
@@ -138,7 +138,7 @@ public final class NewPeers implements RequestDispatcher.RequestHandler {
     try {
       request = CreatePeer.decode(payload);
     } catch (MalformedBytes unknown) {
-      LOG.warn("store {} asks for a peer in words that this version does not understand: {}", fromStore,
+      LOG.warn("store {} sent a request for a peer that this version cannot decode: {}", fromStore,
           unknown.getMessage());
       return;
     }

@@ -123,7 +123,7 @@ public final class RemovalNotices implements RequestDispatcher.RequestHandler {
 
       @Override
       public void failed(Transport.RequestFailure failure) {
-        LOG.debug("store {} was not told that peer {} has left group {}: {}", whom.store, whom.peer, whom.group,
+        LOG.debug("store {} was not notified that peer {} has left group {}: {}", whom.store, whom.peer, whom.group,
             failure);
       }
     });
@@ -150,7 +150,7 @@ public final class RemovalNotices implements RequestDispatcher.RequestHandler {
     };
     RaftGroup group = groups.group(id);
     if (what == What.YOURS_LEFT.code && group != null && group.peer() == peer) {
-      LOG.warn("store {} says that peer {} of group {}, which lives here, was removed", fromStore, peer, id);
+      LOG.warn("store {} reports that the local peer {} of group {} was removed", fromStore, peer, id);
       retirement.retire(group, understood);
       return;
     }
@@ -159,7 +159,7 @@ public final class RemovalNotices implements RequestDispatcher.RequestHandler {
       return;
     }
     if (what == What.MINE_IS_NO_MORE.code && group != null) {
-      LOG.info("store {} says that its peer {} of group {} is no more", fromStore, peer, id);
+      LOG.info("store {} reports that its peer {} of group {} is deleted", fromStore, peer, id);
       group.peerGone(peer);
     }
     if (what == What.MINE_IS_BROKEN.code && group != null) {

@@ -143,7 +143,7 @@ public final class HandshakeCodec {
     long cluster = in.u64();
     long store = in.u64();
     long incarnation = in.u64();
-    if (store <= 0 || incarnation <= 0) throw new MalformedBytes("store " + store + " in life " + incarnation);
+    if (store <= 0 || incarnation <= 0) throw new MalformedBytes("store " + store + " in incarnation " + incarnation);
     return new StoreIdentity(cluster, store, incarnation);
   }
 }

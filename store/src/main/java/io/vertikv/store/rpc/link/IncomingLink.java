@@ -80,7 +80,7 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
     try {
       reader.received(bytes, this);
     } catch (MalformedBytes malformed) {
-      if (from == null) refuseStranger("it does not speak as a store does: " + malformed.getMessage());
+      if (from == null) refuseStranger("it does not use the protocol of stores: " + malformed.getMessage());
       else refuse(malformed.getMessage());
     }
   }
@@ -145,7 +145,8 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
     peer = new Peer(other, hello.version(), hello.challenge(), proved);
     String objection = exchange.objection(peer);
     if (objection == null && !exchange.meet(peer))
-      objection = "store " + other.store() + " in life " + other.incarnation() + " is not its newest, "
+      objection = "store " + other.store() + " in incarnation " + other.incarnation()
+          + " is older than its newest incarnation, "
           + exchange.lives().newest(other.store());
     if (objection != null) {
       refuse(objection);
@@ -155,7 +156,7 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
     reader.bytesMax(config.limits().frameBytesMax());
     silence = silenceOf(config.intervals().silenceMillis());
     exchange.greeted(from);
-    LOG.debug("loop {} of store {} (life {}) connected from {}", hello.loop(), from.store(), from.incarnation(),
+    LOG.debug("loop {} of store {} (incarnation {}) connected from {}", hello.loop(), from.store(), from.incarnation(),
         connection.remote());
     return true;
   }
@@ -286,7 +287,7 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
    */
   private void endAfterAnswers() {
     LOG.warn(
-        "closing the connection of store {} from {}: {} bytes of answers wait to leave, and there is no room for more",
+        "closing the connection of store {} from {}: {} bytes of replies are queued, and the queue is full",
         from.store(), connection.remote(), writer.queuedBytes() + heldBytes);
     ending = true;
     sendHeldLater();
@@ -305,7 +306,7 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
     if (from == null) {
       if (silence.beat()) refuseStranger("no greeting within " + config.intervals().handshakeMillis() + " ms");
     } else if (transport.exchange().lives().newest(from.store()) > from.incarnation()) {
-      LOG.info("store {} has begun a new life: the connection of its old one, {}, is closed", from.store(),
+      LOG.info("store {} has restarted: the connection of its old incarnation, {}, is closed", from.store(),
           connection.remote());
       end();
     } else if (transport.exchange().objection(peer) != null) {

@@ -181,7 +181,7 @@ final class OutgoingLink {
     silence.heard();
     lastComplaint = "";
     counters.linksOpened.increment();
-    LOG.info("connected with store {} at {} (life {})", store, address, peer.identity().incarnation());
+    LOG.info("connected with store {} at {} (incarnation {})", store, address, peer.identity().incarnation());
     noteMismatch(peer);
     transport.connected(store);
   }
@@ -322,7 +322,7 @@ final class OutgoingLink {
       peer = new Peer(welcome.from(), welcome.version(), welcome.challenge(), proved);
       String objection = transport.exchange().objection(peer);
       if (objection == null && !transport.exchange().meet(peer))
-        objection = "it is life " + peer.identity().incarnation() + " of the store, and a newer one is known";
+        objection = "it is incarnation " + peer.identity().incarnation() + " of the store, and a newer one is known";
       if (objection != null) {
         counters.refusals.increment();
         refuse(objection);

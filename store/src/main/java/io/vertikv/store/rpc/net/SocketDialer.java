@@ -55,7 +55,7 @@ final class SocketDialer implements Dialer {
     // Always a task of its own: whoever dials must not hear of it within the call.
     context.runOnContext(now -> {
       if (!clients.encrypts()) dialPlain(clients.first(), address, attempt);
-      else if (silent.remove(address)) fallBack(address, attempt, "it hangs up on encrypted connections");
+      else if (silent.remove(address)) fallBack(address, attempt, "it closes encrypted connections");
       else dialEncrypted(address, attempt);
     });
   }

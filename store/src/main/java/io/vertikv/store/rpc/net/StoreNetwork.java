@@ -49,7 +49,7 @@ public final class StoreNetwork {
   public record Listen(StoreAddress address, Optional<TlsFiles> tls, boolean plainToo) {
     public Listen {
       if (tls.isPresent() && tls.get().authority().isEmpty())
-        throw new IllegalArgumentException("stores believe one another by an authority, and none is given");
+        throw new IllegalArgumentException("mutual TLS between stores needs a CA, and none is configured");
       if (plainToo && tls.isEmpty()) throw new IllegalArgumentException("nothing is encrypted without certificates");
     }
 
@@ -150,7 +150,7 @@ public final class StoreNetwork {
     NetServer server = vertx.createNetServer(options);
     server.connectHandler(socket -> accept(transport, socket));
     server.exceptionHandler(
-        failure -> transport.loop().execute(() -> transport.refused("somebody", SocketDialer.reason(failure))));
+        failure -> transport.loop().execute(() -> transport.refused("an unknown peer", SocketDialer.reason(failure))));
     return server;
   }
 
@@ -188,7 +188,7 @@ public final class StoreNetwork {
       for (NetServer server : servers) updates.add(server.updateSSLOptions(contents.forServer(ClientAuth.REQUIRED)));
     return Future.all(updates).map(done -> {
       certificates = Optional.of(contents);
-      LOG.info("certificates of connections between stores read anew");
+      LOG.info("certificates of connections between stores reloaded");
       return true;
     });
   }

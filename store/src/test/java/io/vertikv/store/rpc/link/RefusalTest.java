@@ -98,7 +98,8 @@ class RefusalTest {
     old.sendRaw(frame(FrameKind.HELLO.number(), hello(hello(1, MemoryStore.CLUSTER, 2, 6, 1), 44)));
     time.run(5);
     assertFalse(old.isClosed());
-    refusedBecause("store 2 in life 5 is not its newest, 6", hello(1, MemoryStore.CLUSTER, 2, 5, 1));
+    refusedBecause("store 2 in incarnation 5 is older than its newest incarnation, 6",
+        hello(1, MemoryStore.CLUSTER, 2, 5, 1));
     MemoryNet.End young = stranger();
     young.sendRaw(frame(FrameKind.HELLO.number(), hello(hello(1, MemoryStore.CLUSTER, 2, 7, 1), 44)));
     time.run(150);

@@ -63,7 +63,7 @@ final class ChangeRecorder {
     } catch (EngineFailure damage) {
       throw damage;
     } catch (RuntimeException defect) {
-      LOG.error("the changes of entry {} cannot be logged: whoever follows them has to begin anew", state.index,
+      LOG.error("the changes of entry {} cannot be logged: their consumers have to start over", state.index,
           defect);
       return null;
     }

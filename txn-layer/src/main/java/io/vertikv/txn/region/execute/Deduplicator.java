@@ -47,7 +47,7 @@ final class Deduplicator {
       case RequestMemory.New _ -> false;
       case RequestMemory.Forgotten _ -> {
         outcomes.failed(operation,
-            new RegionFailure.Unknown("sent again so late that nobody knows whether it was done"));
+            new RegionFailure.Unknown("the request was resent too late to determine whether it was executed"));
         yield true;
       }
       case RequestMemory.Done done -> {

@@ -51,7 +51,8 @@ final class DetachedRuns {
   }
 
   /** A transaction over several regions that is prepared may be committed, and only the leader finds out. */
-  private static final RegionFailure MAY_BE_COMMITTED = new RegionFailure.Unavailable("only the leader can tell");
+  private static final RegionFailure MAY_BE_COMMITTED = new RegionFailure.Unavailable(
+      "only the leader can answer this");
 
   private final RegionExecutor.Parts parts;
   private final RegionBounds bounds;

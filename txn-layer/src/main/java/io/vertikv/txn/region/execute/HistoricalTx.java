@@ -106,6 +106,6 @@ final class HistoricalTx extends BufferedTx {
   public void deleteRange(KeyRange deleted) { throw unknown(); }
 
   private static IllegalStateException unknown() {
-    return new IllegalStateException("the past has only keys, and nobody changes them");
+    return new IllegalStateException("a historical transaction can only read keys");
   }
 }

@@ -270,7 +270,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   private String splitRefusal() {
     if (!serving) return "it is not served here";
     if (loop.nanoTime() - splitsFromNanos < 0)
-      return "it remembers much from before it was opened here, and so would its children";
+      return "the region has inherited many request ids, which its children would inherit too";
     return handover.busy() ? "its leadership is being handed over" : null;
   }
 

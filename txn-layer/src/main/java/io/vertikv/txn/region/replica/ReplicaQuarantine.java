@@ -168,7 +168,7 @@ public final class ReplicaQuarantine implements ReplicaGuard.Breakdown {
   public void broke(long region, RuntimeException evidence) {
     RegionHost.Hosted replica = store.host.region(region);
     if (stopping || replica == null || replica.group().isRetired()) {
-      LOG.debug("region {}, which is being closed, was not up to it", region, evidence);
+      LOG.debug("region {} failed while it was being closed", region, evidence);
     } else if (isOfTheStore(evidence) || isAlone(replica.group().peer(), replica.group().membership())) {
       place.fatal.accept(evidence);
     } else {

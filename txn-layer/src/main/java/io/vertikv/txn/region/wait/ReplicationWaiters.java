@@ -41,7 +41,7 @@ public final class ReplicationWaiters implements Waiter.Owner {
   public boolean add(Waiter waiter, RegionOperation operation, long nowNanos) {
     if (waiter.withdrawn) return false;
     if (count >= Waiters.COUNT_MAX) {
-      outcomes.failed(operation, new RegionFailure.Busy("too many clients wait for copies of one region"));
+      outcomes.failed(operation, new RegionFailure.Busy("too many clients wait for the replication of one region"));
       return true;
     }
     if (count++ == 0) group.onCopies(this::look);

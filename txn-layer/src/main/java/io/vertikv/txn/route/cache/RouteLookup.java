@@ -52,7 +52,7 @@ public final class RouteLookup implements RouteSource {
         in.u8();
         known = routes.within(new KeyRange(in.sized(), in.sized()), RouteCodec.ROUTES_MAX);
       } catch (MalformedBytes malformed) {
-        LOG.warn("store {} asks for routes with {} bytes that are no question: {}", fromStore, payload.length,
+        LOG.warn("store {} sent a route request of {} bytes that cannot be decoded: {}", fromStore, payload.length,
             malformed.getMessage());
       }
       ByteWriter out = new ByteWriter();
@@ -78,7 +78,7 @@ public final class RouteLookup implements RouteSource {
 
       @Override
       public void failed(Transport.RequestFailure failure) {
-        LOG.debug("store {} does not say where the regions are: {}", store, failure);
+        LOG.debug("store {} does not report the locations of the regions: {}", store, failure);
         done.accept(List.of());
       }
     });
@@ -89,7 +89,8 @@ public final class RouteLookup implements RouteSource {
     try {
       return RouteCodec.decode(new ByteReader(answer));
     } catch (MalformedBytes malformed) {
-      LOG.warn("store {} answers with {} bytes that are no routes: {}", store, answer.length, malformed.getMessage());
+      LOG.warn("store {} sent a route reply of {} bytes that cannot be decoded: {}", store, answer.length,
+          malformed.getMessage());
       return List.of();
     }
   }

@@ -75,7 +75,7 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
       if (WaitRequest.isOne(payload)) waits.asked(fromStore, WaitRequest.decode(payload), told -> tell(answer, told));
       else asked(fromStore, OperationRequest.decode(payload), payload.length, answer);
     } catch (MalformedBytes malformed) {
-      LOG.warn("store {} has sent {} bytes that are no operation: {}", fromStore, payload.length,
+      LOG.warn("store {} sent an operation of {} bytes that cannot be decoded: {}", fromStore, payload.length,
           malformed.getMessage());
       tell(answer,
           OperationResponse.failed(new RegionFailure.Defect("the leader cannot read it: " + malformed.getMessage())));
@@ -200,8 +200,10 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
     }
 
     private RegionFailure tooLong(int length) {
-      if (mode() == Mode.READ) return new RegionFailure.Busy("the reply of " + length + " bytes is too long to travel");
-      return new RegionFailure.Unknown("it was done, but its reply of " + length + " bytes is too long to travel");
+      if (mode() == Mode.READ)
+        return new RegionFailure.Busy("the reply of " + length + " bytes is too long to send between nodes");
+      return new RegionFailure.Unknown(
+          "it was done, but its reply of " + length + " bytes is too long to send between nodes");
     }
 
     @Override

@@ -44,7 +44,7 @@ public record WaitRequest(long region, boolean withdraws, long stream, long sequ
     in.u8();
     long region = in.u64();
     int wish = in.u8();
-    if (wish != WAIT && wish != WITHDRAW) throw new MalformedBytes("an unknown wish of one who waits: " + wish);
+    if (wish != WAIT && wish != WITHDRAW) throw new MalformedBytes("an unknown kind of wait request: " + wish);
     WaitRequest ask = new WaitRequest(region, wish == WITHDRAW, in.u64(), in.varint(), in);
     if (ask.withdraws) in.expectEnd();
     return ask;

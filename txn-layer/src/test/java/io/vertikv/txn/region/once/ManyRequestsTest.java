@@ -83,7 +83,7 @@ class ManyRequestsTest {
   void aChildDoesNotHandOnWhatItWasHanded() {
     assertEquals("split", split(leader.region, 1, CHILD, "m"));
     String refusal = split(child(), CHILD + 1, 20, "s");
-    assertTrue(refusal.startsWith("it remembers"), refusal);
+    assertTrue(refusal.startsWith("the region has inherited many request ids"), refusal);
     assertEquals("split", split(leader.region, 1, 30, "c"), "the parent was handed nothing");
     replicas.loop.elapse(RequestLimits.DEFAULT.keptMillis());
     assertEquals("split", split(child(), CHILD + 1, 20, "s"));
