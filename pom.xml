@@ -22,6 +22,7 @@
   <modules>
     <module>client</module>
     <module>example</module>
+    <module>lua</module>
     <module>raft</module>
     <module>store</module>
     <module>placement</module>
@@ -104,6 +105,7 @@
 
       <dependency><groupId>io.vertikv</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>example</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.vertikv</groupId><artifactId>lua</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>placement</artifactId><version>${project.version}</version></dependency>

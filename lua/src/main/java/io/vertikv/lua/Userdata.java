@@ -1,0 +1,7 @@
+package io.vertikv.lua;
+
+/** The only value of Lua's type {@code userdata}. */
+public enum Userdata {
+  /** {@code cjson.null} */
+  NULL
+}
