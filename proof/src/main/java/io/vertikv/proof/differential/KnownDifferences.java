@@ -159,7 +159,7 @@ enum KnownDifferences {
   private static final String FRACTION = "\\d+\\.\\d{8,}(e[-+]\\d+)?";
   private static final double RELATIVE_ERROR_MAX = 1e-11;
   private static final int LONG_ENTRY_BYTES = 1_000;
-  private static final String NO_KEY_PERMISSION = ".*o permissions to access .*key";
+  private static final String NO_KEY_PERMISSION = ".*o permissions to access .*key( script: .*)?";
   private static final String COUNT_FIRST = "(?i)[LZ]MPOP|[SZ]INTERCARD|Z(UNION|INTER|DIFF)";
   private static final String COUNT_SECOND = "(?i)B[LZ]MPOP|Z(UNION|INTER|DIFF)STORE|(EVAL|EVALSHA|FCALL)(_RO)?";
   private static final Set<String> FLUSHES = Set.of("FLUSHALL", "FLUSHDB");
@@ -169,9 +169,10 @@ enum KnownDifferences {
 
   /** @param verdict with what Redis has answered first */
   static boolean any(List<TestCommand> before, Comparison.Different verdict) {
-    List<TestCommand> earlier = Stream.concat(before.stream(), Stream.of(verdict.request())).toList();
+    List<TestCommand> earlier = Stream.concat(before.stream(), Stream.of(verdict.request()))
+        .map(ScriptedCommand::unwrapped).toList();
     for (KnownDifferences each : values())
-      if (each.explains(earlier, verdict.request().word(0), verdict.one(), verdict.other())) return true;
+      if (each.explains(earlier, earlier.getLast().word(0), verdict.one(), verdict.other())) return true;
     return false;
   }
 

@@ -80,8 +80,9 @@ final class TranscriptComparer {
     if (left.isError() && right.isError()) return readable(left).equals(readable(right));
     if (left.isError() || right.isError() || left.isNothing() || right.isNothing()) return left.equals(right);
     boolean queued = left.equals(Value.of('+', "QUEUED"));
-    ReplyEquivalence likeness = queued ? ReplyEquivalence.EXACT : likeness(request);
-    return likeness.alike(request, left, right);
+    TestCommand command = ScriptedCommand.unwrapped(request);
+    ReplyEquivalence likeness = queued ? ReplyEquivalence.EXACT : likeness(command);
+    return likeness.alike(command, left, right);
   }
 
   /** An error text that repeats bytes which are no UTF-8 has something else in their place. */

@@ -14,13 +14,16 @@ import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Connection;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Scripts and functions of three nodes: loaded at one, called at any, whichever leads the keys. */
@@ -52,6 +55,8 @@ class ScriptsClusterTest {
       split(nodes.getFirst());
       nobodyRunsWhatWasReplaced(nodes);
       String hash = scriptsAreKnownAtAll(nodes);
+      serverCommandsSeeTheWholeCluster(nodes);
+      monitorShowsEachCallOnce(nodes);
       slowOnesAreKilledFromAnywhere(nodes);
       whatIsSaidToEachMasterIsDoneOnce(nodes);
       ChaosNode anew = nodes.get(2);
@@ -135,6 +140,51 @@ class ScriptsClusterTest {
       }
     }
     return hash;
+  }
+
+  private static void serverCommandsSeeTheWholeCluster(List<ChaosNode> nodes) {
+    String script = """
+        redis.call('SELECT', 1)
+        for i = 1, 16 do redis.call('SET', 'k' .. i, i) end
+        local before = redis.call('INFO'):match('db1:keys=(%d+)')
+        redis.call('FLUSHDB')
+        redis.call('SET', 'kept', ARGV[1])
+        redis.call('SWAPDB', 1, 2)
+        return {before, redis.call('DBSIZE'), redis.call('PUBSUB', 'NUMSUB', 'news')[2], redis.call('WAIT', 5, 0)}""";
+    try (Jedis subscriber = client(nodes.getLast())) {
+      subscriber.sendCommand(Protocol.Command.SUBSCRIBE, "news");
+      for (ChaosNode node : nodes) {
+        try (Jedis client = client(node)) {
+          assertEquals(List.of("16", 0L, 1L, 1L), client.eval(script, 0, node.name()));
+          assertEquals(1L, client.eval("return redis.call('PUBSUB', 'NUMSUB', 'news')[2]", 1, "k1"));
+          client.select(2);
+          assertEquals(Set.of("kept"), client.keys("*"));
+          assertEquals(node.name(), client.get("kept"));
+          assertEquals(1L,
+              client.eval("return redis.call('CLUSTER', 'COUNTKEYSINSLOT', redis.call('CLUSTER', 'KEYSLOT', 'kept'))"));
+          client.flushDB();
+        }
+      }
+    }
+  }
+
+  /** The first script runs at its key's leader, which two of the nodes are not. The second one meets other regions, and runs again. */
+  private static void monitorShowsEachCallOnce(List<ChaosNode> nodes) {
+    String script = "for i = 1, ARGV[1] do redis.call('INCR', 'k' .. i) end";
+    for (ChaosNode node : nodes) {
+      try (Jedis monitor = client(node); Jedis client = client(node)) {
+        monitor.sendCommand(Protocol.Command.MONITOR);
+        for (int keys : new int[]{1, REGIONS}) {
+          client.eval(script, 1, "k1", Integer.toString(keys));
+          client.ping();
+          Connection lines = monitor.getConnection();
+          assertTrue(lines.getStatusCodeReply().contains("\"EVAL\""));
+          for (int key = 1; key <= keys; key++)
+            assertEquals("[0 lua] \"INCR\" \"k" + key + "\"", lines.getStatusCodeReply().split(" ", 2)[1]);
+          assertTrue(lines.getStatusCodeReply().endsWith("\"PING\""));
+        }
+      }
+    }
   }
 
   private static void slowOnesAreKilledFromAnywhere(List<ChaosNode> nodes) throws Exception {

@@ -116,7 +116,12 @@ final class ScriptClient {
       wrote = true;
       if (writeListener != null) writeListener.run();
     }
-    return code.run(this, route, args);
+    try {
+      return code.run(this, route, args);
+    } finally {
+      // As in Redis, MONITOR shows a call that has failed, but none that was refused.
+      if (!route.isAdministrative) script.listener().called(dbNumber, args);
+    }
   }
 
   RespReply askNode(BoundCommand route, Args args) { return route.inScript.run(frontEnd, tx, args); }

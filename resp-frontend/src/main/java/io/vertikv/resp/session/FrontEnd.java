@@ -149,6 +149,11 @@ public final class FrontEnd {
     return command.isUnderstood(supported, args);
   }
 
+  /** True: scripts that begin now are to list their calls, for MONITOR. */
+  public boolean monitorsScripts() {
+    return clients.isMonitored() && supports(Feature.MONITORED_SCRIPTS);
+  }
+
   public RedisReplication replication() { return replication; }
 
   /** Before the start. */

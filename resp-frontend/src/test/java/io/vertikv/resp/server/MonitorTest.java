@@ -25,8 +25,8 @@ class MonitorTest {
   /** Without the time and the address. */
   private String shown() {
     String line = monitor.reply();
-    assertTrue(line.matches("\\d{10,}\\.\\d{6} \\[\\d+ 127\\.0\\.0\\.1:\\d+] .*"), line);
-    return line.replaceAll("^\\S+ (\\[\\d+) \\S+]", "$1]");
+    assertTrue(line.matches("\\d{10,}\\.\\d{6} \\[\\d+ (127\\.0\\.0\\.1:\\d+|lua)] .*"), line);
+    return line.replaceAll("^\\S+ (\\[\\d+)(?:( lua)| \\S+)]", "$1$2]");
   }
 
   private void assertShown(String... lines) {
@@ -55,6 +55,50 @@ class MonitorTest {
       client.ask(command);
     assertShown("[0] \"MULTI\"", "[0] \"DBSIZE\"", "[0] \"PING\"", "[0] \"EXEC\"", "[0] \"MULTI\"", "[0] \"DISCARD\"",
         "[0] \"EXEC\"");
+  }
+
+  @Test
+  void theCallsOfAScriptFollowIt() {
+    String script = "redis.call('select', 2) redis.call('set', 'a', 1.5) redis.pcall('incr', 'a') redis.pcall('get') "
+        + "redis.pcall('auth', ARGV[1]) redis.call('slowlog', 'len') redis.call('swapdb', 2, 3) redis.call('time')";
+    assertEquals("OK", monitor.ask("MONITOR"));
+    client.ask("EVAL", script, "0", "x");
+    client.ask("PING");
+    assertShown("[0] \"EVAL\" \"" + script + "\" \"0\" \"x\"", "[2 lua] \"select\" \"2\"",
+        "[2 lua] \"set\" \"a\" \"1.5\"",
+        "[2 lua] \"incr\" \"a\"", "[2 lua] \"swapdb\" \"2\" \"3\"", "[2 lua] \"time\"", "[0] \"PING\"");
+  }
+
+  @Test
+  void theCallsOfAFunctionInABlockComeBeforeExec() {
+    client.ask("FUNCTION", "LOAD", "#!lua name=l\nredis.register_function('f', function() redis.call('GET', 'a') end)");
+    assertEquals("OK", monitor.ask("MONITOR"));
+    for (String command : List.of("MULTI", "FCALL f 0", "DBSIZE", "EXEC")) client.ask(command.split(" "));
+    assertShown("[0] \"MULTI\"", "[0] \"FCALL\" \"f\" \"0\"", "[0 lua] \"GET\" \"a\"", "[0] \"DBSIZE\"",
+        "[0] \"EXEC\"");
+  }
+
+  @Test
+  void callsBeyondTheLimitAreCounted() {
+    assertEquals("OK", monitor.ask("MONITOR"));
+    client.ask("EVAL", "redis.call('ping') redis.call('echo', ('x'):rep(2^20)) redis.call('ping')", "0");
+    assertTrue(shown().startsWith("[0] \"EVAL\""));
+    assertShown("[0 lua] \"ping\"");
+    assertTrue(monitor.reply().endsWith(" 2 commands are not shown: there were too many"));
+  }
+
+  @Test
+  void aScriptThatIsUndoneShowsNoCallsAndPublishesNothing() {
+    String script = "redis.call('PUBLISH', 'news', 'undone') local s = ('x'):rep(2^20) while true do redis.call('PUBLISH', 'other', s) end";
+    try (Wire subscriber = server.connect()) {
+      subscriber.ask("SUBSCRIBE", "news");
+      assertEquals("OK", monitor.ask("MONITOR"));
+      assertTrue(client.ask("EVAL", script, "0").endsWith("Nothing was done."));
+      client.ask("EVAL", "redis.call('PUBLISH', 'news', 'done')", "0");
+      assertTrue(subscriber.reply().endsWith("\"done\""));
+      assertTrue(shown().startsWith("[0] \"EVAL\""));
+      assertTrue(shown().startsWith("[0] \"EVAL\""));
+    }
   }
 
   @Test

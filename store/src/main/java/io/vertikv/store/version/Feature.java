@@ -52,7 +52,9 @@ public enum Feature {
   /** Leaders count their keys for INFO at another node. */
   KEY_COUNTS(6),
   /** Stores that have a secret accept only peers that prove that they know it. */
-  PEER_AUTHENTICATION(6);
+  PEER_AUTHENTICATION(6),
+  /** Leaders list the commands that a script has called, for MONITOR at another node. */
+  MONITORED_SCRIPTS(7);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -5,6 +5,7 @@ import io.vertikv.proof.differential.CommandLines.CommandLine;
 import io.vertikv.proof.differential.Pipeline;
 import io.vertikv.proof.differential.Round;
 import io.vertikv.proof.differential.Rules;
+import io.vertikv.proof.differential.ScriptedCommand;
 import io.vertikv.proof.differential.SeedRange;
 import io.vertikv.proof.differential.TestCommand;
 import io.vertikv.resp.command.CommandSpec;
@@ -32,6 +33,7 @@ public final class RoundGenerator {
   private static final String FLAT = "flat";
   private static final double FLUSHING = 0.2;
   private static final double RARELY = 0.08;
+  private static final double SCRIPTED_ROUNDS = 0.3;
   private static final double THEMED = 0.5;
   private static final List<String> NO_COMMANDS = List.of("*x\r\n", "*1\r\n+GET\r\n", "*1\r\n$-5\r\n",
       "*2147483648\r\n", "GET \"s1\r\n", "*1\r\n$x\r\n");
@@ -45,6 +47,8 @@ public final class RoundGenerator {
   private final boolean flushes;
   private final List<CommandLine> lines;
   private final boolean onlyNewer;
+  /** Of the commands, so many are called by a script. */
+  private final double scriptedShare;
   private final Theme theme;
   private final List<CommandLine> ofTheme;
 
@@ -56,6 +60,7 @@ public final class RoundGenerator {
     words = commands.words();
     flushes = words.chance(FLUSHING);
     this.onlyNewer = onlyNewer;
+    scriptedShare = words.chance(SCRIPTED_ROUNDS) ? 0.5 : 0;
     List<Theme> themes = Stream.of(Theme.values()).filter(each -> each != Theme.NEWER || ours).toList();
     theme = onlyNewer ? Theme.NEWER : words.chance(THEMED) ? words.oneOf(themes) : Theme.ANYTHING;
     lines = all.all().stream().filter(line -> takesPart(line, ours) || onlyNewer && Rules.isNewer(line.command()))
@@ -154,7 +159,7 @@ public final class RoundGenerator {
     } else if (words.chance(0.03)) {
       into.add(TestCommand.of("DBSIZE"));
     } else if (words.chance(0.005)) {
-      into.add(TestCommand.of(words.oneOf("FLUSHALL", "FLUSHDB")));
+      into.add(perhapsScripted(TestCommand.of(words.oneOf("FLUSHALL", "FLUSHDB"))));
     } else if (words.chance(0.02)) {
       into.add(TestCommand.of("ZADD", FLAT, "0", words.element(), "0", words.element()));
     } else if (words.chance(0.004) && theme != Theme.USERS) {
@@ -163,8 +168,14 @@ public final class RoundGenerator {
     } else if (ours && words.chance(0.06)) {
       transaction(into);
     } else {
-      into.add(command());
+      into.add(perhapsScripted(command()));
     }
+  }
+
+  /** Redis 7.2 refuses BLOCK in scripts. */
+  private TestCommand perhapsScripted(TestCommand command) {
+    if (!words.chance(scriptedShare) || command.has("BLOCK") && !onlyNewer) return command;
+    return ScriptedCommand.of(command, 2 + random.nextInt(2), words.oneOf("call", "pcall"));
   }
 
   /**
@@ -203,7 +214,7 @@ public final class RoundGenerator {
       if (flushes && words.chance(0.1)) into.add(TestCommand.of(words.oneOf("FLUSHALL", "FLUSHDB")));
       else if (words.chance(0.01)) into.add(TestCommand.of("MULTI"));
       else if (ours && words.chance(0.01)) into.add(TestCommand.of("BEGIN"));
-      else into.add(command());
+      else into.add(perhapsScripted(command()));
     }
     into.add(TestCommand.of(words.chance(0.9) ? "EXEC" : "DISCARD"));
   }

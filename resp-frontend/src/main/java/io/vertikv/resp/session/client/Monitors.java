@@ -55,20 +55,42 @@ public final class Monitors {
   /** A command has run, and somebody watches. */
   public void ran(Session session, BoundCommand route, Args args) {
     if (route.isAdministrative) return;
-    if (underWayBytes + (lines == null ? 0 : lines.readableBytes())
-        + QUOTED_BYTES_MAX * args.totalBytes() > bytesMax()) {
-      leftOut++;
-      return;
-    }
+    // Redis shows a command when it has run: SELECT with the database that it has chosen.
+    int db = route.name.equals("select") ? ConnectionHandlers.selected(session, args, args.db()) : args.db();
+    show(db, session.peerAddress(), args);
+  }
+
+  /** The script that was shown last has called a command. */
+  public void calledByScript(Args args) {
+    show(args.db(), "lua", args);
+  }
+
+  /** It has called so many more, which were too long to keep. */
+  public void leaveOut(long commands) {
+    leftOut += commands;
+    if (commands > 0 && hasRoom(0)) beginLine();
+  }
+
+  private boolean hasRoom(long argumentBytes) {
+    return underWayBytes + (lines == null ? 0 : lines.readableBytes()) + QUOTED_BYTES_MAX * argumentBytes <= bytesMax();
+  }
+
+  private void beginLine() {
     if (lines == null) {
       lines = Unpooled.buffer();
       home.loop().execute(this::leave);
     }
     if (leftOut > 0) text(time() + " " + leftOut + " commands are not shown: there were too many\r\n");
     leftOut = 0;
-    // Redis shows a command when it has run: SELECT with the database that it has chosen.
-    int db = route.name.equals("select") ? ConnectionHandlers.selected(session, args, args.db()) : args.db();
-    text(time() + " [" + db + " " + session.peerAddress() + "]");
+  }
+
+  private void show(int db, String client, Args args) {
+    if (!hasRoom(args.totalBytes())) {
+      leftOut++;
+      return;
+    }
+    beginLine();
+    text(time() + " [" + db + " " + client + "]");
     int secretFrom = Secrets.from(args);
     for (int i = 0; i < args.count(); i++) {
       lines.writeByte(' ');

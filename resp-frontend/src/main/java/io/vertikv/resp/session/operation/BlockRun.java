@@ -55,6 +55,14 @@ final class BlockRun {
 
   List<CommandRun> commands() { return commands; }
 
+  /** Before it runs: the outcomes of its scripts list their calls. */
+  void monitor() {
+    int scripts = (int) commands.stream().filter(command -> command.route().runsScript).count();
+    if (scripts > 0) for (CommandRun command : commands) command.monitor(ScriptTrail.CALLS_BYTES_MAX / scripts);
+  }
+
+  boolean isMonitored() { return commands.stream().anyMatch(CommandRun::isMonitored); }
+
   /** After the outcome has come: a watched key was, so nothing was run. */
   boolean touched() {
     return touched;
@@ -100,7 +108,7 @@ final class BlockRun {
 
   long replyBytes() {
     long bytes = 0;
-    for (CommandRun command : commands) bytes += command.replyBytes();
+    for (CommandRun command : commands) bytes += command.outcomeBytes();
     return bytes;
   }
 

@@ -30,6 +30,7 @@ import java.util.function.Consumer;
  *
  * <pre>
  * outcome: nanos varint | hits varint | misses varint | expired keys varint | reply | of a tracked script: {@link ScriptReads}
+ *          | of a monitored script: {@link ScriptTrail}
  * </pre>
  */
 final class CommandRun implements ReplyMeter {
@@ -69,6 +70,13 @@ final class CommandRun implements ReplyMeter {
   }
 
   boolean isTracked() { return scriptReads != null; }
+
+  /** Before it runs: if it is a script, its outcome lists its calls, up to so many bytes. */
+  void monitor(int bytesMax) {
+    if (trail != null) trail.recordCalls(bytesMax);
+  }
+
+  boolean isMonitored() { return trail != null && trail.recordsCalls(); }
 
   /** It has completed. */
   void reportReads(TrackedOperation to) {
@@ -136,6 +144,7 @@ final class CommandRun implements ReplyMeter {
       if (trail != null) trail.finish();
     } catch (CommandError error) {
       tx.rollbackTo(savepoint);
+      if (trail != null) trail.clear();
       reply = RespReply.error(error.text());
       replyBytes = RespEncoder.lengthUpTo(reply, replyBytesMax);
     } finally {
@@ -202,6 +211,11 @@ final class CommandRun implements ReplyMeter {
     return replyBytes;
   }
 
+  /** The reply, and the calls that wait with it. */
+  long outcomeBytes() {
+    return trail == null ? replyBytes : replyBytes + trail.callsBytes();
+  }
+
   private boolean failed() { return reply instanceof RespReply.Failure; }
 
   /** The loop of the session learns what has run. */
@@ -209,6 +223,7 @@ final class CommandRun implements ReplyMeter {
     session.frontLoop().statistics().looked(hits, misses, expiredKeys);
     if (changed) session.frontLoop().statistics().changes++;
     session.frontLoop().executed(session, route, args, nanos, failed() ? reply : null);
+    if (isMonitored()) trail.showCalls(session.frontLoop().monitors());
   }
 
   /** It was not run. */
@@ -224,6 +239,7 @@ final class CommandRun implements ReplyMeter {
     out.varint(nanos).varint(hits).varint(misses).varint(expiredKeys);
     ReplyCodec.write(reply, out);
     if (scriptReads != null) scriptReads.writeTo(out);
+    if (isMonitored()) trail.writeCalls(out);
   }
 
   void readOutcome(ByteReader in) {
@@ -235,6 +251,7 @@ final class CommandRun implements ReplyMeter {
     reply = ReplyCodec.read(in);
     replyBytes -= in.remaining();
     if (scriptReads != null) scriptReads = ScriptReads.readFrom(in);
+    if (isMonitored()) trail.readCalls(in);
     // The outcome does not say it.
     changed = route.mode != Mode.READ && !failed();
   }

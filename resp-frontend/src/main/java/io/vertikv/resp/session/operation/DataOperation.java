@@ -32,6 +32,7 @@ public final class DataOperation extends DataReply implements WalkingOperation {
   public DataOperation(Session session, BoundCommand route, Args args) {
     super(session, route, route.mode == Mode.READ && session.state().mayReadAnyReplica());
     run = new CommandRun(route, args, session.frontEnd().replyMemory());
+    if (route.runsScript && session.frontEnd().monitorsScripts()) run.monitor(ScriptTrail.CALLS_BYTES_MAX);
     inTransaction = session.state().transaction() != null;
   }
 
@@ -110,14 +111,15 @@ public final class DataOperation extends DataReply implements WalkingOperation {
     }
     began();
     run.run(tx, session.frontEnd().databasesFor(tx), session.frontEnd().events(), replyBytesMax());
-    replies(run.replyBytes());
+    replies(run.outcomeBytes());
     ended();
     run.took(ranNanos());
   }
 
   @Override
   public void writeTo(ByteWriter out) {
-    run.writeTo(OperationCodec.begin(run.isTracked() ? OperationCodec.TRACKED_COMMAND : OperationCodec.COMMAND, out));
+    run.writeTo(OperationCodec.begin(run.isTracked() ? OperationCodec.TRACKED_COMMAND : OperationCodec.COMMAND,
+        run.isMonitored(), out));
   }
 
   @Override
@@ -126,7 +128,7 @@ public final class DataOperation extends DataReply implements WalkingOperation {
   @Override
   void recalled(ByteReader outcome) {
     run.readOutcome(outcome);
-    replies(run.replyBytes());
+    replies(run.outcomeBytes());
   }
 
   @Override
@@ -136,7 +138,7 @@ public final class DataOperation extends DataReply implements WalkingOperation {
       return;
     }
     // What has walked over regions was neither run nor recalled.
-    replies(run.replyBytes());
+    replies(run.outcomeBytes());
     run.count(session);
     run.reportReads(tracked);
     answer(run.reply());

@@ -53,7 +53,7 @@ public final class ExecOperation extends DataReply {
     commands = prepared(block.commands());
     onData = IntStream.range(0, outcomes.length).filter(this::isOnData).mapToObj(commands::get).toList();
     run = new BlockRun(session.frontEnd(), session.loop(), watched, onData);
-
+    if (session.frontEnd().monitorsScripts()) run.monitor();
     replyBytesLeft = session.frontEnd().config().limits().outputBytesMax();
   }
 
@@ -120,7 +120,8 @@ public final class ExecOperation extends DataReply {
   @Override
   public void writeTo(ByteWriter out) {
     boolean isTracked = run.commands().stream().anyMatch(CommandRun::isTracked);
-    OperationCodec.begin(isTracked ? OperationCodec.TRACKED_BLOCK : OperationCodec.BLOCK, out).varint(watched.size());
+    OperationCodec.begin(isTracked ? OperationCodec.TRACKED_BLOCK : OperationCodec.BLOCK, run.isMonitored(), out)
+        .varint(watched.size());
     for (WatchedKey key : watched) OperationCodec.write(key, out);
     out.varint(onData.size());
     for (CommandRun command : run.commands()) command.writeTo(out);

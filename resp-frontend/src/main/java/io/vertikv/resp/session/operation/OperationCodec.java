@@ -33,6 +33,7 @@ import java.util.function.Function;
  *       7 first look  command, of a relative wait; its outcome is followed by count varint | word sized*
  *       8 visit     see {@link RegionVisit}
  *       9, 10     as 1 and 2, of a client that caches: the outcome of each script names the keys that it has read
+ *       11 monitored  kind u8 (1, 2, 9 or 10) | body: the outcome of each script ends with its calls ({@link ScriptTrail})
  * command: db varint | [0 | client sized | user sized] | count varint | argument sized*      with a {@link Caller}
  * watched: key | stored db varint | commit_ts u64 | flags u8: 1 existed, 2 had expired, 4 since varint follows
  * key:     db varint | name sized
@@ -49,6 +50,7 @@ final class OperationCodec {
   static final int VISIT = 8;
   static final int TRACKED_COMMAND = 9;
   static final int TRACKED_BLOCK = 10;
+  static final int MONITORED = 11;
 
   private static final int VERSION = 1;
   private static final int EXISTED = 1;
@@ -58,6 +60,10 @@ final class OperationCodec {
   private OperationCodec() {}
 
   static ByteWriter begin(int kind, ByteWriter out) { return out.u8(VERSION).u8(kind); }
+
+  static ByteWriter begin(int kind, boolean monitored, ByteWriter out) {
+    return monitored ? begin(MONITORED, out).u8(kind) : begin(kind, out);
+  }
 
   /** The kind. */
   static int begin(ByteReader in) {
@@ -106,6 +112,12 @@ final class OperationCodec {
 
   /** The command with its route. Its arguments are not copied. */
   static Queued command(ByteReader in, BoundCommands routes) {
+    Args args = args(in);
+    return new Queued(route(args, routes), args);
+  }
+
+  /** They are not copied. */
+  static Args args(ByteReader in) {
     int db = number(in);
     int count = count(in);
     Caller caller = count > 0 ? null : new Caller(new String(in.sized(), StandardCharsets.UTF_8), in.sized());
@@ -118,8 +130,7 @@ final class OperationCodec {
       bounds[2 * i] = span.at();
       bounds[2 * i + 1] = span.at() + span.length();
     }
-    Args args = new Args(span.bytes(), bounds, count, db).by(caller);
-    return new Queued(route(args, routes), args);
+    return new Args(span.bytes(), bounds, count, db).by(caller);
   }
 
   private static BoundCommand route(Args args, BoundCommands routes) {

@@ -1,15 +1,60 @@
 package io.vertikv.resp.session.operation;
 
+import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.ScriptListener;
+import io.vertikv.resp.session.client.Monitors;
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the last run of a script has left beside its writes and its reply. Filled where the script runs. */
+/**
+ * What the last run of a script has left beside its writes and its reply. Filled where the script runs. The calls, which MONITOR shows,
+ * travel with the outcome and are read on the session's loop. So they appear once, however often the script ran.
+ *
+ * <pre>
+ * calls left out varint | (db varint | count varint | argument sized*)* sized
+ * </pre>
+ */
 final class ScriptTrail implements ScriptListener {
-  private List<Runnable> tasks = List.of();
+  /** Of the calls in one operation. */
+  static final int CALLS_BYTES_MAX = 1 << 20;
+  private static final int VARINT_BYTES_MAX = 5;
 
-  /** A new run begins. */
-  void clear() { tasks = List.of(); }
+  private List<Runnable> tasks = List.of();
+  private int callsBytesMax;
+  /** Null: no monitor wants them. */
+  private ByteWriter calls;
+  private long leftOut;
+
+  /** Before the first run. */
+  void recordCalls(int bytesMax) {
+    callsBytesMax = bytesMax;
+    calls = new ByteWriter();
+  }
+
+  boolean recordsCalls() { return calls != null; }
+
+  int callsBytes() { return calls == null ? 0 : calls.length(); }
+
+  /** A new run begins, or this one is undone. */
+  void clear() {
+    tasks = List.of();
+    leftOut = 0;
+    if (callsBytes() > 0) calls = new ByteWriter();
+  }
+
+  @Override
+  public void called(int db, Args args) {
+    if (calls == null) return;
+    if (leftOut > 0 || calls.length() + args.totalBytes() + VARINT_BYTES_MAX * (2L + args.count()) > callsBytesMax) {
+      leftOut++;
+      return;
+    }
+    calls.varint(db).varint(args.count());
+    for (int i = 0; i < args.count(); i++)
+      calls.varint(args.length(i)).raw(args.buffer(), args.offset(i), args.length(i));
+  }
 
   @Override
   public void unlessUndone(Runnable task) {
@@ -21,5 +66,18 @@ final class ScriptTrail implements ScriptListener {
   void finish() {
     for (int i = 0; i < tasks.size(); i++) tasks.get(i).run();
     tasks = List.of();
+  }
+
+  void showCalls(Monitors monitors) {
+    ByteReader in = new ByteReader(calls.toByteArray());
+    while (in.remaining() > 0) monitors.calledByScript(OperationCodec.args(in));
+    monitors.leaveOut(leftOut);
+  }
+
+  void writeCalls(ByteWriter out) { out.varint(leftOut).sized(calls.toByteArray()); }
+
+  void readCalls(ByteReader in) {
+    leftOut = in.varint();
+    calls = new ByteWriter().raw(in.sized());
   }
 }

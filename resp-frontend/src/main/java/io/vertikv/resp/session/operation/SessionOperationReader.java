@@ -31,7 +31,20 @@ public final class SessionOperationReader implements OperationReader {
   @Override
   public RegionOperation read(ByteReader in) {
     int kind = OperationCodec.begin(in);
-    RegionOperation operation = switch (kind) {
+    RegionOperation operation = kind == OperationCodec.MONITORED ? monitored(read(in.u8(), in)) : read(kind, in);
+    in.expectEnd();
+    return operation;
+  }
+
+  private static RegionOperation monitored(RegionOperation operation) {
+    if (operation instanceof RemoteCommand command) command.run().monitor(ScriptTrail.CALLS_BYTES_MAX);
+    else if (operation instanceof RemoteBlock block) block.run().monitor();
+    else throw new MalformedBytes("not an operation that runs scripts: " + operation);
+    return operation;
+  }
+
+  private RegionOperation read(int kind, ByteReader in) {
+    return switch (kind) {
       case OperationCodec.COMMAND -> command(in);
       case OperationCodec.BLOCK -> block(in);
       case OperationCodec.TRACKED_COMMAND -> {
@@ -53,8 +66,6 @@ public final class SessionOperationReader implements OperationReader {
       case OperationCodec.VISIT -> RegionVisit.readFrom(in);
       default -> throw new MalformedBytes("an operation of unknown kind " + kind);
     };
-    in.expectEnd();
-    return operation;
   }
 
   /** The node of the leader decides whether there is room. */

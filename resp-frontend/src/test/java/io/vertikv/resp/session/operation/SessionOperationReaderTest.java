@@ -221,6 +221,21 @@ class SessionOperationReaderTest {
     assertEquals(OperationCodec.COMMAND, sent.getFirst()[1]);
   }
 
+  @Test
+  void aMonitoredScriptIsWrittenLikeThisAndItsOutcomeListsItsCalls() {
+    frontLoop.monitors().add(frontLoop.open(new Sink()));
+    ask(READ_A, "MULTI", READ_A, "EXEC");
+    String command = "0003 044556414c 15" + HexFormat.of().formatHex(SCRIPT.getBytes(StandardCharsets.US_ASCII))
+        + "0130";
+    assertEquals(("010b 01" + command).replace(" ", ""), HexFormat.of().formatHex(sent.getFirst()));
+    assertEquals(("010b 02 00 01" + command).replace(" ", ""), HexFormat.of().formatHex(sent.getLast()));
+    for (byte[] each : outcomes)
+      assertTrue(HexFormat.of().formatHex(each).endsWith("00 08 00 02 03474554 0161".replace(" ", "")));
+    here.upgradeWith(feature -> feature != Feature.MONITORED_SCRIPTS);
+    ask(READ_A);
+    assertEquals(OperationCodec.COMMAND, sent.getLast()[1]);
+  }
+
   /** The change finds the key in no table, and passes the reply. */
   @ParameterizedTest
   @ValueSource(strings = {"CLIENT TRACKING ON", "CLIENT TRACKING ON BCAST"})
