@@ -15,7 +15,9 @@ import io.vertikv.proof.copy.BackupTestCommand;
 import io.vertikv.proof.copy.MoveTestCommand;
 import io.vertikv.proof.crash.CrashTestCommand;
 import io.vertikv.proof.differential.DifferentialCommand;
+import io.vertikv.proof.differential.ScriptComparisonCommand;
 import io.vertikv.proof.growth.GrowthCommand;
+import io.vertikv.proof.lua.ScriptFuzzCommand;
 import io.vertikv.proof.memory.MemoryCommand;
 import io.vertikv.proof.pause.PauseCommand;
 import io.vertikv.proof.programs.ProgramsCommand;
@@ -36,6 +38,6 @@ public final class ProofMain {
         new FailoverCommand(), new RollingCommand(), new UpgradeCommand(), new AwayCommand(), new GrowCommand(),
         new HotCommand(), new BankCommand(), new BusyCommand(), new MemoryCommand(), new GrowthCommand(),
         new PauseCommand(), new ManyCommand(), new OracleCommand(), new MoveTestCommand(), new BackupTestCommand(),
-        new ProgramsCommand());
+        new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand());
   }
 }

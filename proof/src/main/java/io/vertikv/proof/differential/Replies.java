@@ -6,9 +6,12 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Reads replies of RESP2 and RESP3, byte by byte: what may look alike to a client is told apart here. */
 final class Replies {
+  private static final Pattern LENGTH = Pattern.compile("[0-9]{1,9}");
+
   private final InputStream in;
 
   Replies(InputStream in) { this.in = in; }
@@ -30,7 +33,7 @@ final class Replies {
   }
 
   private static int length(String text) throws IOException {
-    if (!text.matches("[0-9]{1,9}")) throw new IOException("a length of " + CommandWords.quoted(text));
+    if (!LENGTH.matcher(text).matches()) throw new IOException("a length of " + CommandWords.quoted(text));
     return Integer.parseInt(text);
   }
 
