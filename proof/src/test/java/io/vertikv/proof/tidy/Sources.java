@@ -12,12 +12,13 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Java sources of the project as text. */
+/** Java sources or pages of the project as text. */
 final class Sources {
   private static final List<String> MODULES = List.of("client", "lua", "raft", "store", "placement", "txn-layer",
       "resp-frontend", "server", "tools", "proof");
@@ -26,13 +27,35 @@ final class Sources {
   private static final Pattern METHOD = Pattern
       .compile("^  (?! )(?!return|throw|new |else)[\\w<>\\[\\],.?@ ]+\\([^;=]*\\)[^;=]*\\{$");
 
+  /** Comments and character literals are matched too, so that a quote inside them does not start a string. */
+  private static final Pattern LITERAL_OR_COMMENT = Pattern
+      .compile("(?s)//[^\\n]*|/\\*.*?\\*/|'\\\\?.'|\"{3}.*?\"{3}|\"(?:[^\"\\\\]++|\\\\.)*+\"");
+
   private final Map<Path, List<String>> files;
 
   private Sources(Map<Path, List<String>> files) { this.files = files; }
 
-  static Sources ofTheProject() throws IOException {
+  private static Path root() {
     Path root = Path.of("").toAbsolutePath();
     while (!Files.exists(root.resolve("raft"))) root = root.getParent();
+    return root;
+  }
+
+  /** The Markdown files of the root, of docs and of the modules, and the files of deploy. */
+  static Sources ofTheManual() throws IOException {
+    Path root = root();
+    Map<Path, List<String>> files = new TreeMap<>();
+    try (Stream<Path> all = Files.find(root, 2, (_, attributes) -> attributes.isRegularFile())) {
+      for (Path file : all.map(root::relativize).toList()) {
+        if (file.toString().endsWith(".md") || file.startsWith("deploy"))
+          files.put(file, Files.readAllLines(root.resolve(file)));
+      }
+    }
+    return new Sources(files);
+  }
+
+  static Sources ofTheProject() throws IOException {
+    Path root = root();
     Map<Path, List<String>> files = new TreeMap<>();
     for (String module : MODULES) {
       try (Stream<Path> all = Files.walk(root.resolve(module).resolve("src"))) {
@@ -72,6 +95,16 @@ final class Sources {
   List<String> code(String regex) {
     Pattern pattern = Pattern.compile(regex);
     return found(line -> !COMMENT.matcher(line).matches() && pattern.matcher(line).find());
+  }
+
+  /** String literals and text blocks in which the pattern occurs. */
+  List<String> literals(String regex) {
+    Pattern pattern = Pattern.compile(regex);
+    List<String> found = new ArrayList<>();
+    files.forEach((file, lines) -> LITERAL_OR_COMMENT.matcher(String.join("\n", lines)).results()
+        .map(MatchResult::group).filter(token -> token.startsWith("\"") && pattern.matcher(token).find())
+        .forEach(literal -> found.add(file + ": " + literal)));
+    return found;
   }
 
   /** The same files with only their code: see {@link Layout#codeOf}. */

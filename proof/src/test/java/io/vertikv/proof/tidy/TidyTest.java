@@ -87,6 +87,14 @@ class TidyTest {
   }
 
   @Test
+  void pagesAndMessagesNameTheirSubjects() throws IOException {
+    String pronoun = "(?i)\\b(he|him|his|himself|whoever)\\b";
+    String advice = "name the subject: the client, the leader, the user";
+    assertEquals(NO_VIOLATIONS, Sources.ofTheManual().lines(".*" + pronoun + ".*"), advice);
+    assertEquals(NO_VIOLATIONS, sources.main().except("/vertikv/proof/").literals(pronoun), advice);
+  }
+
+  @Test
   void everyPackageHasASign() { assertEquals(NO_VIOLATIONS, sources.main().packagesWithout("package-info.java")); }
 
   @Test

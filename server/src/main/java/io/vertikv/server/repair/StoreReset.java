@@ -49,7 +49,7 @@ public final class StoreReset {
     } catch (ClusterRefused unreadable) {
       throw new StartRefused(unreadable.getMessage(), unreadable);
     } catch (IOException failed) {
-      throw new StartRefused("the data in " + data + " could not be put aside: " + failed + ". Run the command again",
+      throw new StartRefused("the data in " + data + " could not be moved aside: " + failed + ". Run the command again",
           failed);
     }
   }
@@ -70,7 +70,7 @@ public final class StoreReset {
     }
     String[] words = Files.readString(marker, StandardCharsets.US_ASCII).strip().split(" ");
     if (words.length != 2 || !words[0].equals(Long.toString(store)))
-      throw new StartRefused("store " + words[0] + " is being put aside in " + data + ", not store " + store
+      throw new StartRefused("store " + words[0] + " is being moved aside in " + data + ", not store " + store
           + ": name that one");
     Path aside = Files.createDirectories(data.resolve(words[1]));
     for (String name : DATA) move(name, aside);
@@ -93,7 +93,7 @@ public final class StoreReset {
       throw new StartRefused("the data in " + data + " is not that of a store of a cluster: no other node has a copy");
     if (found.getAsLong() != store)
       throw new StartRefused("the data in " + data + " is that of store " + found.getAsLong() + ", not of store "
-          + store + ": if it was put aside before, the node is a new store already, and there is nothing to do");
+          + store + ": if it was moved aside before, the node is a new store already, and there is nothing to do");
   }
 
   private void begin() throws IOException {
