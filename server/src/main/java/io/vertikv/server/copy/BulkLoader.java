@@ -112,7 +112,12 @@ public final class BulkLoader implements Closeable {
     private List<WriteCommand> batch = new ArrayList<>();
     private long bytes;
 
-    Loader(ClusterLink own) { thread = Thread.ofPlatform().daemon().name("loader").unstarted(() -> run(own)); }
+    /** If the thread died unnoticed, say for lack of memory, its queue would block for ever or its last batches would count as stored. */
+    Loader(ClusterLink own) {
+      thread = Thread.ofPlatform().daemon().name("loader")
+          .uncaughtExceptionHandler((_, thrown) -> failure = new IOException("loading has failed: " + thrown, thrown))
+          .unstarted(() -> run(own));
+    }
 
     void add(WriteCommand command) throws IOException {
       batch.add(command);
