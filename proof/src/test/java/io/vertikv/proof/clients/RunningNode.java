@@ -61,7 +61,10 @@ public final class RunningNode implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    // A test that has timed out is interrupted. The stop would then not wait, and the node would go on writing.
+    boolean interrupted = Thread.interrupted();
     shell.stop();
+    if (interrupted) Thread.currentThread().interrupt();
     try (Stream<Path> all = Files.walk(folder)) {
       for (Path each : all.sorted(Comparator.reverseOrder()).toList()) Files.delete(each);
     }

@@ -158,7 +158,7 @@ class S3FaultsTest {
       archive.await("0 commands");
       Set<String> stored = Set.copyOf(s3.objects.keySet());
       Set<String> marks = new HashSet<>();
-      archive.await(() -> marks.add(lastBackup()) && marks.size() == 3);
+      archive.await("two more rounds", () -> marks.add(lastBackup()) && marks.size() == 3);
       assertEquals(stored, s3.objects.keySet());
       s3.fault = request -> FakeS3.refuse(request, 503, "ServiceUnavailable", "down");
       client.set("during", "the outage");

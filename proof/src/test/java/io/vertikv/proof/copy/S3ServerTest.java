@@ -28,9 +28,18 @@ class S3ServerTest {
   @Test
   void archiveCreateAndRestoreOutlastAnOutage() throws Exception {
     FakeS3.useTestCredentials();
+    try (SeaweedProcess s3 = new SeaweedProcess(Installed.orSkip(PeerProgram.SEAWEEDFS), folder)) {
+      try {
+        outlastAnOutage(s3);
+      } catch (Exception | AssertionError failure) {
+        throw new AssertionError(failure + "\n" + s3.endOfLog(), failure);
+      }
+    }
+  }
+
+  private static void outlastAnOutage(SeaweedProcess s3) throws Exception {
     MixedWrites writes = new MixedWrites(4, true);
-    try (SeaweedProcess s3 = new SeaweedProcess(Installed.orSkip(PeerProgram.SEAWEEDFS), folder);
-        RunningNode source = RunningNode.start(Map.of());
+    try (RunningNode source = RunningNode.start(Map.of());
         RunningNode target = RunningNode.start(Map.of());
         Jedis client = new Jedis(source.host(), source.port(), 60_000)) {
       s3.start();
@@ -42,7 +51,8 @@ class S3ServerTest {
       List<String> nightly = List.of("s3://backups/nightly", "--s3-endpoint", s3.endpoint());
       ReplicationTest.write(source, writes, 300);
       try (BackupRun archive = BackupRun.start("archive", archived, "-p", source.port(), "--interval", 1)) {
-        archive.await("0 commands");
+        // The first set of changes need not be empty: a key of these writes may be swept as expired after the snapshot.
+        archive.await("commands until");
         s3.stop();
         ReplicationTest.write(source, writes, 300);
         try (BackupRun create = BackupRun.start("create", nightly, "-p", source.port());
@@ -53,11 +63,12 @@ class S3ServerTest {
           show(create.expect(0, "full backup"));
           show(restore.expect(0, "restored"));
         }
-        // The second set after this write began after it.
+        // The second set that ends after this write began after it. The same write again keeps the sets coming.
+        client.set("end", "same");
         for (int i = 0; i < 2; i++) {
           int before = archive.said().length();
           client.set("end", "same");
-          archive.await(() -> archive.said().indexOf("commands until", before) >= 0);
+          archive.await("another set of changes", () -> archive.said().indexOf("commands until", before) >= 0);
         }
         show(archive);
       }

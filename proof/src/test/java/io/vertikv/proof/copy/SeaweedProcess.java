@@ -4,8 +4,10 @@ import io.vertikv.proof.chaos.cluster.ChaosPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +19,8 @@ import java.util.concurrent.TimeUnit;
 final class SeaweedProcess implements AutoCloseable {
   private static final List<String> STORAGE = List.of("filer", "master", "volume");
   private static final long POLL_MILLIS = 50;
+  private static final Duration START_MAX = Duration.ofSeconds(90);
+  private static final int LOG_LINES = 40;
   private static final String USERS = """
       {"identities": [{"name": "test", "actions": ["Admin", "Read", "Write", "List"],
         "credentials": [{"accessKey": "test", "secretKey": "test-secret"}]}]}""";
@@ -60,9 +64,18 @@ final class SeaweedProcess implements AutoCloseable {
   /** Returns when the S3 port takes connections. */
   void start() throws IOException, InterruptedException {
     s3 = launch(s3Command);
-    while (!listens())
-      if (s3.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS) || !storage.isAlive())
-        throw new IOException("weed has ended:\n" + Files.readString(folder.resolve("output")));
+    for (long beganNanos = System.nanoTime(); !listens();) {
+      if (s3.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS) || !storage.isAlive()) throw new IOException("weed has ended");
+      if (System.nanoTime() - beganNanos > START_MAX.toNanos())
+        throw new IOException("the S3 port is still closed after " + START_MAX.toSeconds() + " s");
+    }
+  }
+
+  /** For the message of a failure. */
+  String endOfLog() throws IOException {
+    List<String> lines = Files.readAllLines(folder.resolve("output"), StandardCharsets.ISO_8859_1);
+    return "SeaweedFS (its storage " + (storage.isAlive() ? "runs" : "has ended") + ") printed last:\n"
+        + String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()));
   }
 
   private boolean listens() {
