@@ -30,6 +30,7 @@ public abstract class BufferedTx implements Tx {
   private final List<Runnable> undo = new ArrayList<>();
   private final AccessCounts tally = new AccessCounts();
   private final List<Runnable> following = new ArrayList<>(0);
+  private long spentRows;
 
   /** What the state has under the key, which lies in no deleted range; null: nothing. */
   protected abstract byte[] stored(byte[] key);
@@ -103,7 +104,14 @@ public abstract class BufferedTx implements Tx {
   public final AccessCounts tally() { return tally; }
 
   @Override
+  public void spend(long rows) { spentRows += rows; }
+
+  @Override
+  public final long spentRows() { return spentRows; }
+
+  @Override
   public final byte[] get(byte[] key) {
+    spend(1);
     byte[] own = written.get(key);
     if (own != null) return own == DELETED ? null : own;
     return isDeleted(key) ? null : stored(key);
@@ -121,6 +129,7 @@ public abstract class BufferedTx implements Tx {
   public final void delete(byte[] key) { write(key, DELETED); }
 
   private void write(byte[] key, byte[] value) {
+    spend(1);
     // A block that changes with each of a thousand entries would otherwise be kept, and counted, in a thousand versions.
     if (!rewritten.isEmpty() && rewritten.contains(Bytes.of(key))) {
       written.put(key, value);
@@ -138,7 +147,26 @@ public abstract class BufferedTx implements Tx {
   @Override
   public final Cursor scan(KeyRange wanted, Direction direction) {
     Cursor below = deletedRanges.isEmpty() ? storedIn(wanted, direction) : leftIn(wanted, direction);
-    return overlaid(written, below, wanted, direction);
+    return counted(overlaid(written, below, wanted, direction));
+  }
+
+  private Cursor counted(Cursor cursor) {
+    return new Cursor() {
+      @Override
+      public boolean next() {
+        spend(1);
+        return cursor.next();
+      }
+
+      @Override
+      public byte[] key() { return cursor.key(); }
+
+      @Override
+      public byte[] value() { return cursor.value(); }
+
+      @Override
+      public void close() { cursor.close(); }
+    };
   }
 
   /** The rows of the range over what lies below; a null value: deleted. */

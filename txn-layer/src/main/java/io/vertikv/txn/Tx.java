@@ -220,6 +220,11 @@ public interface Tx {
    */
   default void spend(long rows) {}
 
+  /** The rows read, written and {@linkplain #spend spent} so far, where it {@link #hasTime}: a measure of work that does not depend on the machine. */
+  default long spentRows() {
+    return 0;
+  }
+
   /** The operation is about to take long. Where it can be run again {@link #hasTime with time}, this throws: let it pass. */
   default void takeTime() {}
 

@@ -12,6 +12,7 @@ import io.vertikv.proof.sim.invariant.ReferenceStore;
 import io.vertikv.proof.sim.invariant.RegionLedger;
 import io.vertikv.proof.sim.invariant.ReplicaCount;
 import io.vertikv.proof.sim.invariant.StoredReminder;
+import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimPrograms;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.workload.Broadcasts;
@@ -89,8 +90,11 @@ public final class SimRun {
       describe(defect);
     }
     Ledger ledger = cluster.ledger();
-    return new SimResult(trace.hash(), time.steps(), time.nowNanos(), ledger.committed(), clients.acknowledged(),
+    SimResult result = new SimResult(trace.hash(), time.steps(), time.nowNanos(), ledger.committed(),
+        clients.acknowledged(),
         clients.reads(), clients.unknown(), violation, trace.counts(), trace.lines());
+    for (SimNode node : cluster.nodes()) if (node.up()) node.store().close();
+    return result;
   }
 
   private void describe(Throwable defect) {

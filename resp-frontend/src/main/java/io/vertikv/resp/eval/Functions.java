@@ -115,6 +115,7 @@ final class Functions implements CommandSpec.BeforeSend {
     Interpreter.requireLua();
     Library last = loaded;
     if (last != null && Arrays.equals(last.text(), text)) return last;
+    ScriptBudget.compiles(tx, text.length);
     String hash = Script.hash(text);
     RespReply registered = interpreter.load(tx, args, machine -> machine.compileLibrary(hash, text));
     if (registered instanceof RespReply.Failure(String error))

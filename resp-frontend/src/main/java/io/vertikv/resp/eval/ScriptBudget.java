@@ -5,8 +5,8 @@ import io.vertikv.txn.Tx;
 import java.util.function.LongSupplier;
 
 /**
- * What a script may use. While others wait for its event loop that is little; then it is run again from its start where it has time ({@link Tx#takeTime}), or, where that cannot
- * be, it is ended. Whatever is ended leaves nothing: a script is one transaction.
+ * What a script may use. While others wait for its event loop that is little; then it is run again from its start on a worker ({@link Tx#takeTime}). The clock may
+ * move it there, but only counted work ends it, so a busy machine changes no result. A script that is ended leaves nothing: it is one transaction.
  */
 final class ScriptBudget {
   /** What Lua may hold: a worker, an event loop. */
@@ -15,16 +15,19 @@ final class ScriptBudget {
   /** About ten milliseconds. */
   static final long LOOP_INSTRUCTIONS = 1_000_000;
   private static final long LOOP_NANOS = 10_000_000;
-  /** Over several regions it runs on the client's loop, which has others. */
-  static final long WIDE_INSTRUCTIONS = 20_000_000;
-  private static final long WIDE_NANOS = 250_000_000;
-  /** Its region waits as long, and nobody else may kill it once it has written. */
-  static final long NANOS_MAX = 60_000_000_000L;
+  /** About a minute. Its region waits as long, and SCRIPT KILL does not end it once it has written. */
+  static final long INSTRUCTIONS_MAX = 12_000_000_000L;
+  /** About half a second, as in Redis. */
+  static final long LIBRARY_INSTRUCTIONS_MAX = 100_000_000;
+  /** What a command counts for, and each row that it reads or writes: about a microsecond. */
+  static final long STEP_INSTRUCTIONS = 200;
+  /** Of a text that is compiled on an event loop: a few milliseconds. */
+  static final int LOOP_TEXT_BYTES_MAX = 128 << 10;
 
   private static final long PUBLISHED_BYTES_MAX = 32L << 20;
+  private static final int REPLY_BYTES_PER_INSTRUCTION = 8;
   private static final int MESSAGE_BYTES = 128;
   private static final long NANOS_PER_MILLI = 1_000_000;
-  private static final long LIBRARY_NANOS_MAX = 500_000_000;
 
   private static final CommandError LIBRARY_TOO_LONG = new CommandError(
       "ERR Error registering functions: ERR FUNCTION LOAD timeout");
@@ -37,25 +40,30 @@ final class ScriptBudget {
   private final boolean hasTime;
   private final LongSupplier nanoTime;
   private final long startedNanos;
-  private final long nanosMax;
+  private final long instructionsMax;
+  private final long rowsBefore;
+  private long instructions;
+  /** What its commands count for, in instructions, without their rows. */
+  private long commands;
   private long ranNanos;
   private long publishedBytes;
   private final CommandError tooLong;
 
-  ScriptBudget(Tx tx, LongSupplier nanoTime) { this(tx, nanoTime, NANOS_MAX, TOO_LONG); }
+  ScriptBudget(Tx tx, LongSupplier nanoTime) { this(tx, nanoTime, INSTRUCTIONS_MAX, TOO_LONG); }
 
-  private ScriptBudget(Tx tx, LongSupplier nanoTime, long nanosMax, CommandError tooLong) {
+  private ScriptBudget(Tx tx, LongSupplier nanoTime, long instructionsMax, CommandError tooLong) {
     this.tx = tx;
     this.nanoTime = nanoTime;
-    this.nanosMax = nanosMax;
+    this.instructionsMax = instructionsMax;
     this.tooLong = tooLong;
     hasTime = tx.hasTime();
+    rowsBefore = tx.spentRows();
     startedNanos = nanoTime.getAsLong();
   }
 
   /** It only registers functions. */
   static ScriptBudget ofLibrary(Tx tx, LongSupplier nanoTime) {
-    return new ScriptBudget(tx, nanoTime, LIBRARY_NANOS_MAX, LIBRARY_TOO_LONG);
+    return new ScriptBudget(tx, nanoTime, LIBRARY_INSTRUCTIONS_MAX, LIBRARY_TOO_LONG);
   }
 
   long bytesMax() { return hasTime ? BYTES_MAX : LOOP_BYTES_MAX; }
@@ -67,17 +75,24 @@ final class ScriptBudget {
 
   long startedNanos() { return startedNanos; }
 
-  /** Throws when it has run for too long. */
+  /** Throws when it has run for too long. @param instructions since its start */
   void ran(long instructions) {
-    long nanos = nanoTime.getAsLong() - startedNanos;
-    ranNanos = nanos;
-    if (hasTime) {
-      if (nanos > nanosMax) throw tooLong;
-      return;
-    }
-    if (instructions <= LOOP_INSTRUCTIONS && nanos <= LOOP_NANOS) return;
-    tx.takeTime();
-    if (instructions > WIDE_INSTRUCTIONS || nanos > WIDE_NANOS) throw tooLong;
+    this.instructions = instructions;
+    ranNanos = nanoTime.getAsLong() - startedNanos;
+    long work = instructions + commands;
+    if (!hasTime && (work > LOOP_INSTRUCTIONS || ranNanos > LOOP_NANOS)) tx.takeTime();
+    if (work + STEP_INSTRUCTIONS * (tx.spentRows() - rowsBefore) > instructionsMax) throw tooLong;
+  }
+
+  /** Counts a command and the bytes of its reply. Returns the instructions last reported, for the {@link #ran} that follows. */
+  long called(long replyBytes) {
+    commands += STEP_INSTRUCTIONS + replyBytes / REPLY_BYTES_PER_INSTRUCTION;
+    return instructions;
+  }
+
+  /** Before a text is compiled: a long one leaves the loop. */
+  static void compiles(Tx tx, int textBytes) {
+    if (textBytes > LOOP_TEXT_BYTES_MAX && !tx.hasTime()) tx.takeTime();
   }
 
   /** A message waits in the heap for the commit. Throws when there are too many. */

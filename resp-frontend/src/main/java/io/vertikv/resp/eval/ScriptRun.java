@@ -133,7 +133,9 @@ final class ScriptRun implements LuaHost {
   /** Results: the reply; behind an error, true. */
   private int command(LuaStack stack) {
     RespReply reply = reply(stack);
-    if (RespEncoder.lengthUpTo(reply, budget.bytesMax()) > budget.bytesMax()) throw budget.memoryIsFull();
+    long replyBytes = RespEncoder.lengthUpTo(reply, budget.bytesMax());
+    if (replyBytes > budget.bytesMax()) throw budget.memoryIsFull();
+    ran(budget.called(replyBytes));
     LuaReplies.push(stack, reply, resp);
     tx.dropKept();
     if (!(reply instanceof RespReply.Failure)) return 1;

@@ -21,12 +21,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The scripts and functions of a node. Any thread may run one. */
 public final class Scripts implements CommandSpec.BeforeSend, ScriptReport, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Scripts.class);
   private static final CommandError NOT_KNOWN = new CommandError("NOSCRIPT No matching script. Please use EVAL.");
   private static final CommandError NEGATIVE_KEYS = new CommandError("ERR Number of keys can't be negative");
   private static final CommandError TOO_MANY_KEYS = new CommandError(
@@ -43,11 +49,12 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport, Auto
   private final BooleanSupplier everywhere;
   /** Null: there are no other stores. */
   private volatile SharedScripts shared;
+  private volatile Executor compiler = Runnable::run;
 
   /**
    * @param everywhere          whether all nodes of the cluster know scripts
    * @param functionsEverywhere and functions
-   * @param nanoTime            ends scripts that take too long
+   * @param nanoTime            tells which scripts are slow
    */
   public Scripts(BooleanSupplier everywhere, BooleanSupplier functionsEverywhere, LongSupplier nanoTime) {
     this(everywhere, functionsEverywhere, new Interpreter(nanoTime));
@@ -73,6 +80,11 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport, Auto
   /** Before the first script: how many bytes of heap the cached texts may take. */
   public void limit(long bytesMax) {
     texts.limit(bytesMax);
+  }
+
+  /** Before the first script: the threads on which SCRIPT LOAD compiles long texts. */
+  public void compileOn(Executor threads) {
+    compiler = threads;
   }
 
   @Override
@@ -140,17 +152,39 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport, Auto
   /** SCRIPT LOAD. @throws CommandError it is no script */
   RespReply load(Session session, byte[] text) {
     Interpreter.requireLua();
+    if (text.length <= ScriptBudget.LOOP_TEXT_BYTES_MAX) return load(session, compiled(text), session::later);
+    ReplyPromise answer = session.later();
+    CompletableFuture.supplyAsync(() -> compiled(text), compiler)
+        .thenApplyAsync(script -> load(session, script, () -> answer), session.loop()::execute)
+        .whenCompleteAsync((reply, failure) -> {
+          if (failure != null) answer.reply(errorOf(failure.getCause()));
+          else if (reply != SessionCommand.LATER) answer.reply(reply);
+        }, session.loop()::execute);
+    return SessionCommand.LATER;
+  }
+
+  private static RespReply errorOf(Throwable failure) {
+    if (failure instanceof CommandError error) return RespReply.error(error.text());
+    LOG.error("SCRIPT LOAD failed", failure);
+    return RespReply.error("ERR the script could not be compiled; see the node's log");
+  }
+
+  private Script compiled(byte[] text) {
     Script script = Script.of(text);
-    boolean isNew = !texts.isLoaded(script.hash());
     if (texts.find(script.hash()) == null) interpreter.check(machine -> machine.compile(script));
+    return script;
+  }
+
+  private RespReply load(Session session, Script script, Supplier<ReplyPromise> later) {
+    boolean isNew = !texts.isLoaded(script.hash());
     ScriptTexts.Kept loaded = texts.load(script, session.loop().wallMillis());
-    return whenTold(session, loaded, isNew, RespReply.bulk(script.hash()));
+    return whenTold(session, later, loaded, isNew, RespReply.bulk(script.hash()));
   }
 
   /** SCRIPT FLUSH */
   RespReply flush(Session session) {
     texts.flush(session.loop().wallMillis());
-    return whenTold(session, null, true, RespReply.OK);
+    return whenTold(session, session::later, null, true, RespReply.OK);
   }
 
   /** SCRIPT KILL, FUNCTION KILL: wherever in the cluster it runs. */
@@ -175,9 +209,10 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport, Auto
     return SessionCommand.LATER;
   }
 
-  private RespReply whenTold(Session session, ScriptTexts.Kept loaded, boolean isNew, RespReply reply) {
+  private RespReply whenTold(Session session, Supplier<ReplyPromise> later, ScriptTexts.Kept loaded, boolean isNew,
+      RespReply reply) {
     if (shared == null) return reply;
-    ReplyPromise answer = session.later();
+    ReplyPromise answer = later.get();
     shared.tell(loaded, isNew, session.loop(), () -> answer.reply(reply));
     return SessionCommand.LATER;
   }
@@ -185,6 +220,7 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport, Auto
   RespReply eval(Tx tx, Args args, boolean readOnly) {
     Interpreter.requireLua();
     requireKeys(args);
+    ScriptBudget.compiles(tx, args.length(1));
     Script script = Script.of(args.bytes(1));
     return run(tx, args, script, readOnly, true);
   }

@@ -12,6 +12,7 @@ public final class RedisUnits implements KeyUnits {
   public static final RedisUnits INSTANCE = new RedisUnits();
   /** Tag, db, slot. */
   private static final int SLOT_END = 5;
+  private static final byte[] LIBRARIES = RedisKeys.libraries();
 
   private RedisUnits() {}
 
@@ -76,6 +77,10 @@ public final class RedisUnits implements KeyUnits {
     if (RawKeys.isRaw(key)) return RawKeys.TAG_BYTES;
     return key.length > RedisKeys.PLACE_BYTES && RedisKeys.databases().contains(key) ? RedisKeys.PLACE_BYTES : 0;
   }
+
+  /** Each function over several regions reads the libraries. */
+  @Override
+  public boolean isReadMostly(byte[] start) { return Arrays.equals(start, LIBRARIES); }
 
   @Override
   public String nameOf(byte[] start) {

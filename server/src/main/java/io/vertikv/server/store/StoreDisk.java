@@ -82,6 +82,7 @@ public final class StoreDisk {
   private final SnapshotStore snapshots;
   private final ApplyWorker apply;
   private final ExecutorService workers;
+  private final ScriptWorkers scriptWorkers;
   private final LogCompactor keeper;
   private final StoreVolume volume;
   private final DiskWatch watch;
@@ -113,6 +114,7 @@ public final class StoreDisk {
     this.apply = new ApplyWorker(engine, context.fatal()::accept);
     this.workers = Executors.newFixedThreadPool(WORKERS, Thread.ofPlatform().daemon().name("worker-", 0)
         .uncaughtExceptionHandler((thread, failure) -> context.fatal().accept(failure)).factory());
+    this.scriptWorkers = new ScriptWorkers(context.fatal());
     this.keeper = new LogCompactor(engine, workers, log::liveBytes, this::logBytesMax, () -> roomToFlush);
   }
 
@@ -275,6 +277,8 @@ public final class StoreDisk {
 
   ExecutorService workers() { return workers; }
 
+  ScriptWorkers scriptWorkers() { return scriptWorkers; }
+
   /** From here on the group's log is cut when the engine has flushed. */
   void keep(LogCompactor.Replica replica) {
     keeper.add(replica);
@@ -418,6 +422,8 @@ public final class StoreDisk {
       apply.close();
     }
     engine.endCompactions();
+    if (!scriptWorkers.close(WORKERS_END_SECONDS))
+      LOG.warn("scripts still run {} s after the end of the service", WORKERS_END_SECONDS);
     workers.shutdown();
     if (!workers.awaitTermination(WORKERS_END_SECONDS, TimeUnit.SECONDS))
       LOG.warn("cold reads are still running {} s after the service stopped", WORKERS_END_SECONDS);

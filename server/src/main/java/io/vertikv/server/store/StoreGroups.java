@@ -152,7 +152,7 @@ public final class StoreGroups {
     peerIds = new NewPeerIds(loop, ids, environment.random());
     host = new RegionHost(new RegionHost.Shared(disk.engine(), disk.log(), disk.writer(), disk.apply(),
         disk.workers(), RaftConfig.defaults(), GroupLimits.defaults(), regionConfig, environment.version())
-        .guarded(quarantine), RedisChanges.FORMAT);
+        .withScriptWorkers(disk.scriptWorkers().oneRegion()).guarded(quarantine), RedisChanges.FORMAT);
     clock = new GroupClock(loop, TICK_MILLIS);
     oracleClock = new GroupClock(loop, TICK_MILLIS);
     regions = new StoreRegions(

@@ -216,10 +216,12 @@ public final class StoreService implements Service {
   }
 
   private Coordinator coordinator(Loop home, RegionRouter door) {
-    return new Coordinator(
+    Coordinator coordinator = new Coordinator(
         new Coordinator.Environment(home, door.steps(), routes, RedisUnits.INSTANCE, told -> tellNow(home, told),
             reads, version),
         new SecureRandom(), ModuleConfigs.route(context.config()).leaderWaitNanos(), transactionCounters);
+    coordinator.runLongOperationsOn(disk.scriptWorkers(), groups.host().work());
+    return coordinator;
   }
 
   private void tellNow(Loop home, LongConsumer told) {
@@ -245,6 +247,7 @@ public final class StoreService implements Service {
 
   /** Before the start: a script that is loaded at one store is known at all. */
   public void share(Scripts loaded) {
+    loaded.compileOn(disk.scriptWorkers().oneRegion());
     if (member.isAlone()) return;
     scripts = loaded.share(loop, wire.transport(loop));
     groups.dispatcher().place(RequestKind.SCRIPTS, scripts);

@@ -10,6 +10,7 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.execute.WorkBudget;
 import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.split.KeyUnits;
@@ -58,6 +59,9 @@ public final class Coordinator implements CrossRegionExecutor {
   private final TransactionResolver settlement;
   private final TransactionResolver settlementForOthers;
   private final TransactionCounters counters;
+  /** Null: all operations stay on the loop. */
+  private BlockingWorkers workers;
+  private WorkBudget work;
 
   /**
    * @param patienceNanos so long an operation is tried while others are in its way
@@ -76,6 +80,16 @@ public final class Coordinator implements CrossRegionExecutor {
     this.settlementForOthers = new TransactionResolver(steps, true);
   }
 
+  /**
+   * Before the first operation: where those that {@link RegionOperation#mayRunLong} continue once they are too slow for the loop.
+   *
+   * @param budget for what they read and write there
+   */
+  public void runLongOperationsOn(BlockingWorkers threads, WorkBudget budget) {
+    workers = threads;
+    work = budget;
+  }
+
   @Override
   public void run(RegionOperation operation, Consumer<RegionFailure> end) {
     loop.execute(() -> new DistributedOperation(this, operation, end).begin());
@@ -91,6 +105,12 @@ public final class Coordinator implements CrossRegionExecutor {
   }
 
   Loop loop() { return loop; }
+
+  boolean mayLeaveLoop(RegionOperation operation) { return workers != null && operation.mayRunLong(); }
+
+  BlockingWorkers workers() { return workers; }
+
+  WorkBudget work() { return work; }
 
   StepBatcher steps() { return steps; }
 

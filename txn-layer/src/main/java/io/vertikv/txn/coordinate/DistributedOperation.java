@@ -6,11 +6,11 @@ import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * One operation over several regions, from its submission to its outcome.
@@ -30,11 +30,19 @@ import java.util.function.Consumer;
  *
  * <p>One that goes through regions ({@link ScannedKeyspace}) has closed them before: nobody else writes there from its first look on, and the last thing that it
  * asks each of them is whether that is true. So the same holds for what was not there.
+ *
+ * <p><b>A script that is too slow for the loop</b> releases everything and starts again as an {@link OffLoopRun}. A lost attempt is expensive there, so it
+ * locks each unit before it reads it. Once it has closed a region it stops locking: the owner of a lock may be waiting for that region.
  */
 final class DistributedOperation {
   private static final int PAUSE_MILLIS_MAX = 64;
   private static final int LOSSES_MAX = 2;
   private static final int QUICK_UNITS_MAX = 100;
+  /** One attempt of a script may outlast all patience, so time alone does not end it. */
+  private static final int SCRIPT_ATTEMPTS_MIN = 16;
+  /** Of one step that checks what a long run has read. */
+  private static final int PROOF_UNITS_MAX = 4_096;
+  private static final RegionFailure CHANGED = new RegionFailure.Unavailable("its keys keep changing");
 
   private final Coordinator home;
   private final RegionOperation operation;
@@ -50,6 +58,11 @@ final class DistributedOperation {
   private int failures;
   /** Others have lost over its keys: it locks them at once. */
   private boolean contended;
+  /** On the loop, in this attempt. */
+  private int runs;
+  private boolean offLoop;
+  /** What an attempt was about to read when it ended. */
+  private List<byte[]> awaited = List.of();
 
   DistributedOperation(Coordinator home, RegionOperation operation, Consumer<RegionFailure> end) {
     this.home = home;
@@ -66,9 +79,14 @@ final class DistributedOperation {
     locks = new AcquiredLocks(home, id);
     closures = new RegionLocks(home, id);
     scanPhase = new ScanPhase(home, tx, id, closures);
+    runs = 0;
+    if (offLoop) {
+      runOffLoop();
+      return;
+    }
     if (failures == 0 && operation.mode() != RegionOperation.Mode.READ) expectContention();
     if (failures < LOSSES_MAX && !contended || rests.isEmpty()) start();
-    else locks.take(rests, this::locked);
+    else lock(rests, this::locked);
   }
 
   private void expectContention() {
@@ -77,6 +95,10 @@ final class DistributedOperation {
     operation.keys(key -> units.add(home.units().startOf(key)));
     contended = home.contention().isLikely(units);
     if (contended) rests = List.copyOf(units);
+  }
+
+  private void lock(List<byte[]> units, Consumer<RegionFailure> then) {
+    locks.take(units.stream().filter(unit -> !home.units().isReadMostly(unit)).toList(), then);
   }
 
   private void locked(RegionFailure failure) {
@@ -106,6 +128,10 @@ final class DistributedOperation {
 
   /** @param then once all of it is there: whether what was known before is still the same */
   private void read(List<ReadUnits.Wanted> wanted, Consumer<Boolean> then) {
+    read(wanted, then, this::refused);
+  }
+
+  private void read(List<ReadUnits.Wanted> wanted, Consumer<Boolean> then, Consumer<RegionFailure> refused) {
     ReadPhase.of(home, tx, id, wanted, new ReadPhase.Listener() {
       @Override
       public void gathered(boolean same) {
@@ -115,7 +141,7 @@ final class DistributedOperation {
       }
 
       @Override
-      public void refused(RegionFailure failure) { DistributedOperation.this.refused(failure); }
+      public void refused(RegionFailure failure) { refused.accept(failure); }
     });
   }
 
@@ -133,13 +159,16 @@ final class DistributedOperation {
   /** Nothing is under way, and nothing was done. */
   private void refused(RegionFailure failure) {
     if (Coordinator.hasMoved(failure)) again(Coordinator.MOVING);
-    else if (failure instanceof RegionFailure.Deadlock) again(failure);
+    else if (failure instanceof RegionFailure.Deadlock || failure == CHANGED) again(failure);
+    else if (failure instanceof RegionFailure.TooLarge && !offLoop && home.mayLeaveLoop(operation)) leaveLoop();
     else if (failure == ScanPhase.INTERFERENCE)
       again(new RegionFailure.Unavailable("other transactions are scanning all keys too"));
     else over(failure);
   }
 
-  private boolean isLate() { return home.loop().nanoTime() - deadlineNanos >= 0; }
+  private boolean isLate() {
+    return home.loop().nanoTime() - deadlineNanos >= 0 && (failures >= SCRIPT_ATTEMPTS_MIN || !operation.mayRunLong());
+  }
 
   /** Begins anew after a pause that grows: others are in the way. */
   private void again(RegionFailure reason) {
@@ -147,21 +176,28 @@ final class DistributedOperation {
       over(reason);
       return;
     }
-    letGo();
-    Collection<GatheredTx.Unit> touched = tx.touched();
-    if (!touched.isEmpty()) rests = touched.stream().map(unit -> unit.start).toList();
+    endAttempt();
     int longest = Math.min(PAUSE_MILLIS_MAX, 1 << Math.min(failures++, 10));
     home.loop().schedule(home.random().nextInt(longest + 1), this::begin);
+  }
+
+  private void endAttempt() {
+    letGo();
+    List<byte[]> needed = Stream.concat(tx.touched().stream().map(unit -> unit.start), awaited.stream()).toList();
+    if (!needed.isEmpty()) rests = needed;
+    awaited = List.of();
   }
 
   // ---- running
 
   private void run() {
     tx.begin();
+    tx.runOnLoop(home.mayLeaveLoop(operation), runs++);
     try {
       operation.run(tx);
     } catch (NotInMemory missing) {
-      if (tx.missing() == null) read(tx.wanted(), this::runOn);
+      if (tx.leavesLoop()) leaveLoop();
+      else if (tx.missing() == null) read(tx.wanted(), this::runOn);
       else regionScan(tx.missing());
       return;
     } catch (SpansUnits impossible) {
@@ -172,13 +208,65 @@ final class DistributedOperation {
       over(new RegionFailure.Defect(String.valueOf(defect.getMessage())));
       return;
     }
+    finish();
+  }
+
+  private void finish() {
     if (tx.wrote()) prewrite();
     else prove();
   }
 
+  /** It holds nothing while it waits for a worker: the scripts on the workers might wait for that. */
+  private void leaveLoop() {
+    offLoop = true;
+    endAttempt();
+    begin();
+  }
+
+  private void runOffLoop() {
+    tx.begin();
+    operation.keys(tx::want);
+    if (rests.size() <= QUICK_UNITS_MAX) rests.forEach(tx::want);
+    new OffLoopRun(home, tx, operation, this::fetch).start(failure -> {
+      if (failure == null) finish();
+      else refused(failure);
+    });
+  }
+
+  private void fetch(Consumer<RegionFailure> then) {
+    if (tx.missing() != null) {
+      scanPhase.bring(tx.missing(), then);
+      return;
+    }
+    List<ReadUnits.Wanted> wanted = tx.wanted();
+    // As in one region, a script that cannot write first tries to keep no writer waiting.
+    boolean locking = closures.isEmpty() && (failures > 0 || operation.mode() != RegionOperation.Mode.READ);
+    if (!locking) {
+      readOffLoop(wanted, then);
+      return;
+    }
+    // Before the run it also locks what the last attempt needed, in key order, which avoids the same deadlock.
+    awaited = Stream.concat(wanted.stream().map(ReadUnits.Wanted::unit), tx.hasTime() ? Stream.empty() : rests.stream())
+        .toList();
+    lock(awaited, failure -> {
+      if (failure == null) readOffLoop(wanted, then);
+      else then.accept(failure);
+    });
+  }
+
+  /** If the units do not fit into one step it reads the first, and the operation asks for the others when it needs them. */
+  private void readOffLoop(List<ReadUnits.Wanted> wanted, Consumer<RegionFailure> then) {
+    long changes = tx.changes();
+    read(wanted, same -> then.accept(same ? null : CHANGED), failure -> {
+      if (tx.changes() != changes) then.accept(CHANGED);
+      else if (failure instanceof RegionFailure.TooLarge && wanted.size() > 1) readOffLoop(wanted.subList(0, 1), then);
+      else then.accept(failure);
+    });
+  }
+
   /** What one reading has brought is of one moment, and what was seen of one region while it was closed. */
   private void prove() {
-    Collection<GatheredTx.Unit> touched = tx.touched();
+    List<GatheredTx.Unit> touched = tx.touched();
     List<ScannedKeyspace.Region> regions = tx.regions();
     if (regions.size() + touched.stream().map(unit -> unit.reading).distinct().count() <= 1) {
       over(null);
@@ -192,17 +280,29 @@ final class DistributedOperation {
     }
   }
 
-  private void prove(Collection<GatheredTx.Unit> touched) {
-    read(touched.stream().map(unit -> ReadUnits.Wanted.first(unit.start)).toList(), same -> {
-      if (same) over(null);
-      else runOn(false);
+  /** Several steps prove as much as one: each starts after all first readings have ended. */
+  private void prove(List<GatheredTx.Unit> touched) {
+    int count = offLoop ? fitting(touched) : touched.size();
+    if (offLoop) tx.evictIfFull();
+    read(touched.stream().limit(count).map(unit -> ReadUnits.Wanted.first(unit.start)).toList(), same -> {
+      if (!same) runOn(false);
+      else if (count == touched.size()) over(null);
+      else prove(touched.subList(count, touched.size()));
     });
+  }
+
+  private static int fitting(List<GatheredTx.Unit> units) {
+    int count = 0;
+    long bytes = 0;
+    while (count < Math.min(units.size(), PROOF_UNITS_MAX) && bytes <= GatheredTx.CACHED_BYTES_MAX)
+      bytes += units.get(count++).valueBytes;
+    return count;
   }
 
   /** A value that is read in pages and changes between them would be read for ever. */
   private void runOn(boolean same) {
-    if (same || ++failures < LOSSES_MAX) run();
-    else again(new RegionFailure.Unavailable("its keys keep changing"));
+    if (!offLoop && (same || ++failures < LOSSES_MAX)) run();
+    else again(CHANGED);
   }
 
   // ---- writing

@@ -16,10 +16,11 @@ import io.vertikv.txn.Version;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.RegionScan;
 import io.vertikv.txn.action.RegionWideChange;
+import io.vertikv.txn.region.execute.KeyState;
 import io.vertikv.txn.split.KeyUnits;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,13 +31,19 @@ import java.util.random.RandomGenerator;
  * What an operation sees that runs over several regions: the units that were read for it from their leaders. What it misses it
  * asks for, by the same {@link NotInMemory} as at a region: {@link #wanted} says what, and the operation runs again from its start
  * once that is there. It notes which units the operation has touched: nothing of what that rests on may have changed when it
- * takes effect.
+ * takes effect. In an {@link OffLoopRun} a miss blocks instead, and the operation continues.
  */
 final class GatheredTx extends BufferedTx {
   /** Nothing lies in it. */
   private static final KeyRange NOWHERE = new KeyRange(new byte[]{0}, new byte[]{0});
   /** Objects of one that is known. */
   private static final int UNIT_BYTES = 200;
+  /** As much as a write may touch on its region's loop. */
+  private static final int LOOP_ROWS_MAX = 16_384;
+  /** Each run repeats the work of the runs before it. */
+  private static final int LOOP_RUNS_MAX = 8;
+  /** Of values and rows, for an operation that may run long: beyond this it leaves the loop, and there it drops them and reads them again if needed. */
+  static final long CACHED_BYTES_MAX = 8L << 20;
   private static final Cursor NOTHING = new Cursor() {
     @Override
     public boolean next() { return false; }
@@ -54,20 +61,24 @@ final class GatheredTx extends BufferedTx {
   /** A unit as it was read last. */
   static final class Unit {
     final byte[] start;
-    /** Under the first key; null: there is none. */
-    byte[] value;
+    /** Under the first key; null: there is none, or it was evicted. */
+    private byte[] value;
+    /** Of the value; -1: there is none. */
+    int valueBytes = -1;
     long commitTs;
     /** The others; null: none was read. */
     private UnitRows rows;
-    /** Which reading has brought it; those of one reading are of one moment. */
-    ReadUnits reading;
+    /** Which reading has brought it, from 1; those of one reading are of one moment. */
+    long reading;
     /** By the last run. */
     boolean touched;
     boolean written;
 
     private Unit(byte[] start) { this.start = start; }
 
-    boolean there() { return value != null; }
+    boolean there() { return valueBytes >= 0; }
+
+    private boolean isEvicted() { return there() && value == null; }
 
     /** One that was made and deleted meanwhile is not as it was, though absent both times. */
     private boolean isAs(ReadUnits.Seen seen) {
@@ -98,6 +109,18 @@ final class GatheredTx extends BufferedTx {
   /** It may delete ranges: all regions understand that. */
   private boolean mayClear;
   private final BitSet resetCounters = new BitSet();
+  private long readings;
+  private long changes;
+  /** The units read since the last eviction, and their bytes. */
+  private final List<Unit> cached = new ArrayList<>();
+  private long cachedBytes;
+  /** Null: the operation runs on the loop. */
+  private OffLoopRun offLoop;
+  /** What {@link #nowMillis} was when that run started: it must not change within a run. */
+  private long frozenMillis;
+  /** The operation leaves the loop when it has spent more. */
+  private long loopRowsMax = Long.MAX_VALUE;
+  private boolean leavesLoop;
 
   /** @param nowMillis by the clock here; those of the regions may be ahead */
   GatheredTx(KeyUnits units, SharedSettings settings, long nowMillis, long seed, ClusterVersion version) {
@@ -142,7 +165,7 @@ final class GatheredTx extends BufferedTx {
    */
   void overlook(boolean clearing) {
     mayClear = clearing;
-    overview = new ScannedKeyspace();
+    overview = new ScannedKeyspace(this::miss);
   }
 
   ScannedKeyspace overview() { return overview; }
@@ -155,13 +178,35 @@ final class GatheredTx extends BufferedTx {
   /** The unit's first key is going to be read. */
   void want(byte[] key) {
     Bytes unit = Bytes.of(units.startOf(key));
-    if (!known.containsKey(unit)) wanted.putIfAbsent(unit, ReadUnits.Wanted.first(unit.array()));
+    Unit its = known.get(unit);
+    if (its == null || its.isEvicted()) wanted.putIfAbsent(unit, ReadUnits.Wanted.first(unit.array()));
   }
 
   @Override
   public void prefetch(Iterable<byte[]> keys) {
     keys.forEach(this::want);
-    if (!wanted.isEmpty()) throw NotInMemory.INSTANCE;
+    if (!wanted.isEmpty()) miss();
+  }
+
+  /** Off the loop this returns when some or all of what is wanted has been read. */
+  private void miss() {
+    if (offLoop == null) throw NotInMemory.INSTANCE;
+    int before = known.size();
+    evictIfFull();
+    offLoop.fetch();
+    offLoop.memory().write((long) UNIT_BYTES * (known.size() - before));
+  }
+
+  /** Versions stay, so a unit that is read again is still compared with what the operation saw. */
+  void evictIfFull() {
+    if (cachedBytes <= CACHED_BYTES_MAX) return;
+    for (Unit unit : cached) {
+      unit.value = null;
+      unit.rows = null;
+    }
+    cached.clear();
+    cachedBytes = 0;
+    largestBytes = 0;
   }
 
   /** The unit's first key is going to be read, whether it is known or not. */
@@ -179,19 +224,25 @@ final class GatheredTx extends BufferedTx {
   /** Takes up what was read. False: something that was known before has changed since. */
   boolean learn(ReadUnits reading) {
     boolean same = true;
+    readings++;
     for (ReadUnits.Seen seen : reading.seen()) {
-      readBytes += bytesOf(seen);
+      long bytes = bytesOf(seen);
+      readBytes += bytes;
+      cachedBytes += bytes;
       Unit unit = known.computeIfAbsent(Bytes.of(seen.unit()), start -> new Unit(start.array()));
+      cached.add(unit);
       // Rows may be read on a worker, which does not know when an absent key was deleted. The comparison at the end is made on the loop.
-      boolean staysAbsent = unit.reading != null && !unit.there() && seen.value() == null && seen.rows() != null
+      boolean staysAbsent = unit.reading != 0 && !unit.there() && seen.value() == null && seen.rows() != null
           && seen.version().commitTs() == 0;
-      if (unit.reading != null && !staysAbsent && !unit.isAs(seen)) {
+      if (unit.reading != 0 && !staysAbsent && !unit.isAs(seen)) {
         same = false;
+        changes++;
         unit.rows = null;
       }
       unit.value = seen.value();
+      unit.valueBytes = seen.value() == null ? -1 : seen.value().length;
       if (!staysAbsent) unit.commitTs = seen.version().commitTs();
-      unit.reading = reading;
+      unit.reading = readings;
       if (seen.rows() == null) continue;
       if (unit.rows == null) unit.rows = new UnitRows();
       unit.rows.learn(seen.covered(), seen.rows());
@@ -201,6 +252,9 @@ final class GatheredTx extends BufferedTx {
     uniqueIdsFrom = Math.max(uniqueIdsFrom, reading.uniqueId());
     return same;
   }
+
+  /** How often a unit was read again and found changed. */
+  long changes() { return changes; }
 
   void learn(RegionScan regionScan) {
     overview.learn(regionScan);
@@ -238,8 +292,65 @@ final class GatheredTx extends BufferedTx {
     uniqueIds = 0;
   }
 
+  // ---- long operations
+
+  /**
+   * Before each run on the loop.
+   *
+   * @param mayLeave the operation can be run again off the loop
+   * @param runs     that it has had on the loop
+   */
+  void runOnLoop(boolean mayLeave, int runs) {
+    loopRowsMax = mayLeave ? spentRows() + LOOP_ROWS_MAX : Long.MAX_VALUE;
+    leavesLoop = mayLeave && runs + 1 >= LOOP_RUNS_MAX;
+  }
+
+  /** After a run on the loop has thrown {@link NotInMemory}: whether the next one belongs on a worker. */
+  boolean leavesLoop() {
+    return leavesLoop || loopRowsMax != Long.MAX_VALUE && cachedBytes > CACHED_BYTES_MAX;
+  }
+
+  /** On the worker, right before the operation starts. */
+  void runOffLoop(OffLoopRun run) {
+    offLoop = run;
+    frozenMillis = nowMillis;
+    loopRowsMax = Long.MAX_VALUE;
+  }
+
+  /** The clock catches up, because regions refuse the prewrites of an old transaction. */
+  void backOnLoop(long ranMillis) {
+    if (offLoop != null) advanceClock(frozenMillis + ranMillis);
+    offLoop = null;
+  }
+
+  void advanceClock(long millis) { if (asOf == 0) nowMillis = Math.max(nowMillis, millis); }
+
+  @Override
+  public boolean hasTime() { return offLoop != null; }
+
+  @Override
+  public void takeTime() {
+    if (loopRowsMax == Long.MAX_VALUE) return;
+    leavesLoop = true;
+    throw NotInMemory.INSTANCE;
+  }
+
+  @Override
+  public void spend(long rows) {
+    super.spend(rows);
+    if (spentRows() > loopRowsMax) takeTime();
+  }
+
+  @Override
+  public void keep(long bytes) { if (offLoop != null) offLoop.memory().keep(bytes); }
+
+  @Override
+  public void dropKept() { if (offLoop != null) offLoop.memory().dropKept(); }
+
+  // ---- what a run touches
+
   /** What the last run rests on. */
-  Collection<Unit> touched() {
+  List<Unit> touched() {
     return known.values().stream().filter(unit -> unit.touched).toList();
   }
 
@@ -260,9 +371,11 @@ final class GatheredTx extends BufferedTx {
 
   private Unit touch(byte[] start) {
     Unit unit = known.get(Bytes.of(start));
-    if (unit == null) {
+    while (unit == null || unit.isEvicted()) {
       want(start);
-      throw NotInMemory.INSTANCE;
+      if (offLoop != null && overview != null) overview.readAhead(start).forEach(this::want);
+      miss();
+      unit = known.get(Bytes.of(start));
     }
     unit.touched = true;
     return unit;
@@ -275,7 +388,8 @@ final class GatheredTx extends BufferedTx {
     if (Arrays.equals(rows.knownUntil(key), key)) {
       byte[] end = units.endOf(start);
       wanted.put(Bytes.of(start), paged ? rows.next(start, end, key) : ReadUnits.Wanted.whole(start, end));
-      throw NotInMemory.INSTANCE;
+      miss();
+      return rowsAt(start, key);
     }
     unit.touched = true;
     return rows;
@@ -295,15 +409,11 @@ final class GatheredTx extends BufferedTx {
     if (!unit.contains(range)) return walk(range, direction);
     UnitRows rows = rowsAt(start, range.start());
     KeyRange known = range.intersect(new KeyRange(range.start(), rows.knownUntil(range.start())));
-    if (known.equals(range)) return cursor(rows, range, direction);
+    if (known.equals(range)) return rows.cursor(range, direction);
     KeyRange rest = new KeyRange(known.end(), range.end());
     // Whoever gets as far as the rest misses it.
     return new ChainedCursor(direction == Direction.FORWARD ? List.of(known, rest) : List.of(rest, known),
-        piece -> piece == known ? cursor(rows, known, direction) : storedIn(rest, direction));
-  }
-
-  private static Cursor cursor(UnitRows rows, KeyRange range, Direction direction) {
-    return overlaid(rows.rows(), NOTHING, range, direction);
+        piece -> piece == known ? rows.cursor(known, direction) : storedIn(rest, direction));
   }
 
   private Cursor walk(KeyRange range, Direction direction) {
@@ -312,7 +422,10 @@ final class GatheredTx extends BufferedTx {
   }
 
   @Override
-  protected void writes(byte[] key, byte[] value) { touch(units.startOf(key)).written = true; }
+  protected void writes(byte[] key, byte[] value) {
+    touch(units.startOf(key)).written = true;
+    if (offLoop != null) offLoop.memory().write(KeyState.sizeBytes(key, value));
+  }
 
   @Override
   public Version version(byte[] key) {
@@ -327,7 +440,7 @@ final class GatheredTx extends BufferedTx {
   public boolean supports(Feature feature) { return version.supports(feature); }
 
   @Override
-  public long nowMillis() { return nowMillis; }
+  public long nowMillis() { return offLoop == null ? nowMillis : frozenMillis; }
 
   @Override
   public long uniqueId() { return uniqueIdsFrom + ++uniqueIds; }

@@ -45,6 +45,10 @@ final class InteractiveTransaction implements OpenTransaction {
   /** Why it cannot be committed; null: it may be. */
   private RegionFailure spoiled;
   private Loop.Cancellable idle;
+  /** Of the running operation, on the loop. */
+  private int runs;
+  /** What {@link #bytes} answers while a worker has the transaction; -1: none has. */
+  private long bytesBeforeWorker = -1;
 
   InteractiveTransaction(Coordinator home) {
     this.home = home;
@@ -77,7 +81,7 @@ final class InteractiveTransaction implements OpenTransaction {
   public boolean onlyReads() { return tx.asOf() != 0; }
 
   @Override
-  public long bytes() { return tx.bytes(); }
+  public long bytes() { return bytesBeforeWorker >= 0 ? bytesBeforeWorker : tx.bytes(); }
 
   @Override
   public void submit(RegionOperation operation) {
@@ -96,6 +100,7 @@ final class InteractiveTransaction implements OpenTransaction {
     idle = null;
     running = waiting.poll();
     if (running != null) begun++;
+    runs = 0;
     if (running == null) rest();
     else if (spoiled != null) answer(spoiled);
     else start();
@@ -133,14 +138,15 @@ final class InteractiveTransaction implements OpenTransaction {
   private boolean locksNow() { return begun >= locksFrom && running.mode() != Mode.READ; }
 
   private void fetch(List<ReadUnits.Wanted> wanted) {
-    if (!locksNow()) {
-      read(wanted);
-      return;
-    }
-    locks.take(wanted.stream().map(ReadUnits.Wanted::unit).filter(lockable).toList(), failure -> {
+    lock(wanted, failure -> {
       if (failure == null) read(wanted);
       else answer(failure);
     });
+  }
+
+  private void lock(List<ReadUnits.Wanted> wanted, Consumer<RegionFailure> then) {
+    if (locksNow()) locks.take(wanted.stream().map(ReadUnits.Wanted::unit).filter(lockable).toList(), then);
+    else then.accept(null);
   }
 
   private void read(List<ReadUnits.Wanted> wanted) {
@@ -192,12 +198,14 @@ final class InteractiveTransaction implements OpenTransaction {
     int savepoint = tx.savepoint();
     int following = tx.following().size();
     RegionFailure failure = null;
+    tx.runOnLoop(home.mayLeaveLoop(running), runs++);
     try {
       running.run(tx);
     } catch (NotInMemory missing) {
       tx.rollbackTo(savepoint);
       tx.following().subList(following, tx.following().size()).clear();
-      fetch(tx.wanted());
+      if (tx.leavesLoop()) runOffLoop();
+      else fetch(tx.wanted());
       return;
     } catch (SpansUnits impossible) {
       failure = new RegionFailure.SeveralRegions();
@@ -207,6 +215,22 @@ final class InteractiveTransaction implements OpenTransaction {
     }
     if (failure != null) tx.rollbackTo(savepoint);
     answer(failure);
+  }
+
+  private void runOffLoop() {
+    bytesBeforeWorker = tx.bytes();
+    new OffLoopRun(home, tx, running, this::fetchOffLoop).start(failure -> {
+      bytesBeforeWorker = -1;
+      answer(outcome(failure));
+    });
+  }
+
+  private void fetchOffLoop(Consumer<RegionFailure> then) {
+    List<ReadUnits.Wanted> wanted = tx.wanted();
+    lock(wanted, failure -> {
+      if (failure != null) then.accept(failure);
+      else gather(wanted, home.loop().nanoTime(), same -> then.accept(same ? null : conflict()), then);
+    });
   }
 
   /** One that could not be run spoils all: who has sent a commit behind it means everything or nothing. */

@@ -1,11 +1,12 @@
 package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.action.RegionScan;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +16,11 @@ import java.util.TreeMap;
 /**
  * What a transaction has seen of the key space as a whole: first keys of units, page by page, and what regions have counted. Each page says where
  * it ends, and each region what it is, so that splits meanwhile neither hide a unit nor show it twice. What is missing is {@link #missing}, and the
- * operation runs again once {@link ScanPhase} has brought it.
+ * operation continues or runs again once {@link ScanPhase} has brought it.
  */
 final class ScannedKeyspace {
   private static final int ANY_COUNTER = 0;
+  private static final int READ_AHEAD_MAX = 256;
 
   /** A region that the transaction has closed: as long as that lasts, all that was seen of it is still so. */
   static final class Region {
@@ -39,14 +41,30 @@ final class ScannedKeyspace {
    */
   record Missing(KeyRange range, int counter) {}
 
-  private record Page(KeyRange range, List<RegionScan.Head> heads, Region region) {}
+  private record Page(KeyRange range, List<RegionScan.Head> heads, Region region) {
+    /** Of the first unit from this key on. */
+    int indexOf(byte[] key) {
+      int at = Collections.binarySearch(heads, new RegionScan.Head(key, key),
+          Comparator.comparing(RegionScan.Head::unit, Arrays::compareUnsigned));
+      return at >= 0 ? at : -at - 1;
+    }
+  }
 
   private final List<Region> regions = new ArrayList<>();
   /** The latest, by their starts. */
   private final NavigableMap<byte[], Region> byStart = new TreeMap<>(Arrays::compareUnsigned);
   private final NavigableMap<byte[], Page> pages = new TreeMap<>(Arrays::compareUnsigned);
+  private final Runnable fetch;
   private Missing missing;
   private long bytes;
+  /** The unit after those that were last read ahead, and how many those were. */
+  private byte[] expected;
+  private int readAhead;
+
+  /** @param fetch returns once some of what is {@link #missing} has been brought, or throws */
+  ScannedKeyspace(Runnable fetch) {
+    this.fetch = fetch;
+  }
 
   /** For another run. */
   void begin() {
@@ -104,9 +122,23 @@ final class ScannedKeyspace {
 
   long bytes() { return bytes; }
 
-  private NotInMemory miss(byte[] from, byte[] until, int counter) {
+  private void miss(byte[] from, byte[] until, int counter) {
     missing = new Missing(new KeyRange(from, until), counter);
-    return NotInMemory.INSTANCE;
+    fetch.run();
+    missing = null;
+  }
+
+  /** The scanned units to read together with this one: more and more while the operation reads them in their order. */
+  List<byte[]> readAhead(byte[] unit) {
+    Page page = pageOf(unit);
+    if (page == null) return List.of();
+    readAhead = Arrays.equals(unit, expected) || Arrays.equals(page.range.start(), expected)
+        ? Math.min(READ_AHEAD_MAX, 2 * readAhead + 1)
+        : 0;
+    int from = page.indexOf(Arrays.copyOf(unit, unit.length + 1));
+    int until = Math.min(page.heads.size(), from + readAhead);
+    expected = until < page.heads.size() ? page.heads.get(until).unit() : page.range.end();
+    return page.heads.subList(from, until).stream().map(RegionScan.Head::unit).toList();
   }
 
   /** The transaction rests on every region there is. */
@@ -119,7 +151,7 @@ final class ScannedKeyspace {
     long sum = 0;
     byte[] from = KeyRange.ALL.start();
     while (true) {
-      if (!knows(from, counter)) throw miss(from, KeyRange.ALL.end(), counter);
+      while (!knows(from, counter)) miss(from, KeyRange.ALL.end(), counter);
       Region region = regionOf(from);
       region.touched = true;
       sum += region.counts.get(counter);
@@ -155,11 +187,10 @@ final class ScannedKeyspace {
     }
 
     private void turn() {
+      while (pageOf(from) == null) miss(from, range.end(), RegionScan.NO_COUNTER);
       page = pageOf(from);
-      if (page == null) throw miss(from, range.end(), RegionScan.NO_COUNTER);
       page.region.touched = true;
-      at = 0;
-      while (at < page.heads.size() && Arrays.compareUnsigned(key(), from) < 0) at++;
+      at = page.indexOf(from);
       from = page.range.end();
     }
 

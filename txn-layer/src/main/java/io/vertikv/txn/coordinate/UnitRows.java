@@ -1,6 +1,8 @@
 package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
 import io.vertikv.txn.action.ReadUnits;
 import java.util.Arrays;
 import java.util.List;
@@ -29,6 +31,35 @@ final class UnitRows {
   private long bytes;
 
   NavigableMap<byte[], byte[]> rows() { return rows; }
+
+  /** Over a range that is known. It keeps no iterator, since more rows may be learned while it is open. */
+  Cursor cursor(KeyRange range, Direction direction) {
+    return new Cursor() {
+      private Map.Entry<byte[], byte[]> row;
+
+      @Override
+      public boolean next() {
+        Map.Entry<byte[], byte[]> next;
+        if (direction == Direction.FORWARD) {
+          next = row == null ? rows.ceilingEntry(range.start()) : rows.higherEntry(key());
+        } else {
+          next = rows.lowerEntry(row == null ? range.end() : key());
+        }
+        if (next == null || !range.contains(next.getKey())) return false;
+        row = next;
+        return true;
+      }
+
+      @Override
+      public byte[] key() { return row.getKey(); }
+
+      @Override
+      public byte[] value() { return row.getValue(); }
+
+      @Override
+      public void close() {}
+    };
+  }
 
   /** Of all rows that are known. */
   long bytes() { return bytes; }

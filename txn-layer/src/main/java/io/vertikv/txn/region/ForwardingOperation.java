@@ -25,6 +25,9 @@ public abstract class ForwardingOperation implements RegionOperation {
   public boolean mayNeedOtherKeys() { return operation.mayNeedOtherKeys(); }
 
   @Override
+  public boolean mayRunLong() { return operation.mayRunLong(); }
+
+  @Override
   public boolean isOfClient() { return operation.isOfClient(); }
 
   @Override

@@ -104,6 +104,13 @@ public interface RegionOperation {
     return false;
   }
 
+  /**
+   * True if it runs a user's program, which may take any time. Off the loop it gets threads of its own, and no timeout applies to its run.
+   */
+  default boolean mayRunLong() {
+    return false;
+  }
+
   /** Null: nobody's in particular. */
   default Origin origin() {
     return null;

@@ -6,7 +6,7 @@ package io.vertikv.txn.route;
  * @param requestIds writes carry a name, so that they may be sent again when their outcome was lost; of no use to a region with
  *        one voter
  * @param leaderWaitNanos so long after its submission an operation may still set out for a leader
- * @param answerWaitNanos so long it may stay at one that is in reach; a broken connection is noticed much earlier
+ * @param answerWaitNanos so long it may stay at one that is in reach; a broken connection is noticed much earlier. Scripts have no such limit
  * @param retryMillis after so long a leader is looked for again while none is known to serve; then more and more seldom
  * @param limits what may be held
  */

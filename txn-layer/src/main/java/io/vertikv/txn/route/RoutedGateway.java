@@ -267,7 +267,7 @@ public final class RoutedGateway implements RegionGateway {
     }
     pending.setsOut(attempt);
     flying++;
-    away.submit(pending, route.region(), tracker.target(), answerBy);
+    away.submit(pending, route.region(), tracker.target(), pending.mayRunLong() ? Transport.NO_DEADLINE : answerBy);
   }
 
   /** It had set out for the leader here, who is one no more, and cannot travel. */

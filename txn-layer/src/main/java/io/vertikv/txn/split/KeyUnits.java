@@ -36,6 +36,11 @@ public interface KeyUnits {
    */
   byte[] borderBetween(byte[] before, byte[] start);
 
+  /** True for a unit that unrelated transactions read and almost none changes. Locking it would make them run one at a time. */
+  default boolean isReadMostly(byte[] start) {
+    return false;
+  }
+
   /** The unit that begins with this key, for people: see {@link #printable}. */
   default String nameOf(byte[] start) {
     return printable(start);

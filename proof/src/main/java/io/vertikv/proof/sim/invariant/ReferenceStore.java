@@ -60,7 +60,7 @@ public final class ReferenceStore {
       this.record = record;
       Region begun = new Region(region, record.range(), record.epoch(), Membership.UNINITIALISED);
       executor = new RegionExecutor(
-          new RegionExecutor.Parts(begun, idle, engine, timestamps, Runnable::run, RegionTimings.NONE,
+          new RegionExecutor.Parts(begun, idle, engine, timestamps, Runnable::run, Runnable::run, RegionTimings.NONE,
               new SplittableRandom(0), new CacheBudget(config.versionCacheBytesMax()),
               new WorkBudget(config.workBytesMax()), new SafePoint(config.retentionMillis()), ClusterVersion.newest(),
               new CommittedChanges(), format),

@@ -43,6 +43,7 @@ import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.execute.WorkBudget;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.route.ActionOperation;
 import io.vertikv.txn.route.CrossRegionExecutor;
@@ -88,6 +89,7 @@ public final class SimFront {
   private final SimUsers users;
   private final RegionRouter router;
   private final TransactionCleaner keeper;
+  private final SimBlockingWorkers scriptWorkers;
   private final List<SimConnection> connections = new ArrayList<>();
 
   /**
@@ -139,6 +141,8 @@ public final class SimFront {
             version),
         random,
         route.leaderWaitNanos(), new TransactionCounters());
+    scriptWorkers = new SimBlockingWorkers(time, random, what -> trace.note(store.id(), what, 0, 0));
+    coordinator.runLongOperationsOn(scriptWorkers, new WorkBudget(cluster.profile().region().workBytesMax()));
     router.runWide(new Counted(coordinator));
     functions.follow(loop, router);
     keeper = new TransactionCleaner(coordinator);
@@ -307,6 +311,7 @@ public final class SimFront {
 
   void die() {
     loop.die();
+    scriptWorkers.die();
     connections.forEach(SimConnection::breaks);
   }
 }

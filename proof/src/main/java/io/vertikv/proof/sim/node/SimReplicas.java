@@ -90,7 +90,8 @@ public final class SimReplicas implements ReplicaFactory, ReplicaDestroyer.Liste
     environment.dispatcher().place(RequestKind.SNAPSHOT, this::snapshotArrives);
     host = new RegionHost(
         new RegionHost.Shared(store.engine(), environment.log(), environment.sink(), environment.apply(),
-            store.workers(), raft, cluster.profile().limits(), cluster.profile().region(), this::machine,
+            store.workers(), store.workers(), raft, cluster.profile().limits(), cluster.profile().region(),
+            this::machine,
             ReplicaGuard.Breakdown.NOBODY, cluster.programs().version(store.id())),
         cluster.mutation().format(RedisChanges.FORMAT));
     destroyer = new ReplicaDestroyer(host, environment.tombstones(), this, store.loop());

@@ -195,6 +195,11 @@ public final class SimStore {
     lanes.forEach(SimWorker::die);
   }
 
+  /** The simulation is over: ends the threads that it has started. */
+  public void close() {
+    if (front != null) front.die();
+  }
+
   /** A heartbeat goes there and one comes back. */
   boolean reaches(long store) {
     SimNetwork network = cluster.network();

@@ -4,6 +4,7 @@ import io.vertikv.proof.chaos.load.RequestOutcome;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.proof.sim.SimViolation;
 import io.vertikv.proof.sim.fault.FaultProfile;
+import io.vertikv.proof.sim.node.SimScripts;
 import io.vertikv.resp.eval.Scripts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -117,7 +118,8 @@ final class PipelineModel {
   }
 
   private static List<String> script(String adds, String reads) {
-    return Scripts.missing().isEmpty() ? List.of("EVAL", SCRIPT, "1", adds, reads) : List.of("GET", adds);
+    String text = adds.compareTo(reads) < 0 ? SimScripts.SLOW + SCRIPT : SCRIPT;
+    return Scripts.missing().isEmpty() ? List.of("EVAL", text, "1", adds, reads) : List.of("GET", adds);
   }
 
   private List<String> onLong(RandomGenerator random) {

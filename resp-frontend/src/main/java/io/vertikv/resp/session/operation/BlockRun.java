@@ -84,6 +84,8 @@ final class BlockRun {
 
   boolean mayNeedOtherKeys() { return commands.stream().anyMatch(CommandRun::mayNeedOtherKeys); }
 
+  boolean mayRunLong() { return commands.stream().anyMatch(CommandRun::mayRunLong); }
+
   /** @param replyBytesMax of all replies together; a command whose reply has no room any more is refused, and leaves nothing */
   void run(Tx tx, long replyBytesMax) {
     // Another run of this block may have swapped databases before it was thrown away.

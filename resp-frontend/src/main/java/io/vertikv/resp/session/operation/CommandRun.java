@@ -1,6 +1,7 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec.Group;
 import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.command.Scope;
 import io.vertikv.resp.events.KeyspaceEvents;
@@ -110,6 +111,11 @@ final class CommandRun implements ReplyMeter {
   }
 
   boolean mayNeedOtherKeys() { return !route.command.keys().areAll(args); }
+
+  /** Besides scripts and functions, FUNCTION LOAD and RESTORE compile and run Lua. */
+  boolean mayRunLong() {
+    return route.command.doc().group() == Group.SCRIPTING;
+  }
 
   /** It was run by several regions. */
   void walked(RespReply together, long bytes, long nanos) {

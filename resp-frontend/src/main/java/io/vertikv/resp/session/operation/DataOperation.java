@@ -88,6 +88,9 @@ public final class DataOperation extends DataReply implements WalkingOperation {
   public boolean mayNeedOtherKeys() { return run.mayNeedOtherKeys(); }
 
   @Override
+  public boolean mayRunLong() { return run.mayRunLong(); }
+
+  @Override
   public boolean mayCloseRegions() {
     return (atOnce || route.settles || route.command.runsScript()) && route.mayCloseRegions(session.frontEnd());
   }

@@ -110,6 +110,9 @@ public final class ExecOperation extends DataReply {
   public boolean mayNeedOtherKeys() { return run.mayNeedOtherKeys(); }
 
   @Override
+  public boolean mayRunLong() { return run.mayRunLong(); }
+
+  @Override
   public void run(Tx tx) {
     began();
     run.run(tx, replyBytesMax());

@@ -153,6 +153,9 @@ public final class SessionOperationReader implements OperationReader {
     public boolean mayNeedOtherKeys() { return run.mayNeedOtherKeys(); }
 
     @Override
+    public boolean mayRunLong() { return run.mayRunLong(); }
+
+    @Override
     public void run(Tx tx) {
       long start = loop.nanoTime();
       if (mode() == Mode.EXCLUSIVE) frontEnd.doubtDatabases();
@@ -231,6 +234,9 @@ public final class SessionOperationReader implements OperationReader {
 
     @Override
     public boolean mayNeedOtherKeys() { return run.mayNeedOtherKeys(); }
+
+    @Override
+    public boolean mayRunLong() { return run.mayRunLong(); }
 
     @Override
     public boolean grows() { return run.commands().stream().anyMatch(command -> command.route().grows); }

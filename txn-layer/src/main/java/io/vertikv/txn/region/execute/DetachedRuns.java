@@ -24,6 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.SplittableRandom;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -87,10 +88,19 @@ final class DetachedRuns {
 
   /** Reads of what is applied, by whatever replica. Each is told on the loop. */
   void readApplied(List<RegionOperation> operations) {
+    List<RegionOperation> quick = new ArrayList<>(operations.size());
+    for (RegionOperation operation : operations) {
+      if (operation.mayRunLong()) readApplied(List.of(operation), parts.scriptWorkers());
+      else quick.add(operation);
+    }
+    if (!quick.isEmpty()) readApplied(quick, parts.workers());
+  }
+
+  private void readApplied(List<RegionOperation> operations, Executor workers) {
     EngineSnapshot snapshot = parts.engine().snapshot();
     SplittableRandom random = new SplittableRandom(parts.random().nextLong());
     long wallMillis = parts.loop().wallMillis();
-    parts.workers().execute(() -> {
+    workers.execute(() -> {
       List<RegionFailure> outcomes = new ArrayList<>(operations.size());
       try (snapshot) {
         Region region = regionIn(snapshot);
@@ -148,7 +158,8 @@ final class DetachedRuns {
   }
 
   private void run(ParkedOperation parked, Detached detached, Consumer<RegionFailure> then) {
-    parts.workers().execute(() -> {
+    Executor workers = parked.operation.mayRunLong() ? parts.scriptWorkers() : parts.workers();
+    workers.execute(() -> {
       RegionFailure outcome;
       try (EngineSnapshot _ = detached.snapshot()) {
         outcome = run(parked.operation, detached.tx());
@@ -189,7 +200,7 @@ final class DetachedRuns {
     } catch (UnitLocked held) {
       return MAY_BE_COMMITTED;
     } catch (WorkMemory.Lacking lacking) {
-      return lacking.failure;
+      return lacking.failure();
     } catch (EngineFailure damage) {
       return unreadable(damage);
     } catch (RuntimeException defect) {

@@ -87,7 +87,7 @@ public final class KeyState {
 
   int sizeBytes() { return sizeBytes(key, value); }
 
-  static int sizeBytes(byte[] key, byte[] value) {
+  public static int sizeBytes(byte[] key, byte[] value) {
     return OVERHEAD_BYTES + key.length + (value == null ? 0 : value.length);
   }
 

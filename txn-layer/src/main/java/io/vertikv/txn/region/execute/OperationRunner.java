@@ -410,7 +410,7 @@ public final class OperationRunner {
       return true;
     } catch (WorkMemory.Lacking lacking) {
       tx.rollbackOperation();
-      outcomes.failed(operation, lacking.failure);
+      outcomes.failed(operation, lacking.failure());
       return true;
     } catch (EngineFailure damage) {
       tx.rollbackOperation();

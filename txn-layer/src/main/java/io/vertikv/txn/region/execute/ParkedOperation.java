@@ -11,6 +11,8 @@ public final class ParkedOperation {
   int rounds;
   /** Since when it waits for transactions over several regions to end; 0: it never had to. */
   public long heldSinceNanos;
+  /** The first key of the unit that it waited for last; null: none, or the whole region. */
+  public byte[] heldAt;
 
   ParkedOperation(RegionOperation operation) { this.operation = operation; }
 }

@@ -125,7 +125,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
    * @param version to be asked before anything is written that older programs do not know
    */
   public record Parts(Region region, Loop loop, Engine engine, TimestampSource timestamps, Executor workers,
-      RegionTimings timings, RandomGenerator random, CacheBudget cache, WorkBudget work, SafePoint safePoint,
+      Executor scriptWorkers, RegionTimings timings, RandomGenerator random, CacheBudget cache, WorkBudget work,
+      SafePoint safePoint,
       ClusterVersion version, CommittedChanges changes, ChangeFormat format) {
     OutcomeNotifier outcomes() { return new OutcomeNotifier(loop); }
   }

@@ -8,17 +8,19 @@ import io.vertikv.txn.region.RegionOperation;
  * What one running operation of a client holds of the {@link WorkBudget}. It is counted while it grows: a limit that is checked at the end
  * comes too late. The whole operation is refused, so that no block and no script is done in part. For the thread that runs the operation.
  */
-final class WorkMemory {
+public final class WorkMemory {
   /** Ends the operation. */
-  static final class Lacking extends RuntimeException {
+  public static final class Lacking extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    final transient RegionFailure failure;
+    private final transient RegionFailure failure;
 
     Lacking(RegionFailure failure) {
       super(null, null, false, false);
       this.failure = failure;
     }
+
+    public RegionFailure failure() { return failure; }
   }
 
   /** So much may be held without asking: only a few threads run operations. */
@@ -33,14 +35,14 @@ final class WorkMemory {
   private long takenBytes;
   private long askAtBytes = Long.MAX_VALUE;
 
-  WorkMemory(WorkBudget budget) { this.budget = budget; }
+  public WorkMemory(WorkBudget budget) { this.budget = budget; }
 
   /**
    * Steps of transactions and background work have no limit here: they are bounded by themselves, and others wait for them.
    *
    * @param tx tells this what it keeps and writes
    */
-  void run(RegionOperation operation, Tx tx) {
+  public void run(RegionOperation operation, Tx tx) {
     heldBytes = 0;
     keptBytes = 0;
     if (operation.isOfClient()) askAtBytes = FREE_BYTES;
@@ -53,17 +55,17 @@ final class WorkMemory {
     }
   }
 
-  void write(long bytes) {
+  public void write(long bytes) {
     heldBytes += HeapBytes.ofArray(bytes);
     if (heldBytes > askAtBytes) ask();
   }
 
-  void keep(long bytes) {
+  public void keep(long bytes) {
     keptBytes += HeapBytes.ofArray(bytes);
     write(bytes);
   }
 
-  void dropKept() {
+  public void dropKept() {
     heldBytes -= keptBytes;
     keptBytes = 0;
   }

@@ -62,6 +62,8 @@ public final class LockTable implements Participant {
   private Bytes actor;
   private LockHolder actors;
   private LockHolder inTheWay;
+  /** The unit at which {@link #inTheWay} stopped it; null: the whole region. */
+  private byte[] stoppedAt;
   /** The operation that runs has waited for all that it had to. */
   private boolean unstoppable;
   /** It is a step that looks at what is remembered of transactions, and not at data. */
@@ -84,6 +86,7 @@ public final class LockTable implements Participant {
     actor = null;
     actors = null;
     inTheWay = null;
+    stoppedAt = null;
     unstoppable = false;
     participates = false;
     noted.clear();
@@ -113,7 +116,9 @@ public final class LockTable implements Participant {
 
   /** For a row that has a lock. */
   public void pass(KeyState row, boolean writes) {
-    stopAt(row.lock.inTheWay(actors, writes ? Use.CHANGE : Use.READ));
+    LockHolder other = row.lock.inTheWay(actors, writes ? Use.CHANGE : Use.READ);
+    if (other != null) stoppedAt = row.key;
+    stopAt(other);
   }
 
   /** For a write, when the region {@link #isClosed}. Steps write what they must: whether they may is decided by prewrites. */
@@ -377,19 +382,25 @@ public final class LockTable implements Participant {
   /** The operation that has just thrown {@link UnitLocked}. */
   public void await(ParkedOperation parked, long nowNanos) {
     if (inTheWay == null) awaitEmpty(parked, nowNanos);
-    else await(parked, inTheWay, nowNanos);
+    else await(parked, inTheWay, stoppedAt, nowNanos);
   }
 
   /** One that has met a held unit elsewhere than on the loop. False: it may be free by now. */
   public boolean await(ParkedOperation parked, byte[] unit, long nowNanos) {
     KeyState row = alone.get(unit);
     if (row == null) return false;
-    await(parked, row.lock.inTheWay(null, Use.READ), nowNanos);
+    await(parked, row.lock.inTheWay(null, Use.READ), unit, nowNanos);
     return true;
   }
 
-  private static void await(ParkedOperation parked, LockHolder hold, long nowNanos) {
-    if (parked.heldSinceNanos == 0) parked.heldSinceNanos = nowNanos;
+  /**
+   * Waiters get a unit's lock in their order. When it passes to the next owner the queue has moved, and the timeout starts again: it is meant for an owner
+   * that does not end, not for a long queue.
+   */
+  private static void await(ParkedOperation parked, LockHolder hold, byte[] unit, long nowNanos) {
+    boolean queueMoved = !hold.isRemembered() && unit != null && Arrays.equals(unit, parked.heldAt);
+    if (parked.heldSinceNanos == 0 || queueMoved) parked.heldSinceNanos = nowNanos;
+    parked.heldAt = unit;
     hold.waiters.add(parked);
   }
 
@@ -398,13 +409,13 @@ public final class LockTable implements Participant {
    */
   boolean awaitUnlocked(ParkedOperation parked, KeyState unit, long nowNanos) {
     LockHolder other = unit.lock == null ? null : unit.lock.inTheWay(null, Use.CHANGE);
-    if (other != null) await(parked, other, nowNanos);
+    if (other != null) await(parked, other, unit.key, nowNanos);
     return other != null;
   }
 
   /** The same for the region as a whole. False: it is open. */
   boolean awaitOpen(ParkedOperation parked, long nowNanos) {
-    if (isClosed()) await(parked, region.closer(), nowNanos);
+    if (isClosed()) await(parked, region.closer(), null, nowNanos);
     return region.closer() != null;
   }
 

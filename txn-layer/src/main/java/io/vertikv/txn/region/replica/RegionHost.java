@@ -56,17 +56,24 @@ public final class RegionHost {
    * @param version   to be asked before anything is written that older programs do not know
    */
   public record Shared(Engine engine, SegmentedLog log, LogSink writer, ApplyWorker apply, Executor workers,
-      RaftConfig raft, GroupLimits limits, RegionConfig config, Function<RegionExecutor, RegionMachine> machine,
+      Executor scriptWorkers, RaftConfig raft, GroupLimits limits, RegionConfig config,
+      Function<RegionExecutor, RegionMachine> machine,
       ReplicaGuard.Breakdown breakdown, ClusterVersion version) {
     public Shared(Engine engine, SegmentedLog log, LogSink writer, ApplyWorker apply, Executor workers, RaftConfig raft,
         GroupLimits limits, RegionConfig config, ClusterVersion version) {
-      this(engine, log, writer, apply, workers, raft, limits, config, executor -> executor,
+      this(engine, log, writer, apply, workers, workers, raft, limits, config, executor -> executor,
           ReplicaGuard.Breakdown.NOBODY, version);
     }
 
     /** The same, where somebody takes care of what breaks. */
     public Shared guarded(ReplicaGuard.Breakdown by) {
-      return new Shared(engine, log, writer, apply, workers, raft, limits, config, machine, by, version);
+      return new Shared(engine, log, writer, apply, workers, scriptWorkers, raft, limits, config, machine, by, version);
+    }
+
+    /** The same, with other threads for operations that may run long: they must not delay cold reads. */
+    public Shared withScriptWorkers(Executor threads) {
+      return new Shared(engine, log, writer, apply, workers, threads, raft, limits, config, machine, breakdown,
+          version);
     }
   }
 
@@ -214,7 +221,8 @@ public final class RegionHost {
     Loop loop = guard.loop();
     Executor workers = guard.workers(shared.workers());
     RegionExecutor executor = new RegionExecutor(new RegionExecutor.Parts(founded, loop, shared.engine(),
-        place.timestamps(), workers, timings, random, cache, work, safePoint, shared.version(), changes, format),
+        place.timestamps(), workers, guard.workers(shared.scriptWorkers()), timings, random, cache, work, safePoint,
+        shared.version(), changes, format),
         shared.config(), (target, entries) -> apply.submit(target, place.loop(), entries));
     GuardedMachine machine = new GuardedMachine(shared.machine().apply(executor), guard);
     executor.through(machine);

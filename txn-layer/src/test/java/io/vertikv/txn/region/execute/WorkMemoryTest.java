@@ -76,7 +76,7 @@ class WorkMemoryTest {
       second.run(ofClient(Mode.READ, _ -> {
         second.keep(MIB);
         assertInstanceOf(RegionFailure.Busy.class,
-            assertThrows(WorkMemory.Lacking.class, () -> first.keep(MIB)).failure);
+            assertThrows(WorkMemory.Lacking.class, () -> first.keep(MIB)).failure());
         second.keep(MIB);
         assertEquals(4 * MIB, budget.usedBytes());
       }), null);

@@ -213,9 +213,11 @@ final class PeerStore {
           groups,
           Life::fail);
       dispatcher.place(RequestKind.SNAPSHOT, snapshots);
-      host = new RegionHost(new RegionHost.Shared(engine, log, writer, apply, workers(), RaftConfig.defaults(), LIMITS,
-          RegionConfig.defaults(), executor -> new FailingMachine(executor, failing), quarantine,
-          ClusterVersion.newest()), ChangeFormat.NOTHING);
+      host = new RegionHost(
+          new RegionHost.Shared(engine, log, writer, apply, workers(), workers(), RaftConfig.defaults(), LIMITS,
+              RegionConfig.defaults(), executor -> new FailingMachine(executor, failing), quarantine,
+              ClusterVersion.newest()),
+          ChangeFormat.NOTHING);
       groups.onBreakdown((group, evidence) -> host.region(group.id()).guard().broke(evidence));
       destroyer = new ReplicaDestroyer(host, tombstones, this, this);
       peerFactory = new EmptyReplicas(host, this, tombstones, this);

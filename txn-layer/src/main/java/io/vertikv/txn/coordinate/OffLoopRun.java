@@ -1,0 +1,87 @@
+package io.vertikv.txn.coordinate;
+
+import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.execute.WorkMemory;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * One run of a long operation over several regions, on a worker. On the loop an operation starts again after each miss, which is quadratic when one key
+ * leads to the next. Here the worker blocks while the loop fetches what is missing, and then continues.
+ *
+ * <p>The worker and the loop take turns with the {@link GatheredTx}; they never use it at the same time.
+ */
+final class OffLoopRun {
+  /** Brings what the transaction wants; on the loop. The first call comes before the operation starts. */
+  interface Fetcher {
+    /** @param then null: the run may continue */
+    void fetch(Consumer<RegionFailure> then);
+  }
+
+  private static final RegionFailure STOPPING = new RegionFailure.Unavailable("the node is stopping");
+
+  private final Coordinator home;
+  private final GatheredTx tx;
+  private final RegionOperation operation;
+  private final Fetcher fetcher;
+  private final WorkMemory memory;
+  /** Why a fetch has ended the run; null: none has. */
+  private volatile RegionFailure failure;
+  private long startedNanos;
+
+  OffLoopRun(Coordinator home, GatheredTx tx, RegionOperation operation, Fetcher fetcher) {
+    this.home = home;
+    this.tx = tx;
+    this.operation = operation;
+    this.fetcher = fetcher;
+    this.memory = new WorkMemory(home.work());
+  }
+
+  /** @param then on the loop; null: the operation has run to its end */
+  void start(Consumer<RegionFailure> then) {
+    home.workers().execute(() -> {
+      RegionFailure outcome = run();
+      home.loop().execute(() -> {
+        tx.backOnLoop(TimeUnit.NANOSECONDS.toMillis(home.loop().nanoTime() - startedNanos));
+        then.accept(outcome);
+      });
+    });
+  }
+
+  private RegionFailure run() {
+    try {
+      fetch();
+      startedNanos = home.loop().nanoTime();
+      tx.advanceClock(home.loop().wallMillis());
+      tx.runOffLoop(this);
+      memory.run(operation, tx);
+      return failure;
+    } catch (WorkMemory.Lacking lacking) {
+      return lacking.failure();
+    } catch (SpansUnits impossible) {
+      return new RegionFailure.SeveralRegions();
+    } catch (RuntimeException defect) {
+      if (failure != null) return failure;
+      Coordinator.LOG.error("an operation over several regions failed: {}", operation, defect);
+      return new RegionFailure.Defect(String.valueOf(defect.getMessage()));
+    }
+  }
+
+  /** On the worker. If the fetch fails, this throws through the operation. */
+  void fetch() {
+    if (failure == null && !home.workers().await(this::fetchOnLoop)) failure = STOPPING;
+    if (failure != null) throw NotInMemory.INSTANCE;
+  }
+
+  private void fetchOnLoop(Runnable resume) {
+    home.loop().execute(() -> fetcher.fetch(outcome -> {
+      failure = outcome;
+      resume.run();
+    }));
+  }
+
+  /** For the worker. */
+  WorkMemory memory() { return memory; }
+}
