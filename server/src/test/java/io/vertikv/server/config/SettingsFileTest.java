@@ -84,15 +84,15 @@ class SettingsFileTest {
           include "a.conf"                   | includes itself
           port 1;include gone.conf           | gone.conf: is included, so it must be a file that can be read
           port 1;include gone/*.conf         | gone/*.conf: is included
-          port 1;rename-command FLUSHALL ""  | rename-command (FILE: 2): is not supported, and protects something
-          user default on #2d711642b726b04401627ca9fbac32f5c8530fb1903cc4db02258717921a4881 ~* &* +@all | user (FILE: 1): is not supported
-          user default off                   | user (FILE: 1): is not supported, and protects something
-          tls-protocols TLSv1.3              | tls-protocols (FILE: 1): is not supported, and protects something
+          port 1;rename-command FLUSHALL ""  | rename-command (FILE: 2): is a security setting that is not supported
+          user default on #2d711642b726b04401627ca9fbac32f5c8530fb1903cc4db02258717921a4881 ~* &* +@all | user (FILE: 1): is a security setting that is not supported
+          user default off                   | user (FILE: 1): is a security setting that is not supported
+          tls-protocols TLSv1.3              | tls-protocols (FILE: 1): is a security setting that is not supported
           tls-new-rule yes                   | unknown setting tls-new-rule (FILE: 1)
           requirepas x                       | did you mean server.requirepass?
           requirepass = x                    | did you mean server.requirepass?
           requirepass " "                    | must not begin or end with a space
-          port 0                             | clients would find no port
+          port 0                             | no port would be open for clients
           port 1;bind = a                    | FILE: 2: the file begins like a redis.conf
           """)
   void whatCannotBeHonouredIsRefusedWithItsCause(String content, String cause) throws IOException {
