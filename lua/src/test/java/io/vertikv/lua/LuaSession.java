@@ -2,8 +2,13 @@ package io.vertikv.lua;
 
 import io.vertikv.lua.compile.LuaCompiler;
 import io.vertikv.lua.library.BaseLibrary;
+import io.vertikv.lua.library.BitLibrary;
 import io.vertikv.lua.library.CoroutineLibrary;
+import io.vertikv.lua.library.JsonLibrary;
 import io.vertikv.lua.library.MathLibrary;
+import io.vertikv.lua.library.MessagePackLibrary;
+import io.vertikv.lua.library.StringLibrary;
+import io.vertikv.lua.library.StructLibrary;
 import io.vertikv.lua.library.TableLibrary;
 import java.nio.charset.StandardCharsets;
 import java.util.StringJoiner;
@@ -19,6 +24,7 @@ public final class LuaSession implements RunMonitor {
   }
 
   public final Lua lua = new Lua();
+  public final JsonLibrary json = new JsonLibrary(lua);
   public long bytesMax = 32 << 20;
   public long stepsMax = 1_000_000_000;
   /** Of the last run. */
@@ -30,6 +36,14 @@ public final class LuaSession implements RunMonitor {
     globals.set("coroutine", CoroutineLibrary.open(lua));
     globals.set("table", TableLibrary.open(lua));
     globals.set("math", new MathLibrary(lua).table());
+    globals.set("string", StringLibrary.open(lua));
+    globals.set("cjson", json.table());
+    globals.set("cmsgpack", MessagePackLibrary.open(lua));
+    globals.set("struct", StructLibrary.open(lua));
+    globals.set("bit", BitLibrary.open(lua));
+    LuaTable stringMetatable = lua.table(0, 1);
+    stringMetatable.set("__index", globals.get(LuaString.constant("string")));
+    lua.setStringMetatable(stringMetatable);
   }
 
   /**

@@ -85,6 +85,7 @@ final class MessagePackReader {
 
   private void pushTable(boolean isMap, long entries) {
     call.push(call.lua().table(0, 0));
+    if (!isMap && !call.hasRoomFor(1)) throw call.error("stack overflow (in function mp_decode_to_lua_array)");
     if (entries > 0) innermost = new Unfinished(innermost, isMap, entries);
   }
 
