@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /** Draws what the clients of a round send. The same seed draws the same. */
@@ -49,6 +50,8 @@ public final class RoundGenerator {
   private final boolean onlyNewer;
   /** Of the commands, so many are called by a script. */
   private final double scriptedShare;
+  /** Apart from {@link #random}, so that the commands of a seed do not depend on how they are sent. */
+  private final SplittableRandom scripting;
   private final Theme theme;
   private final List<CommandLine> ofTheme;
 
@@ -60,7 +63,8 @@ public final class RoundGenerator {
     words = commands.words();
     flushes = words.chance(FLUSHING);
     this.onlyNewer = onlyNewer;
-    scriptedShare = words.chance(SCRIPTED_ROUNDS) ? 0.5 : 0;
+    scripting = new SplittableRandom(seed);
+    scriptedShare = scripting.nextDouble() < SCRIPTED_ROUNDS ? 0.5 : 0;
     List<Theme> themes = Stream.of(Theme.values()).filter(each -> each != Theme.NEWER || ours).toList();
     theme = onlyNewer ? Theme.NEWER : words.chance(THEMED) ? words.oneOf(themes) : Theme.ANYTHING;
     lines = all.all().stream().filter(line -> takesPart(line, ours) || onlyNewer && Rules.isNewer(line.command()))
@@ -174,8 +178,8 @@ public final class RoundGenerator {
 
   /** Redis 7.2 refuses BLOCK in scripts. */
   private TestCommand perhapsScripted(TestCommand command) {
-    if (!words.chance(scriptedShare) || command.has("BLOCK") && !onlyNewer) return command;
-    return ScriptedCommand.of(command, 2 + random.nextInt(2), words.oneOf("call", "pcall"));
+    if (scripting.nextDouble() >= scriptedShare || command.has("BLOCK") && !onlyNewer) return command;
+    return ScriptedCommand.of(command, 2 + scripting.nextInt(2), scripting.nextBoolean() ? "call" : "pcall");
   }
 
   /**
