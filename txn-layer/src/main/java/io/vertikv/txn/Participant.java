@@ -68,8 +68,9 @@ public interface Participant {
    * The transaction is still there. False: it has locked nothing here.
    *
    * @param waits what it says of itself and those that it waits for
+   * @param busy  the error for operations that wait for it, because it runs a slow script; null: they may wait
    */
-  boolean hear(List<Wait> waits);
+  boolean hear(List<Wait> waits, String busy);
 
   /** What keeps the transaction from locking these; null: nothing. */
   Obstacle obstacle(List<byte[]> units);

@@ -147,7 +147,7 @@ public final class MemoryTx implements Tx {
       public void unlock() {}
 
       @Override
-      public boolean hear(List<Wait> waits) { return true; }
+      public boolean hear(List<Wait> waits, String busy) { return true; }
 
       @Override
       public Obstacle obstacle(List<byte[]> units) { return null; }

@@ -54,7 +54,9 @@ public enum Feature {
   /** Stores that have a secret accept only peers that prove that they know it. */
   PEER_AUTHENTICATION(6),
   /** Leaders list the commands that a script has called, for MONITOR at another node. */
-  MONITORED_SCRIPTS(7);
+  MONITORED_SCRIPTS(7),
+  /** A slow script over several regions tells them to answer BUSY to those that wait for it. */
+  BUSY_TRANSACTIONS(7);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -25,6 +25,8 @@ public abstract sealed class Action permits ReadUnits, RegionScan, Lock, Transac
   static final int PREWRITE_CLEARING = 7;
   /** A reading that wants pages. */
   static final int READ_PAGES = 8;
+  /** A heartbeat with the error for those that wait. */
+  static final int HEARTBEAT_BUSY = 9;
 
   /** False: it only reads. */
   public abstract boolean writes();
@@ -61,7 +63,8 @@ public abstract sealed class Action permits ReadUnits, RegionScan, Lock, Transac
       case PREWRITE -> Prewrite.readFrom(in, false);
       case DECISION -> Decision.readFrom(in);
       case LOCK -> Lock.readFrom(in);
-      case HEARTBEAT -> TransactionHeartbeat.readFrom(in);
+      case HEARTBEAT -> TransactionHeartbeat.readFrom(in, false);
+      case HEARTBEAT_BUSY -> TransactionHeartbeat.readFrom(in, true);
       case REGION_SCAN -> RegionScan.readFrom(in, units);
       case PREWRITE_CLEARING -> Prewrite.readFrom(in, true);
       default -> throw new MalformedBytes("a step of unknown kind " + kind);

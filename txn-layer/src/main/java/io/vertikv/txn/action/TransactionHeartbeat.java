@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * Haas, 1983).
  *
  * <pre>
- * body:    transaction, 16 bytes | place sized | waits | count varint, wanted unit sized*
+ * body:    transaction, 16 bytes | place sized | waits | count varint, wanted unit sized* | if it is busy: error sized, UTF-8
  * outcome: known u8 | unit in the way sized (empty: none) | waits
  * waits:   count varint, (transaction, 16 bytes | key sized, UTF-8 | number varint)*
  * </pre>
@@ -34,6 +34,7 @@ public final class TransactionHeartbeat extends Action {
   private final byte[] place;
   private final List<Wait> waits;
   private final List<byte[]> wanted;
+  private final String busy;
   private boolean known;
   private Obstacle obstacle;
 
@@ -43,6 +44,13 @@ public final class TransactionHeartbeat extends Action {
    * @param wanted what it waits for in this region
    */
   public TransactionHeartbeat(TransactionId transaction, byte[] place, List<Wait> waits, List<byte[]> wanted) {
+    this(transaction, place, waits, wanted, null);
+  }
+
+  /** @param busy see {@link Participant#hear}; needs {@link io.vertikv.store.version.Feature#BUSY_TRANSACTIONS} */
+  public TransactionHeartbeat(TransactionId transaction, byte[] place, List<Wait> waits, List<byte[]> wanted,
+      String busy) {
+    this.busy = busy;
     this.transaction = transaction;
     this.place = place;
     this.waits = waits;
@@ -72,19 +80,21 @@ public final class TransactionHeartbeat extends Action {
   public void run(Tx tx) {
     tx.actFor(transaction.name());
     Participant region = tx.participant();
-    known = region.hear(waits);
+    known = region.hear(waits, busy);
     obstacle = region.obstacle(wanted);
   }
 
   @Override
   public void writeTo(ByteWriter out) {
-    out.u8(HEARTBEAT).raw(transaction.toByteArray()).sized(place);
+    out.u8(busy == null ? HEARTBEAT : HEARTBEAT_BUSY).raw(transaction.toByteArray()).sized(place);
     write(waits, out);
     ActionCodec.keys(wanted, out);
+    if (busy != null) out.sized(busy.getBytes(StandardCharsets.UTF_8));
   }
 
-  static TransactionHeartbeat readFrom(ByteReader in) {
-    return new TransactionHeartbeat(TransactionId.read(in), in.sized(), readWaits(in), ActionCodec.keys(in));
+  static TransactionHeartbeat readFrom(ByteReader in, boolean busy) {
+    return new TransactionHeartbeat(TransactionId.read(in), in.sized(), readWaits(in), ActionCodec.keys(in),
+        busy ? new String(in.sized(), StandardCharsets.UTF_8) : null);
   }
 
   @Override

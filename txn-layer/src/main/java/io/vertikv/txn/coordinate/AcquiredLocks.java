@@ -12,6 +12,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * What one transaction has locked, in all regions: it asks one region after the other, in the order of the keys, keeps what it has alive by
@@ -28,6 +29,7 @@ final class AcquiredLocks {
 
   private final Coordinator home;
   private final TransactionId owner;
+  private final Supplier<String> busy;
   private final WaitChain chain;
   private final NavigableSet<byte[]> held = new TreeSet<>(Arrays::compareUnsigned);
   private final NavigableSet<byte[]> missing = new TreeSet<>(Arrays::compareUnsigned);
@@ -40,7 +42,9 @@ final class AcquiredLocks {
   private Loop.Cancellable timer;
   private int looks;
 
-  AcquiredLocks(Coordinator home, TransactionId owner) {
+  /** @param busy see {@link GatheredTx#busy} */
+  AcquiredLocks(Coordinator home, TransactionId owner, Supplier<String> busy) {
+    this.busy = busy;
     this.home = home;
     this.owner = owner;
     this.chain = new WaitChain(owner, home.units());
@@ -134,7 +138,7 @@ final class AcquiredLocks {
     List<byte[]> wanted = asked;
     if (wanted != lookedFor) home.counters().lockWaits.increment();
     lookedFor = wanted;
-    TransactionHeartbeat look = new TransactionHeartbeat(owner, wanted.getFirst(), chain.tell(), wanted);
+    TransactionHeartbeat look = new TransactionHeartbeat(owner, wanted.getFirst(), chain.tell(), wanted, busy.get());
     home.steps().ask(look, failure -> {
       if (failure != null || asked != wanted) return;
       if (chain.closes(look.obstacle())) {
@@ -149,7 +153,7 @@ final class AcquiredLocks {
   /** Regions that do not know the transaction any more are asked for its locks once more. */
   void beat() {
     for (List<byte[]> part : home.byRegion(held, Function.identity())) {
-      TransactionHeartbeat heartbeat = new TransactionHeartbeat(owner, part.getFirst(), chain.tell(), List.of());
+      TransactionHeartbeat heartbeat = new TransactionHeartbeat(owner, part.getFirst(), chain.tell(), List.of(), busy.get());
       home.steps().ask(heartbeat, failure -> {
         boolean forgotten = failure == null && !heartbeat.known() && !held.isEmpty();
         if (forgotten) home.steps().ask(new Lock(Lock.Intent.RETAKE, owner, part), taken -> {});

@@ -76,8 +76,8 @@ final class DistributedOperation {
     tx = home.gather(clockMillis);
     id = new TransactionId(tx.nowMillis(), home.random().nextLong());
     if (operation.mayCloseRegions()) tx.overlook(home.clears());
-    locks = new AcquiredLocks(home, id);
-    closures = new RegionLocks(home, id);
+    locks = new AcquiredLocks(home, id, tx::busy);
+    closures = new RegionLocks(home, id, tx::busy);
     scanPhase = new ScanPhase(home, tx, id, closures);
     runs = 0;
     if (offLoop) {
@@ -172,6 +172,7 @@ final class DistributedOperation {
 
   /** Begins anew after a pause that grows: others are in the way. */
   private void again(RegionFailure reason) {
+    if (offLoop) Coordinator.LOG.debug("a slow script over several regions has lost an attempt: {}", reason);
     if (isLate()) {
       over(reason);
       return;

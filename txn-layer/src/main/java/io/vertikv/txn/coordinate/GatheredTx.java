@@ -121,6 +121,8 @@ final class GatheredTx extends BufferedTx {
   /** The operation leaves the loop when it has spent more. */
   private long loopRowsMax = Long.MAX_VALUE;
   private boolean leavesLoop;
+  /** Written by the worker, read by the loop. */
+  private volatile String busy;
 
   /** @param nowMillis by the clock here; those of the regions may be ahead */
   GatheredTx(KeyUnits units, SharedSettings settings, long nowMillis, long seed, ClusterVersion version) {
@@ -321,12 +323,19 @@ final class GatheredTx extends BufferedTx {
   void backOnLoop(long ranMillis) {
     if (offLoop != null) advanceClock(frozenMillis + ranMillis);
     offLoop = null;
+    busy = null;
   }
 
   void advanceClock(long millis) { if (asOf == 0) nowMillis = Math.max(nowMillis, millis); }
 
   @Override
   public boolean hasTime() { return offLoop != null; }
+
+  @Override
+  public void letNobodyWait(String reason) { if (supports(Feature.BUSY_TRANSACTIONS)) busy = reason; }
+
+  /** The error that heartbeats carry for waiting operations; null: they may wait. Any thread. */
+  String busy() { return busy; }
 
   @Override
   public void takeTime() {

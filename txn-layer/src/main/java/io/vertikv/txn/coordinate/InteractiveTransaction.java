@@ -54,7 +54,7 @@ final class InteractiveTransaction implements OpenTransaction {
     this.home = home;
     this.tx = home.gather(0);
     this.id = new TransactionId(tx.nowMillis(), home.random().nextLong());
-    this.locks = new AcquiredLocks(home, id);
+    this.locks = new AcquiredLocks(home, id, tx::busy);
     tx.begin();
   }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The regions that one transaction has closed, or may have: keeps them closed by heartbeats, and opens all of them at once. That one is open again
@@ -20,11 +21,14 @@ final class RegionLocks {
 
   private final Coordinator home;
   private final TransactionId owner;
+  private final Supplier<String> busy;
   /** A key of each. */
   private final NavigableSet<byte[]> places = new TreeSet<>(Arrays::compareUnsigned);
   private Loop.Cancellable timer;
 
-  RegionLocks(Coordinator home, TransactionId owner) {
+  /** @param busy see {@link GatheredTx#busy} */
+  RegionLocks(Coordinator home, TransactionId owner, Supplier<String> busy) {
+    this.busy = busy;
     this.home = home;
     this.owner = owner;
   }
@@ -39,7 +43,7 @@ final class RegionLocks {
   private void beat() {
     timer = home.loop().schedule(BEAT_MILLIS, this::beat);
     for (List<byte[]> region : home.byRegion(places, Function.identity())) {
-      home.steps().ask(new TransactionHeartbeat(owner, region.getFirst(), List.of(), List.of()), heard -> {});
+      home.steps().ask(new TransactionHeartbeat(owner, region.getFirst(), List.of(), List.of(), busy.get()), heard -> {});
     }
   }
 

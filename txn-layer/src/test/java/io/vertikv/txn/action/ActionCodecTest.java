@@ -52,6 +52,15 @@ class ActionCodecTest {
   }
 
   @Test
+  void aHeartbeatEndsWithItsErrorOnlyIfItIsBusy() {
+    byte[] plain = hex("05" + ID_HEX + "01 6b 00 00");
+    byte[] busy = hex("09" + ID_HEX + "01 6b 00 00 02 4e 4f");
+    assertArrayEquals(plain, written(new TransactionHeartbeat(ID, new byte[]{'k'}, List.of(), List.of(), null)));
+    assertArrayEquals(busy, written(new TransactionHeartbeat(ID, new byte[]{'k'}, List.of(), List.of(), "NO")));
+    for (byte[] each : List.of(plain, busy)) assertArrayEquals(each, written(read(each)));
+  }
+
+  @Test
   void whatASurveyHasFoundComesBack() {
     byte[] outcome = hex("0000000000000007 0000000000000009 00 01 6d 0000000000000003 01 63 01 01 61 01 31");
     RegionScan regionScan = (RegionScan) read(hex("06" + ID_HEX + "01 61 01 7a 0000000000000000 01 01"));

@@ -23,6 +23,8 @@ final class LockHolder {
   long closedSince;
   /** Of one that has locked: for whom it waits itself, as it has told last. */
   List<Wait> waits = List.of();
+  /** The error for its waiters, as of its last heartbeat; null: they may wait. */
+  String busy;
   /** Rows of its units. */
   final List<KeyState> rows = new ArrayList<>();
   List<ParkedOperation> waiters = new ArrayList<>(0);

@@ -12,6 +12,7 @@ import io.vertikv.txn.region.lock.UnitLock.Use;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -302,12 +303,13 @@ public final class LockTable implements Participant {
   }
 
   @Override
-  public boolean hear(List<Wait> waits) {
+  public boolean hear(List<Wait> waits, String busy) {
     LockHolder hold = actors;
     if (hold == null) return false;
     noted.add(() -> {
       hold.silentSinceNanos = nowNanos;
       hold.waits = waits;
+      hold.busy = busy;
     });
     return true;
   }
@@ -447,6 +449,17 @@ public final class LockTable implements Participant {
     for (LockHolder hold : all.values()) if (hold.isRemembered() != forLocks) hold.waiters.removeIf(isLate);
     if (!forLocks) wantEmpty.removeIf(isLate);
     return late;
+  }
+
+  /** Removes the operations that wait for a slow script, and returns each with its error. */
+  Map<ParkedOperation, String> takeWaitersOfBusy() {
+    Map<ParkedOperation, String> refused = new LinkedHashMap<>();
+    for (LockHolder hold : all.values()) {
+      if (hold.busy == null) continue;
+      for (ParkedOperation waiter : hold.waiters) refused.put(waiter, hold.busy);
+      hold.waiters.clear();
+    }
+    return refused;
   }
 
   // ---- a reign

@@ -36,6 +36,8 @@ public final class LockWaiters {
     long nowNanos = loop.nanoTime();
     long lateSinceNanos = nowNanos - PATIENCE * leaderWaitNanos;
     unlock(nowNanos - SILENCE_NANOS_MAX);
+    tx.locks().takeWaitersOfBusy()
+        .forEach((waiter, error) -> parking.refuse(waiter.operation, new RegionFailure.Busy(error)));
     for (ParkedOperation late : tx.locks().waitingSince(lateSinceNanos, true)) {
       parking.refuse(late.operation, new RegionFailure.LockTimeout());
     }
