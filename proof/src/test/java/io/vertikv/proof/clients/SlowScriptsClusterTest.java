@@ -47,6 +47,8 @@ class SlowScriptsClusterTest {
     }
   }
 
+  private long numberAt(int node, Function<Jedis, Object> work) { return (Long) at(node, work); }
+
   private <T> CompletableFuture<T> start(int node, Function<Jedis, T> work) {
     return CompletableFuture.supplyAsync(() -> at(node, work), Thread.ofVirtual()::start);
   }
@@ -74,7 +76,7 @@ class SlowScriptsClusterTest {
   void aScriptScansAndDeletesAllKeys() {
     int keys = Integer.getInteger("scan.keys", 10_000);
     fill(keys, _ -> "1");
-    assertEquals((long) keys, (Object) at(1, client -> client.eval("""
+    assertEquals((long) keys, numberAt(1, client -> client.eval("""
         local cursor, count = '0', 0
         repeat
           local page = redis.call('SCAN', cursor, 'COUNT', 100)
@@ -82,13 +84,13 @@ class SlowScriptsClusterTest {
           for _, key in ipairs(page[2]) do count = count + redis.call('DEL', key) end
         until cursor == '0'
         return count""")));
-    assertEquals(0, at(2, Jedis::dbSize));
+    assertEquals(0, numberAt(2, Jedis::dbSize));
   }
 
   @Test
   void aScriptFollowsAChainOfUndeclaredKeys() {
     fill(300, i -> "k" + (i + 1));
-    assertEquals(301L, (Object) at(2, client -> client.eval(
+    assertEquals(301L, numberAt(2, client -> client.eval(
         "local key, count = 'k0', 0 while key do key, count = redis.call('GET', key), count + 1 end return count")));
   }
 
@@ -144,7 +146,7 @@ class SlowScriptsClusterTest {
       assertTrue(awaitBusy("{b}1").contains("SCRIPT KILL"));
       assertTrue(awaitBusy("{b}2").contains("FUNCTION KILL"));
       for (int node = 0; node < SharedCluster.NODES; node++) assertEquals("PONG", at(node, Jedis::ping));
-      assertEquals(1L, (Object) at(0, client -> client.fcall("quick", List.of("{a}3", "{b}3"), List.of())));
+      assertEquals(1L, numberAt(0, client -> client.fcall("quick", List.of("{a}3", "{b}3"), List.of())));
       assertEquals("OK", at(2, Jedis::scriptKill));
       assertEquals("OK", at(1, Jedis::functionKill));
       for (String error : List.of(script.join(), function.join()))
@@ -176,13 +178,13 @@ class SlowScriptsClusterTest {
   void longTextsAreCompiledOffTheLoopWithTheSameAnswers() {
     String filler = "do local x = 1 end\n".repeat(10_000);
     String hash = at(0, client -> client.scriptLoad(filler + INCREMENT_BOTH));
-    assertEquals(1L, (Object) at(1, client -> client.evalsha(hash, 2, "{a}n", "{b}n")));
+    assertEquals(1L, numberAt(1, client -> client.evalsha(hash, 2, "{a}n", "{b}n")));
     String error = at(0,
         client -> assertThrows(JedisDataException.class, () -> client.scriptLoad(filler + "end")).getMessage());
     assertTrue(error.startsWith("ERR Error compiling script"), error);
     at(2, client -> client.functionLoad(
         "#!lua name=long\n" + filler + "redis.register_function('seven', function() return 7 end)"));
-    assertEquals(7L, (Object) at(0, client -> client.fcall("seven", List.of("{a}n", "{b}n"), List.of())));
+    assertEquals(7L, numberAt(0, client -> client.fcall("seven", List.of("{a}n", "{b}n"), List.of())));
     at(0, client -> client.functionDelete("long"));
   }
 }

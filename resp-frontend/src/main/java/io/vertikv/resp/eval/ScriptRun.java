@@ -45,6 +45,8 @@ final class ScriptRun implements LuaHost {
   private final LuaFunctions functions = new LuaFunctions();
   /** Null until it has run for so long that others are told. */
   private SlowScripts.Slow slow;
+  /** As of the last {@link #ran}: {@link #line} must not be asked during a command. */
+  private int lastLine = 1;
   private int resp = 2;
 
   /** @param line that is running now; while {@link #ran} is told */
@@ -65,10 +67,15 @@ final class ScriptRun implements LuaHost {
 
   @Override
   public void ran(long instructions) {
+    if (slow != null) lastLine = line.getAsInt();
+    check(instructions);
+  }
+
+  private void check(long instructions) {
     if (tx.isVain() || interpreter.isStopped()) throw VAIN;
     budget.ran(instructions);
     if (slow != null) {
-      if (slow.isKilled()) throw SlowScripts.killed(program.place(line.getAsInt()));
+      if (slow.isKilled()) throw SlowScripts.killed(program.place(lastLine));
     } else if (budget.isOver(frontEnd.busyReplyMillis())) {
       slow = new SlowScripts.Slow(program.isFunction(), program.name(), script, budget.startedNanos());
       client.onFirstWrite(slow::writes);
@@ -135,7 +142,7 @@ final class ScriptRun implements LuaHost {
     RespReply reply = reply(stack);
     long replyBytes = RespEncoder.lengthUpTo(reply, budget.bytesMax());
     if (replyBytes > budget.bytesMax()) throw budget.memoryIsFull();
-    ran(budget.called(replyBytes));
+    check(budget.called(replyBytes));
     LuaReplies.push(stack, reply, resp);
     tx.dropKept();
     if (!(reply instanceof RespReply.Failure)) return 1;

@@ -153,7 +153,8 @@ final class AcquiredLocks {
   /** Regions that do not know the transaction any more are asked for its locks once more. */
   void beat() {
     for (List<byte[]> part : home.byRegion(held, Function.identity())) {
-      TransactionHeartbeat heartbeat = new TransactionHeartbeat(owner, part.getFirst(), chain.tell(), List.of(), busy.get());
+      TransactionHeartbeat heartbeat = new TransactionHeartbeat(owner, part.getFirst(), chain.tell(), List.of(),
+          busy.get());
       home.steps().ask(heartbeat, failure -> {
         boolean forgotten = failure == null && !heartbeat.known() && !held.isEmpty();
         if (forgotten) home.steps().ask(new Lock(Lock.Intent.RETAKE, owner, part), taken -> {});

@@ -2,9 +2,11 @@ package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableSet;
@@ -209,11 +211,7 @@ final class DistributedOperation {
       over(new RegionFailure.Defect(String.valueOf(defect.getMessage())));
       return;
     }
-    finish();
-  }
-
-  private void finish() {
-    if (tx.wrote()) prewrite();
+    if (tx.wrote()) prewrite(PrewritePhase.plan(home, tx, id, home.random().nextLong()));
     else prove();
   }
 
@@ -228,9 +226,14 @@ final class DistributedOperation {
     tx.begin();
     operation.keys(tx::want);
     if (rests.size() <= QUICK_UNITS_MAX) rests.forEach(tx::want);
-    new OffLoopRun(home, tx, operation, this::fetch).start(failure -> {
-      if (failure == null) finish();
-      else refused(failure);
+    long unique = home.random().nextLong();
+    List<Prewrite> plan = new ArrayList<>();
+    new OffLoopRun(home, tx, operation, this::fetch).start(() -> {
+      if (tx.wrote()) plan.addAll(PrewritePhase.plan(home, tx, id, unique));
+    }, failure -> {
+      if (failure != null) refused(failure);
+      else if (tx.wrote()) prewrite(plan);
+      else prove();
     });
   }
 
@@ -308,8 +311,8 @@ final class DistributedOperation {
 
   // ---- writing
 
-  private void prewrite() {
-    PrewritePhase.of(home, tx, id, new PrewritePhase.Listener() {
+  private void prewrite(List<Prewrite> plan) {
+    PrewritePhase.of(home, tx, plan, new PrewritePhase.Listener() {
       @Override
       public void committed() { over(null); }
 

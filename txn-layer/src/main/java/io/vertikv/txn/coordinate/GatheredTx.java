@@ -319,9 +319,7 @@ final class GatheredTx extends BufferedTx {
     loopRowsMax = Long.MAX_VALUE;
   }
 
-  /** The clock catches up, because regions refuse the prewrites of an old transaction. */
-  void backOnLoop(long ranMillis) {
-    if (offLoop != null) advanceClock(frozenMillis + ranMillis);
+  void endOffLoop() {
     offLoop = null;
     busy = null;
   }
@@ -335,7 +333,9 @@ final class GatheredTx extends BufferedTx {
   public void letNobodyWait(String reason) { if (supports(Feature.BUSY_TRANSACTIONS)) busy = reason; }
 
   /** The error that heartbeats carry for waiting operations; null: they may wait. Any thread. */
-  String busy() { return busy; }
+  String busy() {
+    return busy;
+  }
 
   @Override
   public void takeTime() {

@@ -29,7 +29,6 @@ final class OffLoopRun {
   private final WorkMemory memory;
   /** Why a fetch has ended the run; null: none has. */
   private volatile RegionFailure failure;
-  private long startedNanos;
 
   OffLoopRun(Coordinator home, GatheredTx tx, RegionOperation operation, Fetcher fetcher) {
     this.home = home;
@@ -39,24 +38,22 @@ final class OffLoopRun {
     this.memory = new WorkMemory(home.work());
   }
 
-  /** @param then on the loop; null: the operation has run to its end */
-  void start(Consumer<RegionFailure> then) {
+  /**
+   * @param afterRun on the worker, if the operation has run to its end: more work that grows with the transaction
+   * @param then     on the loop; null: it has
+   */
+  void start(Runnable afterRun, Consumer<RegionFailure> then) {
     home.workers().execute(() -> {
-      RegionFailure outcome = run();
-      home.loop().execute(() -> {
-        tx.backOnLoop(TimeUnit.NANOSECONDS.toMillis(home.loop().nanoTime() - startedNanos));
-        then.accept(outcome);
-      });
+      RegionFailure outcome = run(afterRun);
+      home.loop().execute(() -> then.accept(outcome));
     });
   }
 
-  private RegionFailure run() {
+  private RegionFailure run(Runnable afterRun) {
     try {
       fetch();
-      startedNanos = home.loop().nanoTime();
-      tx.advanceClock(home.loop().wallMillis());
-      tx.runOffLoop(this);
-      memory.run(operation, tx);
+      runOperation();
+      if (failure == null) afterRun.run();
       return failure;
     } catch (WorkMemory.Lacking lacking) {
       return lacking.failure();
@@ -67,6 +64,20 @@ final class OffLoopRun {
       Coordinator.LOG.error("an operation over several regions failed: {}", operation, defect);
       return new RegionFailure.Defect(String.valueOf(defect.getMessage()));
     }
+  }
+
+  private void runOperation() {
+    long startedNanos = home.loop().nanoTime();
+    tx.advanceClock(home.loop().wallMillis());
+    long startedMillis = tx.nowMillis();
+    tx.runOffLoop(this);
+    try {
+      memory.run(operation, tx);
+    } finally {
+      tx.endOffLoop();
+    }
+    // Regions refuse the prewrites of an old transaction.
+    tx.advanceClock(startedMillis + TimeUnit.NANOSECONDS.toMillis(home.loop().nanoTime() - startedNanos));
   }
 
   /** On the worker. If the fetch fails, this throws through the operation. */

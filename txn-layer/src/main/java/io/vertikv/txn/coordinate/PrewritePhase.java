@@ -42,9 +42,17 @@ final class PrewritePhase {
 
   /** @param locker the name under which the transaction has read, and locked if it has */
   static void of(Coordinator home, GatheredTx tx, TransactionId locker, Listener told) {
+    of(home, tx, plan(home, tx, locker, home.random().nextLong()), told);
+  }
+
+  static void of(Coordinator home, GatheredTx tx, List<Prewrite> plan, Listener told) {
+    new PrewritePhase(home, plan, tx.settingsNumber(), told).prewrite();
+  }
+
+  /** On the thread that has the transaction. @param unique a random number, for the name of its records */
+  static List<Prewrite> plan(Coordinator home, GatheredTx tx, TransactionId locker, long unique) {
     // Regions refuse what is old by their clocks, which are known only now.
-    TransactionId id = new TransactionId(tx.nowMillis(), home.random().nextLong());
-    new PrewritePhase(home, new PrewritePlan(home, tx, locker, id).prewrites(), tx.settingsNumber(), told).prewrite();
+    return new PrewritePlan(home, tx, locker, new TransactionId(tx.nowMillis(), unique)).prewrites();
   }
 
   private void prewrite() {

@@ -43,7 +43,8 @@ final class RegionLocks {
   private void beat() {
     timer = home.loop().schedule(BEAT_MILLIS, this::beat);
     for (List<byte[]> region : home.byRegion(places, Function.identity())) {
-      home.steps().ask(new TransactionHeartbeat(owner, region.getFirst(), List.of(), List.of(), busy.get()), heard -> {});
+      home.steps().ask(new TransactionHeartbeat(owner, region.getFirst(), List.of(), List.of(), busy.get()),
+          heard -> {});
     }
   }
 

@@ -42,5 +42,7 @@ final class LockstepWorkers implements BlockingWorkers {
   int waits() { return waits; }
 
   /** For a task: so much virtual time passes while it computes. */
-  void compute(long millis) { await(resume -> loop.schedule(millis, resume)); }
+  void compute(long millis) {
+    await(resume -> loop.schedule(millis, resume));
+  }
 }
