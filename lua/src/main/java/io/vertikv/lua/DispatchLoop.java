@@ -81,7 +81,7 @@ final class DispatchLoop {
         }
         case Opcode.SET -> {
           double index = number(numbers, constantNumbers, base, b);
-          if ((int) index == index && Double.isNaN(numbers[base + a])
+          if (index > 0 && (int) index == index && Double.isNaN(numbers[base + a])
               && references[base + a] instanceof LuaTable table && table.metatable == null && table.isOfThisRun()) {
             table.set((int) index,
                 LuaValues.of(number(numbers, constantNumbers, base, c), reference(references, constants, base, c)));

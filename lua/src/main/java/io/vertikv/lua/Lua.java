@@ -26,7 +26,6 @@ public final class Lua {
   RunMonitor monitor;
   /** The running coroutine, or {@link #main}. */
   LuaThread thread;
-  /** The calls from Java into Lua that have not returned. */
   int nesting;
   LuaTable globals;
   private LuaTable stringMetatable;
@@ -110,6 +109,9 @@ public final class Lua {
     stepsUntilPoll = POLL_STEPS;
     monitor.ran(steps);
   }
+
+  /** The calls from Java into Lua that have not returned. */
+  public int nesting() { return nesting; }
 
   /** An upper bound of the live memory. */
   public long bytes() { return heap.used; }

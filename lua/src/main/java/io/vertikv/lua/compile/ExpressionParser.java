@@ -22,6 +22,9 @@ final class ExpressionParser {
 
   private final Lexer lexer;
   private final FunctionBuilder code;
+  /** The latest result of {@code and}, {@code or} or {@code not}, and its {@link #traced} operand. */
+  private Operand lastLogical;
+  private Operand lastTraced;
 
   ExpressionParser(Lexer lexer, FunctionBuilder code) {
     this.lexer = lexer;
@@ -85,7 +88,10 @@ final class ExpressionParser {
       if (opcode == Opcode.NEGATE && value instanceof Double number) return new Constant(-number);
     }
     Placed placed = code.inRegister(operand);
-    return pending(opcode, placed, placed);
+    Operand result = pending(opcode, placed, placed);
+    if (opcode == Opcode.NOT && traced(operand) instanceof Constant(Object value))
+      return trace(result, new Constant(!LuaValues.isTrue(value)));
+    return result;
   }
 
   private Operand binary(Operand left, Token operator) {
@@ -109,14 +115,28 @@ final class ExpressionParser {
 
   private Operand logical(Operand left, Token operator) {
     boolean isAnd = operator == Token.AND;
-    if (left instanceof Constant(Object value) && LuaValues.isTrue(value) == isAnd)
-      return code.single(rightOf(operator));
+    boolean reachesRight = traced(left) instanceof Constant(Object value) && LuaValues.isTrue(value) == isAnd;
+    if (reachesRight && left instanceof Constant) return code.single(rightOf(operator));
     int register = code.push(left).index();
     int skip = code.emit(isAnd ? Opcode.JUMP_UNLESS : Opcode.JUMP_IF, 0, register, 0);
     code.release(register);
-    code.push(rightOf(operator));
+    Operand right = rightOf(operator);
+    code.push(right);
     code.aim(skip, code.pc());
-    return new Placed(register, null);
+    Operand traced = reachesRight ? traced(right) : new Constant(!isAnd);
+    return trace(new Placed(register, traced.origin()), traced);
+  }
+
+  /**
+   * The operand that gives the value if every test takes its jump; a constant if only its truth is known. The reference implementation names that one
+   * in errors: {@code c} for {@code (a and b or c).x}.
+   */
+  private Operand traced(Operand operand) { return operand == lastLogical ? lastTraced : operand; }
+
+  private Operand trace(Operand result, Operand traced) {
+    lastLogical = result;
+    lastTraced = traced;
+    return result;
   }
 
   private Operand concatenation(Operand left) {

@@ -46,6 +46,8 @@ final class Lexer {
     this.source = source;
     this.chunkName = chunkName;
     at = offset;
+    // The parsers share the Java stack with the calls that have led here.
+    levels = lua.nesting();
     keep(chunkName.length());
     next();
   }
@@ -270,7 +272,6 @@ final class Lexer {
     try (LuaBuffer text = lua.buffer()) {
       while (!(isLongBracket(']') && bracketLevel(at) == level)) {
         if (charAt(at) == END) throw errorNear("unfinished long " + kind, Token.EOF.text());
-        if (level == 0 && isAt("[[")) throw errorNear("nesting of [[...]] is deprecated", "[");
         if (skipLineEnd()) {
           text.append('\n');
         } else {

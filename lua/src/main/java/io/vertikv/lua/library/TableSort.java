@@ -52,10 +52,13 @@ final class TableSort {
     int up = low;
     int down = high - 1;
     while (true) {
-      while (isLess(table.get(++up), pivot)) requireWithin(up <= high);
-      while (isLess(pivot, table.get(--down))) requireWithin(down >= low);
+      Object left = table.get(++up);
+      for (; isLess(left, pivot); left = table.get(++up)) requireWithin(up <= high);
+      Object right = table.get(--down);
+      for (; isLess(pivot, right); right = table.get(--down)) requireWithin(down >= low);
       if (down < up) break;
-      swap(up, down);
+      table.set(up, right);
+      table.set(down, left);
     }
     swap(high - 1, up);
     return up;
@@ -65,10 +68,14 @@ final class TableSort {
     if (!isWithin) throw call.error("invalid order function for sorting");
   }
 
+  /** Stores the values that were compared, even if the order function has changed the table. */
   private boolean swapIfLess(int a, int b) {
-    boolean isLess = isLess(table.get(a), table.get(b));
-    if (isLess) swap(b, a);
-    return isLess;
+    Object first = table.get(a);
+    Object second = table.get(b);
+    if (!isLess(first, second)) return false;
+    table.set(b, first);
+    table.set(a, second);
+    return true;
   }
 
   private void swap(int a, int b) {

@@ -18,10 +18,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class RecordedAnswersTest {
   @ParameterizedTest
-  @ValueSource(strings = {"string", "cjson", "cmsgpack", "struct", "bit"})
-  void aLibraryAnswersAsInRedis(String library) throws IOException {
+  @ValueSource(strings = {"language", "string", "cjson", "cmsgpack", "struct", "bit"})
+  void theAnswersAreThoseOfRedis(String subject) throws IOException {
     String show = read("show.lua").replace('\n', ' ');
-    List<String> lines = read(library + ".txt").lines().toList();
+    List<String> lines = read(subject + ".txt").lines().toList();
     LuaSession session = new LuaSession();
     assertAll(IntStream.range(0, lines.size() / 2).mapToObj(pair -> () -> {
       String code = lines.get(2 * pair);

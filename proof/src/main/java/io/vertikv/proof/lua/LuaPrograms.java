@@ -15,6 +15,7 @@ import java.util.random.RandomGenerator;
  *   <li>Garbage collection: counts, weak tables, and the place of a removed key that is set again. The collector is stopped.
  *   <li>The exact depth at which a stack overflows, which depends on the frames of Redis' own code.
  *   <li>{@code getfenv}, {@code setfenv} and {@code newproxy}, which the latest patches of 7.2 remove; {@code os}, which is newer.
+ *   <li>A {@code for} over what cannot be called, unless it begins its function: the error names whatever used that register last.
  *   <li>{@code string.dump}: its bytes depend on the build, and Redis cannot load them.
  *   <li>The order of the libraries' own keys, and the version in {@code redis}: both vary among patches.
  *   <li>An uncaught error that is a table without {@code err}, which crashes Redis 7.2, or has a line break, which it sends as it is.
