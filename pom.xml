@@ -50,7 +50,6 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
     <jctools.version>4.0.7</jctools.version>
-    <lua.version>4.0.2</lua.version>
     <hash4j.version>0.31.0</hash4j.version>
     <awssdk.version>2.59.7</awssdk.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -132,7 +131,6 @@
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><version>${awssdk.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId><version>${awssdk.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
-      <dependency><groupId>party.iroiro.luajava</groupId><artifactId>lua51-platform</artifactId><version>${lua.version}</version><classifier>natives-desktop</classifier></dependency>
       <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId><version>${config.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>

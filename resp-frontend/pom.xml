@@ -28,12 +28,9 @@
       <groupId>com.dynatrace.hash4j</groupId>
       <artifactId>hash4j</artifactId>
     </dependency>
-    <!-- Only the native Lua 5.1 in it; io.vertikv.resp.lua binds it. -->
     <dependency>
-      <groupId>party.iroiro.luajava</groupId>
-      <artifactId>lua51-platform</artifactId>
-      <classifier>natives-desktop</classifier>
-      <scope>runtime</scope>
+      <groupId>io.vertikv</groupId>
+      <artifactId>lua</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>

@@ -12,6 +12,8 @@ import java.util.stream.IntStream;
 public final class Lua {
   /** The steps between two calls of {@link RunMonitor#ran}. */
   public static final int POLL_STEPS = 20_000;
+  /** The highest limit of memory. It keeps every string, buffer and table within the size of a Java array. */
+  public static final long BYTES_MAX = 1L << 30;
   private static final LuaString[] ONE_BYTE_STRINGS = IntStream.range(0, 256)
       .mapToObj(each -> LuaString.constant(Character.toString(each))).toArray(LuaString[]::new);
 

@@ -11,10 +11,8 @@ import java.util.List;
  * the size of what can still be reached. Only that size can exceed the limit. The walk also clears weak tables.
  */
 final class LuaHeap {
-  /** Keeps every string, buffer and table within the size of a Java array. */
-  private static final long LIMIT_MAX = 1L << 30;
   private static final long REPORT_BYTES = 256 << 10;
-  private static final long GARBAGE_BYTES_MIN = 4 << 20;
+  private static final long GARBAGE_BYTES_MIN = 1 << 20;
   private static final long MIB = 1 << 20;
 
   private final Lua lua;
@@ -22,7 +20,7 @@ final class LuaHeap {
   long used;
   /** The sum of the open {@link Reservation}s. */
   long reserved;
-  private long limit = LIMIT_MAX;
+  private long limit = Lua.BYTES_MAX;
   private long live;
   private long checkAt = Long.MAX_VALUE;
 
@@ -40,7 +38,7 @@ final class LuaHeap {
   }
 
   void beginRun(long bytesMax) {
-    limit = Math.min(bytesMax, LIMIT_MAX);
+    limit = Math.min(bytesMax, Lua.BYTES_MAX);
     live = Math.min(live, used);
     checkAt = Math.min(measureAt(), used + REPORT_BYTES);
   }

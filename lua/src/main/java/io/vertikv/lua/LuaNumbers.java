@@ -13,6 +13,8 @@ public final class LuaNumbers {
   private static final int DIGITS = 14;
   /** A decimal number of so many digits is exact as a double, and so is a power of ten up to it. */
   private static final int EXACT_DIGITS = 15;
+  /** A longer text is not read as a number: the JDK would copy it several times. */
+  private static final int NUMERAL_BYTES_MAX = 1 << 20;
   private static final double[] POWERS_OF_TEN = {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13,
       1e14, 1e15};
   private static final Pattern DECIMAL = Pattern.compile("(\\d++\\.?+\\d*+|\\.\\d++)(e[-+]?\\d++)?");
@@ -66,6 +68,7 @@ public final class LuaNumbers {
 
   /** As {@code tonumber}: what {@code strtod} reads, with white space around it, up to a zero byte. Null: it is not a number. */
   public static Double parse(byte[] text, int from, int to) {
+    if (to - from > NUMERAL_BYTES_MAX) return null;
     int end = from;
     while (end < to && text[end] != 0) end++;
     while (from < end && isSpace(text[from])) from++;

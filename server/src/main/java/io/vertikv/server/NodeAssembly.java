@@ -37,7 +37,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 
 /** How a node is put together: the only place that knows every module. */
 public final class NodeAssembly implements NodeServices {
@@ -67,9 +66,6 @@ public final class NodeAssembly implements NodeServices {
         DataCommands.TABLE, ServerCommands.table(databases)).flatMap(List::stream).toList());
     Scripts scripts = new Scripts(() -> store.supports(Feature.SCRIPTS), () -> store.supports(Feature.FUNCTIONS),
         System::nanoTime);
-    // No field holds the logger: this class is there before the log is configured.
-    if (!Scripts.missing().isEmpty())
-      LoggerFactory.getLogger(NodeAssembly.class).warn("this node runs no scripts: {}", Scripts.missing());
     commands.addAll(scripts.commands());
     Map<String, SessionCommand> code = new HashMap<>(AdminCommands.all(store.facts()));
     code.putAll(scripts.sessionCommands());
@@ -77,7 +73,7 @@ public final class NodeAssembly implements NodeServices {
     code.put("MIGRATE", Migration.through(new NetDialer(context.vertx())));
     FrontEnd frontEnd = new FrontEnd(config, new CommandTable(commands), code, databases);
     users.serve(frontEnd.access(), store);
-    scripts.limit(context.config().memory().scriptBytes());
+    scripts.limit(context.config().memory().scriptBytes(), context.config().memory().workBytes());
     if (cluster != null) cluster.admitThrough(store, frontEnd.access());
     scripts.serve(frontEnd);
     scripts.follow(store.loop(), store.home());

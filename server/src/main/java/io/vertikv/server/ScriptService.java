@@ -7,7 +7,7 @@ import io.vertx.core.Vertx;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stands before everything that runs scripts: once all of that has stopped, their interpreters give back what they hold outside of the heap. */
+/** Loads the classes of the Lua machine while the node starts, so that the first script does not hold up an event loop. */
 final class ScriptService implements Service {
   private static final Logger LOG = LoggerFactory.getLogger(ScriptService.class);
 
@@ -36,9 +36,6 @@ final class ScriptService implements Service {
 
   @Override
   public Future<?> stop() {
-    return warmed.transform(made -> {
-      scripts.close();
-      return Future.succeededFuture();
-    });
+    return warmed.transform(_ -> Future.succeededFuture());
   }
 }

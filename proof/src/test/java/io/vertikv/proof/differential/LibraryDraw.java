@@ -72,7 +72,8 @@ final class LibraryDraw {
         one("", "-") + one("1", "31", "32", "33", "127", "128", "255", "256", "32768", "65535", "65536", "2147483647",
             "2147483648", "4294967295", "4294967296", "2^52", "2^53", "2^63", "2^64") + one("", "", "+1", "-1");
       case 4, 5 -> Double.toString(random.nextDouble(-10, 10));
-      case 6 -> random.nextDouble(-1, 1) + "*10^" + random.nextInt(-30, 30);
+      // Not 10^n: the last digit of a power differs between maths libraries.
+      case 6 -> random.nextDouble(-1, 1) + "*1e" + random.nextInt(-30, 30);
       default -> random.nextInt(-9, 9) + "/" + one("2", "3", "4", "7");
     };
   }

@@ -1,13 +1,11 @@
 package io.vertikv.proof.differential;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.Installed;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
-import io.vertikv.resp.eval.Scripts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -26,7 +24,6 @@ class ScriptLibrariesTest {
 
   @Test
   void anyScriptAnswersWhatRedisAnswers() throws IOException, InterruptedException {
-    assumeTrue(Scripts.missing().isEmpty(), Scripts.missing());
     Path program = Installed.orSkip(PeerProgram.REDIS_7_2);
     long seed = Long.getLong("libraries.seed", 1);
     try (RedisProcess process = RedisProcess.start(program);

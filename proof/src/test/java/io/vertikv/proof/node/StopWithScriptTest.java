@@ -2,9 +2,7 @@ package io.vertikv.proof.node;
 
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.vertikv.resp.eval.Scripts;
 import io.vertikv.server.store.StoreVolume;
 import java.nio.file.Path;
 import java.util.Map;
@@ -25,7 +23,6 @@ class StopWithScriptTest {
   @Test
   @Timeout(40)
   void aScriptThatNeverEndsDoesNotHoldUpTheStop() throws Exception {
-    assumeTrue(Scripts.missing().isEmpty(), Scripts.missing());
     TestNode stops = TestNode.start(folder, StoreVolume.FILES, Map.of("server.drain", "500ms"));
     CompletableFuture<Void> script = CompletableFuture.runAsync(() -> {
       try (Jedis client = new Jedis("127.0.0.1", stops.port(), 60_000)) {

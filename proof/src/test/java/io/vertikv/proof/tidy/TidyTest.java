@@ -28,6 +28,11 @@ class TidyTest {
   }
 
   @Test
+  void luaNeedsOnlyTheJdk() {
+    assertEquals(NO_VIOLATIONS, sources.main("lua").lines("^import (static )?+(?!java\\.|io\\.vertikv\\.lua\\.).*"));
+  }
+
+  @Test
   void theClientNeedsNothingOfOurs() {
     assertEquals(NO_VIOLATIONS, sources.main("client").lines("^import (static )?io\\.vertikv\\.(?!client\\.).*"));
   }
@@ -76,8 +81,7 @@ class TidyTest {
 
   @Test
   void nobodyCatchesEverything() {
-    // Whoever calls a method handle has to: what is thrown there goes on as an exception.
-    assertEquals(NO_VIOLATIONS, sources.main().except(SHELL).except("/resp/lua/")
+    assertEquals(NO_VIOLATIONS, sources.main().except(SHELL)
         .code("catch \\((Exception|Throwable)\\b"));
   }
 

@@ -6,6 +6,7 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Flag;
 import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.lua.ReplyTables;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.SessionCommand;
@@ -139,7 +140,7 @@ final class FunctionCommands {
     boolean replaces = false;
     for (int i = 2; i < last; i++) {
       if (!args.is(i, "REPLACE"))
-        throw new CommandError("ERR Unknown option given: " + LuaReplies.line(args.text(i)));
+        throw new CommandError("ERR Unknown option given: " + ReplyTables.line(args.text(i)));
       replaces = true;
     }
     return functions.load(tx, args, args.bytes(last), replaces);
@@ -172,7 +173,7 @@ final class FunctionCommands {
         if (++i == args.count()) throw NO_NAME;
         pattern = args.text(i);
       } else {
-        throw new CommandError("ERR Unknown argument " + LuaReplies.line(args.text(i)));
+        throw new CommandError("ERR Unknown argument " + ReplyTables.line(args.text(i)));
       }
     }
     return FunctionReplies.list(functions.at(tx), pattern == null ? null : Glob.ignoringCase(pattern), withText);

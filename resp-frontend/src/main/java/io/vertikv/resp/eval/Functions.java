@@ -9,8 +9,6 @@ import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionGateway;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -31,6 +29,7 @@ final class Functions implements CommandSpec.BeforeSend {
 
   private final StoredLibraries stored = new StoredLibraries();
   private final Interpreter interpreter;
+  private final LibraryMachines machines;
   private final BooleanSupplier everywhere;
   /** The last one: an operation that needs all regions runs again and again until it has them. */
   private volatile Library loaded;
@@ -40,6 +39,7 @@ final class Functions implements CommandSpec.BeforeSend {
   Functions(Interpreter interpreter, BooleanSupplier everywhere) {
     this.interpreter = interpreter;
     this.everywhere = everywhere;
+    machines = new LibraryMachines(interpreter::libraryBytesMax);
   }
 
   void follow(Loop loop, RegionGateway regions) { stored.whenMissed(new LibraryFetch(stored, loop, regions)::begin); }
@@ -73,27 +73,29 @@ final class Functions implements CommandSpec.BeforeSend {
     return interpreter.slow().function(nowNanos);
   }
 
+  /** What the loaded libraries hold between calls. */
+  long machineBytes() { return machines.bytes(); }
+
   RespReply call(Tx tx, Args args, boolean readOnly) {
-    Interpreter.requireLua();
-    Libraries.Found found = stored.at(tx).function(args.text(1));
+    Libraries libraries = stored.at(tx);
+    machines.follow(libraries, tx.settings().number());
+    Libraries.Found found = libraries.function(args.text(1));
     if (found == null) throw UNKNOWN;
     long keys = args.integer(2, BAD_KEYS);
     if (keys > args.count() - 3) throw TOO_MANY_KEYS;
     if (keys < 0) throw NEGATIVE_KEYS;
-    String name = found.function().name();
-    boolean reads = found.function().is(ScriptFlag.NO_WRITES);
-    if (readOnly && !reads) throw Scripts.WRITES;
-    Library library = found.library();
-    Interpreter.Program program = new Interpreter.Program(name, true, reads,
-        machine -> machine.compileLibrary(library.hash(), library.text()));
-    return interpreter.run(tx, args, program, stack -> {
-      stack.pushTable(2, 0);
-      Interpreter.pushKeys(stack, args);
-      stack.setItem(1);
-      Interpreter.pushArguments(stack, args);
-      stack.setItem(2);
-      stack.push(name);
-    });
+    if (readOnly && !found.function().is(ScriptFlag.NO_WRITES)) throw Scripts.WRITES;
+    LibraryMachines.Slot slot = machines.slot(found.library());
+    LibraryMachine machine = machines.take(slot);
+    if (machine == null) {
+      machine = new LibraryMachine();
+      interpreter.load(tx, args, machine, found.library().text());
+    }
+    try {
+      return interpreter.call(tx, args, machine, found.function());
+    } finally {
+      machines.giveBack(slot, machine);
+    }
   }
 
   RespReply load(Tx tx, Args args, byte[] text, boolean replaces) {
@@ -103,8 +105,14 @@ final class Functions implements CommandSpec.BeforeSend {
     boolean isThere = same != null && Arrays.equals(same.text(), text);
     if (same != null && !replaces && !(isThere && toldAtEachNode)) throw exists(name);
     if (!isThere)
-      stored.change(tx, before.with(library(tx, args, name, text)));
+      change(tx, before.with(library(tx, args, name, text)));
+    tx.afterCommit(() -> machines.drop(name));
     return RespReply.bulk(name);
+  }
+
+  private void change(Tx tx, Libraries next) {
+    stored.change(tx, next);
+    tx.afterCommit(() -> machines.follow(next, 0));
   }
 
   private static CommandError exists(String name) {
@@ -112,33 +120,13 @@ final class Functions implements CommandSpec.BeforeSend {
   }
 
   private Library library(Tx tx, Args args, String name, byte[] text) {
-    Interpreter.requireLua();
     Library last = loaded;
     if (last != null && Arrays.equals(last.text(), text)) return last;
-    ScriptBudget.compiles(tx, text.length);
-    String hash = Script.hash(text);
-    RespReply registered = interpreter.load(tx, args, machine -> machine.compileLibrary(hash, text));
-    if (registered instanceof RespReply.Failure(String error))
-      throw new CommandError("ERR Error registering functions: " + error);
-    List<LibraryFunction> functions = new ArrayList<>();
-    for (RespReply each : ((RespReply.Array) registered).items())
-      functions.add(function(((RespReply.Array) each).items()));
+    List<LibraryFunction> functions = interpreter.load(tx, args, new LibraryMachine(), text);
     if (functions.isEmpty()) throw NO_FUNCTIONS;
-    Library made = new Library(name, hash, text, List.copyOf(functions));
+    Library made = new Library(name, Script.hash(text), text, functions);
     loaded = made;
     return made;
-  }
-
-  /** As redis.lua lays it out: name, description or false, flags. */
-  private static LibraryFunction function(List<RespReply> parts) {
-    return new LibraryFunction(new String(bytes(parts.get(0)), StandardCharsets.UTF_8),
-        bytes(parts.get(1)), (int) ((RespReply.Int) parts.get(2)).value());
-  }
-
-  private static byte[] bytes(RespReply text) {
-    return text instanceof RespReply.Bulk(byte[] array, int offset, int length)
-        ? Arrays.copyOfRange(array, offset, offset + length)
-        : null;
   }
 
   RespReply delete(Tx tx, String name) {
@@ -147,12 +135,12 @@ final class Functions implements CommandSpec.BeforeSend {
       if (toldAtEachNode) return RespReply.OK;
       throw NO_LIBRARY;
     }
-    stored.change(tx, before.without(name));
+    change(tx, before.without(name));
     return RespReply.OK;
   }
 
   RespReply flush(Tx tx) {
-    stored.change(tx, Libraries.NONE);
+    change(tx, Libraries.NONE);
     return RespReply.OK;
   }
 
@@ -182,7 +170,7 @@ final class Functions implements CommandSpec.BeforeSend {
       all = all.without(library.name());
     }
     for (Library library : restored.all()) all = all.with(library);
-    stored.change(tx, all);
+    change(tx, all);
     return RespReply.OK;
   }
 

@@ -1,32 +1,59 @@
 package io.vertikv.resp.eval;
 
+import io.vertikv.lua.Closure;
+import io.vertikv.lua.Lua;
+import io.vertikv.lua.RunMonitor;
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.lua.LuaLibrary;
-import io.vertikv.resp.lua.LuaStack;
-import io.vertikv.resp.lua.LuaStack.Type;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.txn.Tx;
-import java.util.function.Consumer;
+import java.util.List;
 import java.util.function.LongSupplier;
-import java.util.function.ToIntFunction;
 
-/** Runs what is written in Lua, on a transaction. Any thread. */
-final class Interpreter implements AutoCloseable {
+/** Runs scripts and functions on a transaction. Any thread. */
+final class Interpreter {
+  /** Until {@link #limit} says otherwise. */
+  private static final long DEFAULT_BYTES_MAX = 128L << 20;
+
+  /** @param name as errors give it */
+  record Program(String name, boolean isFunction, boolean readOnly) {}
+
   private final ScriptMachines machines = new ScriptMachines();
   private final SlowScripts slow = new SlowScripts();
   private final LongSupplier nanoTime;
+  private final long createdNanos;
+  private volatile long bytesMax = DEFAULT_BYTES_MAX;
   private volatile FrontEnd frontEnd;
   private volatile boolean stopped;
   private volatile ScriptCalls calls;
 
-  Interpreter(LongSupplier nanoTime) { this.nanoTime = nanoTime; }
+  Interpreter(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    createdNanos = nanoTime.getAsLong();
+  }
 
   void serve(FrontEnd frontEnd) {
     this.frontEnd = frontEnd;
     calls = new ScriptCalls(frontEnd.routes());
   }
+
+  FrontEnd frontEnd() { return frontEnd; }
+
+  ScriptCalls calls() { return calls; }
+
+  /** @param workBytes the node's {@code memory.work}. A quarter stays free for a script's garbage, commands and writes. */
+  void limit(long workBytes) {
+    bytesMax = Math.min(workBytes / 4 * 3, Lua.BYTES_MAX);
+  }
+
+  /** Of the live Lua values of one script. */
+  long bytesMax() { return bytesMax; }
+
+  /** Of the libraries' code and variables between calls. */
+  long libraryBytesMax() { return bytesMax / 4; }
+
+  double secondsSinceStart() { return (nanoTime.getAsLong() - createdNanos) / 1e9; }
 
   /** What runs ends, and so does whatever begins. */
   void stop() { stopped = true; }
@@ -35,107 +62,62 @@ final class Interpreter implements AutoCloseable {
 
   SlowScripts slow() { return slow; }
 
-  /** What machines hold that run nothing. */
+  /** What the idle machines for EVAL hold. */
   long idleBytes() { return machines.idleBytes(); }
 
-  static void requireLua() {
-    if (!LuaLibrary.here().isThere())
-      throw new CommandError("ERR This node runs no scripts: " + LuaLibrary.here().missing());
+  private ScriptMachine takeMachine() {
+    ScriptMachine idle = machines.take();
+    return idle != null ? idle : new ScriptMachine(Math.min(bytesMax / 32, 8 << 20));
   }
 
-  /** What {@link #run} runs. @param name as errors tell it */
-  record Program(String name, boolean isFunction, boolean readOnly, ToIntFunction<ScriptMachine> compiled) {
-    /** As errors end. */
-    String place(long line) {
-      return " script: " + name + ", on " + (isFunction ? "@user_function" : "@user_script") + ":" + line + ".";
-    }
-  }
-
-  /** Only compiles. @throws CommandError it is no Lua */
-  void check(ToIntFunction<ScriptMachine> program) {
-    requireLua();
-    ScriptMachine machine = machines.take();
+  /** Only compiles. @throws CommandError it has a syntax error, or its code is too large */
+  void check(Script script) {
+    ScriptMachine machine = takeMachine();
     try {
-      int _ = program.applyAsInt(machine);
+      machine.sandbox.lua().run(new CompileMonitor(), bytesMax, _ -> machine.compile(script));
     } finally {
       machines.giveBack(machine);
     }
   }
 
-  /** @param arguments pushes the two values for redis.lua */
-  RespReply run(Tx tx, Args args, Program program, Consumer<LuaStack> arguments) {
-    ScriptBudget budget = new ScriptBudget(tx, nanoTime);
-    return run(tx, args, program, budget, arguments,
-        located -> LuaReplies.error(located.text + located.place(program.name)));
+  /** The time of a compilation is bounded by the length of its text. */
+  private static final class CompileMonitor implements RunMonitor {
+    @Override
+    public void ran(long steps) {}
+
+    @Override
+    public void holds(long bytes) {}
+
+    @Override
+    public RuntimeException outOfMemory() { return ScriptBudget.TOO_LARGE; }
   }
 
-  /** Loads a library: answers what it has registered, or its error without its place. */
-  RespReply load(Tx tx, Args args, ToIntFunction<ScriptMachine> library) {
-    return run(tx, args, new Program("", true, true, library), ScriptBudget.ofLibrary(tx, nanoTime), stack -> {
-      stack.pushNil();
-      stack.pushNil();
-    }, located -> LuaReplies.error(located.text));
-  }
-
-  private interface Wording {
-    String of(Failure failure);
-  }
-
-  /** @param source null: nobody knows where */
-  private record Failure(String text, String source, long line) {
-    /** As Redis words it. */
-    String place(String program) {
-      return source == null ? "" : " script: " + program + ", on " + source + ":" + line + ".";
-    }
-  }
-
-  private RespReply run(Tx tx, Args args, Program program, ScriptBudget budget, Consumer<LuaStack> arguments,
-      Wording wording) {
-    ScriptMachine machine = machines.take();
-    ScriptRun run = new ScriptRun(calls, frontEnd, tx, args, program, budget, this, machine.lua()::line);
+  /** @param onCompiled runs once the script is known to have no syntax error */
+  RespReply eval(Tx tx, Args args, Script script, boolean readOnly, Runnable onCompiled) {
+    ScriptMachine machine = takeMachine();
     try {
-      int compiled = program.compiled.applyAsInt(machine);
-      return machine.lua().run(compiled, budget.bytesMax(), run, arguments, (stack, failed) -> failed
-          ? RespReply.error(wording.of(failure(stack, program.name, budget)))
-          : LuaReplies.read(stack, run.resp()));
+      Program program = new Program(script.hash(), false, readOnly);
+      return new ScriptRun(this, machine.sandbox, tx, args, program, new ScriptBudget(tx, nanoTime)).run(frame -> {
+        Closure code = machine.compile(script);
+        onCompiled.run();
+        return machine.call(frame, script.hash(), code, args);
+      });
     } finally {
-      run.ended();
       machines.giveBack(machine);
     }
   }
 
-  private static Failure failure(LuaStack stack, String program, ScriptBudget budget) {
-    if (stack.type(1) != Type.TABLE) {
-      String text = stack.type(1) == Type.STRING ? stack.text(1) : "execution failure";
-      if (text.equals("not enough memory")) throw budget.memoryIsFull();
-      return new Failure("ERR Error running script " + program + ", " + LuaReplies.line(text), null, 0);
-    }
-    stack.field(1, "err");
-    String error = stack.type(-1) == Type.STRING ? stack.text(-1) : "ERR unknown error";
-    stack.field(1, "source");
-    stack.field(1, "line");
-    boolean located = stack.type(-2) == Type.STRING && stack.type(-1) == Type.NUMBER;
-    return located
-        ? new Failure(error, stack.text(-2), (long) stack.number(-1))
-        : new Failure(error, null, 0);
+  /** Returns the functions that the library registers. @throws CommandError it fails */
+  List<LibraryFunction> load(Tx tx, Args args, LibraryMachine machine, byte[] text) {
+    ScriptBudget.compiles(tx, text.length);
+    return new ScriptRun(this, machine.sandbox, tx, args, new Program("", true, true),
+        ScriptBudget.ofLibrary(tx, nanoTime)).run(_ -> machine.load(text));
   }
 
-  /** Keys and arguments behind the position of their number. */
-  static void pushKeys(LuaStack stack, Args args) {
-    push(stack, args, 3, 3 + (int) args.integer(2));
+  /** @param machine has loaded the function's library */
+  RespReply call(Tx tx, Args args, LibraryMachine machine, LibraryFunction function) {
+    Program program = new Program(function.name(), true, function.is(ScriptFlag.NO_WRITES));
+    return new ScriptRun(this, machine.sandbox, tx, args, program, new ScriptBudget(tx, nanoTime))
+        .run(frame -> machine.call(frame, function.name(), args));
   }
-
-  static void pushArguments(LuaStack stack, Args args) { push(stack, args, 3 + (int) args.integer(2), args.count()); }
-
-  private static void push(LuaStack stack, Args args, int from, int to) {
-    stack.pushTable(to - from, 0);
-    for (int i = from; i < to; i++) {
-      stack.push(args.buffer(), args.offset(i), args.length(i));
-      stack.setItem(i - from + 1);
-    }
-  }
-
-  /** Once nothing runs any more. */
-  @Override
-  public void close() { machines.close(); }
 }

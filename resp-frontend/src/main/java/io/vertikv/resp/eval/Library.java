@@ -1,5 +1,6 @@
 package io.vertikv.resp.eval;
 
+import io.vertikv.resp.lua.ReplyTables;
 import io.vertikv.resp.protocol.Words;
 import io.vertikv.resp.reply.CommandError;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +36,7 @@ record Library(String name, String hash, byte[] text, List<LibraryFunction> func
     for (byte[] word : words.subList(1, words.size())) {
       String option = new String(word, StandardCharsets.UTF_8);
       if (!option.toLowerCase(Locale.ROOT).startsWith(NAME))
-        throw new CommandError("ERR Invalid metadata value given: " + LuaReplies.line(option));
+        throw new CommandError("ERR Invalid metadata value given: " + ReplyTables.line(option));
       if (name != null) throw TWO_NAMES;
       name = option.substring(NAME.length());
     }
@@ -43,7 +44,7 @@ record Library(String name, String hash, byte[] text, List<LibraryFunction> func
     if (!name.matches("[a-zA-Z0-9_]+")) throw BAD_NAME;
     String engine = new String(words.getFirst(), StandardCharsets.UTF_8).substring(2);
     if (!engine.equalsIgnoreCase("lua"))
-      throw new CommandError("ERR Engine '" + LuaReplies.line(engine) + "' not found");
+      throw new CommandError("ERR Engine '" + ReplyTables.line(engine) + "' not found");
     return name;
   }
 }

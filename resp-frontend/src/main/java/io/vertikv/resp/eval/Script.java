@@ -3,7 +3,6 @@ package io.vertikv.resp.eval;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.store.bytes.Digest;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 /**
  * A script's text under its name.
@@ -62,15 +61,8 @@ record Script(String hash, byte[] text, int flags) {
   }
 
   private static int flag(String word) {
-    for (ScriptFlag flag : ScriptFlag.values()) if (flag.word().equals(word)) return 1 << flag.ordinal();
-    throw new CommandError("ERR Unexpected flag in script shebang: " + word);
-  }
-
-  /** What Lua reads: the first line is not Lua, but counts. */
-  static byte[] code(byte[] text) {
-    if (text.length < 2 || text[0] != '#' || text[1] != '!') return text;
-    int end = 0;
-    while (text[end] != '\n') end++;
-    return Arrays.copyOfRange(text, end, text.length);
+    ScriptFlag flag = ScriptFlag.named(word);
+    if (flag == null) throw new CommandError("ERR Unexpected flag in script shebang: " + word);
+    return flag.bit();
   }
 }

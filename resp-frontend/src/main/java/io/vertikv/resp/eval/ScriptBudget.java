@@ -9,9 +9,6 @@ import java.util.function.LongSupplier;
  * move it there, but only counted work ends it, so a busy machine changes no result. A script that is ended leaves nothing: it is one transaction.
  */
 final class ScriptBudget {
-  /** What Lua may hold: a worker, an event loop. */
-  static final long BYTES_MAX = 128L << 20;
-  static final long LOOP_BYTES_MAX = 24L << 20;
   /** About ten milliseconds. */
   static final long LOOP_INSTRUCTIONS = 1_000_000;
   private static final long LOOP_NANOS = 10_000_000;
@@ -66,8 +63,6 @@ final class ScriptBudget {
     return new ScriptBudget(tx, nanoTime, LIBRARY_INSTRUCTIONS_MAX, LIBRARY_TOO_LONG);
   }
 
-  long bytesMax() { return hasTime ? BYTES_MAX : LOOP_BYTES_MAX; }
-
   /** Where it does not hold up an event loop: it has run for longer than this. @param millis 0: it never has */
   boolean isOver(long millis) {
     return hasTime && millis > 0 && ranNanos > millis * NANOS_PER_MILLI;
@@ -98,12 +93,6 @@ final class ScriptBudget {
   /** A message waits in the heap for the commit. Throws when there are too many. */
   void publishes(long bytes) {
     publishedBytes += MESSAGE_BYTES + bytes;
-    if (publishedBytes > PUBLISHED_BYTES_MAX) throw memoryIsFull();
-  }
-
-  /** Lua was refused memory. Always throws. */
-  CommandError memoryIsFull() {
-    if (!hasTime) tx.takeTime();
-    throw TOO_LARGE;
+    if (publishedBytes > PUBLISHED_BYTES_MAX) throw TOO_LARGE;
   }
 }

@@ -3,7 +3,7 @@ package io.vertikv.resp.eval;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a script or a function says of itself, in the order in which Redis tells it. Their bits are stored with libraries, and known to redis.lua. */
+/** A flag of a script or a function, in the order in which Redis lists them. Their bits are stored with libraries. */
 enum ScriptFlag {
   NO_WRITES("no-writes"),
   ALLOW_OOM("allow-oom"),
@@ -15,9 +15,15 @@ enum ScriptFlag {
 
   ScriptFlag(String word) { this.word = word; }
 
-  String word() { return word; }
+  /** Null: there is no such flag. */
+  static ScriptFlag named(String word) {
+    for (ScriptFlag flag : values()) if (flag.word.equals(word)) return flag;
+    return null;
+  }
 
-  boolean isIn(int flags) { return (flags & 1 << ordinal()) != 0; }
+  int bit() { return 1 << ordinal(); }
+
+  boolean isIn(int flags) { return (flags & bit()) != 0; }
 
   static List<String> words(int flags) {
     List<String> words = new ArrayList<>();

@@ -1,98 +1,73 @@
 package io.vertikv.resp.eval;
 
-import io.vertikv.resp.lua.LuaMachine;
-import io.vertikv.resp.lua.LuaSyntaxError;
-import io.vertikv.resp.reply.CommandError;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Iterator;
+import io.vertikv.lua.Closure;
+import io.vertikv.lua.LuaCall;
+import io.vertikv.lua.LuaString;
+import io.vertikv.lua.LuaTable;
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.lua.CallResults;
+import io.vertikv.resp.lua.Sandbox;
+import io.vertikv.resp.reply.RespReply;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 
-/** A Lua machine with Redis' libraries, and the scripts that it has compiled. One thread at a time. */
-final class ScriptMachine implements AutoCloseable {
-  /** More than that is given back by making a new machine. */
-  private static final long IDLE_BYTES_MAX = 16L << 20;
-  private static final int COMPILED_MAX = 500;
-  private static final byte[] PRELUDE = prelude();
+/** A Lua machine for EVAL, with a cache of the scripts that it has compiled. One thread at a time. */
+final class ScriptMachine {
+  private static final LuaString KEYS = LuaString.constant("KEYS");
+  private static final LuaString ARGV = LuaString.constant("ARGV");
 
-  private final LuaMachine lua = new LuaMachine(PRELUDE);
-  private volatile long idleBytes;
-  private final Map<String, Integer> compiled = new LinkedHashMap<>(16, 0.75f, true);
+  final Sandbox sandbox = new Sandbox(false);
+  /** By hash, the least recently used first. */
+  private final SequencedMap<String, Closure> compiled = new LinkedHashMap<>(16, 0.75f, true);
+  private final long cacheBytesMax;
+  private long cacheBytes;
 
-  private static byte[] prelude() {
-    try (ByteArrayOutputStream all = new ByteArrayOutputStream()) {
-      all.writeBytes("local host = ...\n".getBytes(StandardCharsets.UTF_8));
-      append("local cjson, resetJson = ", "cjson", all);
-      append("local cmsgpack = ", "cmsgpack", all);
-      append("local struct = ", "struct", all);
-      all.writeBytes(resource("redis"));
-      return all.toByteArray();
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-  }
+  ScriptMachine(long cacheBytesMax) { this.cacheBytesMax = cacheBytesMax; }
 
-  /** Each library is a function of the host. */
-  private static void append(String declaration, String library, ByteArrayOutputStream all) throws IOException {
-    all.writeBytes((declaration + "(function(...)\n").getBytes(StandardCharsets.UTF_8));
-    all.writeBytes(resource(library));
-    all.writeBytes("\nend)(host)\n".getBytes(StandardCharsets.UTF_8));
-  }
+  long bytes() { return sandbox.lua().bytes() + cacheBytes; }
 
-  private static byte[] resource(String name) throws IOException {
-    try (InputStream in = ScriptMachine.class.getResourceAsStream(name + ".lua")) {
-      if (in == null) throw new IllegalStateException(name + ".lua is missing in the program");
-      return in.readAllBytes();
-    }
-  }
-
-  LuaMachine lua() { return lua; }
-
-  /** @throws CommandError it is none */
-  int compile(Script script) {
-    return compile(script.hash(), script.text(), "@user_script", "ERR Error compiling script (new function): ");
-  }
-
-  /** @throws CommandError it is none */
-  int compileLibrary(String hash, byte[] text) {
-    return compile("library " + hash, text, "@user_function", "ERR Error compiling function: ");
-  }
-
-  private int compile(String key, byte[] text, String chunk, String failure) {
-    Integer known = compiled.get(key);
+  /** In a run. @throws io.vertikv.resp.reply.CommandError it has a syntax error */
+  Closure compile(Script script) {
+    Closure known = compiled.get(script.hash());
     if (known != null) return known;
-    int made;
-    try {
-      made = lua.load(Script.code(text), chunk);
-    } catch (LuaSyntaxError error) {
-      throw new CommandError(failure + LuaReplies.line(error.getMessage()));
-    }
-    compiled.put(key, made);
-    if (compiled.size() > COMPILED_MAX) {
-      Iterator<Integer> eldest = compiled.values().iterator();
-      lua.forget(eldest.next());
-      eldest.remove();
-    }
+    Closure made = sandbox.compile(script.text(), "@user_script", "ERR Error compiling script (new function): ");
+    if (made.codeBytes() > cacheBytesMax) return made;
+    compiled.put(script.hash(), made);
+    cacheBytes += made.codeBytes();
+    while (cacheBytes > cacheBytesMax) cacheBytes -= compiled.pollFirstEntry().getValue().codeBytes();
     return made;
   }
 
-  /** What it held when it was given back. Any thread. */
-  long idleBytes() {
-    return idleBytes;
+  /** In a run. */
+  RespReply call(LuaCall frame, String hash, Closure code, Args args) {
+    frame.push(code);
+    try {
+      bind(keys(frame, args), arguments(frame, args));
+      return sandbox.call(frame, hash, code);
+    } finally {
+      bind(null, null);
+    }
   }
 
-  /** It is given back. True when another one had better take its place. */
-  boolean isSwollen() {
-    idleBytes = lua.bytes();
-    if (lua.bytes() <= IDLE_BYTES_MAX) return false;
-    lua.collect();
-    return lua.bytes() > IDLE_BYTES_MAX / 2;
+  private void bind(LuaTable keys, LuaTable arguments) {
+    sandbox.lua().globals().setUnguarded(KEYS, keys);
+    sandbox.lua().globals().setUnguarded(ARGV, arguments);
   }
 
-  @Override
-  public void close() { lua.close(); }
+  /** Of an EVAL or FCALL whose number of keys has been checked. */
+  static LuaTable keys(LuaCall frame, Args args) {
+    return list(frame, args, 3, 3 + (int) args.integer(2));
+  }
+
+  static LuaTable arguments(LuaCall frame, Args args) {
+    return list(frame, args, 3 + (int) args.integer(2), args.count());
+  }
+
+  private static LuaTable list(LuaCall frame, Args args, int from, int to) {
+    LuaTable list = CallResults.list(frame.lua(), to - from);
+    frame.push(list);
+    for (int i = from; i < to; i++)
+      list.set(i - from + 1, frame.lua().string(args.buffer(), args.offset(i), args.length(i)));
+    return list;
+  }
 }

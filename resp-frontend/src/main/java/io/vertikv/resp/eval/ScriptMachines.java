@@ -1,30 +1,23 @@
 package io.vertikv.resp.eval;
 
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.ArrayDeque;
 
-/** The interpreters of a node. Any thread may take one that is idle, or a new one: there are as many as ever ran at the same time. */
-final class ScriptMachines implements AutoCloseable {
-  private final ConcurrentLinkedQueue<ScriptMachine> idle = new ConcurrentLinkedQueue<>();
+/** The idle machines for EVAL of a node. Any thread. */
+final class ScriptMachines {
+  /** More scripts than that seldom run at once; the others make a machine and drop it. */
+  private static final int IDLE_MAX = 4;
 
-  ScriptMachine take() {
-    ScriptMachine machine = idle.poll();
-    return machine != null ? machine : new ScriptMachine();
+  private final ArrayDeque<ScriptMachine> idle = new ArrayDeque<>();
+
+  /** The one given back last, whose cache is the warmest. Null: none is idle. */
+  synchronized ScriptMachine take() {
+    return idle.pollLast();
   }
 
-  long idleBytes() {
-    long bytes = 0;
-    for (ScriptMachine machine : idle) bytes += machine.idleBytes();
-    return bytes;
+  synchronized void giveBack(ScriptMachine machine) {
+    idle.add(machine);
+    if (idle.size() > IDLE_MAX) idle.removeFirst();
   }
 
-  void giveBack(ScriptMachine machine) {
-    if (machine.isSwollen()) machine.close();
-    else idle.add(machine);
-  }
-
-  /** Once nothing runs any more. */
-  @Override
-  public void close() {
-    for (ScriptMachine machine = idle.poll(); machine != null; machine = idle.poll()) machine.close();
-  }
+  synchronized long idleBytes() { return idle.stream().mapToLong(ScriptMachine::bytes).sum(); }
 }

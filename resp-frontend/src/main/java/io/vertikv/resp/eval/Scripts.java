@@ -2,7 +2,6 @@ package io.vertikv.resp.eval;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.lua.LuaLibrary;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
@@ -31,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The scripts and functions of a node. Any thread may run one. */
-public final class Scripts implements CommandSpec.BeforeSend, ScriptReport, AutoCloseable {
+public final class Scripts implements CommandSpec.BeforeSend, ScriptReport {
   private static final Logger LOG = LoggerFactory.getLogger(Scripts.class);
   private static final CommandError NOT_KNOWN = new CommandError("NOSCRIPT No matching script. Please use EVAL.");
   private static final CommandError NEGATIVE_KEYS = new CommandError("ERR Number of keys can't be negative");
@@ -77,9 +76,15 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport, Auto
     frontEnd.reportScripts(this);
   }
 
-  /** Before the first script: how many bytes of heap the cached texts may take. */
-  public void limit(long bytesMax) {
-    texts.limit(bytesMax);
+  /**
+   * Before the first script.
+   *
+   * @param textBytesMax of the cached texts
+   * @param workBytes    the memory for running commands, against which scripts' values count
+   */
+  public void limit(long textBytesMax, long workBytes) {
+    texts.limit(textBytesMax);
+    interpreter.limit(workBytes);
   }
 
   /** Before the first script: the threads on which SCRIPT LOAD compiles long texts. */
@@ -94,9 +99,7 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport, Auto
 
   /** Makes the first interpreter. In a new process that takes hundreds of milliseconds, for which no loop should stand still. Blocks. */
   public void warmUp() {
-    if (!missing().isEmpty()) return;
-    Script nothing = Script.of("return 1".getBytes(StandardCharsets.US_ASCII));
-    interpreter.check(machine -> machine.compile(nothing));
+    interpreter.check(Script.of("return 1".getBytes(StandardCharsets.US_ASCII)));
   }
 
   @Override
@@ -106,7 +109,8 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport, Auto
   public Figures figures() {
     Libraries libraries = functions.known();
     return new Figures(texts.count(), texts.bytes(), libraries.functionCount(), libraries.all().size(),
-        libraries.isEmpty() ? 0 : libraries.bytes(), interpreter.idleBytes(), interpreter.slow().count());
+        libraries.isEmpty() ? 0 : libraries.bytes(), interpreter.idleBytes() + functions.machineBytes(),
+        interpreter.slow().count());
   }
 
   /**
@@ -128,11 +132,6 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport, Auto
     return shared;
   }
 
-  /** Empty: this node runs scripts; else why not. */
-  public static String missing() {
-    return LuaLibrary.here().missing();
-  }
-
   /** Their lines of the command table. */
   public List<CommandSpec> commands() {
     return Stream.concat(ScriptCommands.table(this).stream(), FunctionCommands.table(functions).stream()).toList();
@@ -151,7 +150,6 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport, Auto
 
   /** SCRIPT LOAD. @throws CommandError it is no script */
   RespReply load(Session session, byte[] text) {
-    Interpreter.requireLua();
     if (text.length <= ScriptBudget.LOOP_TEXT_BYTES_MAX) return load(session, compiled(text), session::later);
     ReplyPromise answer = session.later();
     CompletableFuture.supplyAsync(() -> compiled(text), compiler)
@@ -171,7 +169,7 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport, Auto
 
   private Script compiled(byte[] text) {
     Script script = Script.of(text);
-    if (texts.find(script.hash()) == null) interpreter.check(machine -> machine.compile(script));
+    if (texts.find(script.hash()) == null) interpreter.check(script);
     return script;
   }
 
@@ -218,7 +216,6 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport, Auto
   }
 
   RespReply eval(Tx tx, Args args, boolean readOnly) {
-    Interpreter.requireLua();
     requireKeys(args);
     ScriptBudget.compiles(tx, args.length(1));
     Script script = Script.of(args.bytes(1));
@@ -226,7 +223,6 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport, Auto
   }
 
   RespReply evalByHash(Tx tx, Args args, boolean readOnly) {
-    Interpreter.requireLua();
     if (args.length(1) != HASH_LENGTH) throw NOT_KNOWN;
     requireKeys(args);
     Script script = known(args);
@@ -276,21 +272,11 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport, Auto
 
   private RespReply run(Tx tx, Args args, Script script, boolean readOnly, boolean isNew) {
     if (readOnly && script.saysThatItWrites()) throw WRITES;
-    return interpreter.run(tx, args,
-        new Interpreter.Program(script.hash(), false, readOnly || script.readOnly(), machine -> {
-          int compiled = machine.compile(script);
-          if (isNew) texts.add(script);
-          return compiled;
-        }), stack -> {
-          Interpreter.pushKeys(stack, args);
-          Interpreter.pushArguments(stack, args);
-        });
+    return interpreter.eval(tx, args, script, readOnly || script.readOnly(), () -> {
+      if (isNew) texts.add(script);
+    });
   }
 
   /** Nobody waits any more: what runs ends. */
   public void stop() { interpreter.stop(); }
-
-  /** Once nothing runs any more. */
-  @Override
-  public void close() { interpreter.close(); }
 }

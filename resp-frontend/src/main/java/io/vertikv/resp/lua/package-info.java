@@ -1,5 +1,5 @@
 /**
- * Lua 5.1 as a library: the C interface of the native one, and {@link io.vertikv.resp.lua.LuaMachine} with its own memory and its
- * sandbox. Nothing here knows Redis; what a machine's scripts may ask for is a {@link io.vertikv.resp.lua.LuaHost}.
+ * What Redis adds to Lua: the globals of a script ({@link io.vertikv.resp.lua.Sandbox}), the table {@code redis}, and the conversions between replies and
+ * Lua values. Commands and transactions are behind {@link io.vertikv.resp.lua.ScriptHost}.
  */
 package io.vertikv.resp.lua;

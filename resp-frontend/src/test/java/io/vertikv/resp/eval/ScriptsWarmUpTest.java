@@ -2,18 +2,15 @@ package io.vertikv.resp.eval;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import org.junit.jupiter.api.Test;
 
 class ScriptsWarmUpTest {
   @Test
   void theFirstScriptFindsAnInterpreter() {
-    assumeTrue(Scripts.missing().isEmpty(), Scripts.missing());
-    try (Scripts scripts = new Scripts(() -> true, () -> true, System::nanoTime)) {
-      assertEquals(0, scripts.figures().machineBytes());
-      scripts.warmUp();
-      assertTrue(scripts.figures().machineBytes() > 0);
-    }
+    Scripts scripts = new Scripts(() -> true, () -> true, System::nanoTime);
+    assertEquals(0, scripts.figures().machineBytes());
+    scripts.warmUp();
+    assertTrue(scripts.figures().machineBytes() > 0);
   }
 }

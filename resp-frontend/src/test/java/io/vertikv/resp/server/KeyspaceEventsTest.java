@@ -2,9 +2,7 @@ package io.vertikv.resp.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.script.EventListener;
 import io.vertikv.resp.script.EventScript;
 import io.vertikv.resp.script.ScriptTest;
@@ -50,7 +48,6 @@ class KeyspaceEventsTest {
 
   @Test
   void scriptsTellWhatTheirCommandsDo() throws IOException {
-    assumeTrue(Scripts.missing().isEmpty(), Scripts.missing());
     try (TestServer server = TestServer.start(); TcpTarget ours = new TcpTarget("127.0.0.1", server.port())) {
       assertEquals(List.of(), new EventScript(OF_SCRIPTS).run(ours));
     }

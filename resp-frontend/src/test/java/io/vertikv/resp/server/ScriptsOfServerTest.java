@@ -2,22 +2,17 @@ package io.vertikv.resp.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vertikv.resp.eval.Scripts;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Scripts and functions beside commands that are about the server. */
 class ScriptsOfServerTest {
   private static final String READS = "#!lua flags=no-writes\nreturn 'read'";
   private static final String LIBRARY = "#!lua name=l\nredis.register_function{function_name='r', flags={'no-writes'}, callback=function() return 'read' end}";
-
-  @BeforeEach
-  void whereLuaIs() { assumeTrue(Scripts.missing().isEmpty(), Scripts.missing()); }
 
   @Test
   void errorCodesOfScriptsAreHarmlessAndLeaveRoomForThoseOfTheServer() {

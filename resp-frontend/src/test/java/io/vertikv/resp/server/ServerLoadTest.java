@@ -3,9 +3,7 @@ package io.vertikv.resp.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.session.RespConfig.Limits;
 import io.vertikv.resp.session.RespConfig.Load;
 import java.util.ArrayList;
@@ -209,7 +207,6 @@ class ServerLoadTest {
   /** Found by the chaos test: the disk filled up between two calls, and half of a script was done. */
   @Test
   void aScriptIsRefusedForRoomOnlyBeforeItsFirstWrite() {
-    assumeTrue(Scripts.missing().isEmpty(), Scripts.missing());
     try (TestServer server = TestServer.start(); Wire wire = server.connect()) {
       server.frontEnd().askForRoom(() -> "Nothing is free.");
       String both = "redis.call(ARGV[1], 'a') return redis.call('INCR', 'b')";

@@ -1,8 +1,5 @@
 package io.vertikv.resp.server;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
-import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.script.ScriptTest;
 import io.vertikv.resp.script.TcpTarget;
 import java.io.IOException;
@@ -31,8 +28,6 @@ class ServerSessionScriptsTest {
   }
 
   private static void run(Path script, long seed) throws IOException {
-    if (script.getFileName().toString().matches("(eval|script).*"))
-      assumeTrue(Scripts.missing().isEmpty(), Scripts.missing());
     try (TestServer server = TestServer.start(seed); TcpTarget target = new TcpTarget("127.0.0.1", server.port())) {
       ScriptTest.check(script, target, "our server with seed " + seed);
     }

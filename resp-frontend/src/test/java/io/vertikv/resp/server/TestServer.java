@@ -183,6 +183,5 @@ public final class TestServer implements AutoCloseable {
   @Override
   public void close() {
     await(vertx.close().toCompletionStage().toCompletableFuture());
-    scripts.close();
   }
 }

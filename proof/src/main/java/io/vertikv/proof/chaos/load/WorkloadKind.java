@@ -3,7 +3,6 @@ package io.vertikv.proof.chaos.load;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** The workloads by name. */
 public enum WorkloadKind {
@@ -20,7 +19,7 @@ public enum WorkloadKind {
   /** For programs of any version, and for the simulator, whose seeds rest on them. */
   public static final List<WorkloadKind> BASIC = List.of(REGISTERS, COUNTERS, LISTS, BANK, TRANSACTIONS);
   /** All that this machine allows. */
-  public static final List<WorkloadKind> ALL = Stream.of(values()).filter(WorkloadKind::isPossible).toList();
+  public static final List<WorkloadKind> ALL = List.of(values());
   /** For hours: what one of them has left behind does not make it slower. */
   public static final List<WorkloadKind> LASTING = ALL.stream().filter(kind -> kind != PREDICATES).toList();
 
@@ -36,10 +35,5 @@ public enum WorkloadKind {
   /** As on the command line. */
   public String option() {
     return name().toLowerCase(Locale.ROOT);
-  }
-
-  /** Lua has not been built for every machine. */
-  private boolean isPossible() {
-    return this != SCRIPTS || io.vertikv.resp.eval.Scripts.missing().isEmpty();
   }
 }

@@ -45,7 +45,6 @@ public final class SimScripts {
 
   /** Code of the commands on functions that need none of the data. */
   static Map<String, SessionCommand> code(Scripts functions) {
-    if (!Scripts.missing().isEmpty()) return Map.of();
     Map<String, SessionCommand> code = new HashMap<>(functions.sessionCommands());
     code.keySet().removeIf(name -> !isOnFunctions(name));
     return code;
@@ -63,9 +62,8 @@ public final class SimScripts {
 
   private static boolean isOnFunctions(String name) { return name.startsWith("FCALL") || name.startsWith("FUNCTION"); }
 
-  /** For one store. None where Lua has not been built for this machine. */
+  /** For one store. */
   static List<CommandSpec> commands(ClusterVersion version, Scripts functions, Mutation mutation) {
-    if (!Scripts.missing().isEmpty()) return List.of();
     CommandSpec.BeforeSend departure = new CommandSpec.BeforeSend() {
       @Override
       public CommandError obstacle() { return version.supports(Feature.SCRIPTS) ? null : NOT_YET; }

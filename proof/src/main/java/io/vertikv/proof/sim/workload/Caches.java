@@ -8,7 +8,6 @@ import io.vertikv.proof.sim.SimViolation;
 import io.vertikv.proof.sim.node.PlacementLoop;
 import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
-import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.tracking.ClusterTracking;
 import io.vertikv.store.version.Feature;
 import java.util.ArrayDeque;
@@ -172,7 +171,7 @@ public final class Caches {
 
     /** One reader asks a script that does not name its key. */
     private List<String> reading(String key) {
-      return number == READERS - 1 && Scripts.missing().isEmpty()
+      return number == READERS - 1
           && cluster.programs().supported(Feature.TRACKED_SCRIPTS)
               ? List.of("EVAL", "return redis.call('GET', ARGV[1])", "0", key)
               : List.of("GET", key);

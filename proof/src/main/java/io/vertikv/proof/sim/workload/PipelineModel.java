@@ -5,7 +5,6 @@ import io.vertikv.proof.run.WireReply;
 import io.vertikv.proof.sim.SimViolation;
 import io.vertikv.proof.sim.fault.FaultProfile;
 import io.vertikv.proof.sim.node.SimScripts;
-import io.vertikv.resp.eval.Scripts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -119,7 +118,7 @@ final class PipelineModel {
 
   private static List<String> script(String adds, String reads) {
     String text = adds.compareTo(reads) < 0 ? SimScripts.SLOW + SCRIPT : SCRIPT;
-    return Scripts.missing().isEmpty() ? List.of("EVAL", text, "1", adds, reads) : List.of("GET", adds);
+    return List.of("EVAL", text, "1", adds, reads);
   }
 
   private List<String> onLong(RandomGenerator random) {

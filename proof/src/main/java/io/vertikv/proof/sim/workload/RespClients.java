@@ -17,7 +17,6 @@ import io.vertikv.proof.sim.fault.FaultProfile;
 import io.vertikv.proof.sim.fault.Mutation;
 import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
-import io.vertikv.resp.eval.Scripts;
 import io.vertikv.store.engine.EngineReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -71,7 +70,7 @@ public final class RespClients implements SimTraffic {
     for (WorkloadKind kind : profile.kinds()) courses.add(course(kind.on("x")));
     if (profile.watches() || courses.isEmpty()) courses.add(course(new WatchedCounters()));
     if (profile.flushes()) courses.add(course(new FlushedDatabases(!cluster.programs().present())));
-    if (profile.loads() && !cluster.programs().present() && Scripts.missing().isEmpty())
+    if (profile.loads() && !cluster.programs().present())
       courses.add(course(new LoadedLibraries()));
     for (int i = 0; i < CLIENTS; i++) clients.add(new Client(i));
     clients.forEach(Client::later);

@@ -48,7 +48,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,7 +59,6 @@ class SessionOperationReaderTest {
 
   private final TickingLoop loop = new TickingLoop();
   private final MemoryTx tx = new MemoryTx();
-  private final List<Scripts> scripts = new ArrayList<>();
   private final FrontEnd here = frontEnd();
   private final FrontEnd there = frontEnd();
   private final SessionOperationReader reader = new SessionOperationReader(there, loop);
@@ -81,9 +79,6 @@ class SessionOperationReaderTest {
     session = frontLoop.open(new Sink());
   }
 
-  @AfterEach
-  void close() { scripts.forEach(Scripts::close); }
-
   private FrontEnd frontEnd() {
     Databases databases = new Databases();
     List<CommandSpec> commands = new ArrayList<>(ConnectionCommands.TABLE);
@@ -92,7 +87,6 @@ class SessionOperationReaderTest {
     commands.addAll(ServerCommands.table(databases));
     commands.removeIf(command -> command.name().matches("ACL|MIGRATE"));
     Scripts own = new Scripts(() -> true, () -> true, () -> 0);
-    scripts.add(own);
     commands.addAll(own.commands());
     Map<String, SessionCommand> code = new HashMap<>(AdminCommands.all(new TestFacts(new CompletableFuture<>())));
     code.putAll(own.sessionCommands());

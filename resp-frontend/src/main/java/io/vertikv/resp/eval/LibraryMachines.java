@@ -1,0 +1,93 @@
+package io.vertikv.resp.eval;
+
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import java.util.function.LongSupplier;
+
+/**
+ * The loaded libraries of a node, one machine each, so that their local variables last from call to call. A call that finds its library's machine in use,
+ * by a slow call on another thread, gets a spare one instead of waiting. Any thread.
+ */
+final class LibraryMachines {
+  /** The machines of one loading of a library. */
+  static final class Slot {
+    private final String hash;
+    /** The first machine made; null before that. */
+    private LibraryMachine main;
+    private boolean mainIsTaken;
+    private LibraryMachine spare;
+    /** Of the machines when they were given back. */
+    private long mainBytes;
+    private long spareBytes;
+
+    private Slot(String hash) { this.hash = hash; }
+  }
+
+  /** By the library's name, the least recently used first. */
+  private final SequencedMap<String, Slot> slots = new LinkedHashMap<>(16, 0.75f, true);
+  private final LongSupplier bytesMax;
+  private Libraries libraries = Libraries.NONE;
+  private long settingsNumber;
+
+  /** @param bytesMax above this, the machines used longest ago are dropped, and their libraries begin anew */
+  LibraryMachines(LongSupplier bytesMax) {
+    this.bytesMax = bytesMax;
+  }
+
+  /**
+   * Drops the machines of libraries that have been deleted or replaced. Each change of the libraries raises the number of the shared settings, so the same
+   * libraries under a higher number have been deleted and loaded again, perhaps through another node.
+   */
+  synchronized void follow(Libraries current, long number) {
+    boolean isSame = current.digest().equals(libraries.digest());
+    if (isSame && number <= settingsNumber) return;
+    if (isSame) slots.clear();
+    slots.entrySet().removeIf(each -> current.library(each.getKey()) == null
+        || !current.library(each.getKey()).hash().equals(each.getValue().hash));
+    libraries = current;
+    settingsNumber = Math.max(settingsNumber, number);
+  }
+
+  synchronized void drop(String library) { slots.remove(library); }
+
+  synchronized Slot slot(Library library) {
+    Slot slot = slots.get(library.name());
+    if (slot != null && slot.hash.equals(library.hash())) return slot;
+    slot = new Slot(library.hash());
+    slots.put(library.name(), slot);
+    return slot;
+  }
+
+  /** Null: the caller loads a new one. */
+  synchronized LibraryMachine take(Slot slot) {
+    if (slot.main != null && !slot.mainIsTaken) {
+      slot.mainIsTaken = true;
+      return slot.main;
+    }
+    LibraryMachine spare = slot.spare;
+    slot.spare = null;
+    slot.spareBytes = 0;
+    return spare;
+  }
+
+  synchronized void giveBack(Slot slot, LibraryMachine machine) {
+    long bytes = machine.sandbox.lua().bytes();
+    boolean hasGrown = true;
+    if (slot.main == null || slot.main == machine) {
+      hasGrown = bytes > slot.mainBytes;
+      slot.main = machine;
+      slot.mainIsTaken = false;
+      slot.mainBytes = bytes;
+    } else {
+      slot.spare = machine;
+      slot.spareBytes = bytes;
+    }
+    if (!hasGrown) return;
+    if (slot.mainBytes + slot.spareBytes > bytesMax.getAsLong()) slots.values().remove(slot);
+    for (long excess = bytes() - bytesMax.getAsLong(); excess > 0;) excess -= bytes(slots.pollFirstEntry().getValue());
+  }
+
+  synchronized long bytes() { return slots.values().stream().mapToLong(LibraryMachines::bytes).sum(); }
+
+  private static long bytes(Slot slot) { return slot.mainBytes + slot.spareBytes; }
+}

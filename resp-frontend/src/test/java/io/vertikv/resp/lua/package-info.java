@@ -1,2 +1,0 @@
-/** Tests of the binding of Lua, without Redis. */
-package io.vertikv.resp.lua;
