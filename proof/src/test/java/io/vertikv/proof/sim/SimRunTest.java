@@ -28,7 +28,7 @@ class SimRunTest {
   private static final Set<String> HAPPENS = Set.of("acknowledges", "answers a read", "is at snapshot",
       "gives leadership away", "is going to fail a sync", "is killed", "loses power", "membership changes", "sleeps",
       "starts", "does not know",
-      "is asked by another store", "refuses, TRYAGAIN", "has a full disk", "has its clock set back",
+      "is asked by another store", "runs a slow script over several regions", "refuses, TRYAGAIN", "has a full disk", "has its clock set back",
       "has its clock set forward",
       "has no room for its log", "is going to fail a write", "finds no room to start", "refuses its damaged log",
       "splits a region", "moves a replica", "has destroyed its replica of",

@@ -52,7 +52,11 @@ public final class SimScripts {
 
   private static CommandSpec slowWhereMarked(CommandSpec eval) {
     CommandSpec.Handler handler = (tx, args) -> {
-      if (!tx.hasTime() && args.text(1).startsWith(SLOW)) tx.takeTime();
+      if (args.text(1).startsWith(SLOW)) {
+        if (!tx.hasTime()) tx.takeTime();
+        // Over several regions the next heartbeat of its locks carries this.
+        if (tx.settingsAreHearsay()) tx.letNobodyWait("a script is slow");
+      }
       return eval.handler().run(tx, args);
     };
     CommandSpec.Doc doc = eval.doc();
