@@ -96,6 +96,7 @@ final class Interpreter {
   RespReply eval(Tx tx, Args args, Script script, boolean readOnly, Runnable onCompiled) {
     ScriptMachine machine = takeMachine();
     try {
+      if (!machine.hasCompiled(script)) ScriptBudget.compiles(tx, script.text().length);
       Program program = new Program(script.hash(), false, readOnly);
       return new ScriptRun(this, machine.sandbox, tx, args, program, new ScriptBudget(tx, nanoTime)).run(frame -> {
         Closure code = machine.compile(script);

@@ -26,6 +26,8 @@ final class ScriptMachine {
 
   long bytes() { return sandbox.lua().bytes() + cacheBytes; }
 
+  boolean hasCompiled(Script script) { return compiled.containsKey(script.hash()); }
+
   /** In a run. @throws io.vertikv.resp.reply.CommandError it has a syntax error */
   Closure compile(Script script) {
     Closure known = compiled.get(script.hash());

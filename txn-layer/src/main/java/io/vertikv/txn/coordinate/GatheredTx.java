@@ -351,7 +351,10 @@ final class GatheredTx extends BufferedTx {
   }
 
   @Override
-  public void keep(long bytes) { if (offLoop != null) offLoop.memory().keep(bytes); }
+  public void keep(long bytes) {
+    if (offLoop != null) offLoop.memory().keep(bytes);
+    else if (bytes > CACHED_BYTES_MAX) takeTime();
+  }
 
   @Override
   public void dropKept() { if (offLoop != null) offLoop.memory().dropKept(); }

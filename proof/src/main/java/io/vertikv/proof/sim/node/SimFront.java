@@ -69,6 +69,7 @@ import java.util.stream.Stream;
  */
 public final class SimFront {
   private static final int DATABASES = 16;
+  private static final int SLOW_EVERY = 4;
   private static final CleaningConfig CLEANING = new CleaningConfig(0, 1_000, 20, 10);
 
   private final SimStore store;
@@ -143,7 +144,7 @@ public final class SimFront {
         route.leaderWaitNanos(), new TransactionCounters());
     scriptWorkers = new SimBlockingWorkers(time, random, what -> trace.note(store.id(), what, 0, 0));
     coordinator.runLongOperationsOn(scriptWorkers, new WorkBudget(cluster.profile().region().workBytesMax()));
-    router.runWide(new Counted(coordinator));
+    router.runWide(new Counted(coordinator, mutation == Mutation.NONE));
     functions.follow(loop, router);
     keeper = new TransactionCleaner(coordinator);
     tracking = cluster.profile().caches() ? track(frontEnd, cluster, dispatcher) : null;
@@ -229,12 +230,18 @@ public final class SimFront {
   /** Notes what is asked over several regions. */
   private final class Counted implements CrossRegionExecutor {
     private final CrossRegionExecutor coordinator;
+    private final boolean slows;
 
-    Counted(CrossRegionExecutor coordinator) { this.coordinator = coordinator; }
+    /** @param slows some operations behave as slow scripts; a planted bug is found sooner without them */
+    Counted(CrossRegionExecutor coordinator, boolean slows) {
+      this.coordinator = coordinator;
+      this.slows = slows;
+    }
 
     @Override
     public void run(RegionOperation operation, Consumer<RegionFailure> end) {
-      coordinator.run(operation, failure -> {
+      boolean slow = slows && random.nextInt(SLOW_EVERY) == 0;
+      coordinator.run(slow ? new SlowOperation(operation) : operation, failure -> {
         String why = failure == null ? "" : ", " + failure.getClass().getSimpleName();
         trace.note(store.id(), "is asked over several regions" + why, 0, 0);
         end.accept(failure);

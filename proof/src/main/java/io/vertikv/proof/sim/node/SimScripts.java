@@ -3,7 +3,6 @@ package io.vertikv.proof.sim.node;
 import io.vertikv.proof.sim.fault.Mutation;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandSpec.Flag;
 import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.command.ConnectionCommands;
 import io.vertikv.resp.command.DataCommands;
@@ -22,9 +21,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** EVAL for all stores of all simulations: interpreters of their own would take longer to start than most of them live. */
-public final class SimScripts {
-  /** A script that begins with this leaves the loop as a slow one does, without costing the simulation real time. */
-  public static final String SLOW = "--slow\n";
+final class SimScripts {
   static final CommandError NOT_YET = new CommandError("TRYAGAIN not every store knows scripts");
   private static final Scripts SHARED = shared();
 
@@ -50,20 +47,6 @@ public final class SimScripts {
     return code;
   }
 
-  private static CommandSpec slowWhereMarked(CommandSpec eval) {
-    CommandSpec.Handler handler = (tx, args) -> {
-      if (args.text(1).startsWith(SLOW)) {
-        if (!tx.hasTime()) tx.takeTime();
-        // Over several regions the next heartbeat of its locks carries this.
-        if (tx.settingsAreHearsay()) tx.letNobodyWait("a script is slow");
-      }
-      return eval.handler().run(tx, args);
-    };
-    CommandSpec.Doc doc = eval.doc();
-    return CommandSpec.write(eval.name(), eval.arity(), eval.keys(), handler).without(Flag.WRITE)
-        .with(eval.flags().toArray(Flag[]::new)).doc(doc.group(), doc.since(), doc.complexity(), doc.summary());
-  }
-
   private static boolean isOnFunctions(String name) { return name.startsWith("FCALL") || name.startsWith("FUNCTION"); }
 
   /** For one store. */
@@ -76,7 +59,7 @@ public final class SimScripts {
       public Args forAnotherNode(Args args) { return SHARED.forAnotherNode(args); }
     };
     Stream<CommandSpec> scripts = SHARED.commands().stream().filter(command -> command.name().equals("EVAL"))
-        .map(command -> slowWhereMarked(command).departing(departure)).map(mutation::command);
+        .map(command -> command.departing(departure)).map(mutation::command);
     Stream<CommandSpec> onFunctions = functions.commands().stream().filter(command -> isOnFunctions(command.name()))
         .map(mutation::command);
     return Stream.concat(scripts, onFunctions).toList();

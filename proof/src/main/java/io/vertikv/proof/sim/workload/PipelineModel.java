@@ -4,7 +4,6 @@ import io.vertikv.proof.chaos.load.RequestOutcome;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.proof.sim.SimViolation;
 import io.vertikv.proof.sim.fault.FaultProfile;
-import io.vertikv.proof.sim.node.SimScripts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -117,8 +116,7 @@ final class PipelineModel {
   }
 
   private static List<String> script(String adds, String reads) {
-    String text = adds.compareTo(reads) < 0 ? SimScripts.SLOW + SCRIPT : SCRIPT;
-    return List.of("EVAL", text, "1", adds, reads);
+    return List.of("EVAL", SCRIPT, "1", adds, reads);
   }
 
   private List<String> onLong(RandomGenerator random) {
