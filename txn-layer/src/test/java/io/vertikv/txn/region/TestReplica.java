@@ -41,6 +41,7 @@ import io.vertikv.txn.region.replica.RegionSnapshotSource;
 import io.vertikv.txn.region.replica.ReplicaFactory;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,6 +70,8 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
   private SnapshotReceiver receiver;
   /** Where jobs for workers go instead; null: to workers. */
   private List<Runnable> jobs;
+  /** What waits for the threads of scripts; the test runs it. */
+  public final List<Runnable> scriptJobs = new ArrayList<>();
   private int life;
   private boolean up;
 
@@ -98,7 +101,8 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
     receiver = new SnapshotReceiver(
         new SnapshotReceiver.Environment(all.loop, all.loop.workers(), engine, snapshots, this), SNAPSHOTS);
     host = new RegionHost(new RegionHost.Shared(engine, log, writer, apply, this::work,
-        TestReplicas.raft(), LIMITS, all.config, ClusterVersion.newest()), ChangeFormat.NOTHING);
+        TestReplicas.raft(), LIMITS, all.config, ClusterVersion.newest()).withScriptWorkers(scriptJobs::add),
+        ChangeFormat.NOTHING);
     RaftGroup.Identity identity = new RaftGroup.Identity(TestReplicas.REGION, store, all.region.membership(),
         all.addresses);
     wire = new GroupWire(all.loop, this);

@@ -47,6 +47,29 @@ class LongOperationsTest {
   }
 
   @Test
+  void slowScriptsLeaveTheWorkersToOtherReads(@TempDir Path folder) throws IOException {
+    TestReplicas replicas = new TestReplicas(folder, 0, 2 << 20);
+    TestReplica leader = replicas.leader();
+    TestOperation script = longRead(true);
+    leader.submit(script);
+    leader.run(longRead(false));
+    assertEquals(1, leader.scriptJobs.size());
+    leader.scriptJobs.getFirst().run();
+    replicas.loop.until(script::isDone);
+    assertEquals("OK", script.result);
+  }
+
+  private static TestOperation longRead(boolean isScript) {
+    return new TestOperation(TestOperation.Mode.READ, null, tx -> {
+      if (!tx.hasTime()) tx.takeTime();
+      return "OK";
+    }) {
+      @Override
+      public boolean mayRunLong() { return isScript; }
+    };
+  }
+
+  @Test
   void aBoundedScanSortsOnlyThePendingRowsOfItsRange() {
     PendingRows pending = new PendingRows(IntStream.range(10_000, 20_000)
         .mapToObj(i -> new PendingRows.Row(TestOperation.bytes("" + i), null, () -> 0)).toList());
