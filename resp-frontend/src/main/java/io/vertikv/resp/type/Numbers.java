@@ -1,5 +1,6 @@
 package io.vertikv.resp.type;
 
+import io.vertikv.resp.reply.GrisuDigits;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -116,15 +117,14 @@ public final class Numbers {
     return Double.parseDouble(body.indexOf('p') < 0 && body.indexOf('P') < 0 ? text + "p0" : text);
   }
 
-  /** The shortest text that reads back as the same double, laid out as Redis 7.2 does (fpconv). */
+  /** A text that reads back as the same double, with the digits and layout of Redis 7.2 (fpconv). */
   public static String text(double value) {
     if (Double.isNaN(value)) return "nan";
     if (Double.isInfinite(value)) return value > 0 ? "inf" : "-inf";
     if (value == 0) return 1 / value < 0 ? "-0" : "0";
     if (value == Math.rint(value) && Math.abs(value) <= DIGITS_IN_FULL_MAX) return Long.toString((long) value);
-    BigDecimal shortest = new BigDecimal(Double.toString(Math.abs(value))).stripTrailingZeros();
-    String digits = shortest.unscaledValue().toString();
-    return (value < 0 ? "-" : "") + layOut(digits, -shortest.scale());
+    GrisuDigits decimal = GrisuDigits.of(Math.abs(value));
+    return (value < 0 ? "-" : "") + layOut(Long.toString(decimal.digits()), decimal.power());
   }
 
   /** As C's {@code %.17g} prints it: 17 significant digits without zeros at the end. */
