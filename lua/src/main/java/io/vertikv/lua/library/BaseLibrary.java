@@ -44,7 +44,7 @@ public final class BaseLibrary {
     globals.set("load", lua.function(BaseLibrary::load));
     globals.set("loadstring", lua.function(call -> compile(call, call.string(1), call.string(2, call.string(1)))));
     globals.set("next", lua.function(BaseLibrary::next));
-    globals.set("pcall", lua.function(call -> protectedCall(call, UnaryOperator.identity())));
+    globals.set("pcall", lua.function(BaseLibrary::pcall));
     globals.set("rawequal", lua.function(call -> call.result(lua.rawEqual(call.any(1), call.any(2)))));
     globals.set("rawget", lua.function(call -> call.result(call.table(1).get(call.any(2)))));
     globals.set("rawset", lua.function(BaseLibrary::rawSet));
@@ -61,18 +61,17 @@ public final class BaseLibrary {
     return globals;
   }
 
-  /** The function pcall, with a conversion of the error's value. */
-  public static int protectedCall(LuaCall call, UnaryOperator<Object> handler) {
-    call.any(1);
-    return call.callProtected(call.count() - 1, handler);
-  }
-
   /** {@code tostring}, which gives whatever a {@code __tostring} handler returns. */
   public static Object toText(Lua lua, Object value) {
     Object handler = lua.metamethod(value, TO_STRING);
     if (handler != null) return lua.call(handler, value);
     LuaString text = lua.toText(value);
     return text != null ? text : lua.string(LuaValues.describe(value));
+  }
+
+  private static int pcall(LuaCall call) {
+    call.any(1);
+    return call.callProtected(call.count() - 1, UnaryOperator.identity());
   }
 
   private static int xpcall(LuaCall call) {

@@ -29,10 +29,11 @@ final class TableSort {
   /** Recursion takes the smaller part, so its depth is logarithmic. */
   private void sort(int low, int high) {
     while (low < high) {
-      swapIfLess(high, low);
+      swapIfLess(high, table.get(high), low, table.get(low));
       if (high - low == 1) return;
       int middle = (low + high) >>> 1;
-      if (!swapIfLess(middle, low)) swapIfLess(high, middle);
+      Object median = table.get(middle);
+      if (!swapIfLess(middle, median, low, table.get(low))) swapIfLess(high, table.get(high), middle, median);
       if (high - low == 2) return;
       int split = partition(low, middle, high);
       if (split - low < high - split) {
@@ -69,9 +70,7 @@ final class TableSort {
   }
 
   /** Stores the values that were compared, even if the order function has changed the table. */
-  private boolean swapIfLess(int a, int b) {
-    Object first = table.get(a);
-    Object second = table.get(b);
+  private boolean swapIfLess(int a, Object first, int b, Object second) {
     if (!isLess(first, second)) return false;
     table.set(b, first);
     table.set(a, second);

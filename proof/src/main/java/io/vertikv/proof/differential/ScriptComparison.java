@@ -6,6 +6,7 @@ import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,7 +113,16 @@ final class ScriptComparison {
               + last.seed() + " or soon after:\n" + last.body());
     }
     // If FUNCTION LOAD has failed, its error is the program's reply.
-    return positions.stream().map(at -> all.get(all.get(at - 1).isError() ? at - 1 : at)).toList();
+    return positions.stream().map(at -> all.get(all.get(at - 1).isError() ? at - 1 : at))
+        .map(ScriptComparison::withLinesDecoded).toList();
+  }
+
+  /** The one known difference, which all commands have: an error or status line shows U+FFFD for invalid UTF-8. */
+  private static Value withLinesDecoded(Value reply) {
+    if (reply.isAggregate())
+      return Value.of(reply.type(), reply.items().stream().map(ScriptComparison::withLinesDecoded).toList());
+    if (reply.type() != '-' && reply.type() != '+') return reply;
+    return Value.of(reply.type(), new String(reply.text().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
   }
 
   private List<TestCommand> commands(Program program) {
@@ -145,16 +155,15 @@ final class ScriptComparison {
         + "\n");
   }
 
-  /** Removes runs of lines, long ones first, as long as the replies differ. */
+  /** Removes runs of lines, long ones first, as long as the replies differ. The first line stays: it seeds {@code math.random}. */
   private Program reduce(Program program) throws IOException {
     List<String> lines = program.body().lines().toList();
     for (int length = REMOVED_LINES_MAX; length > 0; length--) {
-      for (int at = lines.size() - length; at >= 0; at = Math.min(at - 1, lines.size() - length)) {
+      for (int at = lines.size() - length; at > 0; at = Math.min(at - 1, lines.size() - length)) {
         List<String> fewer = new ArrayList<>(lines);
         fewer.subList(at, at + length).clear();
         List<Program> candidate = List.of(new Program(program.seed(), String.join("\n", fewer)));
-        // The first line seeds math.random, without which any two servers differ.
-        if (at > 0 && !replies(redis, candidate).equals(replies(other, candidate))) lines = fewer;
+        if (!replies(redis, candidate).equals(replies(other, candidate))) lines = fewer;
       }
     }
     return new Program(program.seed(), String.join("\n", lines));

@@ -7,6 +7,7 @@ import io.vertikv.lua.LuaCall;
 import io.vertikv.lua.LuaError;
 import io.vertikv.lua.LuaString;
 import io.vertikv.lua.LuaTable;
+import io.vertikv.lua.LuaValues;
 import io.vertikv.lua.SourceLine;
 import io.vertikv.lua.compile.LuaCompiler;
 import io.vertikv.lua.library.BaseLibrary;
@@ -21,6 +22,7 @@ import io.vertikv.lua.library.TableLibrary;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** A Lua machine with the read-only globals of Redis' scripts or functions. One thread at a time. */
 public final class Sandbox {
@@ -38,7 +40,7 @@ public final class Sandbox {
     lua.setStringMetatable(stringMetatable.freeze());
     LuaTable os = lua.table(0, 1);
     os.set("clock", lua.function(call -> call.result(redis.host().clock())));
-    globals.set("pcall", lua.function(call -> BaseLibrary.protectedCall(call, this::textOfErrorReply)));
+    globals.set("pcall", lua.function(this::protectedCall));
     globals.set("coroutine", CoroutineLibrary.open(lua));
     globals.set("table", TableLibrary.open(lua));
     globals.set("string", strings);
@@ -76,10 +78,20 @@ public final class Sandbox {
     return table.freeze();
   }
 
-  /** Redis' {@code pcall} gives the text of an error reply, not its table. */
-  private Object textOfErrorReply(Object error) {
-    Object text = error instanceof LuaTable reply ? reply.get(ReplyTables.ERROR) : null;
-    return text instanceof LuaString || text instanceof Double ? text : error;
+  /** Redis' {@code pcall} gives the text of an error reply, not its table. After any other table it gives the field {@code err} as a third result. */
+  private int protectedCall(LuaCall call) {
+    if (call.count() == 0) {
+      call.push(false);
+      call.push(lua.string("attempt to call a boolean value"));
+      return 2;
+    }
+    int results = call.callProtected(call.count() - 1, UnaryOperator.identity());
+    if (LuaValues.isTrue(call.fromTop(results)) || !(call.fromTop(1) instanceof LuaTable error)) return results;
+    Object text = lua.index(error, ReplyTables.ERROR);
+    boolean isText = text instanceof LuaString || text instanceof Double;
+    if (isText) call.pop(1);
+    call.push(text);
+    return isText ? 2 : 3;
   }
 
   /** See {@link Lua#run}. The other methods that take or make Lua values are for its task. */
