@@ -1,0 +1,2 @@
+/** Tests of the random Lua scripts. */
+package io.vertikv.proof.lua;
