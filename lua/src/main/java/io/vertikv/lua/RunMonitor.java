@@ -1,7 +1,8 @@
 package io.vertikv.lua;
 
 /**
- * Supervises one {@link Lua#run}, on its thread. An exception thrown here ends the run: no {@code pcall} catches it.
+ * Supervises one {@link Lua#run}, on its thread. An exception thrown here ends the run: no {@code pcall} catches it. It may be called in the middle of a
+ * measurement of the memory, so it must not make Lua values or call functions.
  */
 public interface RunMonitor {
   /**

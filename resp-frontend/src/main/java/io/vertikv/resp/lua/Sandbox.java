@@ -148,7 +148,8 @@ public final class Sandbox {
     SourceLine at = lua.position(0);
     if (at != null && at.source().equals("=[C]")) at = lua.position(1);
     if (at == null) return "";
-    return " script: " + name + ", on " + ReplyTables.line(lua.string(at.source()), redis.host()) + ":" + at.line()
-        + ".";
+    // Not a string of the machine: the monitor asks for the place, and must not allocate there.
+    LuaString source = LuaString.constant(at.source());
+    return " script: " + name + ", on " + ReplyTables.line(source, redis.host()) + ":" + at.line() + ".";
   }
 }
