@@ -122,7 +122,8 @@ final class ScriptComparison {
     if (reply.isAggregate())
       return Value.of(reply.type(), reply.items().stream().map(ScriptComparison::withLinesDecoded).toList());
     if (reply.type() != '-' && reply.type() != '+') return reply;
-    return Value.of(reply.type(), new String(reply.text().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
+    return Value.of(reply.type(),
+        new String(reply.text().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
   }
 
   private List<TestCommand> commands(Program program) {

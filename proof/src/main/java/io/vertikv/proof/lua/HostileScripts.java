@@ -13,9 +13,9 @@ final class HostileScripts {
 
   record Generated(long seed, Kind kind, String text) {}
 
-  private static final Pattern NUMBER = Pattern.compile("\\b\\d+\\b");
-  private static final Pattern NAME = Pattern
-      .compile("\\b(num|str|any|tab|list|fun|obj|int)\\d\\b|\\b(string|table|math)\\.\\w+");
+  private static final Pattern NUMBER = Pattern.compile("(?<=[ ({\\[])\\d+(?=[ ,)}\\]])");
+  private static final Pattern VARIABLE = Pattern.compile("\\b(num|str|any|tab|list|fun|obj|int)\\d\\b");
+  private static final Pattern FUNCTION = Pattern.compile("\\b(string|table|math|cjson|cmsgpack|struct|bit)\\.\\w+");
   private static final Pattern TOKEN = Pattern.compile("\\w+|[^\\w\\s]");
   private static final Pattern LINE = Pattern.compile(".+");
   /** Of functions, not of loops: each endless loop costs a wait for SCRIPT KILL. */
@@ -52,12 +52,13 @@ final class HostileScripts {
 
   /** Most mutations keep the syntax, so that the program still runs. */
   private static String mutate(String text, SplittableRandom random) {
-    return switch (random.nextInt(16)) {
+    return switch (random.nextInt(24)) {
       case 0 -> replace(text, TOKEN, oneOf(random, List.of("", "" + (char) random.nextInt(256))), random);
       case 1 -> replace(text, TOKEN, sample(text, TOKEN, random), random);
       case 2 -> replace(text, LINE, sample(text, LINE, random), random);
       case 3 -> replace(text, GUARD, "false", random);
-      case 4, 5, 6, 7, 8 -> replace(text, NAME, sample(text, NAME, random), random);
+      case 4, 5, 6 -> replace(text, VARIABLE, sample(text, VARIABLE, random), random);
+      case 7, 8, 9 -> replace(text, FUNCTION, sample(text, FUNCTION, random), random);
       default -> replace(text, NUMBER, oneOf(random, EXTREMES), random);
     };
   }
@@ -70,7 +71,8 @@ final class HostileScripts {
   }
 
   private static String sample(String text, Pattern pattern, SplittableRandom random) {
-    return oneOf(random, pattern.matcher(text).results().toList()).group();
+    List<MatchResult> all = pattern.matcher(text).results().toList();
+    return all.isEmpty() ? "" : oneOf(random, all).group();
   }
 
   private static <T> T oneOf(SplittableRandom random, List<T> all) { return all.get(random.nextInt(all.size())); }

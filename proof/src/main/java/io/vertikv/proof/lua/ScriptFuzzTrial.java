@@ -119,7 +119,8 @@ final class ScriptFuzzTrial {
 
   /** Returns the first error in the reply, or an empty string. */
   private String send(RespWire wire, Generated script) throws IOException {
-    boolean waitsLong = script.kind() == Kind.EXHAUSTING && script.seed() % 4 != 0;
+    boolean waitsLong = script.kind() == Kind.EXHAUSTING && script.seed() % 4 != 0
+        && !script.text().contains("--[[slow]]");
     running.put(script.seed(),
         new Running(script,
             System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitsLong ? LATE_KILL_MILLIS : KILL_MILLIS)));

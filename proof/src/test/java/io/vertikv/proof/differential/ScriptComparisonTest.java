@@ -25,7 +25,8 @@ class ScriptComparisonTest {
   @Test
   void randomProgramsRunFarAndAnswerWhatRedisAnswers() throws IOException, InterruptedException {
     try (RedisProcess redis = ScriptComparison.startRedis(Installed.orSkip(PeerProgram.REDIS_7_2))) {
-      ScriptComparison.Counts counts = ScriptComparison.run(new ScriptComparison.Plan(1, PROGRAMS, 1), redis.address(), out);
+      ScriptComparison.Counts counts = ScriptComparison.run(new ScriptComparison.Plan(1, PROGRAMS, 1), redis.address(),
+          out);
       assertEquals(0, counts.differences(), printed::toString);
       assertTrue(counts.finished() > 0.85 * PROGRAMS, counts::toString);
       assertTrue(counts.records() > 15 * PROGRAMS && counts.errors() < counts.records() / 5, counts::toString);

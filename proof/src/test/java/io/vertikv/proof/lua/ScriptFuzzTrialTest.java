@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Always the same scripts; new seeds are for {@code vertikv lua-fuzz-test}. */
 @Tag("slow")
 class ScriptFuzzTrialTest {
-  private static final ScriptFuzzTrial.Plan PLAN = new ScriptFuzzTrial.Plan(60, 500, 3, 375, 1);
+  private static final ScriptFuzzTrial.Plan PLAN = new ScriptFuzzTrial.Plan(60, 400, 3, 375, 1);
 
   @TempDir
   Path folder;

@@ -78,7 +78,7 @@ public final class Sandbox {
     return table.freeze();
   }
 
-  /** Redis' {@code pcall} gives the text of an error reply, not its table. After any other table it gives the field {@code err} as a third result. */
+  /** Redis' pcall gives the text of an error reply, not its table. After any other table it gives the field {@code err} as a third result. */
   private int protectedCall(LuaCall call) {
     if (call.count() == 0) {
       call.push(false);

@@ -22,7 +22,8 @@ class ScoreTextTest {
   /** As Redis 7.2 has printed them. */
   @ParameterizedTest
   @CsvSource({"0.1,0.1", "0.30000000000000004,0.30000000000000004", "1e23,99999999999999990000000", "5e-324,5e-324",
-      "1e-323,1e-323", "-3.643804351449731e25,-3.6438043514497308e+25", "1.7976931348623157e308,1.7976931348623157e+308"})
+      "1e-323,1e-323", "-3.643804351449731e25,-3.6438043514497308e+25",
+      "1.7976931348623157e308,1.7976931348623157e+308"})
   void aScoreHasTheDigitsOfRedisEvenWhereTheyAreNotTheShortest(double score, String text) {
     assertEquals(text, Numbers.text(score));
   }
