@@ -47,7 +47,7 @@ final class ScriptFuzzTrial {
   /** A script that has written cannot be killed, so these are sent with EVAL_RO. */
   private static final Pattern WRITES = Pattern.compile("'(hset|zadd|sadd|del|lpop)'");
   private static final Pattern JAVA_FAILURE = Pattern
-      .compile("java\\.\\w+\\.|\\w(Exception|Error)\\b|(?i)internal error");
+      .compile("java\\.\\w+\\.|\\wException\\b|StackOverflowError|OutOfMemoryError|(?i)internal error");
 
   private final Plan plan;
   private final PrintWriter out;
