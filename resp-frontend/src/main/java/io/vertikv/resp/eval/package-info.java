@@ -1,5 +1,6 @@
 /**
- * Scripts: EVAL and its family. A script is one command that calls others on the same transaction: {@link io.vertikv.resp.eval.Scripts} runs it,
- * {@link io.vertikv.resp.eval.ScriptRun} answers what it asks. The libraries that Redis gives to scripts are written in Lua, beside this package's classes.
+ * EVAL, FCALL and their relatives. A script is one operation on a transaction: it may be run several times, and only the effects of its last run are
+ * replicated. Read {@code Scripts} and {@code Functions} (the commands), {@code ScriptRun} (one run), {@code ScriptClient} (its calls) and
+ * {@code ScriptBudget} (its limits). Lua's values and globals are in {@link io.vertikv.resp.lua}.
  */
 package io.vertikv.resp.eval;
