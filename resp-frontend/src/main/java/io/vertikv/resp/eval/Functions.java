@@ -112,7 +112,7 @@ final class Functions implements CommandSpec.BeforeSend {
 
   private void change(Tx tx, Libraries next) {
     stored.change(tx, next);
-    tx.afterCommit(() -> machines.follow(next, 0));
+    tx.afterCommit(() -> machines.retain(next));
   }
 
   private static CommandError exists(String name) {

@@ -1,5 +1,6 @@
 package io.vertikv.resp.eval;
 
+import io.vertikv.store.bytes.Bytes;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.function.LongSupplier;
@@ -26,7 +27,8 @@ final class LibraryMachines {
   /** By the library's name, the least recently used first. */
   private final SequencedMap<String, Slot> slots = new LinkedHashMap<>(16, 0.75f, true);
   private final LongSupplier bytesMax;
-  private Libraries libraries = Libraries.NONE;
+  /** Of the libraries that the last call found; null: this node has changed them since. */
+  private Bytes seenDigest;
   private long settingsNumber;
 
   /** @param bytesMax above this, the machines used longest ago are dropped, and their libraries begin anew */
@@ -39,13 +41,19 @@ final class LibraryMachines {
    * libraries under a higher number have been deleted and loaded again, perhaps through another node.
    */
   synchronized void follow(Libraries current, long number) {
-    boolean isSame = current.digest().equals(libraries.digest());
+    boolean isSame = current.digest().equals(seenDigest);
     if (isSame && number <= settingsNumber) return;
     if (isSame) slots.clear();
+    retain(current);
+    seenDigest = current.digest();
+    settingsNumber = Math.max(settingsNumber, number);
+  }
+
+  /** This node has changed the libraries, so it knows exactly which machines still belong to one. */
+  synchronized void retain(Libraries current) {
     slots.entrySet().removeIf(each -> current.library(each.getKey()) == null
         || !current.library(each.getKey()).hash().equals(each.getValue().hash));
-    libraries = current;
-    settingsNumber = Math.max(settingsNumber, number);
+    seenDigest = null;
   }
 
   synchronized void drop(String library) { slots.remove(library); }

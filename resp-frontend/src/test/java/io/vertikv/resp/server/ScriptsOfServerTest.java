@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.eval.Scripts;
+import io.vertikv.resp.script.ScriptTest;
+import io.vertikv.resp.script.TcpTarget;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -28,6 +32,14 @@ class ScriptsOfServerTest {
       assertEquals(129, codes.size());
       assertEquals(1, codes.get("WRONGPASS"));
       assertEquals(204, codes.values().stream().mapToLong(Long::longValue).sum());
+    }
+  }
+
+  /** Not among the session scripts, which also run on clusters: there each node has variables of its own. */
+  @Test
+  void theVariablesOfALibraryLastAsInRedis() throws IOException {
+    try (TestServer server = TestServer.start(); TcpTarget target = new TcpTarget("127.0.0.1", server.port())) {
+      ScriptTest.check(Path.of("src/test/resources/library-variables.txt"), target, "our server");
     }
   }
 
