@@ -1,12 +1,9 @@
 package io.vertikv.lua;
 
+import static io.vertikv.lua.NumericLoop.number;
 import static io.vertikv.lua.Opcode.MULTIPLE;
 
-/**
- * The interpreter's inner loop: the common case of the common instructions, on the two arrays of the {@link LuaThread}. A case that has done its work
- * continues the loop; one that falls out of the switch leaves the instruction to {@link Instructions}. The method is long because only within one method do
- * the arrays and the program counter stay in the processor's registers.
- */
+/** The interpreter: calls, returns, and the common case of the common instructions. {@link NumericLoop} has arithmetic, and {@link Instructions} the rest. */
 final class DispatchLoop {
   private DispatchLoop() {}
 
@@ -30,13 +27,15 @@ final class DispatchLoop {
           }
         }
         case Opcode.RETURN -> thread.leave(slot, count == MULTIPLE ? thread.top - slot : count);
-        case Opcode.LOOP, Opcode.FOR_NEXT -> thread.lua.poll();
         default -> Instructions.execute(thread, closure, instruction);
       }
     }
   }
 
-  /** Returns the first instruction that needs more, or a jump back after which the monitor is due. */
+  /**
+   * Runs instructions that cannot replace the stack's arrays, and returns the first other one. A case that has done its work continues the loop; one that
+   * falls out of the switch has changed nothing.
+   */
   private static long runSimple(LuaThread thread, LuaCall frame, Closure closure) {
     Lua lua = thread.lua;
     double[] numbers = thread.numbers;
@@ -81,42 +80,12 @@ final class DispatchLoop {
         }
         case Opcode.SET -> {
           double index = number(numbers, constantNumbers, base, b);
-          if (index > 0 && (int) index == index && Double.isNaN(numbers[base + a])
+          if (index >= 1 && (int) index == index && Double.isNaN(numbers[base + a])
               && references[base + a] instanceof LuaTable table && table.metatable == null && table.isOfThisRun()) {
             table.set((int) index,
                 LuaValues.of(number(numbers, constantNumbers, base, c), reference(references, constants, base, c)));
             continue;
           }
-        }
-        case Opcode.ADD -> {
-          double sum = number(numbers, constantNumbers, base, b) + number(numbers, constantNumbers, base, c);
-          if (storeIfNumber(numbers, base + a, sum)) continue;
-        }
-        case Opcode.SUBTRACT -> {
-          double difference = number(numbers, constantNumbers, base, b) - number(numbers, constantNumbers, base, c);
-          if (storeIfNumber(numbers, base + a, difference)) continue;
-        }
-        case Opcode.MULTIPLY -> {
-          double product = number(numbers, constantNumbers, base, b) * number(numbers, constantNumbers, base, c);
-          if (storeIfNumber(numbers, base + a, product)) continue;
-        }
-        case Opcode.DIVIDE -> {
-          double quotient = number(numbers, constantNumbers, base, b) / number(numbers, constantNumbers, base, c);
-          if (storeIfNumber(numbers, base + a, quotient)) continue;
-        }
-        case Opcode.MODULO -> {
-          double rest = LuaNumbers.modulo(number(numbers, constantNumbers, base, b),
-              number(numbers, constantNumbers, base, c));
-          if (storeIfNumber(numbers, base + a, rest)) continue;
-        }
-        case Opcode.JUMP -> {
-          pc += a;
-          continue;
-        }
-        case Opcode.LOOP -> {
-          pc += a;
-          lua.stepsUntilPoll += a;
-          if (lua.stepsUntilPoll >= 0) continue;
         }
         case Opcode.JUMP_IF -> {
           if (!Double.isNaN(numbers[base + b]) || LuaValues.isTrue(references[base + b])) pc += a;
@@ -126,41 +95,16 @@ final class DispatchLoop {
           if (Double.isNaN(numbers[base + b]) && !LuaValues.isTrue(references[base + b])) pc += a;
           continue;
         }
-        case Opcode.UNLESS_EQUAL, Opcode.UNLESS_DIFFERENT -> {
-          double left = number(numbers, constantNumbers, base, b);
-          double right = number(numbers, constantNumbers, base, c);
-          if (!Double.isNaN(left) || !Double.isNaN(right)) {
-            if ((left == right) != (Opcode.opcode(instruction) == Opcode.UNLESS_EQUAL)) pc += a;
+        case Opcode.ADD, Opcode.SUBTRACT, Opcode.MULTIPLY, Opcode.DIVIDE, Opcode.MODULO, Opcode.JUMP, Opcode.LOOP,
+            Opcode.FOR_NEXT, Opcode.UNLESS_EQUAL, Opcode.UNLESS_DIFFERENT, Opcode.UNLESS_LESS,
+            Opcode.UNLESS_LESS_OR_EQUAL -> {
+          int next = NumericLoop.run(lua, code, numbers, constantNumbers, base, pc - 1);
+          if (next != pc - 1 || lua.stepsUntilPoll < 0) {
+            pc = next;
+            frame.pc = pc + 1;
+            lua.spend(0);
             continue;
           }
-        }
-        case Opcode.UNLESS_LESS -> {
-          double left = number(numbers, constantNumbers, base, b);
-          double right = number(numbers, constantNumbers, base, c);
-          if (left < right) continue;
-          if (left >= right) {
-            pc += a;
-            continue;
-          }
-        }
-        case Opcode.UNLESS_LESS_OR_EQUAL -> {
-          double left = number(numbers, constantNumbers, base, b);
-          double right = number(numbers, constantNumbers, base, c);
-          if (left <= right) continue;
-          if (left > right) {
-            pc += a;
-            continue;
-          }
-        }
-        case Opcode.FOR_NEXT -> {
-          double step = numbers[base + b + 2];
-          double index = numbers[base + b] + step;
-          if (!(step > 0 ? index <= numbers[base + b + 1] : index >= numbers[base + b + 1])) continue;
-          numbers[base + b] = index;
-          numbers[base + b + 3] = index;
-          pc += a;
-          lua.stepsUntilPoll += a;
-          if (lua.stepsUntilPoll >= 0) continue;
         }
         default -> {}
       }
@@ -169,18 +113,8 @@ final class DispatchLoop {
     }
   }
 
-  private static double number(double[] numbers, double[] constants, int base, int operand) {
-    return operand >= 0 ? numbers[base + operand] : constants[~operand];
-  }
-
   private static Object reference(Object[] references, Object[] constants, int base, int operand) {
     return operand >= 0 ? references[base + operand] : constants[~operand];
-  }
-
-  private static boolean storeIfNumber(double[] numbers, int slot, double number) {
-    if (Double.isNaN(number)) return false;
-    numbers[slot] = number;
-    return true;
   }
 
   private static boolean storeIfPresent(double[] numbers, Object[] references, int slot, Object value) {

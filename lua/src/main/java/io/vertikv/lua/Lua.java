@@ -2,6 +2,8 @@ package io.vertikv.lua;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -26,10 +28,11 @@ public final class Lua {
   long stepsUntilPoll = Long.MAX_VALUE;
   /** Null outside a run. */
   RunMonitor monitor;
-  /** The running coroutine, or {@link #main}. */
+  /** The running coroutine, or {@link #main}; null outside a run. */
   LuaThread thread;
   int nesting;
   LuaTable globals;
+  private final Map<String, LuaString> constants = new HashMap<>();
   private LuaTable stringMetatable;
   private final LuaTable registry;
   private LuaThread main;
@@ -38,8 +41,6 @@ public final class Lua {
   public Lua() {
     globals = table(0, 2);
     registry = table(0, 0);
-    main = new LuaThread(this);
-    thread = main;
   }
 
   public LuaTable globals() { return globals; }
@@ -76,6 +77,9 @@ public final class Lua {
     heap.beginRun(bytesMax);
     boolean finished = false;
     try {
+      // A new stack is in the collector's young generation, where storing a reference is cheapest.
+      main = new LuaThread(this);
+      thread = main;
       T result = task.apply(main.frame);
       finished = true;
       return result;
@@ -89,8 +93,9 @@ public final class Lua {
     stepsUntilPoll = Long.MAX_VALUE;
     nesting = 0;
     heap.endRun();
-    if (!main.reset()) main = new LuaThread(this);
-    thread = main;
+    if (main != null) main.closeUpvalues(0);
+    main = null;
+    thread = null;
     if (undoLog.isEmpty()) {
       // No older object has changed, so nothing that the run has made can be reached.
       heap.used = usedBefore;
@@ -106,7 +111,7 @@ public final class Lua {
     if (stepsUntilPoll < 0) poll();
   }
 
-  void poll() {
+  private void poll() {
     steps += POLL_STEPS - stepsUntilPoll;
     stepsUntilPoll = POLL_STEPS;
     monitor.ran(steps);
@@ -160,6 +165,17 @@ public final class Lua {
   public LuaString string(String text) {
     heap.allocate(LuaString.heapBytes(text.length()));
     return new LuaString(text.getBytes(StandardCharsets.ISO_8859_1));
+  }
+
+  /** For setting up the machine. Compiled code that has the same name gets the same object, so a look-up need not compare bytes. */
+  public LuaString constant(String name) {
+    return constants.computeIfAbsent(name, LuaString::constant);
+  }
+
+  /** A {@linkplain #constant constant} if there is one, otherwise a new string. */
+  public LuaString name(String name) {
+    LuaString known = constants.get(name);
+    return known != null ? known : string(name);
   }
 
   public LuaBuffer buffer() { return new LuaBuffer(this); }

@@ -77,7 +77,7 @@ public final class LuaTable extends LuaObject {
   }
 
   /** For setting up a machine. */
-  public void set(String name, Object value) { set(LuaString.constant(name), value); }
+  public void set(String name, Object value) { set(lua.constant(name), value); }
 
   /** For the host: writes even to a read-only table, and is not undone. */
   public void setUnguarded(Object key, Object value) {

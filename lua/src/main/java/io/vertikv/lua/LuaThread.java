@@ -20,9 +20,7 @@ public final class LuaThread extends LuaObject {
   private static final int NESTING_MAX = 200;
   /** The handler of an error may exceed both limits by so much. */
   private static final int HANDLER_ALLOWANCE = 25;
-  private static final int SLOTS_AT_FIRST = 32;
-  /** A main thread with more is not kept for the next run. */
-  private static final int SLOTS_KEPT_MAX = 256;
+  private static final int SLOTS_AT_FIRST = 16;
   private static final int SLOT_BYTES = 12;
   private static final int HEADER_BYTES = 128;
   /** What the builtin that yields returns. */
@@ -322,23 +320,18 @@ public final class LuaThread extends LuaObject {
       resumer.push(error.value());
       return false;
     } finally {
-      if (status == Status.RUNNING) {
-        status = Status.DEAD;
-        reset();
-      }
+      if (status == Status.RUNNING) die();
       lua.thread = resumer;
       lua.nesting = nesting;
       resumer.status = Status.RUNNING;
     }
   }
 
-  /** Drops all frames and values. False: the stack has grown too large to be kept. */
-  boolean reset() {
+  private void die() {
+    status = Status.DEAD;
     closeUpvalues(0);
     frame = root;
     top = 0;
-    Arrays.fill(references, null);
-    return references.length <= SLOTS_KEPT_MAX;
   }
 
   Upvalue capture(int slot) {

@@ -216,7 +216,7 @@ final class ExpressionParser {
     String name = lexer.name();
     Operand known = code.scopes.find(name);
     if (known != null) return known;
-    return new Stored(Opcode.GET_GLOBAL, code.constant(lexer.lua.string(name)), 0, new Variable("global", name), null);
+    return new Stored(Opcode.GET_GLOBAL, code.constant(lexer.lua.name(name)), 0, new Variable("global", name), null);
   }
 
   /** A name or an expression in parentheses, with all fields and calls after it. */
@@ -247,7 +247,7 @@ final class ExpressionParser {
   Operand field(Operand object) {
     Placed table = code.inRegister(object);
     lexer.next();
-    return stored(table, new Constant(lexer.lua.string(lexer.name())));
+    return stored(table, new Constant(lexer.lua.name(lexer.name())));
   }
 
   /** At the opening bracket. */
@@ -271,7 +271,7 @@ final class ExpressionParser {
     code.release(self.index());
     int register = code.takeRegister();
     code.takeRegister();
-    code.emit(Opcode.METHOD, register, self.index(), code.constant(lexer.lua.string(name)));
+    code.emit(Opcode.METHOD, register, self.index(), code.constant(lexer.lua.name(name)));
     code.setOrigins(self.origin());
     return call(new Placed(register, new Variable("method", name)));
   }
@@ -337,7 +337,7 @@ final class ExpressionParser {
   private void tableField(Placed table) {
     int free = code.freeRegister();
     Operand target = lexer.token() == Token.NAME
-        ? stored(table, new Constant(lexer.lua.string(lexer.name())))
+        ? stored(table, new Constant(lexer.lua.name(lexer.name())))
         : element(table);
     lexer.expect(Token.ASSIGN);
     code.assign(target, expression());

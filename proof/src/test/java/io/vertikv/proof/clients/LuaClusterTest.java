@@ -43,7 +43,8 @@ class LuaClusterTest {
     }, Thread.ofVirtual()::start);
     List<Jedis> others = cluster.nodes().stream().map(LuaClusterTest::client).toList();
     try {
-      do others.forEach(client -> assertEquals("PONG", client.ping()));
+      do
+        others.forEach(client -> assertEquals("PONG", client.ping()));
       while (reply.copy().completeOnTimeout(null, 100, TimeUnit.MILLISECONDS).join() == null);
     } finally {
       others.forEach(Jedis::close);
@@ -70,7 +71,8 @@ class LuaClusterTest {
     try (Jedis client = client(cluster.node(0))) {
       client.set("{a}k", "a".repeat(Integer.getInteger("pattern.bytes", 8000)));
     }
-    assertEquals("none", eval(cluster.node(1), "return redis.call('GET',KEYS[1]):find('.*x') or 'none'", List.of("{a}k")));
+    assertEquals("none",
+        eval(cluster.node(1), "return redis.call('GET',KEYS[1]):find('.*x') or 'none'", List.of("{a}k")));
   }
 
   @Test
@@ -95,7 +97,8 @@ class LuaClusterTest {
         for (long call = 1; call <= 6; call++)
           assertEquals(call, client.fcall("count", keys, List.of(call % 3 == 0 ? "2e7" : "0")));
         client.functionDelete("counting");
-        String error = assertThrows(JedisDataException.class, () -> client.fcall("count", keys, List.of())).getMessage();
+        String error = assertThrows(JedisDataException.class, () -> client.fcall("count", keys, List.of()))
+            .getMessage();
         assertTrue(error.contains("Function not found"), error);
       }
     }

@@ -13,10 +13,9 @@ import java.util.SequencedMap;
 
 /** A Lua machine for EVAL, with a cache of the scripts that it has compiled. One thread at a time. */
 final class ScriptMachine {
-  private static final LuaString KEYS = LuaString.constant("KEYS");
-  private static final LuaString ARGV = LuaString.constant("ARGV");
-
   final Sandbox sandbox = new Sandbox(false);
+  private final LuaString keysName = sandbox.lua().constant("KEYS");
+  private final LuaString argumentsName = sandbox.lua().constant("ARGV");
   /** By hash, the least recently used first. */
   private final SequencedMap<String, Closure> compiled = new LinkedHashMap<>(16, 0.75f, true);
   private final long cacheBytesMax;
@@ -52,8 +51,8 @@ final class ScriptMachine {
   }
 
   private void bind(LuaTable keys, LuaTable arguments) {
-    sandbox.lua().globals().setUnguarded(KEYS, keys);
-    sandbox.lua().globals().setUnguarded(ARGV, arguments);
+    sandbox.lua().globals().setUnguarded(keysName, keys);
+    sandbox.lua().globals().setUnguarded(argumentsName, arguments);
   }
 
   /** Of an EVAL or FCALL whose number of keys has been checked. */
