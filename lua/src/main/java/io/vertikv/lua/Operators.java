@@ -167,8 +167,10 @@ public final class Operators {
   private static LuaError orderError(Lua lua, Object a, Object b) {
     String left = LuaValues.typeName(a);
     String right = LuaValues.typeName(b);
+    // The reference implementation tells types apart by their third letter, so a string passes for a thread.
+    boolean isOneType = left.charAt(2) == right.charAt(2);
     return lua
-        .error("attempt to compare " + (left.equals(right) ? "two " + left + " values" : left + " with " + right));
+        .error("attempt to compare " + (isOneType ? "two " + left + " values" : left + " with " + right));
   }
 
   /** @param operand its index among the {@linkplain Prototype#origins origins} of the running instruction */

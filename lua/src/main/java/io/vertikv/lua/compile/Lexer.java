@@ -158,6 +158,11 @@ final class Lexer {
     if (isLongBracket('[')) return new Lexeme(Token.STRING, longString("string"), start, at);
     if (first == '[' && bracketLevel(at) > 0)
       throw errorNear("invalid long string delimiter", text(at, at + 1 + bracketLevel(at)));
+    if (first == '.') {
+      at++;
+      Token dots = !skipOneOf(".") ? Token.DOT : skipOneOf(".") ? Token.DOTS : Token.CONCAT;
+      return new Lexeme(dots, null, start, at);
+    }
     for (Token symbol : Token.SYMBOLS) {
       if (!isAt(symbol.text())) continue;
       at += symbol.text().length();
@@ -168,6 +173,13 @@ final class Lexer {
 
   private boolean isAt(String symbol) {
     for (int i = 0; i < symbol.length(); i++) if (charAt(at + i) != symbol.charAt(i)) return false;
+    return true;
+  }
+
+  /** A zero byte passes too, as in the reference implementation: {@code return 1} may end with one. */
+  private boolean skipOneOf(String characters) {
+    if (charAt(at) != 0 && characters.indexOf(charAt(at)) < 0) return false;
+    at++;
     return true;
   }
 
@@ -217,7 +229,7 @@ final class Lexer {
   private Double number() {
     int start = at;
     while (isDigit(charAt(at)) || charAt(at) == '.') advance();
-    if ((charAt(at) == 'e' || charAt(at) == 'E') && (charAt(at + 1) == '+' || charAt(at + 1) == '-')) at += 2;
+    if (skipOneOf("eE")) skipOneOf("+-");
     while (isNamePart(charAt(at))) advance();
     Double number = LuaNumbers.parse(source, start, at);
     if (number == null) throw errorNear("malformed number", text(start, at));

@@ -38,6 +38,12 @@ public final class ReplyTables {
     return line(text);
   }
 
+  /** The same with its zero bytes. */
+  static String wholeLine(LuaString text, ScriptHost host) {
+    host.keep((long) TEXT_BYTES_PER_BYTE * text.length());
+    return line(new String(text.bytes(), StandardCharsets.UTF_8));
+  }
+
   /** Up to a zero byte, as Redis reads it. */
   static String line(LuaString text) {
     int end = 0;

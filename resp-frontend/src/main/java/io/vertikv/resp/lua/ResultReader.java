@@ -64,7 +64,8 @@ final class ResultReader {
     if (table.get(ReplyTables.ERROR) instanceof LuaString text) return RespReply.error(errorLine(text));
     if (table.get(ReplyTables.STATUS) instanceof LuaString text) return RespReply.simple(line(text));
     if (table.get(ReplyTables.DOUBLE) instanceof Double number) return RespReply.decimal(number);
-    if (table.get(ReplyTables.BIG_NUMBER) instanceof LuaString digits) return new RespReply.BigNumber(line(digits));
+    if (table.get(ReplyTables.BIG_NUMBER) instanceof LuaString digits)
+      return new RespReply.BigNumber(ReplyTables.wholeLine(counted(digits), host));
     if (table.get(ReplyTables.VERBATIM) instanceof LuaTable verbatim
         && verbatim.get(ReplyTables.FORMAT) instanceof LuaString format
         && verbatim.get(ReplyTables.STRING) instanceof LuaString text)
@@ -77,7 +78,8 @@ final class ResultReader {
   }
 
   private String errorLine(LuaString text) {
-    int end = text.length();
+    int end = 0;
+    while (end < text.length() && text.byteAt(end) != 0) end++;
     while (end > 0 && (text.byteAt(end - 1) == '\r' || text.byteAt(end - 1) == '\n')) end--;
     return line(lua.string(text.bytes(), 0, end));
   }
