@@ -2,25 +2,33 @@ package io.vertikv.resp.eval;
 
 import io.vertikv.lua.Closure;
 import io.vertikv.lua.Lua;
+import io.vertikv.lua.LuaCall;
 import io.vertikv.lua.RunMonitor;
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.lua.Sandbox;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.txn.Tx;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** Runs scripts and functions on a transaction. Any thread. */
 final class Interpreter {
   /** Until {@link #limit} says otherwise. */
   private static final long DEFAULT_BYTES_MAX = 128L << 20;
+  private static final int HEAVY_MAX = 256;
 
   /** @param name as errors give it */
   record Program(String name, boolean isFunction, boolean readOnly) {}
 
   private final ScriptMachines machines = new ScriptMachines();
   private final SlowScripts slow = new SlowScripts();
+  /** The names of the scripts and functions whose last run was {@linkplain ScriptBudget#isHeavy heavy}. */
+  private final Set<String> heavy = ConcurrentHashMap.newKeySet();
   private final LongSupplier nanoTime;
   private final long createdNanos;
   private volatile long bytesMax = DEFAULT_BYTES_MAX;
@@ -98,7 +106,7 @@ final class Interpreter {
     try {
       if (!machine.hasCompiled(script)) ScriptBudget.compiles(tx, script.text().length);
       Program program = new Program(script.hash(), false, readOnly);
-      return new ScriptRun(this, machine.sandbox, tx, args, program, new ScriptBudget(tx, nanoTime)).run(frame -> {
+      return run(machine.sandbox, tx, args, program, frame -> {
         Closure code = machine.compile(script);
         onCompiled.run();
         return machine.call(frame, script.hash(), code, args);
@@ -118,7 +126,20 @@ final class Interpreter {
   /** @param machine has loaded the function's library */
   RespReply call(Tx tx, Args args, LibraryMachine machine, LibraryFunction function) {
     Program program = new Program(function.name(), true, function.is(ScriptFlag.NO_WRITES));
-    return new ScriptRun(this, machine.sandbox, tx, args, program, new ScriptBudget(tx, nanoTime))
-        .run(frame -> machine.call(frame, function.name(), args));
+    return run(machine.sandbox, tx, args, program, frame -> machine.call(frame, function.name(), args));
+  }
+
+  /** A script that was heavy last time starts on a worker: its first milliseconds on the loop would be wasted. */
+  private RespReply run(Sandbox sandbox, Tx tx, Args args, Program program, Function<LuaCall, RespReply> task) {
+    boolean wasHeavy = !heavy.isEmpty() && heavy.contains(program.name);
+    if (wasHeavy && !tx.hasTime()) tx.takeTime();
+    ScriptBudget budget = new ScriptBudget(tx, nanoTime);
+    RespReply reply = new ScriptRun(this, sandbox, tx, args, program, budget).run(task);
+    if (wasHeavy && !budget.isHeavy()) heavy.remove(program.name);
+    if (!wasHeavy && budget.isHeavy()) {
+      if (heavy.size() >= HEAVY_MAX) heavy.clear();
+      heavy.add(program.name);
+    }
+    return reply;
   }
 }

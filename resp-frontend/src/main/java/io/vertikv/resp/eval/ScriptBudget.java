@@ -68,6 +68,9 @@ final class ScriptBudget {
     return hasTime && millis > 0 && ranNanos > millis * NANOS_PER_MILLI;
   }
 
+  /** Its Lua code alone has taken milliseconds. */
+  boolean isHeavy() { return instructions > LOOP_INSTRUCTIONS / 4; }
+
   long startedNanos() { return startedNanos; }
 
   /** Throws when it has run for too long. @param instructions since its start */
