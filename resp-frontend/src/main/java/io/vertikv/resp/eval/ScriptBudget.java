@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  */
 final class ScriptBudget {
   /** About ten milliseconds. */
-  static final long LOOP_INSTRUCTIONS = 4_000_000;
+  static final long LOOP_INSTRUCTIONS = 1_000_000;
   private static final long LOOP_NANOS = 10_000_000;
   /** About a minute. Its region waits as long, and SCRIPT KILL does not end it once it has written. */
   static final long INSTRUCTIONS_MAX = 12_000_000_000L;
@@ -68,8 +68,8 @@ final class ScriptBudget {
     return hasTime && millis > 0 && ranNanos > millis * NANOS_PER_MILLI;
   }
 
-  /** Its Lua code alone has taken milliseconds. */
-  boolean isHeavy() { return instructions > LOOP_INSTRUCTIONS / 4; }
+  /** Its Lua code alone is too much for an event loop. */
+  boolean isHeavy() { return instructions > LOOP_INSTRUCTIONS; }
 
   long startedNanos() { return startedNanos; }
 
