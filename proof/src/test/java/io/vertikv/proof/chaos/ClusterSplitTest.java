@@ -17,9 +17,11 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,7 +34,9 @@ class ClusterSplitTest {
   private static final int ANSWER_MILLIS = 20_000;
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final int KEYS = 400;
-  private static final String PADDING = "x".repeat(1_000);
+  /** The engine cannot compress it, so the regions exceed the size for a split however few writes a busy machine adds. */
+  private static final String PADDING = new Random(1).ints(2_000, 'A', 'z').mapToObj(Character::toString)
+      .collect(Collectors.joining());
 
   @TempDir
   private Path folder;
