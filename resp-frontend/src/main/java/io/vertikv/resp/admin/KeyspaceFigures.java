@@ -10,6 +10,8 @@ import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.operation.RegionVisit;
+import io.vertikv.resp.session.operation.RegionWalk;
+import io.vertikv.resp.session.operation.TaskRun;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
@@ -20,11 +22,10 @@ import java.util.PrimitiveIterator;
 import java.util.function.Consumer;
 
 /** How many keys the databases have: the sums of what each region says, one after the other. When databases are swapped meanwhile, it begins anew. */
-final class KeyspaceFigures {
+final class KeyspaceFigures extends RegionWalk<TaskRun> {
   /** Before all keys that anybody stores. */
   private static final byte[] LEAST = {0};
 
-  private final Session session;
   private final Consumer<List<Database>> then;
   private final ReplyPromise otherwise;
   private final long[] keys;
@@ -34,7 +35,7 @@ final class KeyspaceFigures {
   private long settings;
 
   KeyspaceFigures(Session session, Consumer<List<Database>> then, ReplyPromise otherwise) {
-    this.session = session;
+    super(session, true);
     this.then = then;
     this.otherwise = otherwise;
     int count = session.frontEnd().databases().count();
@@ -52,54 +53,54 @@ final class KeyspaceFigures {
     return found;
   }
 
-  void start() { ask(LEAST); }
+  void start() { moveTo(LEAST); }
 
-  private void ask(byte[] from) {
-    if (!session.frontEnd().supports(Feature.KEY_COUNTS)) {
-      askOwnReplica(from);
-      return;
-    }
-    session.frontLoop().submit(
-        new RegionVisit(from, 0, new KeyCounts(keys.length), session, new RegionVisit.Listener() {
-          @Override
-          public void answered(RespReply reply, byte[] end) { add(from, reply, end); }
-
-          @Override
-          public void failed(RegionFailure failure) { otherwise.reply(RespReply.error(Errors.text(failure))); }
-        }));
+  @Override
+  protected void moveTo(byte[] key) {
+    if (session.frontEnd().supports(Feature.KEY_COUNTS)) walkFrom(key);
+    else askOwnReplica(key);
   }
+
+  @Override
+  protected TaskRun question(byte[] from) { return new TaskRun(from, 0, new KeyCounts(keys.length)); }
+
+  @Override
+  protected byte[] take(TaskRun visit) { return add(visit.from(), visit.reply(), visit.end()); }
+
+  @Override
+  protected void fail(RegionFailure failure) { otherwise.reply(RespReply.error(Errors.text(failure))); }
 
   /** Fails where this node has no replica of the region. */
   private void askOwnReplica(byte[] from) {
     byte[][] end = new byte[1][];
     session.look(from, tx -> {
-      // Met outside of the region, it sends the operation to where it is.
-      if (!tx.range().contains(from)) tx.get(from);
-      end[0] = tx.range().end();
+      end[0] = RegionVisit.enter(tx, from);
       return KeyCounts.read(tx, session.frontEnd().databasesFor(tx));
-    }, reply -> add(from, reply, end[0]));
+    }, reply -> {
+      byte[] next = add(from, reply, end[0]);
+      if (next != null) moveTo(next);
+    });
   }
 
-  private void add(byte[] from, RespReply reply, byte[] end) {
+  /** Returns a key of the next region to ask, or null after the last. */
+  private byte[] add(byte[] from, RespReply reply, byte[] end) {
     if (!(reply instanceof RespReply.Array(List<RespReply> items))) {
       otherwise.reply(reply);
-      return;
+      return null;
     }
     PrimitiveIterator.OfLong figures = items.stream().mapToLong(item -> ((RespReply.Int) item).value()).iterator();
     long settingsThere = figures.nextLong();
     if (from == LEAST) begin(settingsThere);
-    if (settingsThere != settings) {
-      start();
-      return;
-    }
+    if (settingsThere != settings) return LEAST;
     while (figures.hasNext()) {
       int number = (int) figures.nextLong();
       keys[number] += figures.nextLong();
       expires[number] += figures.nextLong();
       ttlMillis[number] += figures.nextLong();
     }
-    if (end.length == 0) then.accept(databases());
-    else ask(end);
+    if (end.length > 0) return end;
+    then.accept(databases());
+    return null;
   }
 
   private void begin(long settings) {

@@ -185,6 +185,6 @@ public final class CopyCommands {
     SnapshotCursor cursor = SnapshotCursor.parse(args.text(3));
     return RegionTour.begin(session,
         tour -> tour.at(ts,
-            _ -> tour.one(cursor.rest().start(), ts, new RegionTask.Scan(cursor), (page, _) -> tour.reply(page))));
+            _ -> tour.one(cursor.rest().start(), ts, new RegionTask.Scan(cursor))));
   }
 }

@@ -5,19 +5,18 @@ import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
-import io.vertikv.resp.session.operation.RegionVisit;
+import io.vertikv.resp.session.operation.RegionWalk;
+import io.vertikv.resp.session.operation.TaskRun;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
-/**
- * A session command that asks regions, one after the other in the order of their keys. Where one ends is what it says itself, so a split meanwhile
- * neither hides a region nor shows it twice. The first refusal is the command's reply. On the session's loop.
- */
+/** A session command that runs {@link RegionTask}s on regions. The first refusal is the command's reply. On the session's loop. */
 final class RegionTour {
   private static final RespReply NOT_YET = RespReply.error("ERR that time is in the future");
   private static final RespReply TOO_OLD = RespReply.error(
@@ -62,37 +61,55 @@ final class RegionTour {
     });
   }
 
-  void first(RegionTask task) { one(FIRST, 0, task, (reply, end) -> reply(reply)); }
+  void first(RegionTask task) { one(FIRST, 0, task); }
 
-  /** @param each hears a region's reply, and its range */
+  /** The reply of the key's region is the command's reply. */
+  void one(byte[] key, long asOf, RegionTask task) {
+    new TaskWalk(() -> asOf, task, visit -> {
+      reply(visit.reply());
+      return null;
+    }).walkFrom(key);
+  }
+
+  /** @param each receives a region's reply and its range */
   void all(LongSupplier asOf, RegionTask task, BiConsumer<RespReply, KeyRange> each, Runnable then) {
-    from(FIRST, asOf, task, each, then);
+    new TaskWalk(asOf, task, visit -> {
+      each.accept(visit.reply(), new KeyRange(visit.from(), visit.end()));
+      if (visit.end().length > 0) return visit.end();
+      then.run();
+      return null;
+    }).walkFrom(FIRST);
   }
 
-  private void from(byte[] start, LongSupplier asOf, RegionTask task, BiConsumer<RespReply, KeyRange> each,
-      Runnable then) {
-    one(start, asOf.getAsLong(), task, (reply, end) -> {
-      each.accept(reply, new KeyRange(start, end));
-      if (end.length == 0) then.run();
-      // Not within this call: there may be thousands.
-      else
-        session.loop().execute(() -> from(end, asOf, task, each, then));
-    });
-  }
+  private final class TaskWalk extends RegionWalk<TaskRun> {
+    private final LongSupplier asOf;
+    private final RegionTask task;
+    private final Function<TaskRun, byte[]> next;
 
-  /** @param then hears the reply, and where the region ends */
-  void one(byte[] key, long asOf, RegionTask task, BiConsumer<RespReply, byte[]> then) {
-    session.frontLoop().submit(new RegionVisit(key, asOf, task, null, new RegionVisit.Listener() {
-      @Override
-      public void answered(RespReply reply, byte[] end) {
-        if (reply instanceof RespReply.Failure) reply(reply);
-        else then.accept(reply, end);
-      }
+    TaskWalk(LongSupplier asOf, RegionTask task, Function<TaskRun, byte[]> next) {
+      super(RegionTour.this.session, false);
+      this.asOf = asOf;
+      this.task = task;
+      this.next = next;
+    }
 
-      @Override
-      public void failed(RegionFailure failure) {
-        reply(failure instanceof RegionFailure.TooOld ? TOO_OLD : RespReply.error(Errors.text(failure)));
-      }
-    }));
+    @Override
+    protected TaskRun question(byte[] from) { return new TaskRun(from, asOf.getAsLong(), task); }
+
+    @Override
+    protected byte[] take(TaskRun visit) {
+      if (!(visit.reply() instanceof RespReply.Failure)) return next.apply(visit);
+      reply(visit.reply());
+      return null;
+    }
+
+    /** In a task of its own, because there may be thousands of regions. */
+    @Override
+    protected void moveTo(byte[] key) { session.loop().execute(() -> walkFrom(key)); }
+
+    @Override
+    protected void fail(RegionFailure failure) {
+      reply(failure instanceof RegionFailure.TooOld ? TOO_OLD : RespReply.error(Errors.text(failure)));
+    }
   }
 }

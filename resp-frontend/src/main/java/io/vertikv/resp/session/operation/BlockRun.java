@@ -4,7 +4,6 @@ import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.MultiBlock.Queued;
 import io.vertikv.resp.session.client.WatchedKey;
-import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
@@ -23,11 +22,10 @@ import java.util.function.Consumer;
  * outcome: touched u8 | unless touched, of each command: its outcome
  * </pre>
  */
-final class BlockRun {
+final class BlockRun implements OperationRun {
   /** So much there is always room for: nobody is refused for an OK. */
   private static final int SMALL_REPLY_BYTES = 256;
 
-  private final FrontEnd frontEnd;
   private final Loop clock;
   private final List<WatchedKey> watched;
   private final List<CommandRun> commands;
@@ -36,7 +34,6 @@ final class BlockRun {
 
   /** @param clock of whoever asks how long a command took */
   BlockRun(FrontEnd frontEnd, Loop clock, List<WatchedKey> watched, List<Queued> commands) {
-    this.frontEnd = frontEnd;
     this.clock = clock;
     this.watched = watched;
     this.commands = new ArrayList<>(commands.size());
@@ -48,7 +45,14 @@ final class BlockRun {
     mode = strongest;
   }
 
-  Mode mode() { return mode; }
+  @Override
+  public Mode mode() { return mode; }
+
+  @Override
+  public boolean mayGrow() { return commands.stream().anyMatch(CommandRun::mayGrow); }
+
+  @Override
+  public boolean mayRemapDatabases() { return mode == Mode.EXCLUSIVE; }
 
   /** Nothing to ask of the region. */
   boolean isEmpty() { return commands.isEmpty() && watched.isEmpty(); }
@@ -68,26 +72,29 @@ final class BlockRun {
     return touched;
   }
 
-  void keys(Consumer<byte[]> each) {
-    Databases databases = frontEnd.databases();
+  @Override
+  public void keys(Databases databases, Consumer<byte[]> each) {
     for (WatchedKey key : watched) each.accept(key.header(databases));
     for (CommandRun command : commands) command.keys(databases, each);
   }
 
-  void routingKeys(Consumer<byte[]> each) {
-    Databases databases = frontEnd.databases();
+  @Override
+  public boolean routingKeys(Databases databases, Consumer<byte[]> each) {
     boolean any = !watched.isEmpty();
     for (WatchedKey key : watched) each.accept(key.header(databases));
     for (CommandRun command : commands) any |= command.routingKeys(databases, each);
-    if (!any) each.accept(RedisKeys.first());
+    return any;
   }
 
-  boolean mayNeedOtherKeys() { return commands.stream().anyMatch(CommandRun::mayNeedOtherKeys); }
+  @Override
+  public boolean mayNeedOtherKeys() { return commands.stream().anyMatch(CommandRun::mayNeedOtherKeys); }
 
-  boolean mayRunLong() { return commands.stream().anyMatch(CommandRun::mayRunLong); }
+  @Override
+  public boolean mayRunLong() { return commands.stream().anyMatch(CommandRun::mayRunLong); }
 
   /** @param replyBytesMax of all replies together; a command whose reply has no room any more is refused, and leaves nothing */
-  void run(Tx tx, long replyBytesMax) {
+  @Override
+  public void run(Tx tx, FrontEnd frontEnd, long replyBytesMax) {
     // Another run of this block may have swapped databases before it was thrown away.
     Databases databases = mode == Mode.EXCLUSIVE ? frontEnd.databasesReloaded(tx) : frontEnd.databasesFor(tx);
     touched = false;
@@ -119,10 +126,14 @@ final class BlockRun {
     return Math.max(SMALL_REPLY_BYTES, room - replyBytes);
   }
 
-  void writeOutcome(ByteWriter out) {
+  @Override
+  public void writeOutcome(ByteWriter out) {
     out.u8(touched ? 1 : 0);
     if (!touched) for (CommandRun command : commands) command.writeOutcome(out);
   }
+
+  @Override
+  public String toString() { return "a block"; }
 
   void readOutcome(ByteReader in) {
     int flag = in.u8();

@@ -129,7 +129,9 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
 
   @Override
   public byte[] outcome() {
-    return wait.isRelative(args) ? OperationCodec.outcome(run, lastWords) : OperationCodec.outcome(run::writeOutcome);
+    return wait.isRelative(args)
+        ? OperationCodec.outcome(out -> OperationCodec.write(run, lastWords, out))
+        : OperationCodec.outcome(run::writeOutcome);
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.vertikv.resp.reply.ReplyMeter;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.BoundCommand;
 import io.vertikv.resp.session.Errors;
+import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.client.ScriptReads;
 import io.vertikv.resp.session.output.ReplyMemory;
@@ -34,7 +35,7 @@ import java.util.function.Consumer;
  *          | of a monitored script: {@link ScriptTrail}
  * </pre>
  */
-final class CommandRun implements ReplyMeter {
+final class CommandRun implements OperationRun, ReplyMeter {
   private final BoundCommand route;
   private final Args args;
   private final ReplyMemory memory;
@@ -84,12 +85,22 @@ final class CommandRun implements ReplyMeter {
     if (scriptReads != null) to.scriptReads().add(scriptReads);
   }
 
-  void keys(Databases databases, Consumer<byte[]> each) {
+  @Override
+  public Mode mode() { return route.mode; }
+
+  @Override
+  public boolean mayGrow() { return route.grows; }
+
+  @Override
+  public boolean mayRemapDatabases() { return route.mode == Mode.EXCLUSIVE; }
+
+  @Override
+  public void keys(Databases databases, Consumer<byte[]> each) {
     route.command.keys().places(args.boundTo(databases), each);
   }
 
-  /** What says where it runs; false: any region will do. */
-  boolean routingKeys(Databases databases, Consumer<byte[]> each) {
+  @Override
+  public boolean routingKeys(Databases databases, Consumer<byte[]> each) {
     if (route.wholeKeyspace) {
       each.accept(RedisKeys.first());
       each.accept(RedisKeys.last());
@@ -110,10 +121,12 @@ final class CommandRun implements ReplyMeter {
     return any[0];
   }
 
-  boolean mayNeedOtherKeys() { return !route.command.keys().areAll(args); }
+  @Override
+  public boolean mayNeedOtherKeys() { return !route.command.keys().areAll(args); }
 
   /** Besides scripts and functions, FUNCTION LOAD and RESTORE compile and run Lua. */
-  boolean mayRunLong() {
+  @Override
+  public boolean mayRunLong() {
     return route.command.doc().group() == Group.SCRIPTING;
   }
 
@@ -123,6 +136,11 @@ final class CommandRun implements ReplyMeter {
     replyBytes = failed() ? 0 : bytes;
     changed = route.mode != Mode.READ && !failed();
     took(nanos);
+  }
+
+  @Override
+  public void run(Tx tx, FrontEnd frontEnd, long replyBytesMax) {
+    run(tx, frontEnd.databasesFor(tx), frontEnd.events(), replyBytesMax);
   }
 
   /** @param replyBytesMax what the reply may take; a command whose reply would take more is refused, and leaves nothing */
@@ -208,7 +226,8 @@ final class CommandRun implements ReplyMeter {
 
   long nanos() { return nanos; }
 
-  void took(long nanos) { this.nanos = Math.max(0, nanos); }
+  @Override
+  public void took(long nanos) { this.nanos = Math.max(0, nanos); }
 
   RespReply reply() { return reply; }
 
@@ -241,12 +260,16 @@ final class CommandRun implements ReplyMeter {
     OperationCodec.write(route.departure == null ? args : route.departure.forAnotherNode(args).by(args.caller()), out);
   }
 
-  void writeOutcome(ByteWriter out) {
+  @Override
+  public void writeOutcome(ByteWriter out) {
     out.varint(nanos).varint(hits).varint(misses).varint(expiredKeys);
     ReplyCodec.write(reply, out);
     if (scriptReads != null) scriptReads.writeTo(out);
     if (isMonitored()) trail.writeCalls(out);
   }
+
+  @Override
+  public String toString() { return route.name; }
 
   void readOutcome(ByteReader in) {
     nanos = in.varint();

@@ -113,7 +113,7 @@ public final class DataOperation extends DataReply implements WalkingOperation {
       return;
     }
     began();
-    run.run(tx, session.frontEnd().databasesFor(tx), session.frontEnd().events(), replyBytesMax());
+    run.run(tx, session.frontEnd(), replyBytesMax());
     replies(run.outcomeBytes());
     ended();
     run.took(ranNanos());

@@ -14,6 +14,7 @@ import io.vertikv.resp.session.client.CachedReads;
 import io.vertikv.resp.session.client.SessionTracking;
 import io.vertikv.resp.session.client.WatchedKey;
 import io.vertikv.resp.session.handler.ConnectionHandlers;
+import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
@@ -101,10 +102,12 @@ public final class ExecOperation extends DataReply {
   }
 
   @Override
-  public void keys(Consumer<byte[]> each) { run.keys(each); }
+  public void keys(Consumer<byte[]> each) { run.keys(session.frontEnd().databases(), each); }
 
   @Override
-  public void routingKeys(Consumer<byte[]> each) { run.routingKeys(each); }
+  public void routingKeys(Consumer<byte[]> each) {
+    if (!run.routingKeys(session.frontEnd().databases(), each)) each.accept(RedisKeys.first());
+  }
 
   @Override
   public boolean mayNeedOtherKeys() { return run.mayNeedOtherKeys(); }
@@ -115,7 +118,7 @@ public final class ExecOperation extends DataReply {
   @Override
   public void run(Tx tx) {
     began();
-    run.run(tx, replyBytesMax());
+    run.run(tx, session.frontEnd(), replyBytesMax());
     replies(run.replyBytes());
     ended();
   }

@@ -12,19 +12,18 @@ import io.vertikv.txn.region.RegionFailure;
 import java.util.Arrays;
 
 /**
- * A command on the whole key space when that is several regions: each runs the command on what it has, one after the other
- * in the order of their keys, and a {@link Shares} makes one reply of theirs. Where a region ends is what it says itself when it
- * runs, so that splits meanwhile neither hide keys nor show them twice. It is no snapshot of all regions. But it stays with the stored database that
- * it has found in the first one: databases that are swapped meanwhile are not mixed.
+ * A command on the whole key space when that is several regions: each runs the command on what it has, and a {@link Shares} joins their
+ * replies. It is no snapshot of all regions. But it stays with the stored database that it has found in the first one, so databases that
+ * are swapped meanwhile are not mixed.
  */
-final class KeyspaceWalk {
-  private final Session session;
+final class KeyspaceWalk extends RegionWalk<ShareRun> {
   private final CommandRun command;
   private final Args args;
   /** The database of {@link #args} is stored under that name by these settings; null: it is the number that the client said. */
   private final SharedSettings settings;
   private final Shares shares;
   private final Runnable over;
+  private Args nextArgs;
   private long nanos;
   /** Of the names that were gathered so far; counted among the node's replies. */
   private long bytes;
@@ -32,9 +31,10 @@ final class KeyspaceWalk {
 
   private KeyspaceWalk(Session session, CommandRun command, Args args, SharedSettings settings, Shares shares,
       Runnable over) {
-    this.session = session;
+    super(session, false);
     this.command = command;
     this.args = args;
+    this.nextArgs = args;
     this.settings = settings;
     this.shares = shares;
     this.over = over;
@@ -60,13 +60,12 @@ final class KeyspaceWalk {
       session.loop().execute(over);
       return;
     }
-    new KeyspaceWalk(session, command, args, asStored ? settings : null, shares, over).ask(shares.first(), args);
+    new KeyspaceWalk(session, command, args, asStored ? settings : null, shares, over).walkFrom(shares.first());
   }
 
-  private void ask(byte[] from, Args asked) {
-    ShareRun run = new ShareRun(from, database(),
-        new CommandRun(command.route(), asked, session.frontEnd().replyMemory()));
-    session.frontLoop().submit(new ShareOperation(session, run, () -> done(run), this::failed));
+  @Override
+  protected ShareRun question(byte[] from) {
+    return new ShareRun(from, database(), new CommandRun(command.route(), nextArgs, session.frontEnd().replyMemory()));
   }
 
   private long database() {
@@ -74,24 +73,26 @@ final class KeyspaceWalk {
     return someDone ? ShareRun.AS_STORED : settings.number() + 1;
   }
 
-  private void done(ShareRun run) {
+  @Override
+  protected byte[] take(ShareRun run) {
     someDone = true;
     nanos += run.command().nanos();
-    RespReply reply = run.command().reply();
+    RespReply reply = run.reply();
     if (reply.equals(ShareRun.ONLY_AT_ONCE)) {
       end(reply);
-      return;
+      return null;
     }
     if (reply instanceof RespReply.Failure) {
       // Where only its own names are in the way, it is of no use to ask again.
       boolean alone = bytes > 0 && session.frontEnd().replyMemory().bytes() == bytes;
       end(alone && run.command().foundNoRoom() ? RespReply.error(Errors.REPLY_EXCEEDS_MEMORY.text()) : reply);
-      return;
+      return null;
     }
-    if (reply instanceof RespReply.Array && !hasRoomFor(run.command().replyBytes())) return;
+    if (reply instanceof RespReply.Array && !hasRoomFor(run.command().replyBytes())) return null;
     Shares.Next next = shares.take(reply, run.end());
     if (next.reply() != null) end(next.reply());
-    else ask(next.from(), next.args() == null ? args : next.args());
+    nextArgs = next.args() == null ? args : next.args();
+    return next.from();
   }
 
   /** False: the walk has ended with a refusal. */
@@ -104,7 +105,8 @@ final class KeyspaceWalk {
     return false;
   }
 
-  private void failed(RegionFailure failure) {
+  @Override
+  protected void fail(RegionFailure failure) {
     if (failure instanceof RegionFailure.OtherSettings(SharedSettings current)) {
       session.frontEnd().learn(current);
       session.frontEnd().replyMemory().use(-bytes);

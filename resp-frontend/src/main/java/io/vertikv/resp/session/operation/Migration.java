@@ -190,10 +190,10 @@ public final class Migration {
       public Mode mode() { return mode; }
 
       @Override
-      public void keys(Consumer<byte[]> each) { block.keys(each); }
+      public void keys(Consumer<byte[]> each) { block.keys(frontEnd.databases(), each); }
 
       @Override
-      public void run(Tx tx) { block.run(tx, frontEnd.config().limits().travellingReplyBytesMax()); }
+      public void run(Tx tx) { block.run(tx, frontEnd, frontEnd.config().limits().travellingReplyBytesMax()); }
 
       @Override
       public void completed() { then.accept(block.commands().stream().map(CommandRun::reply).toList()); }

@@ -31,7 +31,7 @@ import java.util.function.Function;
  *       5 share     from sized | database varint ({@link ShareRun}) | command, whose db is the stored one
  *       6 wait      waited nanos varint | position of the key that it only tells of varint, 0: runs the command | command ({@link WaitRun})
  *       7 first look  command, of a relative wait; its outcome is followed by count varint | word sized*
- *       8 visit     see {@link RegionVisit}
+ *       8 visit     see {@link TaskRun}
  *       9, 10     as 1 and 2, of a client that caches: the outcome of each script names the keys that it has read
  *       11 monitored  kind u8 (1, 2, 9 or 10) | body: the outcome of each script ends with its calls ({@link ScriptTrail})
  * command: db varint | [0 | client sized | user sized] | count varint | argument sized*      with a {@link Caller}
@@ -78,13 +78,11 @@ final class OperationCodec {
     return out.toByteArray();
   }
 
-  /** Of a first look. */
-  static byte[] outcome(CommandRun run, List<byte[]> lastWords) {
-    return outcome(out -> {
-      run.writeOutcome(out);
-      out.varint(lastWords.size());
-      lastWords.forEach(out::sized);
-    });
+  /** The outcome of a first look. */
+  static void write(CommandRun run, List<byte[]> lastWords, ByteWriter out) {
+    run.writeOutcome(out);
+    out.varint(lastWords.size());
+    lastWords.forEach(out::sized);
   }
 
   /** Outcomes have the same version, since both belong to one operation. */
@@ -92,6 +90,13 @@ final class OperationCodec {
     ByteReader in = new ByteReader(bytes);
     version(in);
     return in;
+  }
+
+  /** @throws MalformedBytes if {@code readOutcome} leaves bytes unread */
+  static void recall(byte[] outcome, Consumer<ByteReader> readOutcome) {
+    ByteReader in = outcome(outcome);
+    readOutcome.accept(in);
+    in.expectEnd();
   }
 
   private static void version(ByteReader in) {

@@ -1,19 +1,16 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.session.Session;
-import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
-import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.region.WrittenRanges;
 import io.vertikv.txn.region.wait.Waiter;
 import io.vertikv.txn.route.remote.PortableOperation;
-import java.util.function.Consumer;
 
 /** One stay of a blocking command at a leader. */
-final class WaitOperation implements WaitingOperation, PortableOperation {
+final class WaitOperation extends RunOperation<WaitRun> implements WaitingOperation, PortableOperation {
   /** Who hears, on the session's loop, how it has ended. */
   interface End {
     void completed(WaitOperation stay);
@@ -22,13 +19,12 @@ final class WaitOperation implements WaitingOperation, PortableOperation {
   }
 
   private final Session session;
-  private final WaitRun run;
   private final End end;
   private WaitHandle sent;
 
   private WaitOperation(Session session, WaitRun run, End end) {
+    super(session.frontEnd(), session.loop(), run);
     this.session = session;
-    this.run = run;
     this.end = end;
   }
 
@@ -50,38 +46,17 @@ final class WaitOperation implements WaitingOperation, PortableOperation {
   public WrittenRanges written() { return session.state().lane().written(); }
 
   @Override
-  public Mode mode() { return Mode.WRITE; }
-
-  @Override
-  public void keys(Consumer<byte[]> each) { run.keys(session.frontEnd().databases(), each); }
-
-  @Override
-  public void run(Tx tx) {
-    long start = session.loop().nanoTime();
-    run.run(tx, session.frontEnd().databasesFor(tx), session.frontEnd().events(),
-        session.frontEnd().config().limits().outputBytesMax());
-    command().took(session.loop().nanoTime() - start);
-  }
+  public boolean isOfClient() { return false; }
 
   @Override
   public void writeTo(ByteWriter out) { run.writeTo(out); }
 
   @Override
-  public byte[] outcome() { return OperationCodec.outcome(command()::writeOutcome); }
-
-  @Override
-  public void recall(byte[] outcome) {
-    ByteReader in = OperationCodec.outcome(outcome);
-    command().readOutcome(in);
-    in.expectEnd();
-  }
+  public void recall(byte[] outcome) { OperationCodec.recall(outcome, command()::readOutcome); }
 
   @Override
   public void completed() { end.completed(this); }
 
   @Override
   public void failed(RegionFailure failure) { end.failed(this, failure); }
-
-  @Override
-  public String toString() { return command().route().name + " that waits"; }
 }

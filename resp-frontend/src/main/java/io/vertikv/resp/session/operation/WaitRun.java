@@ -4,10 +4,11 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.Wait;
-import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.wait.Waiter;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.function.Consumer;
  *
  * <p>Where its keys lie in several regions, it only says that one key is ready, and the command is run from the front end.
  */
-final class WaitRun {
+final class WaitRun implements OperationRun {
   static final int WHOLE = 0;
 
   private final CommandRun run;
@@ -44,16 +45,25 @@ final class WaitRun {
 
   Waiter place() { return place; }
 
+  @Override
+  public Mode mode() { return Mode.WRITE; }
+
+  @Override
+  public boolean mayGrow() { return run.mayGrow(); }
+
   /** Those that say where it waits. */
-  void keys(Databases databases, Consumer<byte[]> each) {
+  @Override
+  public void keys(Databases databases, Consumer<byte[]> each) {
     if (only == WHOLE) run.keys(databases, each);
     else each.accept(run.args().boundTo(databases).key(only).header());
   }
 
-  void run(Tx tx, Databases databases, KeyspaceEvents events, long replyBytesMax) {
+  @Override
+  public void run(Tx tx, FrontEnd frontEnd, long replyBytesMax) {
+    Databases databases = frontEnd.databasesFor(tx);
     Args bound = run.args().boundTo(databases);
     Keys wanted = only == WHOLE ? wait.keys() : Keys.at(only);
-    if (fresh || only == WHOLE && isThere(tx, bound, wanted)) run.run(tx, databases, events, replyBytesMax);
+    if (fresh || only == WHOLE && isThere(tx, bound, wanted)) run.run(tx, databases, frontEnd.events(), replyBytesMax);
     else run.says(only != WHOLE && isThere(tx, bound, wanted) ? RespReply.OK : RespReply.NIL_ARRAY);
     if (!run.foundNothing()) return;
     fresh = false;
@@ -67,6 +77,15 @@ final class WaitRun {
     wanted.each(bound, i -> any[0] |= wait.isReady(tx, bound, i));
     return any[0];
   }
+
+  @Override
+  public void took(long nanos) { run.took(nanos); }
+
+  @Override
+  public void writeOutcome(ByteWriter out) { run.writeOutcome(out); }
+
+  @Override
+  public String toString() { return run + " that waits"; }
 
   void writeTo(ByteWriter out) {
     OperationCodec.begin(OperationCodec.WAIT, out).varint(waitedNanos).varint(only);

@@ -7,31 +7,32 @@ import io.vertikv.resp.type.Key;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** WATCH where it runs: looks at all keys in one read. The versions are certain once it has completed. */
-final class WatchRun {
-  private final FrontEnd frontEnd;
+final class WatchRun implements OperationRun {
   private final List<Key> keys;
   private List<WatchedKey> seen = List.of();
 
-  WatchRun(FrontEnd frontEnd, List<Key> keys) {
-    this.frontEnd = frontEnd;
-    this.keys = keys;
-  }
+  WatchRun(List<Key> keys) { this.keys = keys; }
 
   boolean isEmpty() { return keys.isEmpty(); }
 
   List<WatchedKey> seen() { return seen; }
 
-  void keys(Consumer<byte[]> each) {
-    Databases databases = frontEnd.databases();
+  @Override
+  public Mode mode() { return Mode.READ; }
+
+  @Override
+  public void keys(Databases databases, Consumer<byte[]> each) {
     for (Key key : keys) each.accept(new Key(databases.stored(key.db()), key.name()).header());
   }
 
-  void run(Tx tx) {
+  @Override
+  public void run(Tx tx, FrontEnd frontEnd, long replyBytesMax) {
     Databases databases = frontEnd.databasesFor(tx);
     List<WatchedKey> found = new ArrayList<>(keys.size());
     for (Key key : keys) found.add(WatchedKey.see(tx, databases, key));
@@ -43,10 +44,14 @@ final class WatchRun {
     for (Key key : keys) OperationCodec.write(key, out);
   }
 
-  void writeOutcome(ByteWriter out) {
+  @Override
+  public void writeOutcome(ByteWriter out) {
     out.varint(seen.size());
     for (WatchedKey watched : seen) OperationCodec.write(watched, out);
   }
+
+  @Override
+  public String toString() { return "WATCH"; }
 
   void readOutcome(ByteReader in) { seen = OperationCodec.all(in, OperationCodec::watched); }
 }

@@ -176,7 +176,7 @@ class SessionOperationReaderTest {
   @Test
   void theQuestionForKeyCountsHasPinnedBytes() {
     ByteWriter out = new ByteWriter(16);
-    new RegionVisit(new byte[]{0}, 0, new KeyCounts(16), null, null).writeTo(out);
+    new TaskRun(new byte[]{0}, 0, new KeyCounts(16)).writeTo(out);
     assertEquals("0108" + "0100" + "0000000000000000" + "070010", HexFormat.of().formatHex(out.toByteArray()));
     assertEquals(new KeyCounts(16), RegionTask.readFrom(new ByteReader(new byte[]{7, 0, 16})));
   }
@@ -249,8 +249,7 @@ class SessionOperationReaderTest {
     Args args = Args.of(3, "DBSIZE".getBytes(StandardCharsets.US_ASCII));
     CommandRun command = new CommandRun(here.routes().find(args), args, here.replyMemory());
     for (long database : new long[]{ShareRun.AS_SAID, ShareRun.AS_STORED, 301}) {
-      ShareOperation share = new ShareOperation(session, new ShareRun(new byte[]{9}, database, command), () -> {},
-          null);
+      ShareRun share = new ShareRun(new byte[]{9}, database, command);
       ByteWriter out = new ByteWriter();
       share.writeTo(out);
       String kind = database == ShareRun.AS_SAID ? "04 0109" : database == 0 ? "05 0109 00" : "05 0109 ad02";

@@ -1,0 +1,48 @@
+package io.vertikv.resp.session.operation;
+
+import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.function.Consumer;
+
+/**
+ * The part of an operation that runs at the leader, and holds its outcome. It is the same for a session of this node and for one of
+ * another node. Methods without a comment mean what they mean in {@link RegionOperation}.
+ */
+interface OperationRun {
+  Mode mode();
+
+  void keys(Databases databases, Consumer<byte[]> each);
+
+  /** False: it has named no key, and any region will do. */
+  default boolean routingKeys(Databases databases, Consumer<byte[]> each) {
+    keys(databases, each);
+    return true;
+  }
+
+  default boolean mayNeedOtherKeys() { return false; }
+
+  default boolean mayRunLong() { return false; }
+
+  default boolean isOfClient() { return true; }
+
+  default long asOf() { return 0; }
+
+  /** True if it may add data. */
+  default boolean mayGrow() { return false; }
+
+  /** True if it may change which stored database a number stands for. */
+  default boolean mayRemapDatabases() {
+    return false;
+  }
+
+  void run(Tx tx, FrontEnd frontEnd, long replyBytesMax);
+
+  /** Receives the duration of the last run, for the statistics of commands. */
+  default void took(long nanos) {}
+
+  void writeOutcome(ByteWriter out);
+}

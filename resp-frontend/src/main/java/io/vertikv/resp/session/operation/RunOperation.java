@@ -1,0 +1,59 @@
+package io.vertikv.resp.session.operation;
+
+import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.RegionOperation;
+import java.util.function.Consumer;
+
+/** Presents an {@link OperationRun} to a region. Subclasses say where the outcome goes. */
+abstract class RunOperation<R extends OperationRun> implements RegionOperation {
+  final FrontEnd frontEnd;
+  final R run;
+  private final Loop clock;
+
+  RunOperation(FrontEnd frontEnd, Loop clock, R run) {
+    this.frontEnd = frontEnd;
+    this.clock = clock;
+    this.run = run;
+  }
+
+  long replyBytesMax() { return frontEnd.config().limits().outputBytesMax(); }
+
+  @Override
+  public Mode mode() { return run.mode(); }
+
+  @Override
+  public void keys(Consumer<byte[]> each) { run.keys(frontEnd.databases(), each); }
+
+  @Override
+  public void routingKeys(Consumer<byte[]> each) {
+    if (!run.routingKeys(frontEnd.databases(), each)) each.accept(RedisKeys.first());
+  }
+
+  @Override
+  public boolean mayNeedOtherKeys() { return run.mayNeedOtherKeys(); }
+
+  @Override
+  public boolean mayRunLong() { return run.mayRunLong(); }
+
+  @Override
+  public boolean isOfClient() { return run.isOfClient(); }
+
+  @Override
+  public long asOf() { return run.asOf(); }
+
+  @Override
+  public void run(Tx tx) {
+    long start = clock.nanoTime();
+    run.run(tx, frontEnd, replyBytesMax());
+    run.took(clock.nanoTime() - start);
+  }
+
+  @Override
+  public byte[] outcome() { return OperationCodec.outcome(run::writeOutcome); }
+
+  @Override
+  public String toString() { return run.toString(); }
+}
