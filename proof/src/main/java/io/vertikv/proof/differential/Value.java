@@ -1,5 +1,6 @@
 package io.vertikv.proof.differential;
 
+import io.vertikv.proof.run.RespReader;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -11,7 +12,7 @@ import java.util.stream.Collectors;
  * @param items of aggregates; of maps keys and values in turn
  */
 record Value(char type, String text, List<Value> items) {
-  static final char NULL = '_';
+  static final char NULL = RespReader.NULL;
   /** No reply: the connection was closed, or nothing came in time. */
   static final char NOTHING = '?';
   private static final int SHOWN_CHARS_MAX = 300;

@@ -2,15 +2,14 @@ package io.vertikv.proof.run;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ProtocolException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -78,56 +77,31 @@ public final class RespWire implements AutoCloseable {
     return read();
   }
 
-  public WireReply read() throws IOException { return read(line()); }
+  public WireReply read() throws IOException { return read(new WireReplies(in)); }
 
   /** Reads one reply of RESP2 and keeps nothing of it: tells all that is in its arrays, or the reply itself. */
   public void readEach(Consumer<WireReply> each) throws IOException {
-    for (long left = 1; left > 0; left--) {
-      String line = line();
-      if (line.charAt(0) == '*' && !line.equals("*-1")) left += Long.parseLong(line.substring(1));
-      else each.accept(read(line));
-    }
+    WireReply whole = read(new WireReplies(in) {
+      @Override
+      protected WireReply aggregate(char type, int count) throws IOException {
+        for (int i = 0; i < count; i++) if (next() instanceof WireReply item) each.accept(item);
+        return null;
+      }
+    });
+    if (whole != null) each.accept(whole);
   }
 
-  private WireReply read(String line) throws IOException {
-    String rest = line.substring(1);
-    return switch (line.charAt(0)) {
-      case '+' -> new WireReply.Text(rest);
-      case '-' -> new WireReply.Failure(rest);
-      case ':' -> new WireReply.Number(Long.parseLong(rest));
-      case '$' -> rest.equals("-1") ? new WireReply.Nil() : new WireReply.Text(bulk(Integer.parseInt(rest)));
-      case '_' -> new WireReply.Nil();
-      case '%' -> items(2 * Integer.parseInt(rest));
-      case '*', '>' -> rest.equals("-1") ? new WireReply.Nil() : items(Integer.parseInt(rest));
-      default -> throw new TrialFailed("the server sent something that is no reply: " + line);
-    };
+  /** Callers take an {@link IOException} for a lost connection, which a wrong reply must not pass for. */
+  private static WireReply read(WireReplies replies) throws IOException {
+    try {
+      return replies.next();
+    } catch (ProtocolException malformed) {
+      throw new TrialFailed("the server sent something that is no reply: " + malformed.getMessage());
+    }
   }
 
   @Override
   public void close() throws IOException { socket.close(); }
 
   private void ascii(String text) throws IOException { out.write(text.getBytes(StandardCharsets.ISO_8859_1)); }
-
-  private WireReply items(int count) throws IOException {
-    List<WireReply> values = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) values.add(read());
-    return new WireReply.Items(values);
-  }
-
-  private String bulk(int length) throws IOException {
-    byte[] bytes = in.readNBytes(length);
-    if (bytes.length < length || in.read() < 0 || in.read() < 0) throw new EOFException("closed within a reply");
-    return new String(bytes, StandardCharsets.ISO_8859_1);
-  }
-
-  private String line() throws IOException {
-    StringBuilder line = new StringBuilder();
-    for (int b = in.read(); b != '\r'; b = in.read()) {
-      if (b < 0) throw new EOFException("closed by the server");
-      line.append((char) b);
-    }
-    if (in.read() < 0) throw new EOFException("closed within a reply");
-    if (line.isEmpty()) throw new TrialFailed("the server sent an empty line");
-    return line.toString();
-  }
 }
