@@ -21,10 +21,16 @@ import io.vertikv.proof.lua.ScriptFuzzCommand;
 import io.vertikv.proof.memory.MemoryCommand;
 import io.vertikv.proof.pause.PauseCommand;
 import io.vertikv.proof.programs.ProgramsCommand;
+import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.proof.sim.SimCommand;
 import io.vertikv.server.NodeAssembly;
 import io.vertikv.tools.Main;
+import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 
 /** The entry point in a source checkout: the commands that ship, and those that test the product. */
 public final class ProofMain {
@@ -32,12 +38,45 @@ public final class ProofMain {
 
   public static void main(String[] arguments) { Main.main(arguments, new NodeAssembly(), ProofMain::commands); }
 
-  /** Those that only a checkout has. */
+  /** The commands that only a checkout has: {@code trial}, and each trial under its hidden alias. */
   public static List<?> commands() {
-    return List.of(new CrashTestCommand(), new SimCommand(), new DifferentialCommand(), new ChaosCommand(),
+    CommandLine trial = new CommandLine(new TrialList());
+    trials().forEach(trial::addSubcommand);
+    List<CommandLine> commands = new ArrayList<>(List.of(trial));
+    for (TrialCommand each : trials()) {
+      CommandLine command = new CommandLine(each);
+      command.getCommandSpec().name(alias(command.getCommandName())).usageMessage().hidden(true);
+      commands.add(command);
+    }
+    return commands;
+  }
+
+  private static List<TrialCommand> trials() {
+    return List.of(new SimCommand(), new CrashTestCommand(), new DifferentialCommand(), new ChaosCommand(),
         new FailoverCommand(), new RollingCommand(), new UpgradeCommand(), new AwayCommand(), new GrowCommand(),
         new HotCommand(), new BankCommand(), new BusyCommand(), new MemoryCommand(), new GrowthCommand(),
         new PauseCommand(), new ManyCommand(), new OracleCommand(), new MoveTestCommand(), new BackupTestCommand(),
         new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand());
+  }
+
+  private static String alias(String trial) {
+    return switch (trial) {
+      case "sim", "chaos" -> trial;
+      case "growth", "oracle" -> trial + "-bench";
+      default -> trial + "-test";
+    };
+  }
+
+  @Command(name = "trial", header = "Run a long test of VertiKV. Without a name, list them.", synopsisSubcommandLabel = "NAME",
+      commandListHeading = "%nTrials:%n", footer = {"", "`vertikv trial NAME --help` explains a trial."})
+  private static final class TrialList implements Runnable {
+    @CommandLine.Spec
+    private CommandSpec spec;
+
+    @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
+    private boolean help;
+
+    @Override
+    public void run() { spec.commandLine().usage(spec.commandLine().getOut()); }
   }
 }

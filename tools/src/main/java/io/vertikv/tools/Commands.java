@@ -29,10 +29,10 @@ public final class Commands implements Runnable {
       "Every other setting is an option and an environment variable too: limits.bulk-length of the file is",
       "--limits-bulk-length and VERTIKV_LIMITS_BULK_LENGTH. `vertikv config --reference` lists them all.");
   /** Those of the module proof: who types one where it is missing is told where it is. */
-  private static final Set<String> OF_A_CHECKOUT = Set.of("crash-test", "sim", "differential-test", "chaos",
+  private static final Set<String> OF_A_CHECKOUT = Set.of("trial", "crash-test", "sim", "differential-test", "chaos",
       "failover-test", "rolling-test", "upgrade-test", "away-test", "grow-test", "hot-test", "bank-test", "busy-test",
       "memory-test", "growth-bench", "pause-test", "many-test", "oracle-bench", "move-test", "backup-test",
-      "programs-test");
+      "programs-test", "lua-test", "lua-fuzz-test");
   private static final int HELP_COLUMNS = 100;
 
   @CommandLine.Spec

@@ -3,33 +3,21 @@ package io.vertikv.proof.chaos;
 import io.vertikv.proof.chaos.fault.FaultKind;
 import io.vertikv.proof.chaos.load.WorkloadKind;
 import io.vertikv.proof.chaos.side.SideKind;
-import io.vertikv.server.node.ExitCode;
-import io.vertikv.tools.Main;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** {@code vertikv chaos}. */
-@Command(name = "chaos", hidden = true, sortOptions = false,
-    header = "Trouble a cluster of real nodes under load and check all that clients saw.",
+/** {@code vertikv trial chaos}. */
+@Command(name = "chaos", header = "Trouble a cluster of real nodes under load and check all that clients saw.",
     description = "Starts nodes on throw-away data behind proxies, kills, pauses, partitions and slows them as the seed says, "
         + "and judges the histories of all clients: linearizable, nothing lost, nothing twice.")
-public final class ChaosCommand implements Callable<Integer> {
-  @CommandLine.Spec
-  private CommandSpec spec;
-
-  @Mixin
-  private TrialOptions options;
-
+public final class ChaosCommand extends ClusterTrialCommand {
   @Option(names = "--minutes", paramLabel = "M", defaultValue = "2",
       description = "How long. Default: ${DEFAULT-VALUE}.")
   private double minutes;
@@ -50,9 +38,9 @@ public final class ChaosCommand implements Callable<Integer> {
   private boolean allDown;
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
-    options.check(minutes > 0, "--minutes = " + minutes + ": must be more than 0");
-    options.check(regions > 0, "--regions = " + regions + ": must be more than 0");
+  protected boolean run(PrintWriter out) throws IOException, InterruptedException {
+    check(minutes > 0, "--minutes = " + minutes + ": must be more than 0");
+    check(regions > 0, "--regions = " + regions + ": must be more than 0");
     List<FaultKind> kinds = kinds();
     checkWorkloads();
     List<WorkloadKind> load = load();
@@ -60,11 +48,9 @@ public final class ChaosCommand implements Callable<Integer> {
     String words = "chaos --minutes " + minutes + " --regions " + regions + " --faults "
         + kinds.stream().map(FaultKind::option).collect(Collectors.joining(","))
         + (workloads.isEmpty() ? "" : " --workloads " + String.join(",", workloads));
-    TrialPlan plan = options.plan(Main.class, load, words);
-    boolean held = ChaosTrial.run(plan, sides, kinds, regions, (long) (minutes * TimeUnit.MINUTES.toMillis(1)),
-        spec.commandLine().getOut());
-    if (held) options.tidy(plan);
-    return held ? ExitCode.OK : ExitCode.FAILED;
+    TrialPlan plan = plan(load, words);
+    return finish(plan, ChaosTrial.run(plan, sides, kinds, regions, (long) (minutes * TimeUnit.MINUTES.toMillis(1)),
+        out));
   }
 
   private boolean isWanted(String workload) { return workloads.isEmpty() || workloads.contains(workload); }
@@ -73,7 +59,7 @@ public final class ChaosCommand implements Callable<Integer> {
     List<String> known = Stream.concat(WorkloadKind.ALL.stream().map(WorkloadKind::option),
         SideKind.ALL.stream().map(SideKind::option)).toList();
     for (String name : workloads)
-      options.check(known.contains(name), "--workloads: there is no " + name + ", only " + String.join(", ", known));
+      check(known.contains(name), "--workloads: there is no " + name + ", only " + String.join(", ", known));
   }
 
   /** At least one of them, since somebody must always write. */
@@ -88,7 +74,7 @@ public final class ChaosCommand implements Callable<Integer> {
     for (String name : faults) {
       FaultKind kind = List.of(FaultKind.values()).stream().filter(each -> each.option().equals(name)).findFirst()
           .orElse(null);
-      options.check(kind != null, "--faults: there is no " + name + "; --help names them");
+      check(kind != null, "--faults: there is no " + name + "; --help names them");
       kinds.add(kind);
     }
     if (kinds.isEmpty()) kinds.addAll(FaultKind.USUAL);

@@ -1,9 +1,9 @@
 package io.vertikv.proof.chaos;
 
-import io.vertikv.proof.chaos.load.RespSession;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.chaos.load.LoadSession;
+import io.vertikv.proof.chaos.load.RespSession;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ public record TrialPlan(int nodes, Class<?> mainClass, List<String> settings, Lo
 
   /** Nodes ask for it, and clients give it. */
   TrialPlan withPassword(String password) {
-    return new TrialPlan(nodes, mainClass, settings, load, RespSession.within(TrialOptions.ANSWER_MILLIS, password),
+    return new TrialPlan(nodes, mainClass, settings, load, RespSession.within(ClusterTrialCommand.ANSWER_MILLIS, password),
         folder, again)
         .with(List.of(ChaosCluster.PASSWORD_FLAG, password));
   }

@@ -1,5 +1,5 @@
 /**
- * Real nodes, real clients, real trouble: {@code vertikv chaos} and its sisters. Read {@link
+ * Real nodes, real clients, real trouble: {@code vertikv trial chaos} and its sisters. Read {@link
  * io.vertikv.proof.chaos.TrialRun} (a cluster under load, and what must hold at the end), then the trials: {@link
  * io.vertikv.proof.chaos.ChaosTrial} (faults drawn from a seed), {@link io.vertikv.proof.chaos.FailoverTrial} (the leader
  * is killed, again and again), {@link io.vertikv.proof.chaos.RollingTrial} (every node is restarted), {@link

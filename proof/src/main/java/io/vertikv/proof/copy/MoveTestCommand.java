@@ -1,23 +1,16 @@
 package io.vertikv.proof.copy;
 
+import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.server.copy.RedisServer;
 import io.vertikv.server.copy.RespLink;
-import io.vertikv.server.node.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-/** {@code vertikv move-test}. */
-@Command(name = "move-test", hidden = true, mixinStandardHelpOptions = true,
-    header = "Move from a Redis under load to a node, and back. Empties both.")
-public final class MoveTestCommand implements Callable<Integer> {
-  @Spec
-  private CommandLine.Model.CommandSpec spec;
-
+/** {@code vertikv trial move}. */
+@Command(name = "move", header = "Move from a Redis under load to a node, and back. Empties both.")
+public final class MoveTestCommand extends TrialCommand {
   @Option(names = "--redis-port", required = true, paramLabel = "PORT", description = "Of a Redis on this machine.")
   private int redisPort;
 
@@ -35,8 +28,7 @@ public final class MoveTestCommand implements Callable<Integer> {
   private long seed;
 
   @Override
-  public Integer call() throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
+  protected boolean run(PrintWriter out) throws IOException {
     RedisServer redis = MoveTrial.local(redisPort);
     RedisServer node = MoveTrial.local(port);
     try (RespLink link = redis.open()) {
@@ -47,6 +39,6 @@ public final class MoveTestCommand implements Callable<Integer> {
     boolean there = new MoveTrial(redis, node, out).run(seed, seconds).isEmpty();
     out.println("from VertiKV to Redis");
     boolean back = new MoveTrial(node, redis, out).run(seed + 1, seconds).isEmpty();
-    return there && back ? ExitCode.OK : ExitCode.FAILED;
+    return there && back;
   }
 }

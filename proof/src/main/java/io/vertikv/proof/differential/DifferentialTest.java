@@ -142,7 +142,7 @@ public final class DifferentialTest {
     } else {
       say("%nnot seen again in %d tries; all of the round:%n%n%s", AGAIN, round);
     }
-    say("%nonce more: vertikv differential-test --seed %d --rounds 1", round.seed());
+    say("%nonce more: vertikv trial differential --seed %d --rounds 1", round.seed());
   }
 
   private double seconds() { return (System.nanoTime() - beganNanos) / 1e9; }

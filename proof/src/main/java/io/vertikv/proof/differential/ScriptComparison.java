@@ -148,7 +148,7 @@ final class ScriptComparison {
 
   private void report(Program program, Value expected, Value actual) throws IOException {
     differences++;
-    say("DIFFERENCE; replay: bin/vertikv lua-test --seed " + program.seed() + " --programs 1");
+    say("DIFFERENCE; replay: bin/vertikv trial lua --seed " + program.seed() + " --programs 1");
     say(firstDifference(expected, actual));
     Program reduced = reduce(program);
     say("reduced, after the " + programs.prelude().lines().count() + " lines of prelude.lua:\n" + reduced.body());

@@ -2,31 +2,20 @@ package io.vertikv.proof.differential;
 
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
-import io.vertikv.server.node.ExitCode;
+import io.vertikv.proof.run.TrialCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Random;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** {@code vertikv lua-test}. */
-@Command(name = "lua-test", hidden = true, sortOptions = false,
-    header = "Compare random Lua programs with a real Redis.",
+/** {@code vertikv trial lua}. */
+@Command(name = "lua", header = "Compare random Lua programs with a real Redis.",
     description = "Starts a node and the redis-server 7.2 of the PATH, and sends both the same programs. Every reply must be the same. A program that differs is reduced and printed.")
-public final class ScriptComparisonCommand implements Callable<Integer> {
-  @CommandLine.Spec
-  private CommandSpec spec;
-
-  @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
-  private boolean help;
-
+public final class ScriptComparisonCommand extends TrialCommand {
   @Option(names = "--programs", paramLabel = "N", defaultValue = "10000",
       description = "How many. Default: ${DEFAULT-VALUE}.")
   private long programs;
@@ -44,25 +33,20 @@ public final class ScriptComparisonCommand implements Callable<Integer> {
   private Integer port;
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
-    check(programs > 0, "--programs = " + programs + ": must be at least 1");
-    check(differences > 0, "--differences = " + differences + ": must be at least 1");
+  protected boolean run(PrintWriter out) throws IOException, InterruptedException {
+    checkAtLeast("--programs", programs, 1);
+    checkAtLeast("--differences", differences, 1);
     check(port == null || port > 0 && port < 1 << 16, "--port = " + port + ": must be from 1 to 65535");
     Optional<Path> program = PeerProgram.REDIS_7_2.installed();
     check(program.isPresent(), PeerProgram.REDIS_7_2.missing());
-    PrintWriter out = spec.commandLine().getOut();
     ScriptComparison.Plan plan = new ScriptComparison.Plan(
-        seed == null ? new Random().nextInt(Integer.MAX_VALUE) : seed, programs, differences);
+        seedOrNew(seed), programs, differences);
     try (RedisProcess redis = ScriptComparison.startRedis(program.orElseThrow())) {
       ScriptComparison.Counts counts = port == null
           ? ScriptComparison.run(plan, redis.address(), out)
           : ScriptComparison.run(plan, redis.address(), new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
               out);
-      return counts.differences() == 0 ? ExitCode.OK : ExitCode.FAILED;
+      return counts.differences() == 0;
     }
-  }
-
-  private void check(boolean right, String otherwise) {
-    if (!right) throw new CommandLine.ParameterException(spec.commandLine(), otherwise);
   }
 }

@@ -1,30 +1,19 @@
 package io.vertikv.proof.lua;
 
 import io.vertikv.proof.run.ScratchFolder;
-import io.vertikv.server.node.ExitCode;
+import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.Random;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** {@code vertikv lua-fuzz-test}. */
-@Command(name = "lua-fuzz-test", hidden = true, sortOptions = false,
-    header = "Send hostile scripts to a node with little memory.",
+/** {@code vertikv trial lua-fuzz}. */
+@Command(name = "lua-fuzz", header = "Send hostile scripts to a node with little memory.",
     description = "Starts a node and sends it random bytes, mutated programs, and programs that use up memory, stack or time. Fails when a script or a PING gets no answer, or when the node ends.")
-public final class ScriptFuzzCommand implements Callable<Integer> {
+public final class ScriptFuzzCommand extends TrialCommand {
   private static final int CLIENTS_MAX = 100;
   private static final int HEAP_MIN = 128;
-
-  @CommandLine.Spec
-  private CommandSpec spec;
-
-  @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
-  private boolean help;
 
   @Option(names = "--minutes", paramLabel = "M", defaultValue = "1",
       description = "Send no script after so many minutes. Default: ${DEFAULT-VALUE}.")
@@ -47,21 +36,15 @@ public final class ScriptFuzzCommand implements Callable<Integer> {
   private Long seed;
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     check(minutes > 0, "--minutes = " + minutes + ": must be more than 0");
-    check(scripts == null || scripts > 0, "--scripts = " + scripts + ": must be at least 1");
-    check(clients > 0 && clients <= CLIENTS_MAX, "--clients = " + clients + ": must be from 1 to " + CLIENTS_MAX);
-    check(heapMegabytes >= HEAP_MIN, "--heap = " + heapMegabytes + ": must be at least " + HEAP_MIN);
+    checkAtLeast("--scripts", scripts, 1);
+    checkRange("--clients", clients, 1, CLIENTS_MAX);
+    checkAtLeast("--heap", heapMegabytes, HEAP_MIN);
     ScriptFuzzTrial.Plan plan = new ScriptFuzzTrial.Plan((long) Math.ceil(minutes * 60),
         scripts == null ? Long.MAX_VALUE : scripts,
-        clients, heapMegabytes, seed == null ? new Random().nextInt(Integer.MAX_VALUE) : seed);
-    PrintWriter out = spec.commandLine().getOut();
-    boolean survived = ScratchFolder.use("vertikv-lua", out,
+        clients, heapMegabytes, seedOrNew(seed));
+    return ScratchFolder.use("vertikv-lua", out,
         folder -> ScriptFuzzTrial.run(Main.class, folder, plan, out));
-    return survived ? ExitCode.OK : ExitCode.FAILED;
-  }
-
-  private void check(boolean right, String otherwise) {
-    if (!right) throw new CommandLine.ParameterException(spec.commandLine(), otherwise);
   }
 }

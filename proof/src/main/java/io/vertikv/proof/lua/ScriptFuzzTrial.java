@@ -175,7 +175,7 @@ final class ScriptFuzzTrial {
       Generated script = each.script();
       Path file = Files.writeString(folder.resolve(script.seed() + ".lua"), script.text(), StandardCharsets.ISO_8859_1);
       say("was running: " + (script.kind() == Kind.EXHAUSTING ? script.text() : file));
-      say("replay: bin/vertikv lua-fuzz-test --seed " + script.seed() + " --scripts 1 --heap " + plan.heapMegabytes());
+      say("replay: bin/vertikv trial lua-fuzz --seed " + script.seed() + " --scripts 1 --heap " + plan.heapMegabytes());
     }
   }
 

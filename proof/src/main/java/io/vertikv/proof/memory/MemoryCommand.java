@@ -1,32 +1,21 @@
 package io.vertikv.proof.memory;
 
 import io.vertikv.proof.run.ScratchFolder;
-import io.vertikv.server.node.ExitCode;
+import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** {@code vertikv memory-test}. */
-@Command(name = "memory-test", hidden = true, sortOptions = false,
-    header = "Use values of all sizes on a node with little memory.",
+/** {@code vertikv trial memory}. */
+@Command(name = "memory", header = "Use values of all sizes on a node with little memory.",
     description = "Values, elements, counts and pipelines have sizes from one byte to 16 MiB, and some clients do not take their replies. Others hoard subscriptions, watches and unread messages. Fails when the node ends, lacks anything that it has acknowledged, or turns away a client that holds little.")
-public final class MemoryCommand implements Callable<Integer> {
+public final class MemoryCommand extends TrialCommand {
   private static final int MINUTES_MAX = 24 * 60;
   private static final int CLIENTS_MAX = 100;
   private static final int HEAP_MIN = 128;
-
-  @CommandLine.Spec
-  private CommandSpec spec;
-
-  @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
-  private boolean help;
 
   @Option(names = "--minutes", paramLabel = "M", defaultValue = "1",
       description = "How long. Default: ${DEFAULT-VALUE}.")
@@ -44,19 +33,13 @@ public final class MemoryCommand implements Callable<Integer> {
   private Long seed;
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
-    check(minutes > 0 && minutes <= MINUTES_MAX, "--minutes = " + minutes + ": must be from 1 to " + MINUTES_MAX);
-    check(clients > 0 && clients <= CLIENTS_MAX, "--clients = " + clients + ": must be from 1 to " + CLIENTS_MAX);
-    check(heapMegabytes >= HEAP_MIN, "--heap = " + heapMegabytes + ": must be at least " + HEAP_MIN);
+  protected boolean run(PrintWriter out) throws IOException, InterruptedException {
+    checkRange("--minutes", minutes, 1, MINUTES_MAX);
+    checkRange("--clients", clients, 1, CLIENTS_MAX);
+    checkAtLeast("--heap", heapMegabytes, HEAP_MIN);
     MemoryTrial.Plan plan = new MemoryTrial.Plan((int) TimeUnit.MINUTES.toSeconds(minutes), clients, heapMegabytes,
-        seed == null ? ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE) : seed);
-    PrintWriter out = spec.commandLine().getOut();
-    boolean held = ScratchFolder.use("vertikv-memory", out,
+        seedOrNew(seed));
+    return ScratchFolder.use("vertikv-memory", out,
         folder -> MemoryTrial.run(Main.class, folder, plan, out));
-    return held ? ExitCode.OK : ExitCode.FAILED;
-  }
-
-  private void check(boolean right, String otherwise) {
-    if (!right) throw new CommandLine.ParameterException(spec.commandLine(), otherwise);
   }
 }

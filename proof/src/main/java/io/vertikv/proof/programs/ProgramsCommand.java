@@ -4,31 +4,21 @@ import io.vertikv.proof.chaos.EvenSplit;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.run.ScratchFolder;
-import io.vertikv.server.node.ExitCode;
+import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** {@code vertikv programs-test}. */
-@Command(name = "programs-test", hidden = true, sortOptions = false,
-    header = "Run BullMQ, Sidekiq, Redisson and rate-limiter-flexible on three nodes with eight regions.",
+/** {@code vertikv trial programs}. */
+@Command(name = "programs", header = "Run BullMQ, Sidekiq, Redisson and rate-limiter-flexible on three nodes with eight regions.",
     description = "Needs node, npm, mvn, ruby and sidekiq on the PATH. Installs the other libraries into ~/.cache/vertikv/programs. Fails if a result is wrong or a program is missing.")
-public final class ProgramsCommand implements Callable<Integer> {
+public final class ProgramsCommand extends TrialCommand {
   private static final int NODES = 3;
   private static final int REGIONS = 8;
-
-  @CommandLine.Spec
-  private CommandSpec spec;
-
-  @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
-  private boolean help;
 
   @Option(names = "--only", paramLabel = "NAME", split = ",",
       description = "Some of: bullmq, sidekiq, redisson, rate-limiter-flexible. Default: all.")
@@ -39,14 +29,11 @@ public final class ProgramsCommand implements Callable<Integer> {
   private String redis;
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     check(redis == null || redis.matches(".+:[0-9]{1,5}"), "--redis = " + redis + ": must be host:port");
     List<LibraryProgram> programs = only == null ? LibraryProgram.ALL : only.stream().map(this::named).toList();
     check(!programs.isEmpty(), "--only: must name a program");
-    PrintWriter out = spec.commandLine().getOut();
-    return ScratchFolder.use("vertikv-programs", out, folder -> run(programs, folder, out))
-        ? ExitCode.OK
-        : ExitCode.FAILED;
+    return ScratchFolder.use("vertikv-programs", out, folder -> run(programs, folder, out));
   }
 
   private boolean run(List<LibraryProgram> programs, Path folder, PrintWriter out)
@@ -75,9 +62,5 @@ public final class ProgramsCommand implements Callable<Integer> {
     String chosen = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
     Path caches = chosen.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(chosen);
     return caches.resolve("vertikv/programs");
-  }
-
-  private void check(boolean right, String otherwise) {
-    if (!right) throw new CommandLine.ParameterException(spec.commandLine(), otherwise);
   }
 }

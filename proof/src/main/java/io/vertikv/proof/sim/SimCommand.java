@@ -1,34 +1,23 @@
 package io.vertikv.proof.sim;
 
+import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.proof.sim.fault.Mutation;
-import io.vertikv.server.node.ExitCode;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Random;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** {@code vertikv sim}: runs seeds, and does one again. */
-@Command(name = "sim", hidden = true, sortOptions = false,
-    header = "Simulate a cluster in virtual time and check what must hold.",
+/** {@code vertikv trial sim}: runs seeds, and does one again. */
+@Command(name = "sim", header = "Simulate a cluster in virtual time and check what must hold.",
     description = "Runs the code that ships on one thread, with a lossy network, disks that forget, drifting clocks and crashes, "
         + "all drawn from a seed. The same seed does the same again.")
-public final class SimCommand implements Callable<Integer> {
+public final class SimCommand extends TrialCommand {
   private static final double NANOS_PER_SECOND = 1e9;
   private static final long FOREVER_DAYS = 3_650;
   private static final int MUTATION_SEEDS = 500;
-
-  @CommandLine.Spec
-  private CommandSpec spec;
-
-  @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
-  private boolean help;
 
   @Option(names = "--seed", paramLabel = "N", description = "The first seed. Default: a new one.")
   private Long seed;
@@ -57,19 +46,16 @@ public final class SimCommand implements Callable<Integer> {
   private String mutation;
 
   @Override
-  public Integer call() throws InterruptedException {
-    check(seeds == null || seeds > 0, "--seeds = " + seeds + ": must be at least 1");
+  protected boolean run(PrintWriter out) throws InterruptedException {
+    checkAtLeast("--seeds", seeds, 1);
     check(minutes == null || minutes > 0, "--minutes = " + minutes + ": must be more than 0");
-    check(threads > 0, "--threads = " + threads + ": must be at least 1");
-    check(steps > 0, "--steps = " + steps + ": must be at least 1");
-    PrintWriter out = spec.commandLine().getOut();
-    long first = seed == null ? new Random().nextInt(Integer.MAX_VALUE) : seed;
-    int code = mutation == null ? explore(first, out) : sabotage(first, out);
-    out.flush();
-    return code;
+    checkAtLeast("--threads", threads, 1);
+    checkAtLeast("--steps", steps, 1);
+    long first = seedOrNew(seed);
+    return mutation == null ? explore(first, out) : sabotage(first, out);
   }
 
-  private int explore(long first, PrintWriter out) throws InterruptedException {
+  private boolean explore(long first, PrintWriter out) throws InterruptedException {
     long count = seeds != null ? seeds : minutes == null ? 1 : Integer.MAX_VALUE;
     if (count == 1) return once(first, out);
     out.printf("from seed %d on%n", first);
@@ -78,14 +64,14 @@ public final class SimCommand implements Callable<Integer> {
     Optional<SeedSearch.Failure> failure = search.run(threads);
     failure.ifPresent(broken -> report(broken.plan(), broken.result(), out));
     out.println(search.totals().text());
-    return failure.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+    return failure.isEmpty();
   }
 
-  private int once(long seed, PrintWriter out) {
+  private boolean once(long seed, PrintWriter out) {
     SimPlan plan = new SimPlan(seed, steps, Mutation.NONE, text);
     SimResult result = SimRun.run(plan);
     report(plan, result, out);
-    return result.held() ? ExitCode.OK : ExitCode.FAILED;
+    return result.held();
   }
 
   private SeedSearch search(Mutation broken, long first, long count) {
@@ -101,10 +87,10 @@ public final class SimCommand implements Callable<Integer> {
     if (!result.held()) out.println("again: " + plan.command());
   }
 
-  private int sabotage(long first, PrintWriter out) throws InterruptedException {
+  private boolean sabotage(long first, PrintWriter out) throws InterruptedException {
     if (mutation.equals("list")) {
       for (Mutation each : Mutation.values()) out.println(each.option());
-      return ExitCode.OK;
+      return true;
     }
     boolean all = mutation.equals("all");
     boolean known = all || Arrays.stream(Mutation.values()).anyMatch(each -> each.option().equals(mutation));
@@ -113,7 +99,7 @@ public final class SimCommand implements Callable<Integer> {
     for (Mutation each : Mutation.values()) {
       if (each != Mutation.NONE && (all || each.option().equals(mutation))) caught &= catches(each, first, out);
     }
-    return caught ? ExitCode.OK : ExitCode.FAILED;
+    return caught;
   }
 
   private boolean catches(Mutation each, long first, PrintWriter out) throws InterruptedException {
@@ -129,9 +115,5 @@ public final class SimCommand implements Callable<Integer> {
     }
     out.flush();
     return noticed.isPresent();
-  }
-
-  private void check(boolean right, String otherwise) {
-    if (!right) throw new CommandLine.ParameterException(spec.commandLine(), otherwise);
   }
 }

@@ -22,6 +22,6 @@ public record SimPlan(long seed, long steps, Mutation mutation, boolean text) {
   /** The command that does it again. */
   public String command() {
     String sabotage = mutation == Mutation.NONE ? "" : " --mutation " + mutation.option();
-    return "bin/vertikv sim --seed " + seed + (steps == STEPS ? "" : " --steps " + steps) + sabotage;
+    return "bin/vertikv trial sim --seed " + seed + (steps == STEPS ? "" : " --steps " + steps) + sabotage;
   }
 }

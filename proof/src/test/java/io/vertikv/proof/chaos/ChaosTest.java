@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three real nodes, Jedis and Lettuce, for a minute, or as {@code -Dchaos.minutes}, {@code -Dchaos.nodes} and
- * {@code -Dchaos.seed} say. The seed is fixed, the moments vary anyway. {@code vertikv chaos} does the same with clients of its
+ * {@code -Dchaos.seed} say. The seed is fixed, the moments vary anyway. {@code vertikv trial chaos} does the same with clients of its
  * own.
  */
 @Tag("slow")
@@ -38,7 +38,7 @@ class ChaosTest {
     try (ClientSessions sessions = new ClientSessions()) {
       LoadPlan load = new LoadPlan(8, 800, WorkloadKind.ALL, 5_000, SEED, folder);
       TrialPlan plan = new TrialPlan(NODES, Main.class, List.of("--sync", "always"), load, sessions, folder,
-          "vertikv chaos --seed " + SEED + " --clients 8 --rate 800");
+          "vertikv trial chaos --seed " + SEED + " --clients 8 --rate 800");
       assertTrue(ChaosTrial.run(plan, SideKind.ALL, FaultKind.USUAL, REGIONS, LAST_MILLIS,
           new PrintWriter(System.out, true, StandardCharsets.UTF_8)));
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** {@code rolling-test} and {@code upgrade-test} under a light load: no request may fail. */
+/** {@code trial rolling} and {@code trial upgrade} under a light load: no request may fail. */
 @Tag("slow")
 @Timeout(900)
 class RestartsTest {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A few kills with every build; {@code vertikv crash-test} does a hundred. The seed is fixed, the moments vary anyway. */
+/** A few kills with every build; {@code vertikv trial crash} does a hundred. The seed is fixed, the moments vary anyway. */
 @Tag("slow")
 class CrashTestTest {
   private static final int KILLS = 4;

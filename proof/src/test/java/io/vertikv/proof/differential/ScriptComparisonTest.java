@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Always the same programs; new seeds are for {@code vertikv lua-test}. */
+/** Always the same programs; new seeds are for {@code vertikv trial lua}. */
 @Tag("slow")
 class ScriptComparisonTest {
   private static final int PROGRAMS = 1_500;

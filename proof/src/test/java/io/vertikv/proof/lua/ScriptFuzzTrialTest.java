@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Always the same scripts; new seeds are for {@code vertikv lua-fuzz-test}. */
+/** Always the same scripts; new seeds are for {@code vertikv trial lua-fuzz}. */
 @Tag("slow")
 class ScriptFuzzTrialTest {
   private static final ScriptFuzzTrial.Plan PLAN = new ScriptFuzzTrial.Plan(60, 400, 3, 375, 1);

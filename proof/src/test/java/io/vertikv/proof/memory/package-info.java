@@ -1,2 +1,2 @@
-/** A quarter of a minute of {@code vertikv memory-test} with every build. */
+/** A quarter of a minute of {@code vertikv trial memory} with every build. */
 package io.vertikv.proof.memory;

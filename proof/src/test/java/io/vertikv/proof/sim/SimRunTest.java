@@ -110,7 +110,7 @@ class SimRunTest {
     SimResult result = SimRun.run(plan);
     assertFalse(result.held());
     assertFalse(result.trace().isEmpty());
-    assertEquals("bin/vertikv sim --seed 1 --mutation answers-before-commit", plan.command());
+    assertEquals("bin/vertikv trial sim --seed 1 --mutation answers-before-commit", plan.command());
     assertEquals(result.violation(), SimRun.run(plan).violation());
   }
 }

@@ -1,2 +1,2 @@
-/** {@code vertikv busy-test}: how long clients wait while a script that never ends runs on one node. */
+/** {@code vertikv trial busy}: how long clients wait while a script that never ends runs on one node. */
 package io.vertikv.proof.chaos.busy;

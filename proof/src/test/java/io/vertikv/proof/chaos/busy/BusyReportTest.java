@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Who is said to have noticed a script that never ends. {@code vertikv busy-test} runs one on real nodes. */
+/** Who is said to have noticed a script that never ends. {@code vertikv trial busy} runs one on real nodes. */
 class BusyReportTest {
   @Test
   void whoeverElseHadToWaitOrWasRefusedIsReported() {

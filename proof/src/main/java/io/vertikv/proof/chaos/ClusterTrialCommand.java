@@ -3,29 +3,20 @@ package io.vertikv.proof.chaos;
 import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.chaos.load.RespSession;
 import io.vertikv.proof.chaos.load.WorkloadKind;
+import io.vertikv.proof.run.TrialCommand;
+import io.vertikv.tools.Main;
 import io.vertikv.tools.folder.Folders;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** What the command lines of all trials have in common. */
-final class TrialOptions {
+/** A trial on a cluster under load, with the options that all of those have. */
+abstract class ClusterTrialCommand extends TrialCommand {
   /** Longer than any command may wait within the server. */
   static final int ANSWER_MILLIS = 15_000;
   private static final int ERA_MILLIS = 5_000;
   private static final int CLIENTS_MAX = 1_000;
-  private static final List<String> SYNC_MODES = List.of("always", "interval", "never");
-
-  @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)
-  private CommandSpec spec;
-
-  @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
-  private boolean help;
 
   @Option(names = "--nodes", paramLabel = "N", defaultValue = "3", description = "3 or 5. Default: ${DEFAULT-VALUE}.")
   private int nodes;
@@ -49,28 +40,24 @@ final class TrialOptions {
       description = "Where to put data, output and histories; must be new. Default: a temporary folder, removed when all is well.")
   private Path folder;
 
-  /** The words are the command and its own options, for the command line that does the same again. */
-  TrialPlan plan(Class<?> mainClass, List<WorkloadKind> workloads, String words) throws IOException {
+  /** The words are the trial's name and its own options, for the command line that does the same again. */
+  TrialPlan plan(List<WorkloadKind> workloads, String words) throws IOException {
     check(nodes == 3 || nodes == 5, "--nodes = " + nodes + ": must be 3 or 5");
-    check(clients > 0 && clients <= CLIENTS_MAX, "--clients = " + clients + ": must be from 1 to " + CLIENTS_MAX);
+    checkRange("--clients", clients, 1, CLIENTS_MAX);
     check(rate >= 0, "--rate = " + rate + ": must be 0 or more");
-    check(SYNC_MODES.contains(sync), "--sync = " + sync + ": must be one of " + String.join(", ", SYNC_MODES));
-    check(folder == null || !Files.exists(folder), "--folder = " + folder + ": is there already");
-    Path place = folder == null ? Files.createTempDirectory("vertikv-chaos") : Files.createDirectories(folder);
-    long drawn = seed == null ? new Random().nextInt(Integer.MAX_VALUE) : seed;
-    String again = "vertikv %s --nodes %d --clients %d --rate %d --seed %d --sync %s".formatted(words, nodes, clients,
+    checkSync(sync);
+    Path place = newFolder(folder, "vertikv-chaos");
+    long drawn = seedOrNew(seed);
+    String again = "vertikv trial %s --nodes %d --clients %d --rate %d --seed %d --sync %s".formatted(words, nodes, clients,
         rate, drawn, sync);
-    return new TrialPlan(nodes, mainClass, List.of("--sync", sync),
+    return new TrialPlan(nodes, Main.class, List.of("--sync", sync),
         new LoadPlan(clients, rate, workloads, ERA_MILLIS, drawn, place), RespSession.within(ANSWER_MILLIS), place,
         again);
   }
 
-  void check(boolean right, String otherwise) {
-    if (!right) throw new CommandLine.ParameterException(spec.commandLine(), otherwise);
-  }
-
-  /** What is left of a trial in which all held is of no use, unless somebody named the folder. */
-  void tidy(TrialPlan plan) throws IOException {
-    if (folder == null) Folders.delete(plan.folder());
+  /** Deletes the temporary folder of a trial that has passed, and returns {@code passed}. */
+  boolean finish(TrialPlan plan, boolean passed) throws IOException {
+    if (passed && folder == null) Folders.delete(plan.folder());
+    return passed;
   }
 }
