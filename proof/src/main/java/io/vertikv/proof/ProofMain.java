@@ -67,7 +67,8 @@ public final class ProofMain {
     };
   }
 
-  @Command(name = "trial", header = "Run a long test of VertiKV. Without a name, list them.", synopsisSubcommandLabel = "NAME",
+  @Command(name = "trial", header = "Run a long test of VertiKV. Without a name, list them.",
+      synopsisSubcommandLabel = "NAME",
       commandListHeading = "%nTrials:%n", footer = {"", "`vertikv trial NAME --help` explains a trial."})
   private static final class TrialList implements Runnable {
     @CommandLine.Spec

@@ -48,7 +48,8 @@ abstract class ClusterTrialCommand extends TrialCommand {
     checkSync(sync);
     Path place = newFolder(folder, "vertikv-chaos");
     long drawn = seedOrNew(seed);
-    String again = "vertikv trial %s --nodes %d --clients %d --rate %d --seed %d --sync %s".formatted(words, nodes, clients,
+    String again = "vertikv trial %s --nodes %d --clients %d --rate %d --seed %d --sync %s".formatted(words, nodes,
+        clients,
         rate, drawn, sync);
     return new TrialPlan(nodes, Main.class, List.of("--sync", sync),
         new LoadPlan(clients, rate, workloads, ERA_MILLIS, drawn, place), RespSession.within(ANSWER_MILLIS), place,

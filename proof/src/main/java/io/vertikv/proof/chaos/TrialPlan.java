@@ -27,7 +27,8 @@ public record TrialPlan(int nodes, Class<?> mainClass, List<String> settings, Lo
 
   /** Nodes ask for it, and clients give it. */
   TrialPlan withPassword(String password) {
-    return new TrialPlan(nodes, mainClass, settings, load, RespSession.within(ClusterTrialCommand.ANSWER_MILLIS, password),
+    return new TrialPlan(nodes, mainClass, settings, load,
+        RespSession.within(ClusterTrialCommand.ANSWER_MILLIS, password),
         folder, again)
         .with(List.of(ChaosCluster.PASSWORD_FLAG, password));
   }

@@ -12,7 +12,8 @@ public record CrashPlan(int kills, long seed, String sync, int connections, int 
 
   /** The command line that does the same again. */
   String replay() {
-    return "vertikv trial crash --kills %d --seed %d --sync %s --connections %d --writes %d".formatted(kills, seed, sync,
+    return "vertikv trial crash --kills %d --seed %d --sync %s --connections %d --writes %d".formatted(kills, seed,
+        sync,
         connections, writesMax);
   }
 }

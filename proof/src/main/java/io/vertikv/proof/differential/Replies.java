@@ -9,7 +9,9 @@ final class Replies extends RespReader<Value> {
   Replies(InputStream in) { super(in); }
 
   @Override
-  protected Value scalar(char type, String text) { return Value.of(type, type == '$' ? withoutCachedCount(text) : text); }
+  protected Value scalar(char type, String text) {
+    return Value.of(type, type == '$' ? withoutCachedCount(text) : text);
+  }
 
   @Override
   protected Value aggregate(char type, int count) throws IOException { return Value.of(type, items(count)); }

@@ -14,7 +14,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv trial programs}. */
-@Command(name = "programs", header = "Run BullMQ, Sidekiq, Redisson and rate-limiter-flexible on three nodes with eight regions.",
+@Command(name = "programs",
+    header = "Run BullMQ, Sidekiq, Redisson and rate-limiter-flexible on three nodes with eight regions.",
     description = "Needs node, npm, mvn, ruby and sidekiq on the PATH. Installs the other libraries into ~/.cache/vertikv/programs. Fails if a result is wrong or a program is missing.")
 public final class ProgramsCommand extends TrialCommand {
   private static final int NODES = 3;

@@ -21,7 +21,8 @@ class RespReaderTest {
   void aReplyThatIsCutAnywhereIsAnEndOfInput() throws IOException {
     String whole = "%2\r\n$2\r\n\r\n\r\n:-7\r\n$0\r\n\r\n_\r\n";
     assertEquals(new WireReply.Items(
-        List.of(new WireReply.Text("\r\n"), new WireReply.Number(-7), new WireReply.Text(""), new WireReply.Nil())), read(whole));
+        List.of(new WireReply.Text("\r\n"), new WireReply.Number(-7), new WireReply.Text(""), new WireReply.Nil())),
+        read(whole));
     for (int length = 0; length < whole.length(); length++) {
       String part = whole.substring(0, length);
       assertThrows(EOFException.class, () -> read(part), part);
@@ -30,7 +31,8 @@ class RespReaderTest {
 
   @Test
   void whatIsNotRespIsRefused() {
-    for (String bad : List.of("\r\n", "?\r\n", "+a\rb\r\n", "$1\r\nab\r\n", "$-2\r\n", "$\r\n", "*+1\r\n", "*1234567890\r\n"))
+    for (String bad : List.of("\r\n", "?\r\n", "+a\rb\r\n", "$1\r\nab\r\n", "$-2\r\n", "$\r\n", "*+1\r\n",
+        "*1234567890\r\n"))
       assertThrows(ProtocolException.class, () -> read(bad), bad);
   }
 }
