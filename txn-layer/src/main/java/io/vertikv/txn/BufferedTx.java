@@ -2,6 +2,7 @@ package io.vertikv.txn;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.region.wait.Waiter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -11,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** A transaction that keeps its writes to itself, over a state that does not change; whoever runs it takes them afterwards. */
-public abstract class BufferedTx implements Tx {
+public abstract class BufferedTx implements Tx, Execution, RegionAccess {
   /** A moved reminder, see {@link Tx#remind}. */
   public record Reminder(byte[] key, long oldDueMillis, long newDueMillis) {}
 
@@ -254,4 +255,14 @@ public abstract class BufferedTx implements Tx {
     forgetRewritten();
     while (undo.size() > savepoint) undo.removeLast().run();
   }
+
+  @Override
+  public final Execution execution() { return this; }
+
+  @Override
+  public final RegionAccess region() { return this; }
+
+  /** Only the loop of a region's leader has waiters, so the operation completes. */
+  @Override
+  public final void await(Waiter place, List<byte[]> keys) {}
 }

@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * What an operation has done to keys, in order, as far as anybody wants to hear of it. Whoever runs the operation says before what that is, and
- * takes what there is after; a run that is thrown away is thus never told of. {@link Tx#afterCommit} is the moment to tell it.
+ * takes what there is after; a run that is thrown away is thus never told of. {@link Execution#afterCommit} is the moment to tell it.
  */
 public final class KeyEvents {
   /**

@@ -19,7 +19,7 @@ public record TransactionId(long millis, long unique) implements Comparable<Tran
 
   public byte[] toByteArray() { return new ByteWriter(BYTES).u64(millis).u64(unique).toByteArray(); }
 
-  /** For {@link Tx#actFor}. */
+  /** For {@link LeaderDuties#actFor}. */
   public Bytes name() {
     return Bytes.of(toByteArray());
   }

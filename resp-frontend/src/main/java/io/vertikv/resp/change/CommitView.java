@@ -1,15 +1,19 @@
 package io.vertikv.resp.change;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.change.CommittedWrite;
+import io.vertikv.txn.change.RetentionLeases;
 import java.util.Arrays;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
@@ -66,4 +70,54 @@ final class CommitView extends BufferedTx {
   public void deleteRange(KeyRange range) { throw onlyKeys(); }
 
   private static IllegalStateException onlyKeys() { return new IllegalStateException("a commit's keys are only read"); }
+
+  /** It only reads, so no operation waits for it. */
+  @Override
+  public void rejectWaiters(String reason) {}
+
+  @Override
+  public boolean isCancelled() { return false; }
+
+  /** No record may be written. */
+  @Override
+  public boolean supports(Feature feature) { return false; }
+
+  /** Reads block here, so there are no misses. */
+  @Override
+  public void prefetch(Iterable<byte[]> keys) {}
+
+  @Override
+  public Optional<LeaderDuties> leader() { return Optional.empty(); }
+
+  @Override
+  public RetentionLeases leases() { return RetentionLeases.NONE; }
+
+  @Override
+  public boolean settingsMayBeStale() { return false; }
+
+  @Override
+  public Cursor scanBounded(KeyRange range) { return scan(range, Direction.FORWARD); }
+
+  @Override
+  public boolean hasTime() { return true; }
+
+  /** It is on a worker already. */
+  @Override
+  public void takeTime() {}
+
+  @Override
+  public KeyRange range() { return KeyRange.ALL; }
+
+  @Override
+  public void resetCounter(int counter) { throw onlyKeys(); }
+
+  @Override
+  public Cursor changes(long afterTs) { throw onlyKeys(); }
+
+  /** The change feed is not a client's command, so its memory is not limited here. */
+  @Override
+  public void keep(long bytes) {}
+
+  @Override
+  public void dropKept() {}
 }

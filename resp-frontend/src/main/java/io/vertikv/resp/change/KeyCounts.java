@@ -22,12 +22,15 @@ public record KeyCounts(int databases) implements RegionTask {
 
   @Override
   public RespReply run(Tx tx) {
-    return read(tx, tx.settings().number() == 0 ? new Databases(databases) : DatabaseMap.of(tx.settings(), databases));
+    return read(tx,
+        tx.region().settings().number() == 0
+            ? new Databases(databases)
+            : DatabaseMap.of(tx.region().settings(), databases));
   }
 
   /** The same with a given map, which before cluster version 2 only the asking node has. */
   public static RespReply read(Tx tx, Databases map) {
-    List<RespReply> figures = new ArrayList<>(List.of(RespReply.integer(tx.settings().number())));
+    List<RespReply> figures = new ArrayList<>(List.of(RespReply.integer(tx.region().settings().number())));
     for (Count count : count(tx, map)) {
       for (long figure : new long[]{count.number, count.keys, count.expires, count.ttlMillis})
         figures.add(RespReply.integer(figure));
@@ -42,9 +45,9 @@ public record KeyCounts(int databases) implements RegionTask {
     List<Count> counts = new ArrayList<>();
     for (int number = 0; number < map.count(); number++) {
       int stored = map.stored(number);
-      if (tx.counter(KeyEntry.keysCounter(stored)) == 0) continue;
-      long expires = tx.counter(KeyEntry.expiresCounter(stored));
-      long ttlMillis = tx.counter(KeyEntry.dueCounter(stored)) - expires * tx.nowMillis();
+      if (tx.region().counter(KeyEntry.keysCounter(stored)) == 0) continue;
+      long expires = tx.region().counter(KeyEntry.expiresCounter(stored));
+      long ttlMillis = tx.region().counter(KeyEntry.dueCounter(stored)) - expires * tx.nowMillis();
       counts.add(new Count(number, Keyspace.size(tx, stored), expires, ttlMillis));
     }
     return counts;

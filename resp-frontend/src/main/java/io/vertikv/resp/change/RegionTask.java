@@ -7,6 +7,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.Cursor;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.change.RetentionLease;
 import io.vertikv.txn.change.RetentionLeases;
@@ -67,14 +68,14 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
 
     @Override
     public RespReply run(Tx tx) {
-      RetentionLeases leases = tx.leases();
-      if (tx.range().start().length == 0) {
+      RetentionLeases leases = tx.region().leases();
+      if (tx.region().range().start().length == 0) {
         if (leases.find(lease.name()).filter(other -> other.fromTs() != lease.fromTs()).isPresent())
           throw new CommandError("BUSYLEASE there is a lease of this name");
         if (leases.all().size() >= LEASES_MAX)
           throw new CommandError("ERR there are " + LEASES_MAX + " leases, which is the limit");
       }
-      tx.retain(leases.with(lease.renewed(0, tx.nowMillis())));
+      LeaderDuties.of(tx).retain(leases.with(lease.renewed(0, tx.nowMillis())));
       return RespReply.OK;
     }
 
@@ -88,7 +89,8 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
 
     @Override
     public RespReply run(Tx tx) {
-      tx.retain(tx.leases().with(tx.leases().find(name).orElseThrow(() -> NO_LEASE).renewed(ts, tx.nowMillis())));
+      LeaderDuties.of(tx).retain(tx.region().leases()
+          .with(tx.region().leases().find(name).orElseThrow(() -> NO_LEASE).renewed(ts, tx.nowMillis())));
       return RespReply.OK;
     }
 
@@ -103,8 +105,8 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
 
     @Override
     public RespReply run(Tx tx) {
-      if (tx.leases().find(name).isEmpty()) return RespReply.integer(0);
-      tx.retain(tx.leases().without(name));
+      if (tx.region().leases().find(name).isEmpty()) return RespReply.integer(0);
+      LeaderDuties.of(tx).retain(tx.region().leases().without(name));
       return RespReply.integer(1);
     }
 
@@ -115,7 +117,7 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
   record ListLeases() implements RegionTask {
     @Override
     public RespReply run(Tx tx) {
-      return RespReply.array(tx.leases().all().stream().map(lease -> shown(lease, tx)).toList());
+      return RespReply.array(tx.region().leases().all().stream().map(lease -> shown(lease, tx)).toList());
     }
 
     private static RespReply shown(RetentionLease lease, Tx tx) {
@@ -139,7 +141,7 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
     @Override
     public RespReply run(Tx tx) {
       List<RespReply> found = new ArrayList<>();
-      try (Cursor log = tx.changes(afterTs)) {
+      try (Cursor log = tx.region().changes(afterTs)) {
         for (long bytes = 0, lastTs = 0; log.next();) {
           long ts = new ByteReader(log.key()).u64();
           found.add(RespReply.integer(ts));

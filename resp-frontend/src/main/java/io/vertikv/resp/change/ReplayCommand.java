@@ -131,16 +131,16 @@ final class ReplayCommand implements Keys {
     List<RespReply> failures = new ArrayList<>();
     NotInMemory missed = null;
     for (int i = 0; i < commands.size(); i++) {
-      int savepoint = tx.savepoint();
-      int events = tx.tally().events().happened().size();
+      int savepoint = tx.execution().savepoint();
+      int events = tx.execution().tally().events().happened().size();
       try {
         if (!(runOne(tx, commands.get(i)) instanceof RespReply.Failure(String text))) continue;
         failures.add(RespReply.array(RespReply.integer(i), RespReply.bulk(text)));
       } catch (NotInMemory cold) {
         missed = cold;
       }
-      tx.rollbackTo(savepoint);
-      tx.tally().events().undoAfter(events);
+      tx.execution().rollbackTo(savepoint);
+      tx.execution().tally().events().undoAfter(events);
     }
     if (missed != null) throw missed;
     return RespReply.array(failures);
@@ -156,7 +156,7 @@ final class ReplayCommand implements Keys {
     } catch (CommandError error) {
       return RespReply.error(error.text());
     } finally {
-      tx.dropKept();
+      tx.execution().dropKept();
     }
   }
 }

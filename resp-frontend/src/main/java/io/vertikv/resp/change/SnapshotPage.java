@@ -43,8 +43,8 @@ final class SnapshotPage {
   private SnapshotPage(Tx tx, SnapshotCursor start) {
     this.tx = new WithoutExpiry(tx);
     this.start = start;
-    range = tx.range().intersect(start.rest());
-    stored = RedisChanges.storedDatabases(tx.settings());
+    range = tx.region().range().intersect(start.rest());
+    stored = RedisChanges.storedDatabases(tx.region().settings());
   }
 
   /** The next cursor or null, and the commands. */

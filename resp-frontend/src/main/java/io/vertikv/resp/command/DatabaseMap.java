@@ -34,7 +34,7 @@ public final class DatabaseMap {
     int second = index(args, 2, BAD_SECOND);
     if (first < 0 || first >= count || second < 0 || second >= count) throw NO_DATABASE;
     // This node may be the last one to hear that all programs know of settings.
-    boolean settles = databases.settles() || tx.settings().number() != 0;
+    boolean settles = databases.settles() || tx.region().settings().number() != 0;
     if (!settles) databases.restore(DatabaseNumbers.swapInRecord(tx, first, second).toArray());
     else if (first != second) DatabaseNumbers.swap(tx, first, second);
     return RespReply.OK;
@@ -42,7 +42,7 @@ public final class DatabaseMap {
 
   /** Databases were swapped by an older program, and the regions have not agreed on that yet. */
   public static boolean isUnsettled(Tx tx) {
-    return tx.settings().number() == 0 && tx.get(DatabaseNumbers.place()) != null;
+    return tx.region().settings().number() == 0 && tx.get(DatabaseNumbers.place()) != null;
   }
 
   /** All regions agree on what an older program has left. Only in an operation that has them to itself. */

@@ -78,7 +78,7 @@ final class Functions implements CommandSpec.BeforeSend {
 
   RespReply call(Tx tx, Args args, boolean readOnly) {
     Libraries libraries = stored.at(tx);
-    machines.follow(libraries, tx.settings().number());
+    machines.follow(libraries, tx.region().settings().number());
     Libraries.Found found = libraries.function(args.text(1));
     if (found == null) throw UNKNOWN;
     long keys = args.integer(2, BAD_KEYS);
@@ -106,13 +106,13 @@ final class Functions implements CommandSpec.BeforeSend {
     if (same != null && !replaces && !(isThere && toldAtEachNode)) throw exists(name);
     if (!isThere)
       change(tx, before.with(library(tx, args, name, text)));
-    tx.afterCommit(() -> machines.drop(name));
+    tx.execution().afterCommit(() -> machines.drop(name));
     return RespReply.bulk(name);
   }
 
   private void change(Tx tx, Libraries next) {
     stored.change(tx, next);
-    tx.afterCommit(() -> machines.retain(next));
+    tx.execution().afterCommit(() -> machines.retain(next));
   }
 
   private static CommandError exists(String name) {

@@ -132,7 +132,7 @@ final class Interpreter {
   /** A script that was heavy last time starts on a worker: its first milliseconds on the loop would be wasted. */
   private RespReply run(Sandbox sandbox, Tx tx, Args args, Program program, Function<LuaCall, RespReply> task) {
     boolean wasHeavy = !heavy.isEmpty() && heavy.contains(program.name);
-    if (wasHeavy && !tx.hasTime()) tx.takeTime();
+    if (wasHeavy && !tx.execution().hasTime()) tx.execution().takeTime();
     ScriptBudget budget = new ScriptBudget(tx, nanoTime);
     RespReply reply = new ScriptRun(this, sandbox, tx, args, program, budget).run(task);
     if (wasHeavy && !budget.isHeavy()) heavy.remove(program.name);

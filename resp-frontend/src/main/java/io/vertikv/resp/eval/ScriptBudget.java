@@ -5,7 +5,7 @@ import io.vertikv.txn.Tx;
 import java.util.function.LongSupplier;
 
 /**
- * What a script may use. While others wait for its event loop that is little; then it is run again from its start on a worker ({@link Tx#takeTime}). The clock may
+ * What a script may use. While others wait for its event loop that is little; then it is run again from its start on a worker ({@link io.vertikv.txn.Execution#takeTime}). The clock may
  * move it there, but only counted work ends it, so a busy machine changes no result. A script that is ended leaves nothing: it is one transaction.
  */
 final class ScriptBudget {
@@ -53,8 +53,8 @@ final class ScriptBudget {
     this.nanoTime = nanoTime;
     this.instructionsMax = instructionsMax;
     this.tooLong = tooLong;
-    hasTime = tx.hasTime();
-    rowsBefore = tx.spentRows();
+    hasTime = tx.execution().hasTime();
+    rowsBefore = tx.execution().spentRows();
     startedNanos = nanoTime.getAsLong();
   }
 
@@ -78,8 +78,8 @@ final class ScriptBudget {
     this.instructions = instructions;
     ranNanos = nanoTime.getAsLong() - startedNanos;
     long work = instructions + commands;
-    if (!hasTime && (work > LOOP_INSTRUCTIONS || ranNanos > LOOP_NANOS)) tx.takeTime();
-    if (work + STEP_INSTRUCTIONS * (tx.spentRows() - rowsBefore) > instructionsMax) throw tooLong;
+    if (!hasTime && (work > LOOP_INSTRUCTIONS || ranNanos > LOOP_NANOS)) tx.execution().takeTime();
+    if (work + STEP_INSTRUCTIONS * (tx.execution().spentRows() - rowsBefore) > instructionsMax) throw tooLong;
   }
 
   /** Counts a command and the bytes of its reply. Returns the instructions last reported, for the {@link #ran} that follows. */
@@ -90,7 +90,7 @@ final class ScriptBudget {
 
   /** Before a text is compiled: a long one leaves the loop. */
   static void compiles(Tx tx, int textBytes) {
-    if (textBytes > LOOP_TEXT_BYTES_MAX && !tx.hasTime()) tx.takeTime();
+    if (textBytes > LOOP_TEXT_BYTES_MAX && !tx.execution().hasTime()) tx.execution().takeTime();
   }
 
   /** A message waits in the heap for the commit. Throws when there are too many. */

@@ -66,7 +66,7 @@ final class ScriptClient {
     this.script = script;
     this.readOnly = readOnly;
     this.budget = budget;
-    meter = tx::keep;
+    meter = tx.execution()::keep;
     db = script.db();
     dbNumber = script.dbNumber();
     user = script.caller() == null ? null : frontEnd.access().userOf(script.caller());
@@ -130,10 +130,10 @@ final class ScriptClient {
   RespReply runOnData(BoundCommand route, Args args) {
     CommandSpec command = route.command;
     command.scope().require(tx, args);
-    AccessCounts tally = tx.tally();
+    AccessCounts tally = tx.execution().tally();
     Consumer<byte[]> tracking = tally.readListener();
     if (tracking != null && command.is(Flag.READONLY)) command.keys().each(args, i -> tracking.accept(args.bytes(i)));
-    int savepoint = tx.savepoint();
+    int savepoint = tx.execution().savepoint();
     int events = tally.events().happened().size();
     EventKind.tellMisses(tx, !command.is(Flag.WRITE));
     RespReply reply;
@@ -143,7 +143,7 @@ final class ScriptClient {
       reply = RespReply.error(error.text());
     }
     if (reply instanceof RespReply.Failure) {
-      tx.rollbackTo(savepoint);
+      tx.execution().rollbackTo(savepoint);
       tally.events().undoAfter(events);
     }
     if (swapped != null) queueEvents();
@@ -157,9 +157,9 @@ final class ScriptClient {
   RespReply runExclusive(BoundCommand route, Args args) {
     if (++exclusiveCalls > EXCLUSIVE_CALLS_MAX) throw TOO_MANY_EXCLUSIVE;
     // Before cluster version 2 a swap changes the node's map at once, which an aborted run could not undo.
-    if (!route.mayCloseRegions(frontEnd) && tx.settings().number() == 0) throw Errors.UNKNOWN_TO_SOME;
+    if (!route.mayCloseRegions(frontEnd) && tx.region().settings().number() == 0) throw Errors.UNKNOWN_TO_SOME;
     route.command.scope().require(tx, args);
-    if (!tx.hasTime()) tx.takeTime();
+    if (!tx.execution().hasTime()) tx.execution().takeTime();
     if (!route.swaps) return runOnData(route, args);
     queueEvents();
     RespReply reply = runOnData(route, args);
@@ -170,7 +170,7 @@ final class ScriptClient {
 
   /** Puts the keyspace notifications so far in line, with the database numbers that hold now. */
   private void queueEvents() {
-    KeyEvents events = tx.tally().events();
+    KeyEvents events = tx.execution().tally().events();
     if (events.happened().isEmpty()) return;
     List<KeyEvents.Event> happened = List.copyOf(events.happened());
     Databases databases = frontEnd.databasesFor(tx);

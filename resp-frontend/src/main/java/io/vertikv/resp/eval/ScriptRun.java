@@ -51,7 +51,7 @@ final class ScriptRun implements ScriptHost {
 
   @Override
   public void ran(long steps) {
-    if (tx.isVain() || interpreter.isStopped()) throw CANCELLED;
+    if (tx.execution().isCancelled() || interpreter.isStopped()) throw CANCELLED;
     budget.ran(steps);
     if (slow != null) {
       if (slow.isKilled()) throw SlowScripts.killed(sandbox.place(program.name()));
@@ -59,15 +59,15 @@ final class ScriptRun implements ScriptHost {
       slow = new SlowScripts.Slow(program.isFunction(), program.name(), script, budget.startedNanos());
       client.onFirstWrite(slow::writes);
       interpreter.slow().begin(slow);
-      tx.letNobodyWait(SlowScripts.busy(program.isFunction()));
+      tx.execution().rejectWaiters(SlowScripts.busy(program.isFunction()));
     }
   }
 
   @Override
   public void holds(long bytes) {
     heldBytes = bytes;
-    tx.dropKept();
-    if (bytes > 0) tx.keep(bytes);
+    tx.execution().dropKept();
+    if (bytes > 0) tx.execution().keep(bytes);
   }
 
   @Override
@@ -76,7 +76,7 @@ final class ScriptRun implements ScriptHost {
   @Override
   public void keep(long bytes) {
     if (bytes > interpreter.bytesMax()) throw outOfMemory();
-    tx.keep(bytes);
+    tx.execution().keep(bytes);
   }
 
   @Override

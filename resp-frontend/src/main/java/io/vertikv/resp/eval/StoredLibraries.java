@@ -33,13 +33,13 @@ final class StoredLibraries {
   Libraries known() { return known; }
 
   Libraries at(Tx tx) {
-    if (tx.settingsAreHearsay()) return ofRecord(tx);
-    Bytes digest = digestIn(tx.settings());
+    if (tx.region().settingsMayBeStale()) return ofRecord(tx);
+    Bytes digest = digestIn(tx.region().settings());
     Libraries last = known;
     if (last.digest().equals(digest)) return last;
     if (digest.length() == 0) return known = Libraries.NONE;
     // Met outside of the region, the record sends the operation to where it sees all.
-    if (!tx.range().contains(RECORD)) missed.run();
+    if (!tx.region().range().contains(RECORD)) missed.run();
     byte[] record = tx.get(RECORD);
     Libraries read = record == null ? Libraries.NONE : decode(record);
     if (read.digest().equals(digest)) known = read;

@@ -81,24 +81,24 @@ public final class KeyspaceEvents {
 
   /** It has run: what it did to keys is told as soon as it is committed. */
   public void leave(Tx tx, Databases databases) {
-    leave(tx, databases, tx.tally().events().happened());
+    leave(tx, databases, tx.execution().tally().events().happened());
   }
 
   /** It has failed and done nothing. What it has looked for in vain is missed all the same. */
   public void leaveMisses(Tx tx, Databases databases) {
-    List<KeyEvents.Event> happened = tx.tally().events().happened();
+    List<KeyEvents.Event> happened = tx.execution().tally().events().happened();
     if (!happened.isEmpty())
       leave(tx, databases, happened.stream().filter(event -> EventKind.MISS.isIn(event.kind())).toList());
   }
 
   /** What a script publishes: it goes out with the events of keys, as soon as the transaction is committed. */
   public void publish(Tx tx, Publication message) {
-    if (way != null) tx.afterCommit(() -> way.take(message));
+    if (way != null) tx.execution().afterCommit(() -> way.take(message));
   }
 
   /** Tells of these events as soon as the transaction is committed. */
   public void leave(Tx tx, Databases databases, List<KeyEvents.Event> events) {
-    if (!events.isEmpty()) tx.afterCommit(() -> way.take(events, databases));
+    if (!events.isEmpty()) tx.execution().afterCommit(() -> way.take(events, databases));
   }
 
   /** Of its loop, but for {@link #take}. */

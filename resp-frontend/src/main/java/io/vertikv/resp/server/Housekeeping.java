@@ -164,10 +164,10 @@ public final class Housekeeping {
     }
 
     private void settle(Tx tx) {
-      tx.tally().clear();
+      tx.execution().tally().clear();
       expired.begin(tx);
       more = kind.settle.test(tx, work);
-      removed = tx.tally().expiredKeys();
+      removed = tx.execution().tally().expiredKeys();
       expired.end(tx);
     }
 

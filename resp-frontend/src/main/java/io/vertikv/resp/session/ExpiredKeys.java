@@ -9,11 +9,11 @@ public final class ExpiredKeys {
   ExpiredKeys(FrontEnd frontEnd) { this.frontEnd = frontEnd; }
 
   /** Before some are removed. */
-  public void begin(Tx tx) { frontEnd.events().listen(tx.tally(), false); }
+  public void begin(Tx tx) { frontEnd.events().listen(tx.execution().tally(), false); }
 
   /** They are, if the transaction is committed. */
   public void end(Tx tx) {
-    if (!tx.tally().events().happened().isEmpty()) frontEnd.events().leave(tx, frontEnd.databasesFor(tx));
+    if (!tx.execution().tally().events().happened().isEmpty()) frontEnd.events().leave(tx, frontEnd.databasesFor(tx));
   }
 
   /** So many were. Any thread. */

@@ -316,14 +316,14 @@ public final class FrontEnd {
 
   /** The map of the databases for an operation that runs, as its region has it. */
   public Databases databasesFor(Tx tx) {
-    SharedSettings settings = tx.settings();
+    SharedSettings settings = tx.region().settings();
     return settings.number() == 0 ? databasesOfRecord(tx) : databasesOf(settings);
   }
 
   /** Where the map here is not certain, from the data that the operation sees. */
   private Databases databasesOfRecord(Tx tx) {
     MapState known = mapState;
-    if (known == MapState.KNOWN || !DatabaseMap.isIn(tx.range())) return databases;
+    if (known == MapState.KNOWN || !DatabaseMap.isIn(tx.region().range())) return databases;
     if (known == MapState.DOUBTED && regionLoop.inLoop()) {
       // Nothing else runs on this loop, and what runs beside it does not write the map.
       DatabaseMap.load(tx, databases);
@@ -337,8 +337,8 @@ public final class FrontEnd {
 
   /** For an operation that runs alone at the leader and may swap databases: the map that SWAPDB changes, made right. */
   public Databases databasesReloaded(Tx tx) {
-    if (tx.settings().number() != 0) return databasesOf(tx.settings());
-    if (DatabaseMap.isIn(tx.range())) DatabaseMap.load(tx, databases);
+    if (tx.region().settings().number() != 0) return databasesOf(tx.region().settings());
+    if (DatabaseMap.isIn(tx.region().range())) DatabaseMap.load(tx, databases);
     return databases;
   }
 

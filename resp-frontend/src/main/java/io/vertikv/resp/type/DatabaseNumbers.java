@@ -68,26 +68,26 @@ public final class DatabaseNumbers {
 
   /** Swaps what is behind two numbers, in all regions. */
   public static void swap(Tx tx, int first, int second) {
-    SharedSettings before = tx.settings();
+    SharedSettings before = tx.region().settings();
     DatabaseNumbers now = (before.number() == 0 ? ofRecord(tx) : of(before)).atLeast(1 + Math.max(first, second));
     int moved = now.stored[first];
     now.stored[first] = now.stored[second];
     now.stored[second] = moved;
     now.since[first] = before.number() + 1;
     now.since[second] = before.number() + 1;
-    tx.settle(before.changedTo(Bytes.of(now.encode(SETTLED))));
+    tx.region().settle(before.changedTo(Bytes.of(now.encode(SETTLED))));
   }
 
   /** All regions agree on other libraries of functions. @param digest empty: none */
   public static void settleLibraries(Tx tx, Bytes digest) {
-    SharedSettings before = tx.settings();
+    SharedSettings before = tx.region().settings();
     DatabaseNumbers now = before.number() == 0 ? ofRecord(tx) : of(before);
-    tx.settle(before.changedTo(Bytes.of(new DatabaseNumbers(now.stored, now.since, digest).encode(SETTLED))));
+    tx.region().settle(before.changedTo(Bytes.of(new DatabaseNumbers(now.stored, now.since, digest).encode(SETTLED))));
   }
 
   /** All regions agree on what the record says. */
   public static void settleRecord(Tx tx) {
-    tx.settle(tx.settings().changedTo(Bytes.of(ofRecord(tx).encode(SETTLED))));
+    tx.region().settle(tx.region().settings().changedTo(Bytes.of(ofRecord(tx).encode(SETTLED))));
   }
 
   // ---- the record of one region

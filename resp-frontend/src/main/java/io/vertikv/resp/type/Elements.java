@@ -217,7 +217,7 @@ public final class Elements {
 
   /** So many different elements, at most {@link #size}. */
   public List<Element> distinct(int count, RandomGenerator random) {
-    tx.keep((long) count * DRAWN_BYTES);
+    tx.execution().keep((long) count * DRAWN_BYTES);
     if (!seeks(count)) return number(RandomIndices.distinct(size, count, random));
     Map<Slice, Element> chosen = LinkedHashMap.newLinkedHashMap(count);
     for (int misses = 0; chosen.size() < count;) {
@@ -231,7 +231,7 @@ public final class Elements {
 
   /** So many elements in any order, any of them any number of times; there must be one. */
   public List<Element> repeated(int count, RandomGenerator random) {
-    tx.keep((long) count * DRAWN_BYTES);
+    tx.execution().keep((long) count * DRAWN_BYTES);
     if (!seeks(count)) {
       List<Element> drawn = number(RandomIndices.repeated(size, count, random));
       RandomIndices.shuffle(drawn, random);
@@ -273,7 +273,7 @@ public final class Elements {
 
   private Element element(Cursor cursor) {
     Element element = new Element(name(cursor), value(cursor));
-    tx.keep(element.name().keptBytes() + element.value().keptBytes());
+    tx.execution().keep(element.name().keptBytes() + element.value().keptBytes());
     return element;
   }
 

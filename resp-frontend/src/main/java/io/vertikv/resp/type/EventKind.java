@@ -69,18 +69,18 @@ public enum EventKind {
    * others, which may do both.
    */
   public static void tellMisses(Tx tx, boolean told) {
-    KeyEvents events = tx.tally().events();
+    KeyEvents events = tx.execution().tally().events();
     if (events.wants(MISS.bit())) events.want(READS, told);
   }
 
   /** Something of this kind has happened to the key, if anybody wants to hear of it. */
   public void tell(Tx tx, String what, Key key) {
-    KeyEvents events = tx.tally().events();
+    KeyEvents events = tx.execution().tally().events();
     if (events.wants(bit())) events.add(new KeyEvents.Event(bit(), what, key.db(), key.name()));
   }
 
   /** The key was looked up and is not there. */
   static void missed(Tx tx, Key key) {
-    if (tx.tally().events().wants(READS)) MISS.tell(tx, "keymiss", key);
+    if (tx.execution().tally().events().wants(READS)) MISS.tell(tx, "keymiss", key);
   }
 }

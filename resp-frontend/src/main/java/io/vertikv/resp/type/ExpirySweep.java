@@ -3,6 +3,7 @@ package io.vertikv.resp.type;
 import io.vertikv.resp.type.raw.RawEntry;
 import io.vertikv.resp.type.raw.RawKeys;
 import io.vertikv.txn.Cursor;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.change.RetentionLease;
 
@@ -46,11 +47,11 @@ public final class ExpirySweep {
     if (isSuspended(tx)) return false;
     for (Reminder reminder : found.items()) {
       if (SweepBatch.isEnough(writtenBytes)) return all;
-      if (tx.isHeld(reminder.header())) all = false;
+      if (LeaderDuties.of(tx).isHeld(reminder.header())) all = false;
       else if (reminder.isStale(tx)) tx.remind(reminder.key(), reminder.dueMillis(), 0);
       else if (reminder.isOfExpired(tx)) {
         // Where history is kept, what is removed is written there.
-        if (tx.keepsHistory()) writtenBytes += tx.get(reminder.key()).length;
+        if (LeaderDuties.of(tx).keepsHistory()) writtenBytes += tx.get(reminder.key()).length;
         if (reminder.isOfField()) removeField(tx, reminder.key());
         else remove(tx, reminder.key());
       }
@@ -61,7 +62,7 @@ public final class ExpirySweep {
 
   /** Somebody repeats what another server has done a while ago, and that may have given a key more time. */
   private static boolean isSuspended(Tx tx) {
-    return tx.leases().keep(RetentionLease.Kind.EXPIRED);
+    return tx.region().leases().keep(RetentionLease.Kind.EXPIRED);
   }
 
   private static void removeField(Tx tx, byte[] element) {

@@ -3,6 +3,7 @@ package io.vertikv.resp.type;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
 import java.util.Arrays;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class GarbageCollection {
   public static void find(Tx tx, SweepBatch<byte[]> found) {
     byte[] behind = found.behind();
     byte[] begun = behind == null ? new byte[0] : RedisKeys.isGarbage(behind) ? behind : RedisKeys.garbageOf(behind);
-    try (Cursor tasks = tx.due(DUE_MILLIS, begun, DUE_MILLIS)) {
+    try (Cursor tasks = tx.region().due(DUE_MILLIS, begun, DUE_MILLIS)) {
       while (!found.isFull() && tasks.next()) {
         byte[] task = tasks.key();
         if (Arrays.equals(task, behind)) continue;
@@ -60,7 +61,7 @@ public final class GarbageCollection {
   /** @return true when more may be left; where nobody may write now there is time later */
   public static boolean delete(Tx tx, SweepBatch<byte[]> found) {
     found.reach(found.behind());
-    if (found.isEmpty() || tx.isHeld(found.items().getFirst())) return false;
+    if (found.isEmpty() || LeaderDuties.of(tx).isHeld(found.items().getFirst())) return false;
     for (byte[] key : found.items()) {
       if (RedisKeys.isGarbage(key)) tx.remind(key, DUE_MILLIS, 0);
       else tx.delete(key);
@@ -93,7 +94,7 @@ public final class GarbageCollection {
   /** Where history is kept, what is deleted is written there. */
   private static void collect(Tx tx, KeyRange parts, SweepBatch<byte[]> found) {
     if (found.isFull() || parts.isEmpty()) return;
-    boolean moves = tx.keepsHistory();
+    boolean moves = LeaderDuties.of(tx).keepsHistory();
     try (Cursor cursor = tx.scan(parts, Direction.FORWARD)) {
       while (!found.isFull() && cursor.next()) {
         byte[] key = cursor.key();

@@ -26,7 +26,7 @@ public final class KeyEntry {
     byte[] bytes = tx.get(key.header());
     Header stored = bytes == null ? null : Header.decode(bytes);
     KeyEntry entry = new KeyEntry(tx, key, stored, stored != null && isAlive(tx, key.header(), stored));
-    tx.tally().looked(entry.live != null);
+    tx.execution().tally().looked(entry.live != null);
     if (entry.live == null) EventKind.missed(tx, key);
     return entry;
   }
@@ -98,7 +98,7 @@ public final class KeyEntry {
 
   private void expired() {
     if (stored.expiredAt(tx.expiryMillis())) {
-      tx.tally().expired();
+      tx.execution().tally().expired();
       EventKind.EXPIRED.tell(tx, "expired", key);
     } else {
       tell(EventKind.HASH, "hexpired");

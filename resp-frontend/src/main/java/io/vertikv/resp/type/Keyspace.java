@@ -18,7 +18,7 @@ public final class Keyspace {
   /** Number of living keys: those stored, without the expired ones that the sweep has not yet come to. Of more than {@value #EXPIRED_MAX} the rest counts, as all do in Redis. */
   public static long size(Tx tx, int db) {
     if (isKnownEmpty(tx, db)) return 0;
-    long size = tx.counter(KeyEntry.keysCounter(db));
+    long size = tx.region().counter(KeyEntry.keysCounter(db));
     Set<Bytes> seen = new HashSet<>();
     try (Cursor due = Reminder.expiring(tx)) {
       for (int looked = 0; looked < EXPIRED_MAX && due.next(); looked++) {
@@ -36,7 +36,7 @@ public final class Keyspace {
 
   /** True if the counter shows that no key is stored, which saves a walk over deleted ones. Of several regions only the sum of the counters is true. */
   public static boolean isKnownEmpty(Tx tx, int db) {
-    return tx.range().equals(KeyRange.ALL) && tx.counter(KeyEntry.keysCounter(db)) == 0;
+    return tx.region().range().equals(KeyRange.ALL) && tx.region().counter(KeyEntry.keysCounter(db)) == 0;
   }
 
   /** Reads a key outside the transaction's range, if there is one. That sends the operation to where it sees all regions. */
@@ -52,7 +52,7 @@ public final class Keyspace {
     if (!slot.unbounded()) require(tx, RedisKeys.lastOf(slot));
   }
 
-  private static void require(Tx tx, byte[] key) { if (!tx.range().contains(key)) tx.get(key); }
+  private static void require(Tx tx, byte[] key) { if (!tx.region().range().contains(key)) tx.get(key); }
 
   /** The keys of the slot that a client names. If there is no such slot, any region can report that. */
   public static KeyRange slot(int db, String number) {
@@ -62,19 +62,19 @@ public final class Keyspace {
 
   /** Removes everything of a database. Reminders stay; the sweep drops them. Only where the operation runs alone. */
   public static void clear(Tx tx, int db) {
-    tx.deleteRange(RedisKeys.database(db));
+    tx.region().deleteRange(RedisKeys.database(db));
     resetCounters(tx, db);
   }
 
   /** The same for all databases, of which there are {@code count}. */
   public static void clearAll(Tx tx, int count) {
-    tx.deleteRange(RedisKeys.chosenDatabases());
+    tx.region().deleteRange(RedisKeys.chosenDatabases());
     for (int db = 0; db < count; db++) resetCounters(tx, db);
   }
 
   private static void resetCounters(Tx tx, int db) {
-    tx.resetCounter(KeyEntry.keysCounter(db));
-    tx.resetCounter(KeyEntry.expiresCounter(db));
-    tx.resetCounter(KeyEntry.dueCounter(db));
+    tx.region().resetCounter(KeyEntry.keysCounter(db));
+    tx.region().resetCounter(KeyEntry.expiresCounter(db));
+    tx.region().resetCounter(KeyEntry.dueCounter(db));
   }
 }

@@ -15,17 +15,17 @@ import java.util.function.Consumer;
 public record Reminder(byte[] key, long dueMillis) {
   /** Reminders of keys whose time has come, earliest first; see {@link GarbageCollection} for the others. */
   static Cursor expiring(Tx tx) {
-    return tx.due(Tx.DUE_MILLIS_MIN, tx.nowMillis() - 1);
+    return tx.region().due(Tx.DUE_MILLIS_MIN, new byte[0], tx.nowMillis() - 1);
   }
 
   /** Those of {@link #expiring} that come behind this one. */
   Cursor expiringBehind(Tx tx) {
-    return tx.due(dueMillis, Arrays.copyOf(key, key.length + 1), tx.nowMillis() - 1);
+    return tx.region().due(dueMillis, Arrays.copyOf(key, key.length + 1), tx.nowMillis() - 1);
   }
 
   /** Reminders of keys whose time is yet to come, earliest first. */
   static Cursor toExpire(Tx tx) {
-    return tx.due(tx.nowMillis(), Long.MAX_VALUE);
+    return tx.region().due(tx.nowMillis(), new byte[0], Long.MAX_VALUE);
   }
 
   static Reminder of(Cursor due) { return new Reminder(due.key(), new ByteReader(due.value()).u64()); }

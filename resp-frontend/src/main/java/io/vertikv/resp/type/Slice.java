@@ -11,7 +11,7 @@ public record Slice(byte[] array, int offset, int length) implements Comparable<
 
   public byte[] toByteArray() { return Arrays.copyOfRange(array, offset, offset + length); }
 
-  /** What it takes in a list, with an array that may be its own; see {@link io.vertikv.txn.Tx#keep}. */
+  /** What it takes in a list, with an array that may be its own; see {@link io.vertikv.txn.Execution#keep}. */
   public long keptBytes() {
     return KEPT_BYTES + length;
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.txn.Execution;
 import io.vertikv.txn.Tx;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.TimeUnit;
@@ -17,8 +18,9 @@ class ScriptBudgetTest {
   private long rows;
 
   private Tx tx(boolean hasTime) {
-    return (Tx) Proxy.newProxyInstance(Tx.class.getClassLoader(), new Class<?>[]{Tx.class},
-        (_, method, _) -> switch (method.getName()) {
+    return (Tx) Proxy.newProxyInstance(Tx.class.getClassLoader(), new Class<?>[]{Tx.class, Execution.class},
+        (self, method, _) -> switch (method.getName()) {
+          case "execution" -> self;
           case "hasTime" -> hasTime;
           case "spentRows" -> rows;
           case "takeTime" -> throw NotInMemory.INSTANCE;

@@ -1,16 +1,21 @@
 package io.vertikv.resp.script;
 
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.AccessCounts;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.Execution;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
+import io.vertikv.txn.RegionAccess;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
+import io.vertikv.txn.change.RetentionLeases;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.region.wait.Waiter;
@@ -21,14 +26,16 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /** A transaction over sorted maps, for tests of types and commands: every write takes effect at once. */
-public final class MemoryTx implements Tx {
+public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties {
   private final NavigableMap<byte[], byte[]> data = new TreeMap<>(Arrays::compareUnsigned);
   private final NavigableMap<byte[], Long> versions = new TreeMap<>(Arrays::compareUnsigned);
   private final NavigableMap<byte[], Long> reminders = new TreeMap<>(Arrays::compareUnsigned);
@@ -211,7 +218,7 @@ public final class MemoryTx implements Tx {
 
   /** What commands have done since {@link #resetWork}. */
   public static final class Work {
-    /** Read by key or by a cursor, or announced by {@link Tx#spend}. */
+    /** Read by key or by a cursor, or announced by {@link io.vertikv.txn.Execution#spend}. */
     public long rows;
     public long keptBytes;
     /** Deleted rows that cursors have stepped over, after {@link #skipAtMost}. */
@@ -386,4 +393,67 @@ public final class MemoryTx implements Tx {
   public void rollbackTo(int savepoint) {
     while (undo.size() > savepoint) undo.removeLast().run();
   }
+
+  @Override
+  public Execution execution() { return this; }
+
+  @Override
+  public RegionAccess region() { return this; }
+
+  @Override
+  public Optional<LeaderDuties> leader() { return Optional.of(this); }
+
+  @Override
+  public long expiryMillis() { return nowMillis(); }
+
+  @Override
+  public void prefetch(Iterable<byte[]> keys) {}
+
+  @Override
+  public void resetCounter(int counter) {
+    long value = counter(counter);
+    if (value != 0) count(counter, -value);
+  }
+
+  @Override
+  public boolean settingsMayBeStale() { return false; }
+
+  @Override
+  public Cursor changes(long afterTs) { throw new IllegalStateException("changes are read up to a timestamp"); }
+
+  @Override
+  public RetentionLeases leases() { return RetentionLeases.NONE; }
+
+  @Override
+  public KeyRange range() { return KeyRange.ALL; }
+
+  @Override
+  public boolean hasTime() { return false; }
+
+  @Override
+  public void takeTime() {}
+
+  @Override
+  public long spentRows() { return 0; }
+
+  @Override
+  public void rejectWaiters(String reason) {}
+
+  @Override
+  public boolean isCancelled() { return false; }
+
+  @Override
+  public void dropKept() {}
+
+  @Override
+  public void actFor(Bytes name) {}
+
+  @Override
+  public void writeAsOf(long commitTs) {}
+
+  @Override
+  public void retain(RetentionLeases next) { throw new UnsupportedOperationException(); }
+
+  @Override
+  public Set<Long> copies(Waiter place, byte[] key, int wanted) { throw new UnsupportedOperationException(); }
 }

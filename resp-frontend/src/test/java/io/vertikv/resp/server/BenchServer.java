@@ -8,13 +8,17 @@ import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.command.TransactionCommands;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.Execution;
+import io.vertikv.txn.RegionAccess;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.region.RegionGateway;
@@ -85,6 +89,7 @@ public final class BenchServer {
   private static final class MapTx implements Tx {
     private final Map<Bytes, byte[]> data = new HashMap<>();
     private final RandomGenerator random = new Random(1);
+    private final MemoryTx empty = new MemoryTx();
 
     @Override
     public byte[] get(byte[] key) { return data.get(new Bytes(key)); }
@@ -102,6 +107,21 @@ public final class BenchServer {
     public long nowMillis() { return 1; }
 
     @Override
+    public long expiryMillis() { return nowMillis(); }
+
+    @Override
+    public void prefetch(Iterable<byte[]> keys) {}
+
+    @Override
+    public boolean supports(Feature feature) { return false; }
+
+    @Override
+    public Execution execution() { return empty; }
+
+    @Override
+    public RegionAccess region() { return empty; }
+
+    @Override
     public long uniqueId() { return 1; }
 
     @Override
@@ -111,24 +131,9 @@ public final class BenchServer {
     public void remind(byte[] key, long oldDueMillis, long newDueMillis) {}
 
     @Override
-    public Cursor due(long fromMillis, byte[] fromKey, long untilMillis) { throw new UnsupportedOperationException(); }
-
-    @Override
     public void count(int counter, long delta) {}
 
     @Override
-    public long counter(int counter) { return 0; }
-
-    @Override
     public Version version(byte[] key) { return () -> 0; }
-
-    @Override
-    public void deleteRange(KeyRange range) { data.clear(); }
-
-    @Override
-    public int savepoint() { return 0; }
-
-    @Override
-    public void rollbackTo(int savepoint) {}
   }
 }

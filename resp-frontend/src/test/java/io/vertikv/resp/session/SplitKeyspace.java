@@ -5,13 +5,16 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.region.RegionEpoch;
-import io.vertikv.txn.AccessCounts;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
-import io.vertikv.txn.Participant;
+import io.vertikv.txn.Execution;
+import io.vertikv.txn.LeaderDuties;
+import io.vertikv.txn.RegionAccess;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
+import io.vertikv.txn.change.RetentionLeases;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
@@ -25,6 +28,7 @@ import io.vertikv.txn.route.remote.OperationReader;
 import io.vertikv.txn.route.remote.PortableOperation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** A key space in memory that is cut into regions; what is asked of them travels as bytes. Sends each operation where its keys are. */
@@ -56,7 +60,7 @@ public final class SplitKeyspace implements RegionGateway {
 
   public RouteCache routes() { return routes; }
 
-  public List<KeyRange> ranges() { return regions.stream().map(Tx::range).toList(); }
+  public List<KeyRange> ranges() { return regions.stream().map(Region::range).toList(); }
 
   /** Of all regions, each once. */
   public List<SharedSettings> settings() {
@@ -196,7 +200,7 @@ public final class SplitKeyspace implements RegionGateway {
   }
 
   /** One region's transaction. */
-  private final class Region implements Tx {
+  private final class Region implements Tx, RegionAccess {
     private final long id;
     private final long[] counters = new long[64];
     private KeyRange range;
@@ -235,6 +239,39 @@ public final class SplitKeyspace implements RegionGateway {
     public long nowMillis() { return data.nowMillis(); }
 
     @Override
+    public long expiryMillis() { return nowMillis(); }
+
+    @Override
+    public void prefetch(Iterable<byte[]> keys) {}
+
+    @Override
+    public boolean supports(Feature feature) { return data.supports(feature); }
+
+    @Override
+    public Execution execution() { return data; }
+
+    @Override
+    public RegionAccess region() { return this; }
+
+    @Override
+    public Optional<LeaderDuties> leader() { return data.leader(); }
+
+    @Override
+    public Cursor scanBounded(KeyRange range) { return scan(range, Direction.FORWARD); }
+
+    @Override
+    public void resetCounter(int counter) { counters[counter] = 0; }
+
+    @Override
+    public boolean settingsMayBeStale() { return false; }
+
+    @Override
+    public RetentionLeases leases() { return RetentionLeases.NONE; }
+
+    @Override
+    public Cursor changes(long afterTs) { return data.changes(afterTs); }
+
+    @Override
     public long uniqueId() { return data.uniqueId(); }
 
     @Override
@@ -267,20 +304,5 @@ public final class SplitKeyspace implements RegionGateway {
 
     @Override
     public void settle(SharedSettings next) { settings = next; }
-
-    @Override
-    public int savepoint() { return data.savepoint(); }
-
-    @Override
-    public void rollbackTo(int savepoint) { data.rollbackTo(savepoint); }
-
-    @Override
-    public AccessCounts tally() { return data.tally(); }
-
-    @Override
-    public Participant participant() { return data.participant(); }
-
-    @Override
-    public long close(long since, boolean patient) { return data.close(since, patient); }
   }
 }

@@ -1,8 +1,11 @@
 package io.vertikv.resp.type;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.Execution;
+import io.vertikv.txn.RegionAccess;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import java.util.random.RandomGenerator;
@@ -39,25 +42,23 @@ public record CountingTx(Tx below, int[] reads) implements Tx {
   }
 
   @Override
-  public Cursor due(long fromMillis, byte[] fromKey, long untilMillis) {
-    return below.due(fromMillis, fromKey, untilMillis);
-  }
-
-  @Override
   public void count(int counter, long delta) { below.count(counter, delta); }
-
-  @Override
-  public long counter(int counter) { return below.counter(counter); }
 
   @Override
   public Version version(byte[] key) { return below.version(key); }
 
   @Override
-  public void deleteRange(KeyRange range) { below.deleteRange(range); }
+  public void prefetch(Iterable<byte[]> keys) { below.prefetch(keys); }
 
   @Override
-  public int savepoint() { return below.savepoint(); }
+  public long expiryMillis() { return below.expiryMillis(); }
 
   @Override
-  public void rollbackTo(int savepoint) { below.rollbackTo(savepoint); }
+  public boolean supports(Feature feature) { return below.supports(feature); }
+
+  @Override
+  public Execution execution() { return below.execution(); }
+
+  @Override
+  public RegionAccess region() { return below.region(); }
 }

@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
@@ -86,8 +87,8 @@ public final class Decision extends Action {
 
   @Override
   public void run(Tx tx) {
-    Participant region = tx.participant();
-    tx.actFor(Bytes.of(key));
+    Participant region = LeaderDuties.of(tx).participant();
+    LeaderDuties.of(tx).actFor(Bytes.of(key));
     TransactionRecord known = TransactionRecord.find(tx, key);
     TransactionRecord now = switch (wish) {
       case COMMIT -> known != null && known.state() == State.PREPARED && !lacksTimestamp(tx, known)
@@ -102,7 +103,9 @@ public final class Decision extends Action {
     state = now == null ? null : now.state();
     primary = now == null ? NONE : now.primary();
     others = now == null ? List.of() : now.others();
-    ts = now == null || !tx.keepsHistory() ? UNKNOWN : now.state() == State.PREPARED ? tx.version(key) : now::commitTs;
+    ts = now == null || !LeaderDuties.of(tx).keepsHistory()
+        ? UNKNOWN
+        : now.state() == State.PREPARED ? tx.version(key) : now::commitTs;
   }
 
   /**
@@ -116,14 +119,14 @@ public final class Decision extends Action {
   }
 
   private boolean lacksTimestamp(Tx tx, TransactionRecord prepared) {
-    return commitTs == 0 && prepared.isPrimary() && tx.keepsHistory();
+    return commitTs == 0 && prepared.isPrimary() && LeaderDuties.of(tx).keepsHistory();
   }
 
   /** Only a primary with others remembers: those are asked by nobody once it is committed. */
   private TransactionRecord commit(Tx tx, Participant region, TransactionRecord prepared) {
-    if (tx.keepsHistory()) tx.writeAsOf(commitTs);
+    if (LeaderDuties.of(tx).keepsHistory()) LeaderDuties.of(tx).writeAsOf(commitTs);
     prepared.effects().applyTo(tx, region);
-    tx.writeAsOf(0);
+    LeaderDuties.of(tx).writeAsOf(0);
     region.release();
     TransactionRecord committed = prepared.committed(commitTs);
     if (prepared.isPrimary() && !prepared.others().isEmpty()) committed.put(tx, key, prepared);

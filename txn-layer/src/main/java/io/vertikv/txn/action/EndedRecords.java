@@ -17,7 +17,7 @@ public record EndedRecords(List<byte[]> old, boolean nothing) {
   public static EndedRecords find(Tx tx, int recordsMax) {
     List<byte[]> old = new ArrayList<>();
     boolean nothing = true;
-    try (Cursor records = tx.due(State.ROLLED_BACK.dueMillis(), State.ROLLED_BACK.dueMillis())) {
+    try (Cursor records = tx.region().due(State.ROLLED_BACK.dueMillis(), new byte[0], State.ROLLED_BACK.dueMillis())) {
       while (old.size() < recordsMax && records.next()) {
         nothing = false;
         if (areForgotten(tx, records.key())) old.add(records.key());

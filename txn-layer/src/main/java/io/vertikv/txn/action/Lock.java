@@ -3,6 +3,7 @@ package io.vertikv.txn.action;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.TransactionId;
@@ -49,8 +50,8 @@ public final class Lock extends Action {
 
   @Override
   public void run(Tx tx) {
-    tx.actFor(transaction.name());
-    Participant region = tx.participant();
+    LeaderDuties.of(tx).actFor(transaction.name());
+    Participant region = LeaderDuties.of(tx).participant();
     switch (wish) {
       case TAKE -> {
         region.awaitUnlocked(units);

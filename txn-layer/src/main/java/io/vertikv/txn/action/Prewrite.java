@@ -3,6 +3,7 @@ package io.vertikv.txn.action;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.TransactionId;
@@ -83,8 +84,8 @@ public final class Prewrite extends Action {
   @Override
   public void run(Tx tx) {
     TransactionId id = TransactionRecord.idOf(key);
-    Participant region = tx.participant();
-    tx.actFor(locker.name());
+    Participant region = LeaderDuties.of(tx).participant();
+    LeaderDuties.of(tx).actFor(locker.name());
     TransactionRecord known = TransactionRecord.find(tx, key);
     if (known != null) {
       verdict = known.state() == State.ROLLED_BACK ? Verdict.CONFLICT : Verdict.PREPARED;

@@ -91,7 +91,8 @@ public final class ReadUnits extends Action {
     List<Seen> found = new ArrayList<>(wanted.size());
     long bytes = 0;
     tooLarge = false;
-    tx.actFor(reader.name());
+    // A read at a past timestamp meets no locks.
+    tx.region().leader().ifPresent(leader -> leader.actFor(reader.name()));
     for (Wanted unit : wanted) {
       byte[] value = tx.get(unit.unit());
       List<Row> rows = unit.hasRows() ? new ArrayList<>() : null;

@@ -6,6 +6,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.split.KeyUnits;
@@ -16,7 +17,7 @@ import java.util.function.Consumer;
 
 /**
  * Looks at a region as a whole, for a transaction that goes through the key space: which units begin in a range, page by page, and what the
- * region has counted. Before it looks it closes the region ({@link Tx#close}), so that nothing comes or goes behind the transaction's back.
+ * region has counted. Before it looks it closes the region ({@link io.vertikv.txn.LeaderDuties#close}), so that nothing comes or goes behind the transaction's back.
  *
  * <pre>
  * body:    transaction, 16 bytes | from sized | until sized | closed since u64, 0: it is to be closed | flags u8 | counter varint, 0: none, else its number + 1
@@ -99,15 +100,15 @@ public final class RegionScan extends Action {
 
   @Override
   public void run(Tx tx) {
-    tx.actFor(surveyor.name());
-    region = tx.range();
+    LeaderDuties.of(tx).actFor(surveyor.name());
+    region = tx.region().range();
     // Met outside of the region, it sends the step to where it is.
     if (!region.contains(wish.range.start())) tx.get(wish.range.start());
-    closedSince = tx.close(wish.closedSince, wish.patient);
+    closedSince = LeaderDuties.of(tx).close(wish.closedSince, wish.patient);
     clockMillis = tx.nowMillis();
     heads = List.of();
     if (closedSince == 0) return;
-    count = wish.counter == NO_COUNTER ? 0 : tx.counter(wish.counter);
+    count = wish.counter == NO_COUNTER ? 0 : tx.region().counter(wish.counter);
     if (wish.units) look(tx, region.intersect(wish.range));
   }
 

@@ -27,9 +27,9 @@ public record RegionWideChange(List<KeyRange> ranges, List<Integer> counters, Sh
   private boolean settles() { return settings.number() != 0; }
 
   void applyTo(Tx tx) {
-    ranges.forEach(tx::deleteRange);
-    counters.forEach(tx::resetCounter);
-    if (settles()) tx.settle(settings);
+    ranges.forEach(tx.region()::deleteRange);
+    counters.forEach(tx.region()::resetCounter);
+    if (settles()) tx.region().settle(settings);
   }
 
   void writeTo(ByteWriter out) {

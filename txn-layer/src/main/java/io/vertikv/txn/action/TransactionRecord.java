@@ -24,7 +24,7 @@ import java.util.List;
  * When somebody else than its coordinator has ended it, a committed primary too is remembered for a while, without its others: the coordinator
  * may be alive, and would take silence for a rollback.
  *
- * Records of each state are found by the region's reminders ({@link Tx#due}): the state's code is their due time; what is only remembered
+ * Records of each state are found by the region's reminders ({@link io.vertikv.txn.RegionAccess#due}): the state's code is their due time; what is only remembered
  * has that of a rollback.
  *
  * <pre>
@@ -53,7 +53,7 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
 
     State(int code) { this.code = code; }
 
-    /** Under which records of this state are found, see {@link Tx#due}. */
+    /** Under which records of this state are found, see {@link io.vertikv.txn.RegionAccess#due}. */
     public long dueMillis() {
       return code;
     }

@@ -10,12 +10,14 @@ import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.ChainedCursor;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.RegionScan;
 import io.vertikv.txn.action.RegionWideChange;
+import io.vertikv.txn.change.RetentionLeases;
 import io.vertikv.txn.region.execute.KeyState;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
@@ -145,7 +148,7 @@ final class GatheredTx extends BufferedTx {
   protected SharedSettings agreed() { return settings; }
 
   @Override
-  public boolean settingsAreHearsay() { return true; }
+  public boolean settingsMayBeStale() { return true; }
 
   /** The number of {@link #agreed}. */
   long settingsNumber() {
@@ -330,7 +333,7 @@ final class GatheredTx extends BufferedTx {
   public boolean hasTime() { return offLoop != null; }
 
   @Override
-  public void letNobodyWait(String reason) { if (supports(Feature.BUSY_TRANSACTIONS)) busy = reason; }
+  public void rejectWaiters(String reason) { if (supports(Feature.BUSY_TRANSACTIONS)) busy = reason; }
 
   /** The error that heartbeats carry for waiting operations; null: they may wait. Any thread. */
   String busy() {
@@ -506,4 +509,24 @@ final class GatheredTx extends BufferedTx {
     if (!mayClear) throw SpansUnits.INSTANCE;
     overview.all();
   }
+
+  @Override
+  public Optional<LeaderDuties> leader() { return Optional.empty(); }
+
+  @Override
+  public long expiryMillis() { return nowMillis(); }
+
+  @Override
+  public Cursor changes(long afterTs) { throw new IllegalStateException("changes are read up to a timestamp"); }
+
+  @Override
+  public RetentionLeases leases() { return RetentionLeases.NONE; }
+
+  /** Rows arrive in pages of limited size. */
+  @Override
+  public Cursor scanBounded(KeyRange range) { return scan(range, Direction.FORWARD); }
+
+  /** A run that is abandoned ends at its next miss. */
+  @Override
+  public boolean isCancelled() { return false; }
 }

@@ -15,7 +15,7 @@ public interface RegionOperation {
     READ,
     /** May write. */
     WRITE,
-    /** Runs alone: everything before it is applied, nothing after it has started. For {@link Tx#deleteRange}. */
+    /** Runs alone: everything before it is applied, nothing after it has started. For {@link io.vertikv.txn.RegionAccess#deleteRange}. */
     EXCLUSIVE
   }
 
@@ -47,7 +47,7 @@ public interface RegionOperation {
 
   /**
    * Does the work and keeps the outcome to itself. May be run again from the start, as long as it was not completed.
-   * A failed command is an outcome, not an exception; it must leave no writes (see {@link Tx#rollbackTo}).
+   * A failed command is an outcome, not an exception; it must leave no writes (see {@link io.vertikv.txn.Execution#rollbackTo}).
    */
   void run(Tx tx);
 

@@ -4,7 +4,7 @@ import io.vertikv.txn.region.wait.Waiter;
 
 /** An operation that waits at the leader of its keys when it finds nothing: {@link RegionGateway#await} sends it there. It stands in no lane. */
 public interface WaitingOperation extends RegionOperation {
-  /** Its place there; the one that it hands to {@link io.vertikv.txn.Tx#await}. */
+  /** Its place there; the one that it hands to {@link io.vertikv.txn.Execution#await}. */
   Waiter waiter();
 
   /** Where it is to be noted that it may write; null: nowhere. */

@@ -3,6 +3,7 @@ package io.vertikv.txn.route;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.action.Action;
@@ -67,8 +68,8 @@ public final class ActionOperation implements PortableOperation {
   @Override
   public void run(Tx tx) {
     // A prewrite waits for nobody, not even for who is about to change them.
-    if (action instanceof Prewrite) tx.participant();
-    if (action.restsOnSettings()) tx.settings().expect(settings);
+    if (action instanceof Prewrite) LeaderDuties.of(tx).participant();
+    if (action.restsOnSettings()) tx.region().settings().expect(settings);
     action.run(tx);
   }
 

@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.WaitingOperation;
@@ -14,7 +15,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Asks the region of a key which stores have all that was committed there ({@link Tx#copies}), and waits there until they are as many as are wanted.
+ * Asks the region of a key which stores have all that was committed there ({@link io.vertikv.txn.LeaderDuties#copies}), and waits there until they are as many as are wanted.
  *
  * <pre>
  * mark u8 = 0xA8, which no other operation begins with | version u8 = 1 | key sized | wanted varint
@@ -82,8 +83,8 @@ public final class ReplicationOperation implements WaitingOperation, PortableOpe
   /** One that does not wait may run at one leader after the other, and each has a log of its own. */
   @Override
   public void run(Tx tx) {
-    stores = tx.copies(wanted == 0 ? new Waiter() : waiter, key, wanted);
-    rangeEnd = tx.range().end();
+    stores = LeaderDuties.of(tx).copies(wanted == 0 ? new Waiter() : waiter, key, wanted);
+    rangeEnd = tx.region().range().end();
   }
 
   @Override

@@ -96,7 +96,7 @@ class OffLoopRunTest {
   private Object value(String key) { return result(submit(key, TestOperation.get(key))); }
 
   private void compute(Tx tx, long millis) {
-    if (!tx.hasTime()) tx.takeTime();
+    if (!tx.execution().hasTime()) tx.execution().takeTime();
     workers.compute(millis);
   }
 
@@ -192,7 +192,7 @@ class OffLoopRunTest {
   void waitersAreRefusedOnceItSaysThatItIsBusyAndOtherKeysStayWritable() {
     Script script = start(Mode.WRITE, tx -> {
       compute(tx, 1);
-      tx.letNobodyWait("BUSY with a script");
+      tx.execution().rejectWaiters("BUSY with a script");
       compute(tx, 5_000);
       return increment(tx, "z");
     }, "a", "z");

@@ -38,7 +38,7 @@ class SettingsTest {
     regions.leader.run(put("a", ""), put("c", ""));
   }
 
-  private static String settings(Tx tx) { return text(tx.settings().content().array()); }
+  private static String settings(Tx tx) { return text(tx.region().settings().content().array()); }
 
   /** Names its keys, and may have all regions to itself. */
   private static class Step extends TestOperation {
@@ -58,7 +58,7 @@ class SettingsTest {
 
   private static Step settle(String to) {
     return new Step(Mode.EXCLUSIVE, tx -> {
-      tx.settle(tx.settings().changedTo(Bytes.utf8(to)));
+      tx.region().settle(tx.region().settings().changedTo(Bytes.utf8(to)));
       tx.put(bytes("a"), bytes(to));
       tx.put(bytes("c"), bytes(to));
       return settings(tx);
@@ -156,7 +156,7 @@ class SettingsTest {
   void oneOfSeveralRegionsDoesNotChangeThemAlone() {
     regions.splitKnown("b");
     Step alone = new Step(Mode.EXCLUSIVE, tx -> {
-      tx.settle(tx.settings().changedTo(Bytes.utf8("x")));
+      tx.region().settle(tx.region().settings().changedTo(Bytes.utf8("x")));
       return "";
     }, "a");
     regions.submitTo(bytes("a"), alone);
@@ -193,7 +193,7 @@ class SettingsTest {
   void theyHaveANumberThatRises() {
     run(settle("x"));
     run(settle("x"));
-    Step look = new Step(Mode.READ, Tx::settings, "a");
+    Step look = new Step(Mode.READ, tx -> tx.region().settings(), "a");
     regions.submitTo(bytes("a"), look);
     assertEquals(new SharedSettings(2, Bytes.utf8("x")), await(look));
   }

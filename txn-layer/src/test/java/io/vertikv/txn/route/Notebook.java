@@ -2,8 +2,11 @@ package io.vertikv.txn.route;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.region.RegionEpoch;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.Execution;
+import io.vertikv.txn.RegionAccess;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
@@ -110,6 +113,21 @@ final class Notebook {
     public long nowMillis() { return 0; }
 
     @Override
+    public long expiryMillis() { return nowMillis(); }
+
+    @Override
+    public void prefetch(Iterable<byte[]> keys) { throw new UnsupportedOperationException(); }
+
+    @Override
+    public boolean supports(Feature feature) { throw new UnsupportedOperationException(); }
+
+    @Override
+    public Execution execution() { throw new UnsupportedOperationException(); }
+
+    @Override
+    public RegionAccess region() { throw new UnsupportedOperationException(); }
+
+    @Override
     public long uniqueId() { throw new UnsupportedOperationException(); }
 
     @Override
@@ -119,25 +137,10 @@ final class Notebook {
     public void remind(byte[] key, long oldDueMillis, long newDueMillis) { throw new UnsupportedOperationException(); }
 
     @Override
-    public Cursor due(long fromMillis, byte[] fromKey, long untilMillis) { throw new UnsupportedOperationException(); }
-
-    @Override
     public void count(int counter, long delta) { throw new UnsupportedOperationException(); }
 
     @Override
-    public long counter(int counter) { throw new UnsupportedOperationException(); }
-
-    @Override
     public Version version(byte[] key) { throw new UnsupportedOperationException(); }
-
-    @Override
-    public void deleteRange(KeyRange range) { throw new UnsupportedOperationException(); }
-
-    @Override
-    public int savepoint() { return 0; }
-
-    @Override
-    public void rollbackTo(int savepoint) {}
   }
 
   /** A store's executor: runs what it has when it leads, refuses it otherwise. */

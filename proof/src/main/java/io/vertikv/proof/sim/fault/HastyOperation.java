@@ -7,8 +7,6 @@ import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.once.RequestId;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.util.function.Consumer;
 
 /** An operation whose outcome leaves too early; see {@link Mutation}. */
@@ -50,18 +48,10 @@ final class HastyOperation implements RegionOperation {
 
   /** What is to be done after the commit is done at once. */
   private static Tx withoutPatience(Tx tx) {
-    return (Tx) Proxy.newProxyInstance(Tx.class.getClassLoader(), new Class<?>[]{Tx.class},
-        (proxy, method, arguments) -> {
-          if (method.getName().equals("afterCommit")) {
-            ((Runnable) arguments[0]).run();
-            return null;
-          }
-          try {
-            return method.invoke(tx, arguments);
-          } catch (InvocationTargetException thrown) {
-            throw thrown.getCause();
-          }
-        });
+    return InterceptedTx.of(tx, "afterCommit", arguments -> {
+      ((Runnable) arguments[0]).run();
+      return null;
+    });
   }
 
   private boolean restsOnPending() {

@@ -1,6 +1,5 @@
 package io.vertikv.proof.sim.fault;
 
-import io.vertikv.txn.Participant;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.action.Prewrite;
@@ -10,8 +9,6 @@ import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.once.RequestId;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.util.function.Consumer;
 
 /** A step of a transaction that does not do what it should at its region; see {@link Mutation}. */
@@ -58,26 +55,7 @@ final class StepSabotage implements RegionOperation {
   @Override
   public void run(Tx tx) { step.run(fault.dropped.isEmpty() ? tx : sabotaged(tx)); }
 
-  private Tx sabotaged(Tx tx) {
-    return forwarding(Tx.class, tx, () -> forwarding(Participant.class, tx.participant(), null));
-  }
-
-  private interface Replaced {
-    Object get();
-  }
-
-  /** @param participant what Tx says instead of its own; null: it is none */
-  private <T> T forwarding(Class<T> type, T to, Replaced participant) {
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[]{type}, (proxy, method, arguments) -> {
-      if (fault.dropped.equals(method.getName())) return fault.answer;
-      if (participant != null && method.getName().equals("participant")) return participant.get();
-      try {
-        return method.invoke(to, arguments);
-      } catch (InvocationTargetException thrown) {
-        throw thrown.getCause();
-      }
-    }));
-  }
+  private Tx sabotaged(Tx tx) { return InterceptedTx.of(tx, fault.dropped, _ -> fault.answer); }
 
   @Override
   public void completed() {

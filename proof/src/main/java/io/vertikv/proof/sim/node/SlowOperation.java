@@ -20,8 +20,8 @@ final class SlowOperation extends ForwardingOperation {
 
   @Override
   public void run(Tx tx) {
-    if (!tx.hasTime()) tx.takeTime();
-    tx.letNobodyWait("a script is slow");
+    if (!tx.execution().hasTime()) tx.execution().takeTime();
+    tx.execution().rejectWaiters("a script is slow");
     operation.run(tx);
   }
 

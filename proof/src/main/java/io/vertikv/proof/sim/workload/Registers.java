@@ -72,7 +72,7 @@ public final class Registers extends SimWorkload {
       byte[] before = tx.get(Work.bytes(key));
       if (before == null) return ClientAnswer.NO;
       tx.remind(Work.bytes(key), due(before), 0);
-      tx.deleteRange(range);
+      tx.region().deleteRange(range);
       return ClientAnswer.YES;
     });
   }

@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.workload;
 
 import io.vertikv.proof.sim.SimScheduler;
 import io.vertikv.proof.sim.SimViolation;
+import io.vertikv.proof.sim.fault.InterceptedTx;
 import io.vertikv.resp.reply.ReplyCodec;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.bytes.ByteReader;
@@ -18,8 +19,6 @@ import io.vertikv.txn.region.once.RequestId;
 import io.vertikv.txn.region.wait.Waiter;
 import io.vertikv.txn.route.remote.OperationReader;
 import io.vertikv.txn.route.remote.PortableOperation;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -204,16 +203,12 @@ public final class ServiceOrder {
 
   /** Tells which keys are awaited. */
   private static Tx hearing(Tx tx, Set<Bytes> awaited) {
-    return (Tx) Proxy.newProxyInstance(Tx.class.getClassLoader(), new Class<?>[]{Tx.class},
-        (proxy, method, arguments) -> {
-          if (method.getName().equals("await"))
-            for (Object key : (List<?>) arguments[1]) awaited.add(Bytes.of((byte[]) key));
-          try {
-            return method.invoke(tx, arguments);
-          } catch (InvocationTargetException thrown) {
-            throw thrown.getCause();
-          }
-        });
+    return InterceptedTx.of(tx, "await", arguments -> {
+      List<byte[]> keys = ((List<?>) arguments[1]).stream().map(byte[].class::cast).toList();
+      keys.forEach(key -> awaited.add(Bytes.of(key)));
+      tx.execution().await((Waiter) arguments[0], keys);
+      return null;
+    });
   }
 
   /** What BLPOP and its like have taken; what was moved to another list is taken there. */

@@ -29,7 +29,7 @@ record RandomCount(long value) {
 
   /** Many repetitions take long, however few elements there are. */
   void takeTime(Tx tx) {
-    if (value < -QUICK_MAX) tx.takeTime();
+    if (value < -QUICK_MAX) tx.execution().takeTime();
   }
 
   boolean zero() { return value == 0; }

@@ -110,7 +110,7 @@ public final class SetAlgebraCommands {
   private static RespReply store(Tx tx, Args args, Combination combination, String event) {
     List<Slice> members = new ArrayList<>();
     combination.show(tx, from(tx, args, 2), member -> {
-      tx.keep(member.keptBytes());
+      tx.execution().keep(member.keptBytes());
       members.add(member);
     });
     Key destination = args.key(1);

@@ -67,7 +67,7 @@ public final class DumpCommands {
   private static RespReply dump(Tx tx, Args args) {
     KeyEntry entry = KeyEntry.of(tx, args.key(1));
     if (!entry.exists()) return RespReply.NIL;
-    if (entry.header().bytes().length > QUICK_BYTES_MAX) tx.takeTime();
+    if (entry.header().bytes().length > QUICK_BYTES_MAX) tx.execution().takeTime();
     RdbValue value = read(tx, entry.key(), entry.header().type());
     return value == null ? RespReply.NIL : RespReply.bulk(RdbPayload.encode(value));
   }

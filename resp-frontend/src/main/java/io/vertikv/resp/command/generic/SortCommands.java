@@ -127,7 +127,7 @@ public final class SortCommands {
 
   /** @param slice null takes its place in a list only */
   static Slice kept(Tx tx, Slice slice) {
-    tx.keep(slice == null ? Integer.BYTES : slice.keptBytes());
+    tx.execution().keep(slice == null ? Integer.BYTES : slice.keptBytes());
     return slice;
   }
 

@@ -110,7 +110,8 @@ final class BlockRun implements OperationRun {
       command.run(tx, databases, frontEnd.events(), room);
       room = left(room, command.replyBytes());
       command.took(clock.nanoTime() - start);
-      boolean mayHaveSwapped = command.route().swaps || command.route().runsScript && tx.settings().number() != 0;
+      boolean mayHaveSwapped = command.route().swaps
+          || command.route().runsScript && tx.region().settings().number() != 0;
       if (mayHaveSwapped) databases = frontEnd.databasesReloaded(tx);
     }
   }

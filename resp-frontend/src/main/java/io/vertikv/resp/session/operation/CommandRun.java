@@ -152,14 +152,14 @@ final class CommandRun implements OperationRun, ReplyMeter {
 
   /** For a command on the whole key space: on that part of it which this region has. A command that fails leaves nothing. */
   void runShare(Tx tx, Databases databases, KeyspaceEvents events, long replyBytesMax) {
-    AccessCounts tally = tx.tally();
+    AccessCounts tally = tx.execution().tally();
     tally.clear();
     if (scriptReads != null) {
       scriptReads = new ScriptReads();
       tally.onRead(scriptReads::add);
     }
     events.listen(tally, route.mode == Mode.READ);
-    int savepoint = tx.savepoint();
+    int savepoint = tx.execution().savepoint();
     try {
       if (trail != null) trail.clear();
       reply = route.handler.run(tx, args.boundTo(databases).measuredBy(this).heardBy(trail));
@@ -167,23 +167,23 @@ final class CommandRun implements OperationRun, ReplyMeter {
       if (replyBytes > replyBytesMax) throw Errors.tooLong(replyBytesMax);
       if (trail != null) trail.finish();
     } catch (CommandError error) {
-      tx.rollbackTo(savepoint);
+      tx.execution().rollbackTo(savepoint);
       if (trail != null) trail.clear();
       reply = RespReply.error(error.text());
       replyBytes = RespEncoder.lengthUpTo(reply, replyBytesMax);
     } finally {
-      tx.dropKept();
+      tx.execution().dropKept();
       memory.use(-madeBytes);
       madeBytes = 0;
     }
     // What a script has done before it failed stays.
-    if (failed() && !(route.runsScript && tx.savepoint() != savepoint)) {
-      tx.rollbackTo(savepoint);
+    if (failed() && !(route.runsScript && tx.execution().savepoint() != savepoint)) {
+      tx.execution().rollbackTo(savepoint);
       events.leaveMisses(tx, databases);
     } else {
       events.leave(tx, databases);
     }
-    changed = tx.savepoint() != savepoint;
+    changed = tx.execution().savepoint() != savepoint;
     take(tally);
   }
 

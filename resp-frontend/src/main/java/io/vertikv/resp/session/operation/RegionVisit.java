@@ -35,8 +35,8 @@ public abstract class RegionVisit implements OperationRun {
 
   /** Returns the end of the region. In another region, reading the key sends the operation on to the right one. */
   public static byte[] enter(Tx tx, byte[] key) {
-    if (!tx.range().contains(key)) tx.get(key);
-    return tx.range().end();
+    if (!tx.region().range().contains(key)) tx.get(key);
+    return tx.region().range().end();
   }
 
   void enter(Tx tx) { end = enter(tx, from); }

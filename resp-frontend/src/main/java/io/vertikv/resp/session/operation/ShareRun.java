@@ -46,10 +46,10 @@ final class ShareRun extends RegionVisit {
 
   @Override
   public void run(Tx tx, FrontEnd frontEnd, long replyBytesMax) {
-    if (database > AS_STORED) tx.settings().expect(database - 1);
+    if (database > AS_STORED) tx.region().settings().expect(database - 1);
     Databases databases = database == AS_SAID ? frontEnd.databasesFor(tx) : frontEnd.storedDatabases();
     enter(tx);
-    if (command.route().mode == Mode.EXCLUSIVE && tx.leases().keep(RetentionLease.Kind.CHANGES))
+    if (command.route().mode == Mode.EXCLUSIVE && tx.region().leases().keep(RetentionLease.Kind.CHANGES))
       command.says(ONLY_AT_ONCE);
     else command.runShare(tx, databases, frontEnd.events(), replyBytesMax);
   }

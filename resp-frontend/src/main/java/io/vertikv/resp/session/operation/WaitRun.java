@@ -69,7 +69,7 @@ final class WaitRun implements OperationRun {
     fresh = false;
     List<byte[]> keys = new ArrayList<>();
     wanted.each(bound, i -> keys.add(bound.key(i).header()));
-    tx.await(place, keys);
+    tx.execution().await(place, keys);
   }
 
   private boolean isThere(Tx tx, Args bound, Keys wanted) {

@@ -48,11 +48,11 @@ public final class WorkOperation implements RegionOperation {
 
   @Override
   public void run(Tx tx) {
-    int savepoint = tx.savepoint();
+    int savepoint = tx.execution().savepoint();
     try {
       outcome = work.apply(tx);
     } catch (CommandError error) {
-      tx.rollbackTo(savepoint);
+      tx.execution().rollbackTo(savepoint);
       outcome = RespReply.error(error.text());
     }
   }

@@ -29,7 +29,7 @@ public record GeoArea(GeoPoint center, boolean round, double reachEast, double r
   void search(Tx tx, RedisZset places, Predicate<Found> visitor) {
     for (GeoCell cell : cells()) {
       boolean goesOn = places.rangeWhile(cell.scores(), (member, score) -> {
-        tx.spend(1);
+        tx.execution().spend(1);
         GeoPoint point = GeoPoint.ofScore(score);
         // The cheap half of the question first.
         if (center.metersNorthOrSouth(point) > (round ? reachNorth + 1 : reachNorth)) return true;

@@ -73,7 +73,7 @@ public final class GeoRanking {
   private int add(Found place) {
     keptBytes += bytesOf(place);
     if (keptBytes > announcedBytes) {
-      tx.keep(keptBytes - announcedBytes);
+      tx.execution().keep(keptBytes - announcedBytes);
       announcedBytes = keptBytes;
     }
     found.add(new Found(Slice.of(place.member().toByteArray()), place.score(), place.point(), place.meters()));

@@ -126,7 +126,7 @@ public final class RedisList {
         ListBlock block = required(walk.next());
         first -= block.count();
         if (first > to) continue;
-        tx.keep(block.elements().sizeBytes());
+        tx.execution().keep(block.elements().sizeBytes());
         found.add(block);
       }
     }
@@ -149,7 +149,7 @@ public final class RedisList {
       // Fewer to write again than blocks to delete, or nearly: the old blocks become garbage as a whole.
       List<byte[]> elements = new ArrayList<>();
       range(from, to, (array, offset, length) -> {
-        tx.keep(COPY_BYTES + 2L * length);
+        tx.execution().keep(COPY_BYTES + 2L * length);
         elements.add(Arrays.copyOfRange(array, offset, offset + length));
       });
       blocks.replaceAll(Packed.of(elements.toArray(byte[][]::new)));

@@ -24,7 +24,7 @@ public final class RawEntry {
 
   public static RawEntry of(Tx tx, byte[] key) {
     RawEntry entry = at(tx, RawKeys.place(key));
-    tx.tally().looked(entry.live != null);
+    tx.execution().tally().looked(entry.live != null);
     return entry;
   }
 
@@ -59,7 +59,7 @@ public final class RawEntry {
   }
 
   private void remind(long dueMillis) {
-    if (stored != null && live == null) tx.tally().expired();
+    if (stored != null && live == null) tx.execution().tally().expired();
     long before = stored == null ? 0 : stored.expireAtMillis();
     if (before != dueMillis) tx.remind(place, before, dueMillis);
   }

@@ -37,13 +37,13 @@ public final class RawScan implements AutoCloseable {
   public static byte[] clear(Tx tx, byte[] from, byte[] to) {
     requireHere(tx, RawKeys.place(from));
     KeyRange range = RawKeys.range(from, to);
-    if (!range.isEmpty()) tx.deleteRange(range);
+    if (!range.isEmpty()) tx.region().deleteRange(range);
     return beyond(tx, range, Direction.FORWARD);
   }
 
   /** Met outside of the region, it sends the operation to where it is. */
   private static void requireHere(Tx tx, byte[] place) {
-    if (!tx.range().contains(place)) tx.get(place);
+    if (!tx.region().range().contains(place)) tx.get(place);
   }
 
   /** To the next living key; false when there is none left here, or many expired ones were passed. */
@@ -70,7 +70,7 @@ public final class RawScan implements AutoCloseable {
 
   private static byte[] beyond(Tx tx, KeyRange range, Direction direction) {
     if (range.isEmpty()) return null;
-    KeyRange here = tx.range();
+    KeyRange here = tx.region().range();
     boolean more = direction == Direction.FORWARD
         ? !here.unbounded() && Arrays.compareUnsigned(here.end(), range.end()) < 0
         : Arrays.compareUnsigned(here.start(), range.start()) > 0;

@@ -186,7 +186,7 @@ public final class RedisSet {
   public List<Slice> members() {
     List<Slice> members = new ArrayList<>();
     each((name, value) -> {
-      tx.keep(name.keptBytes());
+      tx.execution().keep(name.keptBytes());
       members.add(name);
     });
     return members;

@@ -25,7 +25,7 @@ public final class SetAlgebra {
     Set<Slice> seen = new HashSet<>();
     for (RedisSet set : filled.subList(0, filled.size() - 1)) set.each((member, value) -> {
       if (!seen.add(member)) return;
-      tx.keep(ENTRY_BYTES + member.keptBytes());
+      tx.execution().keep(ENTRY_BYTES + member.keptBytes());
       result.accept(member);
     });
     filled.getLast().each((member, value) -> {
@@ -86,7 +86,7 @@ public final class SetAlgebra {
   }
 
   private static Collection<Slice> takenOut(Tx tx, RedisSet first, List<RedisSet> others) {
-    tx.keep(ENTRY_BYTES * first.size());
+    tx.execution().keep(ENTRY_BYTES * first.size());
     Set<Slice> rest = new LinkedHashSet<>(first.members());
     for (RedisSet set : others) set.each((member, value) -> rest.remove(member));
     return rest;

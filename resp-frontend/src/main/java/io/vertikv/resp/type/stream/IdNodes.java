@@ -52,11 +52,13 @@ final class IdNodes {
   }
 
   /** An item is about to be added, replaced or removed, which copies its block. */
-  void countChange() { tx.spend(1); }
+  void countChange() {
+    tx.execution().spend(1);
+  }
 
   IdBlock block(Child child) {
     if (recentBlock != null && recentNumber == child.number()) {
-      tx.spend(1);
+      tx.execution().spend(1);
       return recentBlock;
     }
     ByteReader in = read(0, child);

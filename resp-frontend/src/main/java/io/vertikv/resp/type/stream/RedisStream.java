@@ -235,7 +235,7 @@ public final class RedisStream {
     KeyRange range = keys.groups();
     try (Cursor cursor = tx.scan(range, Direction.FORWARD)) {
       while (cursor.next()) {
-        tx.keep(cursor.key().length + cursor.value().length);
+        tx.execution().keep(cursor.key().length + cursor.value().length);
         all.add(open.computeIfAbsent(Bytes.of(StreamKeys.name(range, cursor.key())),
             name -> new StreamGroup(tx, keys, name.array(), cursor.value())));
       }

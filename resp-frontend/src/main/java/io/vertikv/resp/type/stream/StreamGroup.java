@@ -114,7 +114,7 @@ public final class StreamGroup {
     return open.computeIfAbsent(Bytes.of(name), absent -> {
       byte[] record = tx.get(keys.consumer(number, name));
       if (record == null) return null;
-      tx.keep(record.length);
+      tx.execution().keep(record.length);
       return new StreamConsumer(name, record, this::nodes);
     });
   }

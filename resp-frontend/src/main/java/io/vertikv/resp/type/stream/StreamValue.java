@@ -26,7 +26,7 @@ public record StreamValue(List<StreamEntry> entries, StreamId lastId, StreamId m
 
   /** @param weigh is told the bytes of each piece before the next is read; it may throw */
   public static StreamValue of(Tx tx, RedisStream stream, LongConsumer weigh) {
-    LongConsumer kept = weigh.andThen(bytes -> tx.keep(OBJECT_BYTES));
+    LongConsumer kept = weigh.andThen(bytes -> tx.execution().keep(OBJECT_BYTES));
     List<StreamEntry> entries = new ArrayList<>();
     stream.range(StreamId.MIN, StreamId.MAX, Direction.FORWARD, Long.MAX_VALUE, entry -> {
       kept.accept(entry.fields().sizeBytes());

@@ -20,7 +20,7 @@ public final class PageCursor implements Cursor {
   private static final int FANOUT = 8;
   /** A window of this part of all positions is read whatever it holds: what shares a position or a hash tag cannot be split usefully. */
   private static final int WINDOWS_MAX = 4096;
-  /** What a failed attempt costs, in the rows of {@link Tx#spend}. */
+  /** What a failed attempt costs, in the rows of {@link io.vertikv.txn.Execution#spend}. */
   private static final int FAILURE_ROWS = 1024;
 
   /**
@@ -56,7 +56,7 @@ public final class PageCursor implements Cursor {
     while (!ended) {
       boolean bounded = width > layout.positions / WINDOWS_MAX;
       try {
-        if (rows == null) rows = bounded ? tx.scanBounded(window()) : tx.scan(window(), Direction.FORWARD);
+        if (rows == null) rows = bounded ? tx.region().scanBounded(window()) : tx.scan(window(), Direction.FORWARD);
         if (rows.next()) {
           passed = rows.key();
           return true;
@@ -87,7 +87,7 @@ public final class PageCursor implements Cursor {
 
   private void narrow() {
     close();
-    tx.spend(FAILURE_ROWS);
+    tx.execution().spend(FAILURE_ROWS);
     // A page never ends within a position, so not in a window of which rows were returned.
     ended = passed == null && width >= failedWidth;
     if (passed != null) position = layout.positionOf.applyAsLong(passed);

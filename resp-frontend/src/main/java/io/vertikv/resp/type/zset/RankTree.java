@@ -232,7 +232,7 @@ public final class RankTree {
 
   private byte[] record(byte[] at) {
     byte[] record = stored(at);
-    tx.keep(PART_BYTES + at.length + record.length);
+    tx.execution().keep(PART_BYTES + at.length + record.length);
     return record;
   }
 

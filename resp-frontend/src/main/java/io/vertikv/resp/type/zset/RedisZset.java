@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
  * larger ones have keys for each member and never go back. Changes are complete with {@link #save}.
  */
 public final class RedisZset implements ScoredMembers {
-  /** For {@link Tx#spend}: a member that is added or removed rewrites its block. */
+  /** For {@link io.vertikv.txn.Execution#spend}: a member that is added or removed rewrites its block. */
   private static final int ROWS_PER_CHANGE = 2;
 
   private final Tx tx;
@@ -48,7 +48,7 @@ public final class RedisZset implements ScoredMembers {
 
   /** Puts these members, all different, in place of whatever the key holds; without any the key is removed. */
   public static void replace(Tx tx, Key key, List<ScoredMember> members) {
-    tx.spend((long) ROWS_PER_CHANGE * members.size());
+    tx.execution().spend((long) ROWS_PER_CHANGE * members.size());
     RedisZset zset = new RedisZset(tx, KeyEntry.of(tx, key), null);
     if (members.size() > Packed.ELEMENTS_MAX) zset.spread();
     for (ScoredMember m : members) zset.put(m.member().toByteArray(), Double.NaN, m.score());
@@ -95,7 +95,7 @@ public final class RedisZset implements ScoredMembers {
       clear();
       return;
     }
-    tx.spend((long) ROWS_PER_CHANGE * members.size());
+    tx.execution().spend((long) ROWS_PER_CHANGE * members.size());
     for (ScoredMember m : members) body.remove(m.member().toByteArray(), m.score());
   }
 
@@ -142,7 +142,7 @@ public final class RedisZset implements ScoredMembers {
   public List<ScoredMember> gather(Consumer<ScoredMember.Visitor> walk) {
     List<ScoredMember> members = new ArrayList<>();
     walk.accept((member, score) -> {
-      tx.keep(ScoredMember.KEPT_BYTES);
+      tx.execution().keep(ScoredMember.KEPT_BYTES);
       members.add(new ScoredMember(member, score));
     });
     return members;

@@ -49,7 +49,7 @@ public final class ZsetAlgebra {
       input.members.each((member, score) -> {
         int before = scores.size();
         scores.merge(member, input.weighed(score), aggregate::of);
-        if (scores.size() > before) tx.keep(ENTRY_BYTES + member.keptBytes());
+        if (scores.size() > before) tx.execution().keep(ENTRY_BYTES + member.keptBytes());
       });
     }
     List<ScoredMember> union = new ArrayList<>(scores.size());
@@ -69,7 +69,7 @@ public final class ZsetAlgebra {
         if (Double.isNaN(there)) return;
         total = aggregate.of(total, there * other.weight);
       }
-      tx.keep(SCORE_BYTES + member.keptBytes());
+      tx.execution().keep(SCORE_BYTES + member.keptBytes());
       common.add(new ScoredMember(member, total));
     });
     Collections.sort(common);
@@ -99,7 +99,7 @@ public final class ZsetAlgebra {
       for (Input other : inputs.subList(1, inputs.size())) {
         if (!Double.isNaN(other.members.score(name))) return;
       }
-      tx.keep(SCORE_BYTES + member.keptBytes());
+      tx.execution().keep(SCORE_BYTES + member.keptBytes());
       left.add(new ScoredMember(member, score));
     });
     Collections.sort(left);

@@ -24,11 +24,11 @@ public final class Batch implements Version, CommitTimes {
   public final ArrayList<KeyState> states = new ArrayList<>();
   public final ArrayList<Reminder> reminders = new ArrayList<>();
   public final ArrayList<KeyRange> deletedRanges = new ArrayList<>();
-  /** See {@link io.vertikv.txn.Tx#writeAsOf}: of the ranges. */
+  /** See {@link io.vertikv.txn.LeaderDuties#writeAsOf}: of the ranges. */
   public long deletedAsOf;
   /** Null: they stay as they are. */
   public SharedSettings settings;
-  /** See {@link io.vertikv.txn.Tx#writeAsOf}. */
+  /** See {@link io.vertikv.txn.LeaderDuties#writeAsOf}. */
   public long settledAsOf;
   /** Null: they stay as they are. */
   public RetentionLeases leases;

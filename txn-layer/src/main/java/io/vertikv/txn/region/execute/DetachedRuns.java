@@ -108,7 +108,7 @@ final class DetachedRuns {
             DuePartitions.read(snapshot, region.id(), region.range(), ReadTier.DISK));
         AppliedState state = AppliedState.read(snapshot, bounds.region().id(), ReadTier.DISK);
         DetachedTx.Moment moment = new DetachedTx.Moment(region, Math.max(wallMillis, state.clockMillis), 0,
-            random, state.counters, state.settings, 0, state.leases.at(wallMillis), parts.version());
+            random, state.counters, state.settings, 0, state.leases.at(wallMillis), false, parts.version());
         for (RegionOperation operation : operations) {
           if (operation.asOf() != 0) outcomes.add(readPast(operation, snapshot, state, moment));
           else
@@ -153,7 +153,8 @@ final class DetachedRuns {
     EngineSnapshot snapshot = parts.engine().snapshot();
     SplittableRandom random = new SplittableRandom(parts.random().nextLong());
     DetachedTx.Moment moment = new DetachedTx.Moment(bounds.region(), tx.nowMillis(), tx.uniqueId(), random,
-        tx.counters().clone(), tx.agreed(), tx.locks().closedSince(), tx.leasesNow(), parts.version());
+        tx.counters().clone(), tx.agreed(), tx.locks().closedSince(), tx.leasesNow(), tx.keepsHistory(),
+        parts.version());
     return new Detached(new DetachedTx(snapshot, pending, unreadable, moment, parts.work()), snapshot);
   }
 
@@ -192,7 +193,7 @@ final class DetachedRuns {
       return null;
     } catch (KeyOutsideRegion outside) {
       return new RegionFailure.EpochNotMatch(List.of(),
-          tx instanceof HistoricalTx past ? past.newestSettings() : tx.settings());
+          tx instanceof HistoricalTx past ? past.newestSettings() : tx.region().settings());
     } catch (SharedSettings.Differ differ) {
       return new RegionFailure.OtherSettings(differ.there());
     } catch (HistoricalTx.Gone gone) {

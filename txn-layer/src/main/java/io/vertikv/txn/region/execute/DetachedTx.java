@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.execute;
 
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.ReadTier;
@@ -9,7 +10,9 @@ import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.Participant;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.action.TransactionRecord.State;
@@ -19,19 +22,23 @@ import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.apply.DueCursor;
 import io.vertikv.txn.region.lock.UnitLocked;
+import io.vertikv.txn.region.wait.Waiter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
  * The transaction of an operation that runs on a worker, with reads that may block: over a snapshot of the engine and what
  * was pending when it was detached. Its writes are collected and installed by the executor, which has stood still for it.
  */
-final class DetachedTx extends BufferedTx {
+final class DetachedTx extends BufferedTx implements LeaderDuties {
   /** What only the region's loop can hand out; taken before the operation leaves it. */
   record Moment(Region region, long nowMillis, long firstUniqueId, RandomGenerator random, long[] counters,
-      SharedSettings settings, long closedSince, RetentionLeases leases, ClusterVersion version) {}
+      SharedSettings settings, long closedSince, RetentionLeases leases, boolean keepsHistory,
+      ClusterVersion version) {}
 
   private final EngineReader engine;
   private final PendingRows pending;
@@ -43,7 +50,7 @@ final class DetachedTx extends BufferedTx {
   private byte[] held;
   /** Written by the worker, read by the region's loop. */
   private volatile String busy;
-  private volatile boolean vain;
+  private volatile boolean cancelled;
 
   /** @param unreadable first keys of units that transactions over several regions hold */
   DetachedTx(EngineReader engine, PendingRows pending, NavigableMap<byte[], ?> unreadable,
@@ -162,15 +169,15 @@ final class DetachedTx extends BufferedTx {
   public boolean hasTime() { return true; }
 
   @Override
-  public void letNobodyWait(String reason) { busy = reason; }
+  public void rejectWaiters(String reason) { busy = reason; }
 
   @Override
-  public boolean isVain() { return vain; }
+  public boolean isCancelled() { return cancelled; }
 
-  /** On the region's loop: what it does is void. */
-  void isInVain() { vain = true; }
+  /** On the region's loop: the outcome will be discarded. */
+  void cancel() { cancelled = true; }
 
-  /** Why nobody is to wait for the operation; null: they may. Any thread. */
+  /** The error for operations that would wait for this one; null: they may wait. Any thread. */
   String busy() {
     return busy;
   }
@@ -214,12 +221,65 @@ final class DetachedTx extends BufferedTx {
     KeyRange range = range().intersect(wanted);
     if (range.isEmpty()) return;
     List<OverlayCursor.Entry> kept = new ArrayList<>();
-    try (Cursor ended = due(State.COMMITTED.dueMillis(), State.ROLLED_BACK.dueMillis())) {
+    try (Cursor ended = due(State.COMMITTED.dueMillis(), new byte[0], State.ROLLED_BACK.dueMillis())) {
       while (ended.next()) {
         if (range.contains(ended.key())) kept.add(new OverlayCursor.Entry(ended.key(), get(ended.key())));
       }
     }
     deleteAllIn(range);
     for (OverlayCursor.Entry record : kept) if (record.value() != null) put(record.key(), record.value());
+  }
+
+  @Override
+  public Optional<LeaderDuties> leader() { return Optional.of(this); }
+
+  @Override
+  public long expiryMillis() { return nowMillis(); }
+
+  /** Reads block here, so there are no misses. */
+  @Override
+  public void prefetch(Iterable<byte[]> keys) {}
+
+  @Override
+  public void resetCounter(int counter) {
+    long value = counter(counter);
+    if (value != 0) count(counter, -value);
+  }
+
+  @Override
+  public boolean settingsMayBeStale() { return false; }
+
+  @Override
+  public Cursor changes(long afterTs) { throw new IllegalStateException("changes are read up to a timestamp"); }
+
+  /** It is on a worker already. */
+  @Override
+  public void takeTime() {}
+
+  @Override
+  public boolean keepsHistory() { return moment.keepsHistory(); }
+
+  /** Other locks are met when the writes are installed. */
+  @Override
+  public boolean isHeld(byte[] unit) { return unreadable.containsKey(unit); }
+
+  /** A worker checks no locks: {@link #unreadable} was chosen on the loop. */
+  @Override
+  public void actFor(Bytes name) {}
+
+  @Override
+  public Participant participant() { throw onlyOnLoop(); }
+
+  @Override
+  public void writeAsOf(long commitTs) { throw onlyOnLoop(); }
+
+  @Override
+  public void retain(RetentionLeases next) { throw onlyOnLoop(); }
+
+  @Override
+  public Set<Long> copies(Waiter place, byte[] key, int wanted) { throw onlyOnLoop(); }
+
+  private static IllegalStateException onlyOnLoop() {
+    return new IllegalStateException("this operation must run on its region's loop");
   }
 }

@@ -132,7 +132,7 @@ final class ExclusiveRun {
     rangesDeleted = false;
     if (stage == Stage.RUNNING) {
       dropped = true;
-      if (running != null) running.isInVain();
+      if (running != null) running.cancel();
       return;
     }
     RegionOperation operation = parked.operation;

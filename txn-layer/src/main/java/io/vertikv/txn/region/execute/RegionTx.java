@@ -10,8 +10,11 @@ import io.vertikv.store.version.Feature;
 import io.vertikv.txn.AccessCounts;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.Execution;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Participant;
+import io.vertikv.txn.RegionAccess;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
@@ -33,6 +36,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -45,7 +49,7 @@ import java.util.random.RandomGenerator;
  * engine's memory; writes straight into the pending layer, with an undo log, so that reading one's own writes costs
  * nothing and a failed operation leaves nothing. One object serves all operations of a region, one after the other.
  */
-public final class RegionTx implements Tx {
+public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties {
   private static final int CLEAN_AT_LEAST = 64;
   private static final int UNDO_KEPT = 1024;
   /** So many rows a client's operation may look at while all others of the loop wait: some milliseconds. */
@@ -750,4 +754,49 @@ public final class RegionTx implements Tx {
     missing.clear();
     throw NotInMemory.INSTANCE;
   }
+
+  @Override
+  public Execution execution() { return this; }
+
+  @Override
+  public RegionAccess region() { return this; }
+
+  @Override
+  public Optional<LeaderDuties> leader() { return Optional.of(this); }
+
+  @Override
+  public long expiryMillis() { return nowMillis(); }
+
+  /** The runner loads the keys that the operation names after its first miss. */
+  @Override
+  public void prefetch(Iterable<byte[]> keys) {}
+
+  @Override
+  public void resetCounter(int counter) {
+    long value = counter(counter);
+    if (value != 0) count(counter, -value);
+  }
+
+  @Override
+  public boolean settingsMayBeStale() { return false; }
+
+  @Override
+  public Cursor changes(long afterTs) { throw new IllegalStateException("changes are read up to a timestamp"); }
+
+  /** A scan on the loop reads only memory and counts its rows. */
+  @Override
+  public Cursor scanBounded(KeyRange range) { return scan(range, Direction.FORWARD); }
+
+  @Override
+  public boolean hasTime() { return false; }
+
+  @Override
+  public long spentRows() { return 0; }
+
+  /** No other operation can arrive while this one occupies the loop. */
+  @Override
+  public void rejectWaiters(String reason) {}
+
+  @Override
+  public boolean isCancelled() { return false; }
 }

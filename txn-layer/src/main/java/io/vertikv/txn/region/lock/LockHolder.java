@@ -19,7 +19,7 @@ final class LockHolder {
   long aboveTs;
   /** Since when nothing was heard of it. */
   long silentSinceNanos;
-  /** What names its closure of the region, see {@link io.vertikv.txn.Tx#close}; 0: it has not closed it. */
+  /** What names its closure of the region, see {@link io.vertikv.txn.LeaderDuties#close}; 0: it has not closed it. */
   long closedSince;
   /** Of one that has locked: for whom it waits itself, as it has told last. */
   List<Wait> waits = List.of();

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * An operation's place among those that wait for somebody to write what they want. The operation makes one and hands it to
- * {@link io.vertikv.txn.Tx#await} whenever a run of it finds nothing.
+ * {@link io.vertikv.txn.Execution#await} whenever a run of it finds nothing.
  *
  * <p>It ends in one of two ways: a run finds something, or the operation completes with the nothing that its last run has found, because
  * {@link #withdraw} was called or because its keys are not to be waited for here any more. So whoever gets nothing and has not withdrawn it looks again.

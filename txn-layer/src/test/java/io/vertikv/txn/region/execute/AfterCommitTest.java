@@ -29,7 +29,7 @@ class AfterCommitTest {
   /** Reads the key, writes it, and says so behind its commit. */
   private TestOperation telling(String key) {
     return new TestOperation(Mode.WRITE, null, tx -> {
-      tx.afterCommit(() -> done.add(key));
+      tx.execution().afterCommit(() -> done.add(key));
       tx.get(bytes(key));
       tx.put(bytes(key), bytes("1"));
       return "OK";
@@ -86,7 +86,7 @@ class AfterCommitTest {
       assertTrue(cold.runs > 1, "it has waited for its key");
       assertEquals(List.of("a"), done);
       TestOperation refused = new TestOperation(Mode.WRITE, null, tx -> {
-        tx.afterCommit(() -> done.add("refused"));
+        tx.execution().afterCommit(() -> done.add("refused"));
         throw new IllegalStateException("a defect");
       });
       store.run(refused);

@@ -46,7 +46,7 @@ class BusyRegionTest {
     Lane lane = new Lane();
     TestOperation slow = new TestOperation(Mode.EXCLUSIVE, lane, tx -> {
       tx.put(TestOperation.bytes("a"), TestOperation.bytes("new"));
-      tx.letNobodyWait("why");
+      tx.execution().rejectWaiters("why");
       says.countDown();
       // The loop has nothing else to do.
       loop.get().execute(() -> {});

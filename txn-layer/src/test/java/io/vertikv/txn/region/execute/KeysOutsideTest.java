@@ -69,7 +69,7 @@ class KeysOutsideTest {
       store.run(read, write, both, delete, watch);
       for (TestOperation each : List.of(read, write, both, delete, watch)) assertEquals(ELSEWHERE, each.failure);
       TestOperation left = get("c");
-      TestOperation counter = operation(Mode.READ, tx -> tx.counter(0));
+      TestOperation counter = operation(Mode.READ, tx -> tx.region().counter(0));
       store.run(left, counter);
       assertNull(left.result);
       assertEquals(0L, counter.result);
@@ -81,7 +81,7 @@ class KeysOutsideTest {
     try (TestStore store = open(true)) {
       store.run(put("b", "1"));
       TestOperation outside = operation(Mode.EXCLUSIVE, tx -> {
-        tx.deleteRange(KeyRange.ALL);
+        tx.region().deleteRange(KeyRange.ALL);
         tx.put(bytes("z"), bytes("1"));
         return "OK";
       });
@@ -105,13 +105,13 @@ class KeysOutsideTest {
       TestOperation add = put("c", "5");
       TestOperation scan = operation(Mode.READ, tx -> keys(tx, KeyRange.ALL));
       TestOperation beside = operation(Mode.READ, tx -> keys(tx, new KeyRange(bytes("m"), bytes("z"))));
-      TestOperation range = operation(Mode.READ, Tx::range);
+      TestOperation range = operation(Mode.READ, tx -> tx.region().range());
       store.run(add, scan, beside, range);
       assertEquals("b c lzz ", scan.result);
       assertEquals("", beside.result);
       assertEquals(RANGE, range.result);
       store.run(operation(Mode.EXCLUSIVE, tx -> {
-        tx.deleteRange(KeyRange.ALL);
+        tx.region().deleteRange(KeyRange.ALL);
         return "OK";
       }), scan = operation(Mode.READ, tx -> keys(tx, KeyRange.ALL)));
       assertEquals("", scan.result);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
@@ -29,7 +30,16 @@ class LongOperationsTest {
     assertEquals("loop", where(leader, 5_000, tx -> tx.get(KEY)));
     assertEquals("loop", where(leader, 20_000, tx -> tx.put(KEY, KEY)));
     assertEquals("worker", where(leader, 20_000, tx -> tx.get(KEY)));
-    assertEquals("worker", where(leader, 20, tx -> tx.spend(1_000)));
+    assertEquals("worker", where(leader, 20, tx -> tx.execution().spend(1_000)));
+  }
+
+  @Test
+  void aWorkerKnowsThatHistoryIsKept(@TempDir Path folder) throws IOException {
+    TestReplica leader = new TestReplicas(folder, 60_000, 2 << 20).leader();
+    assertEquals("worker", where(leader, 1, tx -> {
+      tx.execution().takeTime();
+      if (!LeaderDuties.of(tx).keepsHistory()) throw new IllegalStateException("history is kept");
+    }));
   }
 
   @Test
@@ -37,11 +47,11 @@ class LongOperationsTest {
     TestReplica leader = new TestReplicas(folder, 0, 2 << 20).leader();
     byte[] block = new byte[1 << 20];
     assertEquals("worker", where(leader, 1, tx -> {
-      if (!tx.hasTime()) tx.takeTime();
+      if (!tx.execution().hasTime()) tx.execution().takeTime();
       for (int i = 0; i < 1_000; i++) tx.put(KEY, block);
-      int savepoint = tx.savepoint();
+      int savepoint = tx.execution().savepoint();
       for (int i = 0; i < 3; i++) tx.put(KEY, KEY);
-      tx.rollbackTo(savepoint);
+      tx.execution().rollbackTo(savepoint);
       if (tx.get(KEY).length != block.length) throw new IllegalStateException("the savepoint is lost");
     }));
   }
@@ -61,7 +71,7 @@ class LongOperationsTest {
 
   private static TestOperation longRead(boolean isScript) {
     return new TestOperation(TestOperation.Mode.READ, null, tx -> {
-      if (!tx.hasTime()) tx.takeTime();
+      if (!tx.execution().hasTime()) tx.execution().takeTime();
       return "OK";
     }) {
       @Override
@@ -83,7 +93,7 @@ class LongOperationsTest {
   private static Object where(TestReplica leader, int times, Consumer<Tx> step) {
     TestOperation write = new TestOperation(TestOperation.Mode.WRITE, null, tx -> {
       for (int i = 0; i < times; i++) step.accept(tx);
-      tx.put(KEY, TestOperation.bytes(tx.hasTime() ? "worker" : "loop"));
+      tx.put(KEY, TestOperation.bytes(tx.execution().hasTime() ? "worker" : "loop"));
       return "OK";
     }) {
       @Override

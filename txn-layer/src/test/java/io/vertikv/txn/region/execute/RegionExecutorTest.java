@@ -176,7 +176,7 @@ class RegionExecutorTest {
       });
       TestOperation a = get("a");
       TestOperation b = get("b");
-      TestOperation counter = new TestOperation(Mode.READ, null, tx -> tx.counter(3));
+      TestOperation counter = new TestOperation(Mode.READ, null, tx -> tx.region().counter(3));
       store.run(broken, a, b, counter);
       assertInstanceOf(RegionFailure.Defect.class, broken.failure);
       assertEquals("1", a.result);
@@ -198,7 +198,7 @@ class RegionExecutorTest {
     try (TestStore store = new TestStore(folder, crashed, RegionConfig.defaults(), Runnable::run)) {
       TestOperation a = get("a");
       TestOperation b = get("b");
-      TestOperation counter = new TestOperation(Mode.READ, null, tx -> tx.counter(5));
+      TestOperation counter = new TestOperation(Mode.READ, null, tx -> tx.region().counter(5));
       store.run(a, b, counter);
       assertEquals(List.of("3", "2", 42L), List.of(a.result, b.result, counter.result));
     }
@@ -396,7 +396,7 @@ class RegionExecutorTest {
   void anExclusiveOperationDeletesARangeBetweenWhatCameBeforeAndAfter() throws Exception {
     try (TestStore store = open()) {
       TestOperation flush = new TestOperation(Mode.EXCLUSIVE, null, tx -> {
-        tx.deleteRange(KeyRange.prefix(bytes("k")));
+        tx.region().deleteRange(KeyRange.prefix(bytes("k")));
         return "OK";
       });
       TestOperation scan = scan(Direction.FORWARD);
@@ -418,11 +418,11 @@ class RegionExecutorTest {
         tx.put(bytes("k2"), bytes("early"));
         tx.put(bytes("k5"), bytes("early"));
         StringBuilder seen = new StringBuilder();
-        int before = tx.savepoint();
-        tx.deleteRange(KeyRange.ALL);
+        int before = tx.execution().savepoint();
+        tx.region().deleteRange(KeyRange.ALL);
         seen.append(all(tx, Direction.FORWARD)).append('|');
-        tx.rollbackTo(before);
-        tx.deleteRange(middle);
+        tx.execution().rollbackTo(before);
+        tx.region().deleteRange(middle);
         seen.append(all(tx, Direction.FORWARD)).append('|').append(text(tx.get(bytes("k3")))).append('|');
         tx.put(bytes("k3"), bytes("late"));
         return seen.append(all(tx, Direction.BACKWARD)).toString();
@@ -481,7 +481,7 @@ class RegionExecutorTest {
     try (TestStore store = open()) {
       store.run(get("a"));
       TestOperation read = new TestOperation(Mode.READ, null, tx -> {
-        tx.takeTime();
+        tx.execution().takeTime();
         return tx.get(bytes("a")) == null;
       });
       store.run(put("a", "1"), delete(), read);

@@ -61,7 +61,7 @@ class ReplicatedRegionTest {
 
   private static RequestId again(long sequence) { return new RequestId(STREAM, sequence, true); }
 
-  private static TestOperation counter() { return new TestOperation(Mode.READ, null, tx -> tx.counter(0)); }
+  private static TestOperation counter() { return new TestOperation(Mode.READ, null, tx -> tx.region().counter(0)); }
 
   // ---- R9
 
@@ -77,11 +77,11 @@ class ReplicatedRegionTest {
   void aReadOfSettingsWaitsForTheirCommit() {
     replicas.cutOff(leader);
     leader.submit(new TestOperation(Mode.EXCLUSIVE, null, tx -> {
-      tx.settle(tx.settings().changedTo(Bytes.utf8("new")));
+      tx.region().settle(tx.region().settings().changedTo(Bytes.utf8("new")));
       return "OK";
     }));
     replicas.loop.elapse(5);
-    TestOperation read = new TestOperation(Mode.READ, null, tx -> "number " + tx.settings().number());
+    TestOperation read = new TestOperation(Mode.READ, null, tx -> "number " + tx.region().settings().number());
     leader.submit(read);
     replicas.loop.elapse(5);
     assertEquals("number 1", read.result, "it has run");
@@ -548,7 +548,7 @@ class ReplicatedRegionTest {
     List<Runnable> late = new ArrayList<>();
     leader.holdWorkers(late);
     TestOperation flush = new TestOperation(Mode.EXCLUSIVE, new Lane(), tx -> {
-      tx.deleteRange(KeyRange.prefix(bytes("a")));
+      tx.region().deleteRange(KeyRange.prefix(bytes("a")));
       return "OK";
     });
     leader.submit(flush);
@@ -646,7 +646,7 @@ class ReplicatedRegionTest {
     TestOperation count = counter();
     TestOperation repeated = increment("n", again(1));
     TestOperation due = new TestOperation(Mode.READ, null, tx -> {
-      try (var reminders = tx.due(0, 10)) {
+      try (var reminders = tx.region().due(0, new byte[0], 10)) {
         return reminders.next() ? TestOperation.text(reminders.key()) : null;
       }
     });

@@ -54,13 +54,13 @@ class WorkMemoryTest {
       }));
       assertInstanceOf(RegionFailure.TooLarge.class, run(store, mode, tx -> {
         tx.put(bytes("k0"), bytes("1"));
-        while (true) tx.keep(100);
+        while (true) tx.execution().keep(100);
       }));
       assertNull(run(store, mode, tx -> {
         assertNull(tx.get(bytes("k0")));
         for (int command = 0; command < 10; command++) {
-          tx.keep(2 * MIB);
-          tx.dropKept();
+          tx.execution().keep(2 * MIB);
+          tx.execution().dropKept();
         }
       }));
     }

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.Participant.Wait;
 import io.vertikv.txn.SharedSettings;
@@ -146,7 +147,7 @@ class TransactionStepsTest {
     replicas.loop.until(() -> read.isDone() && write.isDone());
     assertEquals("new", read.result);
     assertEquals("later", value("a"));
-    TestOperation counter = new TestOperation(Mode.READ, null, tx -> tx.counter(0));
+    TestOperation counter = new TestOperation(Mode.READ, null, tx -> tx.region().counter(0));
     leader.run(counter);
     assertEquals(1L, counter.result);
   }
@@ -302,7 +303,7 @@ class TransactionStepsTest {
   void whoNeedNotWaitCanSeeWhatIsHeld() {
     run(lock(Lock.Intent.TAKE, locker(1), "a"));
     TestOperation look = new TestOperation(Mode.READ, null,
-        tx -> List.of(tx.isHeld(bytes("a")), tx.isHeld(bytes("b"))));
+        tx -> List.of(LeaderDuties.of(tx).isHeld(bytes("a")), LeaderDuties.of(tx).isHeld(bytes("b"))));
     leader.run(look);
     assertEquals(List.of(true, false), look.result);
   }
@@ -392,7 +393,7 @@ class TransactionStepsTest {
   void whatRunsAloneTakesNoNoticeOfLocks() {
     run(lock(Lock.Intent.TAKE, locker(1), "a"));
     TestOperation flush = new TestOperation(Mode.EXCLUSIVE, null, tx -> {
-      tx.deleteRange(new KeyRange(bytes("a"), bytes("z")));
+      tx.region().deleteRange(new KeyRange(bytes("a"), bytes("z")));
       return "OK";
     });
     leader.run(flush);
@@ -474,7 +475,7 @@ class TransactionStepsTest {
         List.of());
   }
 
-  private static TestOperation count() { return new TestOperation(Mode.READ, null, tx -> tx.counter(0)); }
+  private static TestOperation count() { return new TestOperation(Mode.READ, null, tx -> tx.region().counter(0)); }
 
   @Test
   void aRegionThatIsAboutToBeClearedIsReadByNobody() {
@@ -626,7 +627,7 @@ class TransactionStepsTest {
   @Test
   void whatNeedNotBeDoneNowIsNotDoneInAClosedRegion() {
     run(regionScan(1, 0, false));
-    TestOperation look = new TestOperation(Mode.READ, null, tx -> tx.isHeld(bytes("z")));
+    TestOperation look = new TestOperation(Mode.READ, null, tx -> LeaderDuties.of(tx).isHeld(bytes("z")));
     leader.run(look);
     assertEquals(true, look.result);
   }
@@ -751,7 +752,7 @@ class TransactionStepsTest {
     Prewrite second = prewrite(record(2), "b", "second");
     run(prewrite(record, "a", "new"));
     TestOperation flush = new TestOperation(Mode.EXCLUSIVE, null, tx -> {
-      tx.deleteRange(new KeyRange(bytes("a"), bytes("z")));
+      tx.region().deleteRange(new KeyRange(bytes("a"), bytes("z")));
       return "OK";
     });
     leader.submit(flush);
@@ -836,7 +837,7 @@ class TransactionStepsTest {
   void whatIsRememberedOutlastsTheDataAroundIt() {
     byte[] first = endedByAnother();
     leader.run(new TestOperation(Mode.EXCLUSIVE, null, tx -> {
-      tx.deleteRange(new KeyRange(bytes("a"), bytes("z")));
+      tx.region().deleteRange(new KeyRange(bytes("a"), bytes("z")));
       return "OK";
     }));
     assertNull(value("a"));

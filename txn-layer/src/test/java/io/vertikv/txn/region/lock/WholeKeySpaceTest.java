@@ -92,7 +92,7 @@ class WholeKeySpaceTest {
     assertEquals(Set.of("a", "c"), run(list()));
     assertEquals(Set.of("a", "c", "d"), run(putAndList("d")));
     assertEquals(Set.of("a", "c", "d"), run(list()));
-    assertEquals(1L, run(new Whole(Mode.READ, tx -> tx.counter(0))));
+    assertEquals(1L, run(new Whole(Mode.READ, tx -> tx.region().counter(0))));
   }
 
   @Test
@@ -134,14 +134,14 @@ class WholeKeySpaceTest {
   private static TestOperation clearAndPut(String... keys) {
     return new Whole(Mode.EXCLUSIVE, tx -> {
       tx.put(bytes("c"), bytes("gone at once"));
-      tx.deleteRange(new KeyRange(bytes("a"), bytes("z")));
-      tx.resetCounter(0);
+      tx.region().deleteRange(new KeyRange(bytes("a"), bytes("z")));
+      tx.region().resetCounter(0);
       assertNull(tx.get(bytes("c")));
       assertEquals(Set.of(), keys(tx));
-      int failed = tx.savepoint();
+      int failed = tx.execution().savepoint();
       tx.put(bytes("b"), bytes("taken back"));
-      tx.deleteRange(new KeyRange(bytes("a"), bytes("z")));
-      tx.rollbackTo(failed);
+      tx.region().deleteRange(new KeyRange(bytes("a"), bytes("z")));
+      tx.execution().rollbackTo(failed);
       for (String key : keys) tx.put(bytes(key), bytes("1"));
       tx.count(0, keys.length);
       return keys(tx);
@@ -149,7 +149,7 @@ class WholeKeySpaceTest {
   }
 
   private static TestOperation listAndCount() {
-    return new Whole(Mode.READ, tx -> Map.of(tx.counter(0), keys(tx)));
+    return new Whole(Mode.READ, tx -> Map.of(tx.region().counter(0), keys(tx)));
   }
 
   @Test
@@ -200,8 +200,8 @@ class WholeKeySpaceTest {
       tx.count(0, 1);
       return read;
     });
-    TestOperation left = new TestOperation(Mode.READ, null, tx -> tx.counter(0));
-    TestOperation right = new TestOperation(Mode.READ, null, tx -> tx.counter(0));
+    TestOperation left = new TestOperation(Mode.READ, null, tx -> tx.region().counter(0));
+    TestOperation right = new TestOperation(Mode.READ, null, tx -> tx.region().counter(0));
     regions.coordinator.run(readsAWritesC, failure -> {
       assertNull(failure);
       regions.submitTo(bytes("a"), left);
@@ -225,6 +225,6 @@ class WholeKeySpaceTest {
     assertInstanceOf(RegionFailure.SeveralRegions.class,
         refusal(new TestOperation(Mode.READ, null, WholeKeySpaceTest::keys)));
     assertInstanceOf(RegionFailure.SeveralRegions.class,
-        refusal(new TestOperation(Mode.READ, null, tx -> tx.counter(0))));
+        refusal(new TestOperation(Mode.READ, null, tx -> tx.region().counter(0))));
   }
 }

@@ -138,7 +138,7 @@ class SplitModelTest {
         try (Cursor cursor = tx.scan(KeyRange.ALL, Direction.FORWARD)) {
           while (cursor.next()) found.put(text(cursor.key()), Integer.parseInt(text(cursor.value())));
         }
-        return List.of(found, tx.range(), tx.counter(0));
+        return List.of(found, tx.region().range(), tx.region().counter(0));
       });
       executor.submit(scan);
       executor.flush();

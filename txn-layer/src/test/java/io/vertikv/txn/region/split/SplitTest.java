@@ -110,7 +110,7 @@ class SplitTest {
 
   private static TestOperation read(Function<Tx, Object> body) { return new TestOperation(Mode.READ, null, body); }
 
-  private static TestOperation counter() { return read(tx -> tx.counter(0)); }
+  private static TestOperation counter() { return read(tx -> tx.region().counter(0)); }
 
   private static TestOperation keys() {
     return read(tx -> {
@@ -125,7 +125,7 @@ class SplitTest {
   private static TestOperation due() {
     return read(tx -> {
       StringBuilder keys = new StringBuilder();
-      try (Cursor cursor = tx.due(0, Long.MAX_VALUE - 1)) {
+      try (Cursor cursor = tx.region().due(0, new byte[0], Long.MAX_VALUE - 1)) {
         while (cursor.next()) keys.append(text(cursor.key())).append(' ');
       }
       return keys.toString();
@@ -250,7 +250,7 @@ class SplitTest {
   private static TestOperation count() {
     return read(tx -> {
       int count = 0;
-      try (Cursor cursor = tx.due(0, Long.MAX_VALUE - 1)) {
+      try (Cursor cursor = tx.region().due(0, new byte[0], Long.MAX_VALUE - 1)) {
         while (cursor.next()) count++;
       }
       return count;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.TestOperation;
@@ -39,7 +40,7 @@ class ReplicationWaitersTest {
     final Waiter place;
 
     private Copies(Waiter place, int wanted) {
-      super(Mode.READ, null, tx -> tx.copies(place, bytes("a"), wanted).size());
+      super(Mode.READ, null, tx -> LeaderDuties.of(tx).copies(place, bytes("a"), wanted).size());
       this.place = place;
     }
 

@@ -56,7 +56,7 @@ class WaitersTest {
           else tx.put(bytes(key), bytes(there.substring(1)));
           return key + there.charAt(0);
         }
-        tx.await(place, keys.stream().map(TestOperation::bytes).toList());
+        tx.execution().await(place, keys.stream().map(TestOperation::bytes).toList());
         return null;
       });
       this.place = place;

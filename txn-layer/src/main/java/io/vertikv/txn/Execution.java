@@ -1,0 +1,63 @@
+package io.vertikv.txn;
+
+import io.vertikv.txn.region.wait.Waiter;
+import java.util.List;
+
+/** How the operation of a {@link Tx} is run: its savepoints, its time and memory, and what follows it. For the operation's thread. */
+public interface Execution {
+  /** A mark to which {@link #rollbackTo} drops later writes; marks nest. */
+  int savepoint();
+
+  void rollbackTo(int savepoint);
+
+  /** True if the operation runs on a worker and may compute for seconds. It delays at most operations of the same region. */
+  boolean hasTime();
+
+  /** Announces long work. If the operation can be run again {@linkplain #hasTime on a worker}, this throws: let it pass. */
+  void takeTime();
+
+  /**
+   * Announces work that takes as long as reading so many rows, some microseconds each. Reads are counted automatically; this is for work on
+   * the elements within a row, or on rows that are only written. Once the sum is too much for an event loop, this calls {@link #takeTime}.
+   */
+  void spend(long rows);
+
+  /** A running count of rows read, written and {@linkplain #spend spent}, which does not depend on the machine. May be 0 on an event loop. */
+  long spentRows();
+
+  /**
+   * Until the operation ends, clients that would wait for it get {@link io.vertikv.txn.region.RegionFailure.Busy}. Applies only on a worker.
+   *
+   * @param reason the error that they get
+   */
+  void rejectWaiters(String reason);
+
+  /** True if the outcome will be discarded, so that a long operation may stop. */
+  boolean isCancelled();
+
+  /**
+   * Reserves memory that the command holds beside its writes, such as collected members. Call it before allocating.
+   * If there is no room this throws: let it pass, the whole operation is refused.
+   */
+  void keep(long bytes);
+
+  /** Releases all that was {@linkplain #keep reserved}, at the end of a command. */
+  void dropKept();
+
+  /**
+   * For an operation that has found nothing and left no writes: it waits until one of the keys is written, and then runs again.
+   * Only the loop of a region's leader has waiters; elsewhere the operation completes with its present outcome.
+   *
+   * @param place the same object in each run of the operation
+   */
+  void await(Waiter place, List<byte[]> keys);
+
+  /**
+   * Runs the task once the writes of this transaction are committed, in commit order, on the loop that ran the operation.
+   * The task is dropped if the commit fails, if its outcome is unknown, or if the operation runs again.
+   */
+  void afterCommit(Runnable task);
+
+  /** Where hits, misses and key events are recorded. */
+  AccessCounts tally();
+}

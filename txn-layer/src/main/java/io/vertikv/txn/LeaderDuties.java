@@ -1,0 +1,59 @@
+package io.vertikv.txn;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.change.RetentionLeases;
+import io.vertikv.txn.region.wait.Waiter;
+import java.util.Set;
+
+/**
+ * What a region's leader does for steps of distributed transactions and for background work. Commands do not use it. For the operation's thread.
+ * On a worker, {@link #participant}, {@link #retain}, {@link #writeAsOf} and {@link #copies} throw {@link IllegalStateException}.
+ */
+public interface LeaderDuties {
+  /** @throws IllegalStateException if the transaction has no {@link RegionAccess#leader} */
+  static LeaderDuties of(Tx tx) {
+    return tx.region().leader().orElseThrow(() -> new IllegalStateException("this operation needs a region's leader"));
+  }
+
+  /**
+   * The operation acts for a transaction, whose locks do not block it.
+   *
+   * @param name of the transaction, or the key of its record in this region
+   */
+  void actFor(Bytes name);
+
+  /** The region's part in transactions over several regions. */
+  Participant participant();
+
+  /**
+   * Closes the region to all writers but the transaction that the operation acts for, until that ends or its heartbeats stop.
+   * Takes effect at once, even if the operation fails. Waits until no other transaction is prepared in the region.
+   *
+   * @param since   0 to close the region; otherwise checks that this closure still holds
+   * @param patient whether to wait for another transaction that has closed it
+   * @return a number that identifies the closure within the region; 0 if it is not closed
+   */
+  long close(long since, boolean patient);
+
+  /** Whether a transaction has locked the unit that begins with this key. A hint for work that can be postponed and should not wait. */
+  boolean isHeld(byte[] unit);
+
+  /** True if old versions are retained for a while; then a transaction's writes have one commit_ts in all regions. */
+  boolean keepsHistory();
+
+  /** Later writes of the operation became visible at this timestamp, which precedes that of its batch; 0: with its batch. */
+  void writeAsOf(long commitTs);
+
+  /** Replaces {@link RegionAccess#leases}, from the next log entry on. */
+  void retain(RetentionLeases next);
+
+  /**
+   * The stores, possibly including the leader's, that durably have all that the region had committed when the operation first ran.
+   * If there are fewer than wanted, the operation waits and runs again when there are enough. As with {@link Execution#await},
+   * a withdrawn operation completes with its present outcome.
+   *
+   * @param place the same object in each run of the operation, which has no other
+   * @param key   must lie in the region
+   */
+  Set<Long> copies(Waiter place, byte[] key, int wanted);
+}
