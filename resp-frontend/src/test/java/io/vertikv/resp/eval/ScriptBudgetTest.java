@@ -57,7 +57,7 @@ class ScriptBudgetTest {
     for (int i = 0; i < ScriptBudget.LOOP_INSTRUCTIONS / ScriptBudget.STEP_INSTRUCTIONS; i++) many.ran(many.called(0));
     assertThrows(NotInMemory.class, () -> many.ran(many.called(0)));
     ScriptBudget heavy = new ScriptBudget(tx(false), () -> 0);
-    assertThrows(NotInMemory.class, () -> heavy.ran(heavy.called(16 << 20)));
+    assertThrows(NotInMemory.class, () -> heavy.ran(heavy.called(16 * ScriptBudget.LOOP_INSTRUCTIONS)));
     ScriptBudget slow = new ScriptBudget(tx(false), () -> nanos);
     nanos = TimeUnit.SECONDS.toNanos(1);
     assertThrows(NotInMemory.class, () -> slow.ran(slow.called(0)));
