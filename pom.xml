@@ -29,6 +29,7 @@
     <module>txn-layer</module>
     <module>resp-frontend</module>
     <module>server</module>
+    <module>embedded</module>
     <module>tools</module>
     <module>proof</module>
   </modules>
@@ -115,6 +116,7 @@
         <artifactId>server</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency><groupId>io.vertikv</groupId><artifactId>embedded</artifactId><version>${project.version}</version></dependency>
       <dependency>
         <groupId>io.vertikv</groupId>
         <artifactId>tools</artifactId>

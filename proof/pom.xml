@@ -42,6 +42,11 @@
     </dependency>
     <dependency>
       <groupId>io.vertikv</groupId>
+      <artifactId>embedded</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.vertikv</groupId>
       <artifactId>example</artifactId>
       <scope>test</scope>
     </dependency>

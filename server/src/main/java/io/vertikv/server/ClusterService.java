@@ -1,9 +1,8 @@
 package io.vertikv.server;
 
-import io.vertikv.resp.acl.Access;
-import io.vertikv.store.version.Feature;
 import io.vertikv.placement.ids.IdOutcome;
 import io.vertikv.placement.ids.RequestKey;
+import io.vertikv.resp.acl.Access;
 import io.vertikv.server.cluster.BusEndpoint;
 import io.vertikv.server.cluster.ClusterIdentity;
 import io.vertikv.server.cluster.ClusterNode;
@@ -15,10 +14,10 @@ import io.vertikv.server.node.StartRefused;
 import io.vertikv.server.store.StoreMembership;
 import io.vertikv.server.store.StoreService;
 import io.vertikv.store.rpc.StoreAddress;
+import io.vertikv.store.version.Feature;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +48,7 @@ final class ClusterService implements Service {
       ClusterNode node = ClusterNode.open(context.config(), context.data(), context.fatal());
       node.start();
       context.readiness().check(CHECK, () -> membership(node));
-      return new ClusterService(context, node);
+      return context.lifetime().opened(new ClusterService(context, node));
     } catch (ClusterRefused refused) {
       throw new StartRefused(refused.getMessage(), refused);
     }
@@ -65,12 +64,11 @@ final class ClusterService implements Service {
 
   /** Blocks until the cluster is founded or joined; at once for a node that was part of it before. */
   StoreMembership member() {
-    CompletableFuture<ClusterIdentity> found = node.identity().toCompletionStage().toCompletableFuture();
-    if (!found.isDone())
+    if (!node.identity().isComplete())
       LOG.info("waiting at {} for the other nodes of the cluster {}", node.address(),
           context.config().cluster().name());
     try {
-      ClusterIdentity identity = found.join();
+      ClusterIdentity identity = context.lifetime().await(node.identity());
       return new StoreMembership(identity.clusterName(), identity.store(), new TreeSet<>(identity.founders().keySet()),
           node.directory()::addresses, node.directory()::listen, node::forget,
           new StoreMembership.Clients(node.directory()::clients, node::serves), node.authentication());

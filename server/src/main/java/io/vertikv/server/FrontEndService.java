@@ -156,6 +156,7 @@ final class FrontEndService implements Service {
 
   @Override
   public Future<?> stop() {
+    if (context.lifetime().hasFailed()) frontEnd.configure(config -> config.withDrainMillis(0));
     store.closeToClients();
     store.loop().execute(housekeeping::stop);
     store.loop().execute(oldSwaps::stop);

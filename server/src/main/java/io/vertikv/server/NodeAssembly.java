@@ -52,7 +52,7 @@ public final class NodeAssembly implements NodeServices {
     List<Service> services = new ArrayList<>();
     ClusterService cluster = ClusterService.wanted(context) ? ClusterService.open(context) : null;
     if (cluster != null) services.add(cluster);
-    if (cluster == null && context.config().server().eventBus())
+    if (cluster == null && !context.embedded() && context.config().server().eventBus())
       throw new StartRefused("server.event-bus = true: a single node has no event bus; name its cluster with join");
     StoreMembership member = cluster == null
         ? StoreMembership.alone(context.config().cluster().name())
@@ -105,7 +105,9 @@ public final class NodeAssembly implements NodeServices {
     LeaseLimit leaseLimit = new LeaseLimit(store::leases, replication.ownNode());
     context.meters().getPrometheusRegistry().register(new LeaseMetrics(store::leases, leaseLimit::dropped));
     services.add(leaseLimit);
-    if (context.config().server().eventBus())
+    if (context.config().server().eventBus() && context.embedded())
+      services.add(new LocalBusService(context.vertx(), clients));
+    if (context.config().server().eventBus() && cluster != null)
       services.add(new EventBusService(cluster, clients, member.store(), context.config().listen().onlyThisMachine()));
     return services;
   }

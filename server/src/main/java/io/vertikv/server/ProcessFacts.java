@@ -116,10 +116,9 @@ public final class ProcessFacts implements ServerFacts {
   @Override
   public boolean clustered() { return clustered; }
 
-  /** As on SIGTERM: the shutdown hook drains. A thread of its own, since exit waits for the loops. */
   @Override
   public void shutDown() {
     LOG.info("stopping on SHUTDOWN");
-    Thread.ofPlatform().name("vertikv-exit").start(() -> System.exit(0));
+    context.lifetime().shutDown();
   }
 }

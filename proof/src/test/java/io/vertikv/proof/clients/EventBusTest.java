@@ -18,6 +18,12 @@ import io.vertikv.client.VertikvClient;
 import io.vertikv.client.VertikvException;
 import io.vertikv.example.ClusterBus;
 import io.vertikv.example.Shop;
+import io.vertikv.server.NodeAssembly;
+import io.vertikv.server.config.ConfigReader;
+import io.vertikv.server.config.ConfigSources;
+import io.vertikv.server.config.EffectiveConfig;
+import io.vertikv.server.config.setting.Machine;
+import io.vertikv.server.node.NodeShell;
 import io.vertikv.server.node.StartRefused;
 import io.vertikv.tools.ctl.CtlCommand;
 import io.vertx.core.Future;
@@ -28,12 +34,15 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -43,6 +52,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The example program and its client, with a node in this process, over the event bus that both have joined. */
@@ -215,9 +225,12 @@ class EventBusTest {
   }
 
   @Test
-  void aSingleNodeHasNoEventBus() {
+  void aSingleNodeHasNoEventBus(@TempDir Path data) {
+    Map<String, String> flags = Map.of("server.event-bus", "true", "port", "0", "admin-port", "0", "data", "" + data);
+    EffectiveConfig config = ConfigReader.read(new ConfigSources(flags, Map.of(), Optional.empty()),
+        Machine.measured());
     StartRefused refused = assertThrows(StartRefused.class,
-        () -> RunningNode.start(Map.of("server.event-bus", "true")));
+        () -> NodeShell.start(config, new NodeAssembly(), "test", new PrintWriter(Writer.nullWriter())));
     assertTrue(refused.getMessage().contains("a single node has no event bus"), refused.getMessage());
   }
 

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** Java sources or pages of the project as text. */
 final class Sources {
   private static final List<String> MODULES = List.of("client", "lua", "raft", "store", "placement", "txn-layer",
-      "resp-frontend", "server", "tools", "proof");
+      "resp-frontend", "server", "embedded", "tools", "proof");
   private static final Pattern COMMENT = Pattern.compile("^\\s*(/?\\*|//).*");
   private static final Pattern IMPORT = Pattern.compile("^import (?:static )?[\\w.]+\\.(\\w+);");
   private static final Pattern METHOD = Pattern

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 /** The laws of the code base (docs/style.md), read from the sources; and a thermometer that only prints. */
 class TidyTest {
   private static final List<String> NO_VIOLATIONS = List.of();
-  private static final String[] SHELL = {"/vertikv/server/", "/vertikv/tools/", "/vertikv/proof/"};
+  private static final String[] SHELL = {"/vertikv/server/", "/vertikv/embedded/", "/vertikv/tools/",
+      "/vertikv/proof/"};
   private static final int PACKAGE_FILES_MAX = 32;
   /** The formatter wraps at 120 where it can. Strings and comments do not count. */
   private static final int CODE_WIDTH_MAX = 130;
@@ -41,7 +42,7 @@ class TidyTest {
   void packagesUseOnlyWhatLiesBelowThem() {
     Map<String, String> above = new TreeMap<>(Map.of("store", "placement|txn|resp|server|tools|proof", "placement",
         "txn|resp|server|tools|proof", "txn-layer", "resp|server|tools|proof", "resp-frontend", "server|tools|proof",
-        "server", "tools|proof", "tools", "proof"));
+        "server", "embedded|tools|proof", "embedded", "tools|proof", "tools", "embedded|proof"));
     above.forEach((module, packages) -> assertEquals(NO_VIOLATIONS,
         sources.main(module).lines("^import (static )?io\\.vertikv\\.(" + packages + ")\\..*")));
   }

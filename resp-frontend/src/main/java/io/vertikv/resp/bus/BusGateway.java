@@ -40,6 +40,12 @@ public final class BusGateway {
     return List.of(bus.consumer(BusMessage.ADDRESS, this::received), bus.consumer(address, this::received));
   }
 
+  /** The same for clients on this Vert.x only, even if its bus is clustered. */
+  public List<MessageConsumer<?>> listenLocally(EventBus bus) {
+    BusCodec.teach(bus);
+    return List.of(bus.localConsumer(BusMessage.ADDRESS, this::received), bus.localConsumer(address, this::received));
+  }
+
   private void received(Message<BusMessage> message) {
     BusCaller asker = BusCaller.of(message);
     Request request;

@@ -37,8 +37,6 @@ public final class RespServer extends VerticleBase {
   private static final String VERTX_HANDLER = "handler";
   /** Beyond the drain, for Vert.x to notice that all is closed. */
   private static final long CLOSE_MILLIS = 1000;
-  /** To Vert.x 0 is any free port for each server, and a negative number one free port for all that say the same. */
-  private static final int ANY_SHARED = -1;
   private static final long COMPLAINT_NANOS = 1_000_000_000;
 
   private final FrontEnd frontEnd;
@@ -96,13 +94,19 @@ public final class RespServer extends VerticleBase {
 
   private Future<?> listen(NetServerOptions options, int port, boolean clusterClients) {
     RespConfig config = frontEnd.config();
-    NetServer server = vertx.createNetServer(options.setHost(config.host()).setPort(port == 0 ? ANY_SHARED : port)
+    NetServer server = vertx.createNetServer(options.setHost(config.host()).setPort(port == 0 ? anyPort() : port)
         .setAcceptBacklog(config.backlog()).setTcpNoDelay(true).setReuseAddress(true));
     server.connectHandler(socket -> accept(socket, clusterClients));
     server.exceptionHandler(this::refused);
     servers.add(server);
     return server.listen();
   }
+
+  /**
+   * To Vert.x 0 is any free port for each server, and a negative number one free port for all that say the same. Each front end
+   * has its own number, because several nodes may run on one Vert.x.
+   */
+  private int anyPort() { return -1 - (System.identityHashCode(frontEnd) >>> 1); }
 
   /** A handshake that came to nothing. A line for each would let strangers fill the log. */
   private void refused(Throwable failure) {

@@ -71,6 +71,8 @@ public final class UsersService implements Service {
       return new AuditFile(Path.of(path));
     } catch (IOException unwritable) {
       throw new StartRefused("acl.audit-log = " + path + " cannot be written: " + unwritable, unwritable);
+    } catch (NoClassDefFoundError missing) {
+      throw new StartRefused("acl.audit-log needs ch.qos.logback:logback-classic on the class path", missing);
     }
   }
 

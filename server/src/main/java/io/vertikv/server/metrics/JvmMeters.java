@@ -14,9 +14,11 @@ import io.netty.buffer.PooledByteBufAllocatorMetric;
 /** What the Java process itself can tell: memory, collections, threads, processor, files, network buffers. */
 public final class JvmMeters implements AutoCloseable {
   private final JvmGcMetrics collections = new JvmGcMetrics();
+  private boolean closed;
 
   /** Slow the first time (it wakes up the platform's management beans): off the loops, after the ports are open. */
-  public void bindTo(MeterRegistry meters) {
+  public synchronized void bindTo(MeterRegistry meters) {
+    if (closed) return; // its listener would stay in the process
     new JvmMemoryMetrics().bindTo(meters);
     new JvmThreadMetrics().bindTo(meters);
     new ClassLoaderMetrics().bindTo(meters);
@@ -30,5 +32,8 @@ public final class JvmMeters implements AutoCloseable {
   }
 
   @Override
-  public void close() { collections.close(); }
+  public synchronized void close() {
+    closed = true;
+    collections.close();
+  }
 }

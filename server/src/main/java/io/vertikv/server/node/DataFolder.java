@@ -21,6 +21,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,11 +45,18 @@ public final class DataFolder implements AutoCloseable {
 
   private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
   private static final Logger LOG = LoggerFactory.getLogger(DataFolder.class);
+  /**
+   * The real paths of the folders that this process holds. Static, because the lock belongs to the process: POSIX releases it
+   * when any channel to LOCK is closed, so a second node must be refused before it opens one.
+   */
+  private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
   private final Path path;
+  private final Path realPath;
   private final FileChannel lockFile;
 
-  private DataFolder(Path path, FileChannel lockFile) {
+  private DataFolder(Path path, Path realPath, FileChannel lockFile) {
+    this.realPath = realPath;
     this.path = path;
     this.lockFile = lockFile;
   }
@@ -58,7 +66,14 @@ public final class DataFolder implements AutoCloseable {
     Path path = folder.toAbsolutePath().normalize();
     try {
       Files.createDirectories(path);
-      return lock(path);
+      Path realPath = path.toRealPath();
+      if (!HELD.add(realPath)) throw inUse(path, String.valueOf(ProcessHandle.current().pid()));
+      try {
+        return new DataFolder(path, realPath, lock(path));
+      } catch (IOException | RuntimeException failed) {
+        HELD.remove(realPath);
+        throw failed;
+      }
     } catch (IOException failed) {
       throw FullDiskStart.refused("the data folder " + path + " cannot be used: " + failed, failed);
     }
@@ -67,22 +82,32 @@ public final class DataFolder implements AutoCloseable {
   public Path path() { return path; }
 
   @Override
-  public void close() throws IOException { lockFile.close(); }
+  public void close() throws IOException {
+    if (!lockFile.isOpen()) return;
+    try {
+      lockFile.close();
+    } finally {
+      HELD.remove(realPath);
+    }
+  }
 
-  private static DataFolder lock(Path path) throws IOException {
+  private static StartRefused inUse(Path path, String process) {
+    return new StartRefused("the data folder " + path + " is in use by process " + process
+        + ": stop that one, or choose another folder with --data");
+  }
+
+  private static FileChannel lock(Path path) throws IOException {
     FileChannel lockFile = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.READ,
         StandardOpenOption.WRITE);
     boolean taken = false;
     try {
-      if (!tryLock(lockFile))
-        throw new StartRefused("the data folder " + path + " is in use by process " + holder(lockFile)
-            + ": stop that one, or choose another folder with --data");
+      if (!tryLock(lockFile)) throw inUse(path, holder(lockFile));
       DiskReserve.openUp(path);
       writeHolder(lockFile);
       checkVersion(path);
       keepPrivate(path);
       taken = true;
-      return new DataFolder(path, lockFile);
+      return lockFile;
     } finally {
       if (!taken) lockFile.close();
     }

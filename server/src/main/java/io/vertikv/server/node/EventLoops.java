@@ -1,12 +1,21 @@
 package io.vertikv.server.node;
 
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.EventExecutor;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.config.TransportChoice;
+import io.vertx.core.Context;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.internal.CloseFuture;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.transport.Transport;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Makes the Vert.x instance of the process: its loops, their transport and the watch over blocked ones. */
@@ -27,6 +36,18 @@ final class EventLoops {
         .setAddressResolverOptions(addresses())
         .setFileSystemOptions(new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false));
     return Vertx.builder().with(options).withTransport(transport(config.server().transport())).build();
+  }
+
+  /** A context for each event loop, beginning with the next in turn, so that nodes on one Vert.x get different first loops. */
+  static List<Context> contexts(Vertx vertx, CloseFuture owner) {
+    VertxInternal internal = (VertxInternal) vertx;
+    Set<EventExecutor> loops = new LinkedHashSet<>(List.of(internal.eventLoopGroup().next()));
+    internal.eventLoopGroup().forEach(loops::add);
+    return loops.stream()
+        .<Context>map(loop -> internal.contextBuilder().withThreadingModel(ThreadingModel.EVENT_LOOP)
+            .withEventLoop((EventLoop) loop).withClassLoader(Thread.currentThread().getContextClassLoader())
+            .withCloseFuture(owner).build())
+        .toList();
   }
 
   /** Nodes move: what /etc/hosts and name servers say is asked for again, where Vert.x reads the file once in a process's life. */

@@ -17,7 +17,8 @@ import io.vertikv.store.bytes.Printable;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The log: to standard output, a line of text or a JSON object for each event. Logback finds this class as a service. It
+ * The log: to standard output, a line of text or a JSON object for each event. Logback finds this class as a service,
+ * which the module tools declares, so that a program that embeds a node keeps its own logging. It
  * is code and not logback.xml because reading XML costs a tenth of a start; whoever wants an own file names it in
  * {@code -Dlogback.configurationFile}, and this class steps aside.
  */

@@ -7,15 +7,18 @@ import io.vertikv.server.admin.AdminServer;
 import io.vertikv.server.cluster.ClusterNode;
 import io.vertikv.server.config.EffectiveConfig;
 import io.vertikv.server.config.LogFormat;
-import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.metrics.JvmMeters;
 import io.vertikv.server.metrics.LoopLag;
 import io.vertikv.server.repair.StoreReset;
+import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.CloseFuture;
+import io.vertx.core.internal.ContextInternal;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One running node process: the locked data folder, Vert.x, the admin server and the services. Starting happens on the
+ * One running node: the locked data folder, Vert.x, the admin server and the services. Starting happens on the
  * caller's thread; stopping on whichever thread asks first, once, within the drain deadline. {@link StopSignal} ties it
  * to the signals of the process.
  */
@@ -40,6 +43,10 @@ public final class NodeShell {
   private final EffectiveConfig config;
   private final DataFolder data;
   private final Vertx vertx;
+  private final boolean ownsVertx;
+  private final Lifetime lifetime;
+  /** Closes the timers and network clients that the node has left in Vert.x. */
+  private final CloseFuture resources = new CloseFuture();
   private final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final JvmMeters jvmMeters = new JvmMeters();
   private final Readiness readiness = new Readiness();
@@ -48,33 +55,72 @@ public final class NodeShell {
   private final AtomicReference<State> state = new AtomicReference<>(State.STARTING);
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final Logger log;
+  private volatile String loopLag;
   private volatile Optional<Certificates> certificates = Optional.empty();
 
-  private NodeShell(EffectiveConfig config, DataFolder data, Vertx vertx) {
+  private NodeShell(EffectiveConfig config, DataFolder data, Optional<Vertx> shared, Lifetime lifetime) {
     this.config = config;
     this.data = data;
-    this.vertx = vertx;
+    this.vertx = shared.orElseGet(() -> EventLoops.open(config.node()));
+    this.ownsVertx = shared.isEmpty();
+    this.lifetime = lifetime;
     this.log = LoggerFactory.getLogger(NodeShell.class);
   }
 
-  /** Starts a node and returns when it serves. Throws {@link StartRefused} when it cannot and leaves nothing then. */
+  /**
+   * Starts a node that owns the process: it configures the log, and SHUTDOWN or a failure ends the process. Returns when the node
+   * serves. Throws {@link StartRefused} when it cannot and leaves nothing then.
+   */
   public static NodeShell start(EffectiveConfig config, NodeServices services, String version, PrintWriter out) {
-    NodeConfig node = config.node();
-    Logging.configure(node.watch());
-    DataFolder data = DataFolder.open(node.storage().data());
-    NodeShell shell = new NodeShell(config, data, EventLoops.open(node));
-    boolean serving = false;
-    try {
-      StoreReset.refuseHalfway(data.path());
-      Ports.requireFree(node, ClusterNode.wanted(node, data.path()));
-      shell.startServices(services);
-      serving = true;
-    } finally {
-      if (!serving) shell.stop();
-    }
+    Logging.configure(config.node().watch());
+    NodeShell shell = open(config, Optional.empty(), new Lifetime(NodeShell::exit, NodeShell::halt));
+    shell.serve(services, false);
     shell.announce(version, out);
     return shell;
   }
+
+  /**
+   * The same for a node in another program's process, which it leaves as it is. Not on a thread of Vert.x.
+   *
+   * @param shared the program's Vert.x, which stays open; empty: the node has its own
+   */
+  public static NodeShell embed(EffectiveConfig config, NodeServices services, Optional<Vertx> shared,
+      Lifetime lifetime) {
+    NodeShell shell = open(config, shared, lifetime);
+    shell.serve(services, true);
+    return shell;
+  }
+
+  private static NodeShell open(EffectiveConfig config, Optional<Vertx> shared, Lifetime lifetime) {
+    DataFolder data = DataFolder.open(config.node().storage().data());
+    try {
+      return new NodeShell(config, data, shared, lifetime);
+    } catch (RuntimeException failed) {
+      close(data);
+      throw failed;
+    }
+  }
+
+  private void serve(NodeServices services, boolean embedded) {
+    boolean serving = false;
+    List<Context> loops = EventLoops.contexts(vertx, resources);
+    // Vert.x ties the clients and servers that the services create to the current context, and closes them with it.
+    ContextInternal first = (ContextInternal) loops.getFirst();
+    ContextInternal previous = first.beginDispatch();
+    try {
+      StoreReset.refuseHalfway(data.path());
+      Ports.requireFree(config.node(), ClusterNode.wanted(config.node(), data.path()));
+      startServices(services, loops, embedded);
+      serving = true;
+    } finally {
+      first.endDispatch(previous);
+      if (!serving) stop();
+    }
+  }
+
+  public Vertx vertx() { return vertx; }
+
+  public Path data() { return data.path(); }
 
   /** The ports that are open. */
   public List<OpenPort> listening() {
@@ -94,21 +140,27 @@ public final class NodeShell {
     StopDeadline deadline = StopDeadline
         .in(Duration.ofMillis(config.node().server().drainMillis()).plus(StopDeadline.LEAST));
     for (Service service : started.reversed()) stop(service, deadline);
+    for (Service service : lifetime.openedServices().reversed()) {
+      if (!started.contains(service)) stop(service, deadline);
+    }
     certificates.ifPresent(Certificates::close);
+    if (loopLag != null) deadline.await("loop metrics", vertx.undeploy(loopLag));
     jvmMeters.close();
-    deadline.await("event loops", vertx.close());
-    closeData();
+    meters.close();
+    deadline.await("network clients", resources.close());
+    if (ownsVertx) deadline.await("event loops", vertx.close());
+    close(data);
     ended.complete(null);
   }
 
-  private void startServices(NodeServices services) {
+  private void startServices(NodeServices services, List<Context> loops, boolean embedded) {
     readiness.check("node", this::stateCheck);
     certificates = Certificates.open(vertx, config.node().tls());
     start(new AdminServer(vertx, config, meters, readiness, door, certificates));
     NodeContext context = new NodeContext(config.node(), vertx, meters, readiness, door, data.path(),
-        certificates, this::endAtOnce);
+        certificates, lifetime, loops, embedded);
     services.assemble(context).forEach(this::start);
-    join(vertx.deployVerticle(() -> new LoopLag(meters),
+    loopLag = join(vertx.deployVerticle(() -> new LoopLag(meters),
         new DeploymentOptions().setInstances(config.node().server().eventLoops())));
     state.set(State.SERVING);
     vertx.<Void>executeBlocking(() -> {
@@ -124,9 +176,9 @@ public final class NodeShell {
     log.debug("{} started", service.name());
   }
 
-  private static void join(Future<?> future) {
+  private <T> T join(Future<T> future) {
     try {
-      future.toCompletionStage().toCompletableFuture().join();
+      return lifetime.await(future);
     } catch (CompletionException failed) {
       throw failed.getCause() instanceof StartRefused refused ? refused : failed;
     }
@@ -154,11 +206,11 @@ public final class NodeShell {
     deadline.await(service.name(), service.stop(), service.closingTime());
   }
 
-  private void closeData() {
+  private static void close(DataFolder data) {
     try {
       data.close();
     } catch (IOException failed) {
-      log.warn("the lock of {} could not be released", data.path(), failed);
+      LoggerFactory.getLogger(NodeShell.class).warn("the lock of {} could not be released", data.path(), failed);
     }
   }
 
@@ -169,9 +221,14 @@ public final class NodeShell {
     log.info("stopped");
   }
 
-  /** Nothing may be promised any more: no drain, no reply, the evidence and the end. Recovery is for the next start. */
-  private void endAtOnce(Throwable evidence) {
-    log.error("the node ends at once", evidence);
+  /** As on SIGTERM: the shutdown hook drains. A thread of its own, since exit waits for the loops. */
+  private static void exit() {
+    Thread.ofPlatform().name("vertikv-exit").start(() -> System.exit(ExitCode.OK));
+  }
+
+  /** No drain and no reply: only the evidence is written. */
+  private static void halt(Throwable evidence) {
+    LoggerFactory.getLogger(NodeShell.class).error("the node ends at once", evidence);
     Runtime.getRuntime().halt(ExitCode.FAILED);
   }
 }

@@ -27,7 +27,6 @@ import io.vertikv.store.group.LogAdoption;
 import io.vertikv.store.group.LogCompactor;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Durations;
-import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.CorruptLog;
 import io.vertikv.store.raftlog.GroupHealth;
 import io.vertikv.store.raftlog.GroupLog;
@@ -44,9 +43,12 @@ import io.vertikv.store.version.NodeVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -120,6 +122,7 @@ public final class StoreDisk {
 
   /** Blocks. */
   static StoreDisk open(NodeContext context, StoreVolume volume, DamagedStore lost) {
+    Deque<Runnable> undo = new ArrayDeque<>();
     try {
       String natives = System.getProperty("vertikv.native.dir");
       if (natives != null) RocksNatives.load(Path.of(natives));
@@ -130,11 +133,14 @@ public final class StoreDisk {
       LogDevice device = volume.log(data.resolve(LOG_FOLDER),
           Math.min(lowBytes, volume.freeBytes(data) / LOG_FREE_PART));
       SegmentedLog log = SegmentedLog.open(device, ModuleConfigs.log(context.config()));
+      undo.push(log::closeFiles);
       refuseDamage(log.recovery(), device, lost);
       RocksEngine engine = RocksEngine.open(data.resolve(ENGINE_FOLDER), ModuleConfigs.engine(context.config()),
           new Health(context));
+      undo.push(engine::close);
       SnapshotStore snapshots = new SnapshotStore(DiskSnapshots.open(data.resolve(SNAPSHOT_FOLDER)));
       refuseBroken(SnapshotRecovery.run(engine, snapshots), lost);
+      undo.clear();
       return new StoreDisk(context, volume, engine, log, snapshots, reserve);
     } catch (CorruptLog damage) {
       throw lost.refused("the Raft log is damaged: " + damage.getMessage(), damage);
@@ -147,6 +153,8 @@ public final class StoreDisk {
     } catch (IOException failure) {
       throw FullDiskStart.refused("the data in " + context.data() + " cannot be opened: " + failure.getMessage(),
           failure);
+    } finally {
+      undo.forEach(Runnable::run);
     }
   }
 
@@ -413,7 +421,7 @@ public final class StoreDisk {
   }
 
   /** Everything accepted is written and applied; blocks. */
-  void close(Loop loop) throws InterruptedException {
+  void close(Executor loop) throws InterruptedException {
     if (writer != null) {
       writer.close();
       CountDownLatch acknowledged = new CountDownLatch(1);
@@ -427,8 +435,23 @@ public final class StoreDisk {
     workers.shutdown();
     if (!workers.awaitTermination(WORKERS_END_SECONDS, TimeUnit.SECONDS))
       LOG.warn("cold reads are still running {} s after the service stopped", WORKERS_END_SECONDS);
-    flush("the next start replays the log");
-    engine.close();
+    try (engine) {
+      if (!context.lifetime().hasFailed()) flush("the next start replays the log");
+    } finally {
+      // A writer that ends in order has closed them.
+      log.closeFiles();
+    }
+  }
+
+  /** The store could not be opened; the process may go on. Blocks. */
+  void closeAfter(RuntimeException failure) {
+    try {
+      close(Runnable::run);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException also) {
+      failure.addSuppressed(also);
+    }
   }
 
   /** @param otherwise what it means that the disk has no room for that */

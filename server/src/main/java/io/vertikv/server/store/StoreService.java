@@ -167,8 +167,13 @@ public final class StoreService implements Service {
   /** Opens log and engine: blocks. */
   public static StoreService open(NodeContext context, StoreVolume volume, StoreMembership member) {
     boolean isNew = !Files.exists(context.data().resolve(StoreDisk.ENGINE_FOLDER));
-    return new StoreService(context, StoreDisk.open(context, volume, new DamagedStore(context.data(), member)), member,
-        isNew);
+    StoreDisk disk = StoreDisk.open(context, volume, new DamagedStore(context.data(), member));
+    try {
+      return context.lifetime().opened(new StoreService(context, disk, member, isNew));
+    } catch (RuntimeException failure) {
+      disk.closeAfter(failure);
+      throw failure;
+    }
   }
 
   private ClusterAdmin admin(Transport transport) {
@@ -473,7 +478,7 @@ public final class StoreService implements Service {
     groups.quarantine().stop();
     loop.execute(groups::stop);
     return wire.stop().eventually(() -> vertx.executeBlocking(() -> {
-      disk.close(loop);
+      disk.close(loop::execute);
       return null;
     }));
   }

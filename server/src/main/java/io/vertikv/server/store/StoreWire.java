@@ -23,7 +23,6 @@ import io.vertikv.store.version.NodeVersion;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,9 +49,7 @@ final class StoreWire {
   static StoreWire open(NodeContext node, StoreMembership member, ClusterVersion version, long seed) {
     Vertx vertx = node.vertx();
     NodeConfig config = node.config();
-    List<Context> contexts = new ArrayList<>();
-    int count = member.isAlone() ? 1 : config.server().eventLoops();
-    for (int i = 0; i < count; i++) contexts.add(((VertxInternal) vertx).createEventLoopContext());
+    List<Context> contexts = member.isAlone() ? node.loops().subList(0, 1) : node.loops();
     if (member.isAlone()) return new StoreWire(contexts, member, config.listen(), Optional.empty());
     Exchange exchange = new Exchange(member.identity(), RpcConfig.defaults(), LoopPlacement.FIRST,
         contexts.size(), version, member.authentication());

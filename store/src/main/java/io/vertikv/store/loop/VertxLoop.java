@@ -16,13 +16,21 @@ public final class VertxLoop implements Loop {
   private final EventLoop loop;
   private final LogThrottle failures = new LogThrottle(LOG_INTERVAL_NANOS);
   private final SystemClock clock = new SystemClock();
+  private volatile boolean closed;
 
   private VertxLoop(EventLoop loop) { this.loop = loop; }
 
-  /** @throws IllegalArgumentException when the context is not one of an event loop */
+  /**
+   * Timers do not run once the context is closed, as those of Vert.x: the event loop may outlive the node.
+   *
+   * @throws IllegalArgumentException when the context is not one of an event loop
+   */
   public static VertxLoop of(Context context) {
     if (!context.isEventLoopContext()) throw new IllegalArgumentException("not an event loop's context: " + context);
-    return new VertxLoop(((ContextInternal) context).nettyEventLoop());
+    ContextInternal internal = (ContextInternal) context;
+    VertxLoop loop = new VertxLoop(internal.nettyEventLoop());
+    internal.closeFuture().future().onComplete(done -> loop.closed = true);
+    return loop;
   }
 
   /** Netty logs what such a task throws. */
@@ -41,6 +49,7 @@ public final class VertxLoop implements Loop {
 
   /** Netty would keep a timer's exception in its future, which is never read. */
   private void runTimer(Runnable task) {
+    if (closed) return;
     try {
       task.run();
     } catch (RuntimeException | Error defect) {

@@ -3,6 +3,7 @@ package io.vertikv.store.raftlog;
 import io.vertikv.store.raftlog.device.LogDevice;
 import io.vertikv.store.raftlog.device.LogFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -202,7 +203,16 @@ public final class SegmentedLog implements AutoCloseable {
         sync();
       }
     }
-    for (Segment segment : segments.all()) segment.file.close();
+    closeFiles();
+  }
+
+  /** Releases the files and writes nothing: for a log that has failed or was never written to. May be repeated. */
+  public void closeFiles() {
+    try {
+      for (Segment segment : segments.all()) segment.file.close();
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
   }
 
   private void write(LogOperation operation) throws IOException {

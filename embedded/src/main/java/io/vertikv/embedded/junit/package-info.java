@@ -1,0 +1,2 @@
+/** Embedded nodes for JUnit Jupiter. Only this package needs JUnit on the class path. */
+package io.vertikv.embedded.junit;

@@ -1,0 +1,2 @@
+/** A node inside a Java program. Start at {@code Vertikv}. */
+package io.vertikv.embedded;
