@@ -6,6 +6,7 @@ import io.vertikv.resp.admin.AdminCommands;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Flag;
+import io.vertikv.resp.command.Tip;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.BoundCommand;
@@ -64,7 +65,7 @@ public final class AclCommands {
   public static final CommandSpec COMMAND = CommandSpec.session("ACL", -2).containing(List.of(
       open("CAT", -2).syntax("[category]").doc(SERVER, "6.0.0", "O(1)",
           "Lists the categories of commands, or the commands of one."),
-      changing("DELUSER", -3).syntax("username...").doc(SERVER, "6.0.0", USERS,
+      changing("DELUSER", -3).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).syntax("username...").doc(SERVER, "6.0.0", USERS,
           "Removes users on all nodes, and closes their connections."),
       admin("DRYRUN", -4).syntax("username command [argument...]").doc(SERVER, "7.0.0", "O(1)",
           "Checks whether a user may run a command."),
@@ -75,8 +76,8 @@ public final class AclCommands {
       changing("LOAD", 2).doc(SERVER, "6.0.0", USERS, "Replaces the users of all nodes by those of this node's file."),
       admin("LOG", -2).syntax("[count | RESET]").doc(SERVER, "6.0.0", "O(N) with N entries shown",
           "Shows or clears this node's log of denials."),
-      admin("SAVE", 2).doc(SERVER, "6.0.0", USERS, "Writes the users to this node's file."),
-      changing("SETUSER", -3).syntax("username [rule...]").doc(SERVER, "6.0.0", USERS,
+      admin("SAVE", 2).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).doc(SERVER, "6.0.0", USERS, "Writes the users to this node's file."),
+      changing("SETUSER", -3).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).syntax("username [rule...]").doc(SERVER, "6.0.0", USERS,
           "Creates or changes a user on all nodes."),
       admin("USERS", 2).doc(SERVER, "6.0.0", USERS, "Lists the names of the users."),
       open("WHOAMI", 2).doc(SERVER, "6.0.0", "O(1)", "Returns the user of the connection.")))

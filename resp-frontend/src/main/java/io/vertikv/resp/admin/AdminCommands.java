@@ -16,7 +16,7 @@ public final class AdminCommands {
   public static Map<String, SessionCommand> all(ServerFacts facts) {
     Map<String, SessionCommand> all = new HashMap<>();
     all.put("INFO", new InfoCommand(facts));
-    all.putAll(CommandCommands.all(CommandHints.load()));
+    all.putAll(CommandCommands.all());
     all.putAll(ConfigCommands.all(facts));
     all.putAll(StatusCommands.all(facts));
     all.putAll(SlowLogCommands.all());

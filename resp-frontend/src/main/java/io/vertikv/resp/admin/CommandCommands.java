@@ -50,9 +50,9 @@ final class CommandCommands {
 
   private CommandCommands(CommandDescription description) { this.description = description; }
 
-  static Map<String, SessionCommand> all(CommandHints hints) {
-    CommandCommands commands = new CommandCommands(new CommandDescription(hints));
-    CommandKeys keys = new CommandKeys(hints);
+  static Map<String, SessionCommand> all() {
+    CommandCommands commands = new CommandCommands(new CommandDescription());
+    CommandKeys keys = new CommandKeys();
     return Map.of(
         "COMMAND", ofNode(commands::everything),
         "COMMAND|INFO", ofNode(commands::info),
@@ -131,7 +131,7 @@ final class CommandCommands {
     if (args.is(3, "MODULE")) return named -> false;
     if (args.is(3, "ACLCAT")) {
       String category = "@" + args.text(4).toLowerCase(Locale.ROOT);
-      return named -> description.categories(named.container(), named.command()).contains(category);
+      return named -> description.categories(named.command()).contains(category);
     }
     if (args.is(3, "PATTERN")) {
       Glob pattern = Glob.of(args.text(4).toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8));

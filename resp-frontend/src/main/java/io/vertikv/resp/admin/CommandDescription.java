@@ -2,6 +2,7 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Flag;
+import io.vertikv.resp.command.KeySpec;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.reply.RespReply;
 import java.util.ArrayList;
@@ -10,10 +11,6 @@ import java.util.Locale;
 
 /** A line of the command table as COMMAND INFO and COMMAND DOCS lay it out. */
 final class CommandDescription {
-  private final CommandHints hints;
-
-  CommandDescription(CommandHints hints) { this.hints = hints; }
-
   /** In lower case; a subcommand with its container: {@code config|get}. */
   static String name(CommandSpec container, CommandSpec command) {
     String own = command.name().toLowerCase(Locale.ROOT);
@@ -22,14 +19,13 @@ final class CommandDescription {
 
   /** Name, arity, flags, first key, last key, step, categories, tips, key specifications, subcommands. */
   RespReply info(CommandSpec container, CommandSpec command) {
-    CommandHints.Hint hint = hints.of(name(container, command));
     Keys keys = command.keys();
     return RespReply.array(RespReply.bulk(name(container, command)), RespReply.integer(command.arity()),
         RespReply.set(flags(command).stream().map(RespReply::simple).toList()), RespReply.integer(keys.first()),
         RespReply.integer(keys.last()), RespReply.integer(keys.step()),
-        RespReply.set(categories(container, command).stream().map(RespReply::simple).toList()),
-        RespReply.set(hint.tips().stream().map(RespReply::bulk).toList()),
-        RespReply.set(hint.keySpecs().stream().map(KeySpec::reply).toList()),
+        RespReply.set(categories(command).stream().map(RespReply::simple).toList()),
+        RespReply.set(command.tips().stream().map(tip -> RespReply.bulk(tip.text())).toList()),
+        RespReply.set(command.keySpecs().stream().map(KeySpec::reply).toList()),
         subcommands(command));
   }
 
@@ -47,8 +43,8 @@ final class CommandDescription {
     return flags;
   }
 
-  List<String> categories(CommandSpec container, CommandSpec command) {
-    return hints.categories(name(container, command), command).stream().map(category -> "@" + category).toList();
+  List<String> categories(CommandSpec command) {
+    return command.categories().stream().map(category -> "@" + category.text()).toList();
   }
 
   RespReply docs(CommandSpec command) {

@@ -3,6 +3,8 @@ package io.vertikv.resp.admin;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
+import io.vertikv.resp.command.KeySpec;
+import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import java.util.ArrayList;
@@ -19,10 +21,6 @@ final class CommandKeys {
       "ERR Invalid number of arguments specified for command");
   private static final CommandError BAD_ARGUMENTS = new CommandError("ERR Invalid arguments specified for command");
   private record Found(byte[] name, List<String> flags) {}
-
-  private final CommandHints hints;
-
-  CommandKeys(CommandHints hints) { this.hints = hints; }
 
   RespReply names(CommandTable table, Args args) {
     return RespReply.array(find(table, args).stream().map(found -> RespReply.bulk(found.name())).toList());
@@ -43,26 +41,24 @@ final class CommandKeys {
     Args inner = Args.of(args.db(), asked);
     CommandSpec command = table.find(inner);
     if (command == null) throw NO_COMMAND;
-    String name = CommandDescription.name(null, command);
     if (!command.subcommands().isEmpty() && inner.count() > 1) {
-      CommandCommands.Named sub = CommandCommands.find(table, name + "|" + inner.text(1));
+      CommandCommands.Named sub = CommandCommands.find(table, CommandDescription.name(null, command) + "|" + inner.text(1));
       if (sub == null) throw NO_COMMAND;
-      name = CommandDescription.name(command, sub.command());
       command = sub.command();
     }
-    boolean channels = hints.of(name).keySpecs().stream().anyMatch(spec -> spec.flags().contains("not_key"));
+    boolean channels = command.useOfAllKeys() == KeyUse.CHANNEL;
     if (channels || command.keys().first() == 0 && !command.keys().movable()) throw NO_KEYS;
     if (!command.accepts(inner.count())) throw BAD_ARITY;
-    return keys(name, command, inner);
+    return keys(command, inner);
   }
 
-  private List<Found> keys(String name, CommandSpec command, Args args) {
+  private List<Found> keys(CommandSpec command, Args args) {
     Set<Integer> before = new TreeSet<>();
-    for (KeySpec spec : hints.of(name).keySpecs())
+    for (KeySpec spec : command.keySpecs())
       if (!spec.positions(args, before::add)) return keysOfOddCount(command, before, args);
-    IntFunction<List<String>> flags = hints.flagsOfKeys(name, args);
+    IntFunction<KeySpec> specs = command.keySpecsByPosition(args);
     List<Found> found = new ArrayList<>();
-    command.keys().each(args, position -> found.add(new Found(args.bytes(position), flags.apply(position))));
+    command.keys().each(args, position -> found.add(new Found(args.bytes(position), specs.apply(position).flags(args))));
     if (found.isEmpty()) throw BAD_ARGUMENTS;
     return found;
   }

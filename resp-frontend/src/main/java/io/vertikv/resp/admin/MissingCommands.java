@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The commands of Redis 7.2 that this server does not have, each with the reason. */
-final class MissingCommands {
+public final class MissingCommands {
   /** @param names in lower case, as {@code cluster|meet} */
   record Group(List<String> names, String reason) {}
 
@@ -25,7 +25,7 @@ final class MissingCommands {
 
   private static Group group(String names, String reason) { return new Group(List.of(names.split(" ")), reason); }
 
-  static Set<String> names() {
+  public static Set<String> names() {
     return ALL.stream().flatMap(group -> group.names.stream()).collect(Collectors.toUnmodifiableSet());
   }
 }

@@ -23,37 +23,37 @@ final class ClusterCommands {
       "ERR the names would fill more than " + StringCommands.REPLY_BYTES_MAX + " bytes, ask for fewer");
 
   private static final List<CommandSpec> SUBCOMMANDS = List.of(
-      open("COUNT-FAILURE-REPORTS", 3).with(Flag.ADMIN).syntax("node-id").doc(CLUSTER, "3.0.0", "O(1)",
+      open("COUNT-FAILURE-REPORTS", 3).tips(Tip.NONDETERMINISTIC).with(Flag.ADMIN).syntax("node-id").doc(CLUSTER, "3.0.0", "O(1)",
           "Counts the failure reports for a node: always 0, because Raft detects failures per region."),
       CommandSpec.read("COUNTKEYSINSLOT", 3, Keys.NONE, ClusterCommands::countKeys).over(Scope.SLOT)
           .without(Flag.READONLY)
           .with(Flag.STALE)
           .syntax("slot")
           .doc(CLUSTER, "3.0.0", "O(N) with N keys in the slot", "Counts the keys of a slot."),
-      CommandSpec.read("GETKEYSINSLOT", 4, Keys.NONE, ClusterCommands::keys).over(Scope.SLOT).without(Flag.READONLY)
+      CommandSpec.read("GETKEYSINSLOT", 4, Keys.NONE, ClusterCommands::keys).tips(Tip.NONDETERMINISTIC).over(Scope.SLOT).without(Flag.READONLY)
           .with(Flag.STALE)
           .syntax("slot count")
           .doc(CLUSTER, "3.0.0", "O(N) with N keys requested", "Returns the names of keys of a slot."),
       open("HELP", 2).with(Flag.LOADING).doc(CLUSTER, "5.0.0", "O(1)", "Lists the subcommands."),
-      open("INFO", 2).doc(CLUSTER, "3.0.0", "O(1)", "Reports whether all slots have a leader."),
+      open("INFO", 2).tips(Tip.NONDETERMINISTIC).doc(CLUSTER, "3.0.0", "O(1)", "Reports whether all slots have a leader."),
       open("KEYSLOT", 3).syntax("key:string").doc(CLUSTER, "3.0.0", "O(N) with N bytes in the key",
           "Returns the slot of a key."),
-      open("LINKS", 2).doc(CLUSTER, "7.0.0", "O(1)",
+      open("LINKS", 2).tips(Tip.NONDETERMINISTIC).doc(CLUSTER, "7.0.0", "O(1)",
           "Always empty: there is no Redis Cluster bus. See the vertikv_wire metrics."),
       open("MYID", 2).doc(CLUSTER, "3.0.0", "O(1)", "Returns the id of this node."),
-      open("MYSHARDID", 2).doc(CLUSTER, "7.2.0", "O(1)", "Returns the id of the shard that this node belongs to."),
-      open("NODES", 2).doc(CLUSTER, "3.0.0", NODES, "Returns all nodes and the slots that they lead, as text."),
-      open("REPLICAS", 3).with(Flag.ADMIN).syntax("node-id").doc(CLUSTER, "5.0.0", NODES,
+      open("MYSHARDID", 2).tips(Tip.NONDETERMINISTIC).doc(CLUSTER, "7.2.0", "O(1)", "Returns the id of the shard that this node belongs to."),
+      open("NODES", 2).tips(Tip.NONDETERMINISTIC).doc(CLUSTER, "3.0.0", NODES, "Returns all nodes and the slots that they lead, as text."),
+      open("REPLICAS", 3).tips(Tip.NONDETERMINISTIC).with(Flag.ADMIN).syntax("node-id").doc(CLUSTER, "5.0.0", NODES,
           "Returns the nodes that follow a leader."),
-      open("SHARDS", 2).with(Flag.LOADING).doc(CLUSTER, "7.0.0", NODES,
+      open("SHARDS", 2).tips(Tip.NONDETERMINISTIC).with(Flag.LOADING).doc(CLUSTER, "7.0.0", NODES,
           "Returns the leaders with their slots and followers."),
-      open("SLAVES", 3).with(Flag.ADMIN).syntax("node-id").doc(CLUSTER, "3.0.0", NODES,
+      open("SLAVES", 3).tips(Tip.NONDETERMINISTIC).with(Flag.ADMIN).syntax("node-id").doc(CLUSTER, "3.0.0", NODES,
           "The old name of CLUSTER REPLICAS."),
-      open("SLOTS", 2).with(Flag.LOADING).doc(CLUSTER, "3.0.0", NODES,
+      open("SLOTS", 2).tips(Tip.NONDETERMINISTIC).with(Flag.LOADING).doc(CLUSTER, "3.0.0", NODES,
           "Returns ranges of slots with their leaders and followers."));
 
   static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.session("ASKING", 1).fast().doc(CLUSTER, "3.0.0", "O(1)",
+      CommandSpec.session("ASKING", 1).in(Category.CONNECTION).fast().doc(CLUSTER, "3.0.0", "O(1)",
           "Does nothing: nodes never redirect clients."),
       CommandSpec.session("CLUSTER", -2).containing(SUBCOMMANDS)
           .doc(CLUSTER, "3.0.0", "Depends on subcommand.",

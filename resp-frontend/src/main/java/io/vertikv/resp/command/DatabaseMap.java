@@ -2,6 +2,7 @@ package io.vertikv.resp.command;
 
 import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
 
+import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.DatabaseNumbers;
@@ -22,7 +23,7 @@ public final class DatabaseMap {
 
   /** The command's line. */
   static CommandSpec swap(Databases databases) {
-    return CommandSpec.write("SWAPDB", 3, Keys.NONE, (tx, args) -> swap(tx, args, databases)).syntax("index1 index2")
+    return CommandSpec.write("SWAPDB", 3, Keys.NONE, (tx, args) -> swap(tx, args, databases)).in(Category.KEYSPACE, Category.DANGEROUS).with(Trait.SWAPS_DATABASES, Trait.CHANGES_SETTINGS, Trait.ANY_DATABASE).syntax("index1 index2")
         .fast()
         .alone().over(Scope.KEYSPACE)
         .doc(SERVER, "4.0.0", "O(1)", "Swaps two databases for all clients at once.");

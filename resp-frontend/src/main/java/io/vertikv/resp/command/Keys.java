@@ -26,6 +26,9 @@ public interface Keys {
 
   default int step() { return 0; }
 
+  /** The position of the count of keys; 0: there is none. */
+  default int countAt() { return 0; }
+
   /** True when only {@link #each} knows, because the arguments have to be parsed (COMMAND's flag movablekeys). */
   default boolean movable() {
     return false;
@@ -98,6 +101,9 @@ public interface Keys {
         if (also > 0 && keys > 0) position.accept(also);
         for (int i = 1; i <= keys; i++) position.accept(countAt + i);
       }
+
+      @Override
+      public int countAt() { return countAt; }
 
       @Override
       public int first() { return also; }

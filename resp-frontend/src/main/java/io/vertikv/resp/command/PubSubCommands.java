@@ -3,6 +3,8 @@ package io.vertikv.resp.command;
 import static io.vertikv.resp.command.CommandSpec.Group.PUBSUB;
 
 import io.vertikv.resp.command.CommandSpec.Flag;
+import io.vertikv.resp.command.CommandSpec.Subject;
+import io.vertikv.resp.command.CommandSpec.Trait;
 import java.util.List;
 
 /** Channels: answered by the session, which finds the code by these names. */
@@ -24,10 +26,10 @@ final class PubSubCommands {
           + "channels", "Returns the count of subscribers of shard channels.").syntax("[shardchannel...]"));
 
   static final List<CommandSpec> TABLE = List.of(
-      listen(CommandSpec.session("PSUBSCRIBE", -2)).syntax("pattern...").doc(PUBSUB, "2.0.0",
+      listen(CommandSpec.session("PSUBSCRIBE", -2).checking(Subject.CHANNEL_PATTERNS)).syntax("pattern...").doc(PUBSUB, "2.0.0",
           "O(N) where N is the number of patterns to subscribe to.",
           "Listens for messages published to channels that match one or more patterns."),
-      speak(CommandSpec.session("PUBLISH", 3)).syntax("channel message").doc(PUBSUB, "2.0.0",
+      speak(CommandSpec.session("PUBLISH", 3).checking(Subject.CHANNEL)).syntax("channel message").doc(PUBSUB, "2.0.0",
           "O(N+M) where N is the number of clients subscribed to the receiving channel and M is the total number of "
               + "subscribed patterns (by any client).",
           "Posts a message to a channel."),
@@ -36,15 +38,15 @@ final class PubSubCommands {
       listen(CommandSpec.session("PUNSUBSCRIBE", -1)).syntax("[pattern...]").doc(PUBSUB, "2.0.0",
           "O(N) where N is the number of patterns to unsubscribe.",
           "Stops listening to messages published to channels that match one or more patterns."),
-      speak(CommandSpec.session("SPUBLISH", 3, Keys.at(1))).syntax("shardchannel message").doc(PUBSUB, "7.0.0",
+      speak(CommandSpec.session("SPUBLISH", 3, Keys.at(1)).uses(KeyUse.CHANNEL).checking(Subject.CHANNEL)).syntax("shardchannel message").doc(PUBSUB, "7.0.0",
           "O(N) where N is the number of clients subscribed to the receiving shard channel.",
           "Post a message to a shard channel"),
-      listen(CommandSpec.session("SSUBSCRIBE", -2, Keys.range(1, -1, 1))).syntax("shardchannel...").doc(PUBSUB, "7.0.0",
+      listen(CommandSpec.session("SSUBSCRIBE", -2, Keys.range(1, -1, 1)).uses(KeyUse.CHANNEL).checking(Subject.CHANNELS)).syntax("shardchannel...").doc(PUBSUB, "7.0.0",
           "O(N) where N is the number of shard channels to subscribe to.",
           "Listens for messages published to shard channels."),
-      listen(CommandSpec.session("SUBSCRIBE", -2)).syntax("channel...").doc(PUBSUB, "2.0.0", BY_CHANNELS,
+      listen(CommandSpec.session("SUBSCRIBE", -2).checking(Subject.CHANNELS)).syntax("channel...").doc(PUBSUB, "2.0.0", BY_CHANNELS,
           "Listens for messages published to channels."),
-      listen(CommandSpec.session("SUNSUBSCRIBE", -1, Keys.range(1, -1, 1))).syntax("[shardchannel...]").doc(PUBSUB,
+      listen(CommandSpec.session("SUNSUBSCRIBE", -1, Keys.range(1, -1, 1)).uses(KeyUse.CHANNEL)).syntax("[shardchannel...]").doc(PUBSUB,
           "7.0.0",
           "O(N) where N is the number of shard channels to unsubscribe.",
           "Stops listening to messages posted to shard channels."),
@@ -60,7 +62,7 @@ final class PubSubCommands {
   }
 
   private static CommandSpec listen(CommandSpec command) {
-    return command.with(Flag.PUBSUB, Flag.NOSCRIPT, Flag.LOADING, Flag.STALE);
+    return command.with(Flag.PUBSUB, Flag.NOSCRIPT, Flag.LOADING, Flag.STALE).with(Trait.WHILE_SUBSCRIBED);
   }
 
   /** CLIENT PAUSE WRITE holds them back. */

@@ -3,9 +3,12 @@ package io.vertikv.resp.eval;
 import static io.vertikv.resp.command.CommandSpec.Group.SCRIPTING;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Flag;
 import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.command.Scope;
+import io.vertikv.resp.command.Tip;
 import io.vertikv.resp.lua.ReplyTables;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
@@ -86,38 +89,38 @@ final class FunctionCommands {
             .with(Flag.NOSCRIPT, Flag.STALE, Flag.SKIP_MONITOR, Flag.NO_MANDATORY_KEYS).departing(functions)
             .syntax("function numkeys [key...] [arg...]")
             .doc(SCRIPTING, "7.0.0", COST, "Invokes a read-only function."),
-        CommandSpec.session("FUNCTION", -2).containing(subcommands(functions))
+        CommandSpec.session("FUNCTION", -2).with(Trait.ANY_DATABASE).containing(subcommands(functions))
             .doc(SCRIPTING, "7.0.0", "Depends on subcommand.", "A container for function commands."));
   }
 
   private static List<CommandSpec> subcommands(Functions functions) {
     return List.of(
-        changes(functions, "DELETE", 3, (tx, args) -> functions.delete(tx, args.text(2))).syntax("library-name")
+        changes(functions, "DELETE", 3, (tx, args) -> functions.delete(tx, args.text(2))).tips(Tip.ALL_SHARDS, Tip.ALL_SUCCEEDED).syntax("library-name")
             .doc(SCRIPTING, "7.0.0", "O(1)", "Deletes a library and its functions."),
         reads(functions, "DUMP", 2, (tx, args) -> functions.dump(tx)).doc(SCRIPTING, "7.0.0",
             "O(N) where N is the number of functions", "Dumps all libraries into a serialized binary payload."),
-        changes(functions, "FLUSH", -2, (tx, args) -> flush(functions, tx, args)).syntax("[ASYNC | SYNC]")
+        changes(functions, "FLUSH", -2, (tx, args) -> flush(functions, tx, args)).tips(Tip.ALL_SHARDS, Tip.ALL_SUCCEEDED).syntax("[ASYNC | SYNC]")
             .doc(SCRIPTING, "7.0.0", "O(N) where N is the number of functions deleted",
                 "Deletes all libraries and functions."),
         CommandSpec.session("HELP", 2).with(Flag.LOADING, Flag.STALE)
             .doc(SCRIPTING, "7.0.0", "O(1)", "Returns helpful text about the different subcommands."),
-        CommandSpec.session("KILL", 2).with(Flag.NOSCRIPT, Flag.ALLOW_BUSY)
+        CommandSpec.session("KILL", 2).tips(Tip.ALL_SHARDS, Tip.ONE_SUCCEEDED).with(Flag.NOSCRIPT, Flag.ALLOW_BUSY)
             .doc(SCRIPTING, "7.0.0", "O(1)", "Terminates a function during execution."),
-        reads(functions, "LIST", -2, (tx, args) -> list(functions, tx, args))
+        reads(functions, "LIST", -2, (tx, args) -> list(functions, tx, args)).tips(Tip.UNORDERED)
             .syntax("[LIBRARYNAME library-name-pattern] [WITHCODE]").doc(SCRIPTING, "7.0.0",
                 "O(N) where N is the number of functions", "Returns information about all libraries."),
-        changes(functions, "LOAD", -3, (tx, args) -> load(functions, tx, args)).denyOom()
+        changes(functions, "LOAD", -3, (tx, args) -> load(functions, tx, args)).tips(Tip.ALL_SHARDS, Tip.ALL_SUCCEEDED).denyOom()
             .syntax("[REPLACE] function-code").doc(SCRIPTING, "7.0.0",
                 "O(1) (considering compilation time is redundant)", "Creates a library."),
-        changes(functions, "RESTORE", -3, (tx, args) -> restore(functions, tx, args)).denyOom()
+        changes(functions, "RESTORE", -3, (tx, args) -> restore(functions, tx, args)).tips(Tip.ALL_SHARDS, Tip.ALL_SUCCEEDED).denyOom()
             .syntax("serialized-value [FLUSH | APPEND | REPLACE]").doc(SCRIPTING, "7.0.0",
                 "O(N) where N is the number of functions on the payload", "Restores all libraries from a payload."),
-        CommandSpec.session("STATS", 2).with(Flag.NOSCRIPT, Flag.ALLOW_BUSY)
+        CommandSpec.session("STATS", 2).tips(Tip.NONDETERMINISTIC, Tip.ALL_SHARDS, Tip.SPECIAL).with(Flag.NOSCRIPT, Flag.ALLOW_BUSY)
             .doc(SCRIPTING, "7.0.0", "O(1)", "Returns information about a function during execution."));
   }
 
   private static CommandSpec changes(Functions functions, String name, int arity, CommandSpec.Handler handler) {
-    return CommandSpec.write(name, arity, ELSEWHERE, handler).with(Flag.NOSCRIPT).alone().departing(functions);
+    return CommandSpec.write(name, arity, ELSEWHERE, handler).with(Flag.NOSCRIPT).alone().over(Scope.KEYSPACE).with(Trait.CHANGES_SETTINGS).departing(functions);
   }
 
   private static CommandSpec reads(Functions functions, String name, int arity, CommandSpec.Handler handler) {

@@ -3,9 +3,11 @@ package io.vertikv.resp.eval;
 import static io.vertikv.resp.command.CommandSpec.Group.SCRIPTING;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Flag;
 import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.command.Tip;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
@@ -49,6 +51,9 @@ final class ScriptCommands {
 
   /** The keys that are named; a script may touch others. */
   static final Keys KEYS = new Keys() {
+    @Override
+    public int countAt() { return 2; }
+
     private final Keys named = Keys.counted(2, 0);
 
     @Override
@@ -63,7 +68,7 @@ final class ScriptCommands {
 
   static List<CommandSpec> table(Scripts scripts) {
     return List.of(
-        runs(scripts, "EVAL", false, (tx, args) -> scripts.eval(tx, args, false))
+        runs(scripts, "EVAL", false, (tx, args) -> scripts.eval(tx, args, false)).with(Trait.CARRIES_SCRIPT)
             .syntax("script numkeys [key...] [arg...]")
             .doc(SCRIPTING, "2.6.0", COST, "Executes a server-side Lua script."),
         runs(scripts, "EVALSHA", false, (tx, args) -> scripts.evalByHash(tx, args, false))
@@ -91,17 +96,17 @@ final class ScriptCommands {
     return List.of(
         CommandSpec.session("DEBUG", 3).syntax("<YES | SYNC | NO>").with(Flag.NOSCRIPT)
             .doc(SCRIPTING, "3.2.0", "O(1)", "Sets the debug mode of server-side Lua scripts."),
-        CommandSpec.session("EXISTS", -3).syntax("sha1...").with(Flag.NOSCRIPT).doc(SCRIPTING, "2.6.0",
+        CommandSpec.session("EXISTS", -3).tips(Tip.ALL_SHARDS, Tip.LOGICAL_AND).syntax("sha1...").with(Flag.NOSCRIPT).doc(SCRIPTING, "2.6.0",
             "O(N) with N being the number of scripts to check (so checking a single script is an O(1) operation).",
             "Determines whether server-side Lua scripts exist in the script cache."),
-        CommandSpec.session("FLUSH", -2).syntax("[ASYNC | SYNC]").with(Flag.NOSCRIPT).doc(SCRIPTING, "2.6.0",
+        CommandSpec.session("FLUSH", -2).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).syntax("[ASYNC | SYNC]").with(Flag.NOSCRIPT).doc(SCRIPTING, "2.6.0",
             "O(N) with N being the number of scripts in cache",
             "Removes all server-side Lua scripts from the script cache."),
         CommandSpec.session("HELP", 2).with(Flag.LOADING, Flag.STALE)
             .doc(SCRIPTING, "5.0.0", "O(1)", "Returns helpful text about the different subcommands."),
-        CommandSpec.session("KILL", 2).with(Flag.NOSCRIPT, Flag.ALLOW_BUSY)
+        CommandSpec.session("KILL", 2).tips(Tip.ALL_SHARDS, Tip.ONE_SUCCEEDED).with(Flag.NOSCRIPT, Flag.ALLOW_BUSY)
             .doc(SCRIPTING, "2.6.0", "O(1)", "Terminates a server-side Lua script during execution."),
-        CommandSpec.session("LOAD", 3).syntax("script").with(Flag.NOSCRIPT, Flag.STALE).doc(SCRIPTING, "2.6.0",
+        CommandSpec.session("LOAD", 3).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).syntax("script").with(Flag.NOSCRIPT, Flag.STALE).doc(SCRIPTING, "2.6.0",
             "O(N) with N being the length in bytes of the script body.",
             "Loads a server-side Lua script to the script cache."));
   }

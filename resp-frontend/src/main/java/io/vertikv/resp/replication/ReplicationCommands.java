@@ -3,6 +3,7 @@ package io.vertikv.resp.replication;
 import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec.Subject;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Flag;
 import io.vertikv.resp.reply.CommandError;
@@ -32,10 +33,10 @@ public final class ReplicationCommands {
               "Starts writing all data to the RDB file that replication.rdb-file names."),
           admin("SAVE", 1).with(Flag.NO_ASYNC_LOADING, Flag.NO_MULTI).doc(SERVER, "1.0.0", ALL_DATA,
               "Writes all data to the RDB file and waits for that. Other clients are not blocked."),
-          admin("PSYNC", -3).syntax("replicationid offset").with(Flag.NO_ASYNC_LOADING, Flag.NO_MULTI).doc(SERVER,
+          admin("PSYNC", -3).checking(Subject.ALL_KEYS_OR_NAMED).syntax("replicationid offset").with(Flag.NO_ASYNC_LOADING, Flag.NO_MULTI).doc(SERVER,
               "2.8.0", ALL_DATA,
               "Sends a replica all data or what it has missed, then every change."),
-          admin("SYNC", 1).with(Flag.NO_ASYNC_LOADING, Flag.NO_MULTI).doc(SERVER, "1.0.0", ALL_DATA,
+          admin("SYNC", 1).checking(Subject.ALL_KEYS_OR_NAMED).with(Flag.NO_ASYNC_LOADING, Flag.NO_MULTI).doc(SERVER, "1.0.0", ALL_DATA,
               "The old form of PSYNC, without partial resynchronization."),
           following("REPLICAOF", -3, " [FORCE]").doc(SERVER, "5.0.0", "O(1)",
               "Replaces all data with that of a Redis and follows it, or stops following."),

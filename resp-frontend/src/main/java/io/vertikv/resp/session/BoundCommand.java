@@ -1,29 +1,16 @@
 package io.vertikv.resp.session;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Flag;
 import io.vertikv.resp.command.Scope;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 
 /** A command or subcommand with everything that dispatching asks of it, worked out once. */
 public final class BoundCommand {
-  /** Run at once even when MULTI queues commands. */
-  private static final Set<String> NEVER_QUEUED = Set.of("MULTI", "EXEC", "DISCARD", "WATCH", "QUIT", "RESET");
-
-  /** What a client of RESP2 may say who has subscribed to something. */
-  private static final Set<String> WHILE_LISTENING = Set.of("SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "UNSUBSCRIBE",
-      "PUNSUBSCRIBE", "SUNSUBSCRIBE", "PING", "QUIT", "RESET");
-
-  private static final Set<String> FLUSHES = Set.of("FLUSHDB", "FLUSHALL");
-
-  /** They change what all regions agree on: which libraries there are. */
-  private static final Set<String> ON_LIBRARIES = Set.of("FUNCTION|DELETE", "FUNCTION|FLUSH", "FUNCTION|LOAD",
-      "FUNCTION|RESTORE");
-
   public final CommandSpec command;
   /** As Redis names it in errors and statistics: {@code client|kill}. */
   public final String name;
@@ -77,18 +64,17 @@ public final class BoundCommand {
     grows = command.is(Flag.DENYOOM);
     openToStrangers = command.is(Flag.NO_AUTH);
     refusedInBlock = command.is(Flag.NO_MULTI);
-    neverQueued = NEVER_QUEUED.contains(name);
-    whileListening = WHILE_LISTENING.contains(name);
-    isExec = name.equals("EXEC");
+    neverQueued = command.is(Trait.NEVER_QUEUED);
+    whileListening = command.is(Trait.WHILE_SUBSCRIBED);
+    isExec = command.is(Trait.EXECUTES_BLOCK);
     runsScript = command.runsScript();
     repliesWithData = isExec || handler != null && (mode == Mode.READ || runsScript);
-    boolean onLibraries = ON_LIBRARIES.contains(name);
-    wholeKeyspace = command.scope() == Scope.KEYSPACE || onLibraries;
-    swaps = name.equals("SWAPDB");
-    settles = swaps || onLibraries;
+    wholeKeyspace = command.scope() == Scope.KEYSPACE;
+    swaps = command.is(Trait.SWAPS_DATABASES);
+    settles = command.is(Trait.CHANGES_SETTINGS);
     onSlot = command.scope() == Scope.SLOT;
     onRange = command.scope() == Scope.RANGE;
-    sorts = name.equals("SORT") || name.equals("SORT_RO");
+    sorts = command.is(Trait.READS_BY_PATTERN);
     blocks = command.waits() != null;
     departure = command.departure();
     skipsSlowLog = command.is(Flag.SKIP_SLOWLOG);
@@ -97,7 +83,7 @@ public final class BoundCommand {
 
   /** False: it runs alone, and is not known over several regions. */
   public boolean mayCloseRegions(FrontEnd frontEnd) {
-    return mode != Mode.EXCLUSIVE || FLUSHES.contains(command.name()) || settles && frontEnd.settles();
+    return mode != Mode.EXCLUSIVE || wholeKeyspace && (!settles || frontEnd.settles());
   }
 
   /** May change data: what CLIENT PAUSE WRITE holds back. */

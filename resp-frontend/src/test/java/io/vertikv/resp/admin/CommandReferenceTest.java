@@ -1,10 +1,8 @@
 package io.vertikv.resp.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.server.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,16 +37,14 @@ class CommandReferenceTest {
   }
 
   @Test
-  void hintsAndTableAgreeOnWhereKeysAre() {
-    CommandHints hints = CommandHints.load();
+  void everyCommandWithKeysHasKeySpecifications() {
     List<String> differing = new ArrayList<>();
-    for (CommandSpec command : TestServer.table().all()) {
-      List<KeySpec> specs = hints.of(CommandDescription.name(null, command)).keySpecs();
-      Keys keys = command.keys();
-      boolean has = keys.first() != 0 || keys.movable();
-      if (specs.isEmpty() == (has && command.subcommands().isEmpty())) differing.add(command.name());
+    for (CommandSpec top : TestServer.table().all()) {
+      for (CommandSpec command : top.subcommands().isEmpty() ? List.of(top) : top.subcommands()) {
+        boolean hasKeys = command.keys().first() != 0 || command.keys().movable();
+        if (command.keySpecs().isEmpty() == hasKeys) differing.add(top.name() + " " + command.name());
+      }
     }
     assertEquals(List.of(), differing);
-    assertNotEquals(0, hints.of("zunionstore").keySpecs().size());
   }
 }

@@ -1,5 +1,12 @@
 package io.vertikv.server.copy;
 
+import io.vertikv.resp.command.CommandSpec.Trait;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandTable;
+import io.vertikv.resp.command.DataCommands;
+import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.command.ServerCommands;
+import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.type.WriteCommand;
@@ -8,10 +15,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Repeats another server's transactions in their order, each exactly once, by REPLAY. Each comes with a text, its <em>checkpoint</em>, which is
@@ -26,9 +33,10 @@ public final class Replayer implements Closeable {
   private static final long BATCH_BYTES = 1 << 20;
   /** A larger transaction is cut: it would not fit into one of ours. */
   private static final long TRANSACTION_BYTES_MAX = 16 << 20;
-  /** They need more than their keys, or a machine of their own. */
-  private static final Set<String> ALONE = Set.of("FLUSHALL", "FLUSHDB", "SWAPDB", "FUNCTION", "EVAL", "RAW.DELRANGE");
-  private static final Set<String> IN_ANY_DATABASE = Set.of("FLUSHALL", "SWAPDB", "FUNCTION");
+  /** Only describes commands: no handler of it runs. */
+  private static final CommandTable COMMANDS = new CommandTable(
+      Stream.of(DataCommands.TABLE, ServerCommands.table(new Databases()), new Scripts(() -> true, () -> true, () -> 0).commands())
+          .flatMap(List::stream).toList());
   /** Follows a checkpoint while only a part of its transaction is done. */
   private static final String PARTLY = " #";
   /** The same where a transaction had to be cut, before the index in the batch. */
@@ -89,7 +97,14 @@ public final class Replayer implements Closeable {
 
   /** It needs more than its keys, so it is no part of a batch. */
   public static boolean runsAlone(WriteCommand command) {
-    return ALONE.contains(command.name());
+    CommandSpec spec = COMMANDS.find(command.name());
+    return spec != null && (spec.exclusive() || spec.is(Trait.CARRIES_SCRIPT)
+        || spec.subcommands().stream().anyMatch(CommandSpec::exclusive));
+  }
+
+  private static boolean ignoresDatabase(WriteCommand command) {
+    CommandSpec spec = COMMANDS.find(command.name());
+    return spec != null && spec.is(Trait.ANY_DATABASE);
   }
 
   private String stored() throws IOException { return ReplyParts.text(link.call("REPLAY", name)); }
@@ -110,7 +125,7 @@ public final class Replayer implements Closeable {
       WriteCommand command = transaction.get(i);
       boolean alone = runsAlone(command);
       // These do the same in whichever database was selected last, also in one that this cluster lacks.
-      if (IN_ANY_DATABASE.contains(command.name()))
+      if (alone && ignoresDatabase(command))
         command = new WriteCommand(WriteCommand.NO_DATABASE, command.words());
       String objection = BulkLoader.objection(command, link, wordBytesMax);
       if (alone || bytes > TRANSACTION_BYTES_MAX) flush();

@@ -1,15 +1,14 @@
 package io.vertikv.server.replication;
 
-import io.vertikv.resp.admin.CommandHints;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.command.DataCommands;
+import io.vertikv.resp.command.KeySpec;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.WriteCommand;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
@@ -21,7 +20,6 @@ import java.util.function.IntFunction;
  */
 record TouchedKeys(List<Key> written, List<Key> read, boolean readsOthers) {
   private static final CommandTable TABLE = new CommandTable(DataCommands.TABLE);
-  private static final CommandHints HINTS = CommandHints.load();
 
   /** Empty if this server does not know the command in that form. */
   static Optional<TouchedKeys> of(WriteCommand command) {
@@ -35,8 +33,8 @@ record TouchedKeys(List<Key> written, List<Key> read, boolean readsOthers) {
     if (name.equals("COPY")) return Optional.of(copy(args));
     List<Key> written = new ArrayList<>();
     List<Key> read = new ArrayList<>();
-    IntFunction<List<String>> flags = HINTS.flagsOfKeys(name.toLowerCase(Locale.ROOT), args);
-    spec.keys().each(args, at -> (flags.apply(at).contains("RO") ? read : written).add(args.key(at)));
+    IntFunction<KeySpec> specs = spec.keySpecsByPosition(args);
+    spec.keys().each(args, at -> (specs.apply(at).use(args).isReadOnly() ? read : written).add(args.key(at)));
     // A master sends only what writes, and XREADGROUP does so to keys that it declares as read.
     if (written.isEmpty())
       return read.isEmpty() ? Optional.empty() : Optional.of(new TouchedKeys(read, written, false));

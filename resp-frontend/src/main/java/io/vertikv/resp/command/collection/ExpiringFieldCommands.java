@@ -5,6 +5,7 @@ import static io.vertikv.resp.command.CommandSpec.Group.HASH;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.ExpireTime;
+import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
@@ -26,14 +27,14 @@ public final class ExpiringFieldCommands {
   private static final String TIMES = "EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds";
 
   private static final List<CommandSpec> OWN = List.of(
-      CommandSpec.write("HGETDEL", -5, Keys.at(1), ExpiringFieldCommands::getAndDelete)
+      CommandSpec.write("HGETDEL", -5, Keys.at(1), ExpiringFieldCommands::getAndDelete).uses(KeyUse.READ_DELETE)
           .syntax("key " + FieldExpiryCommands.FIELDS).fast()
           .doc(HASH, "8.0.0", FieldExpiryCommands.COST, "Returns the values of fields, and removes the fields."),
       CommandSpec.write("HGETEX", -5, Keys.at(1), ExpiringFieldCommands::getAndExpire)
           .syntax("key [" + TIMES + " | PERSIST] " + FieldExpiryCommands.FIELDS).fast()
           .doc(HASH, "8.0.0", FieldExpiryCommands.COST,
               "Returns the values of fields, and sets or removes their TTL."),
-      CommandSpec.write("HSETEX", -6, Keys.at(1), ExpiringFieldCommands::set).denyOom().fast()
+      CommandSpec.write("HSETEX", -6, Keys.at(1), ExpiringFieldCommands::set).uses(KeyUse.UPDATE).denyOom().fast()
           .syntax("key [FNX | FXX] [" + TIMES + " | KEEPTTL] FIELDS numfields:integer (field value)...")
           .doc(HASH, "8.0.0", FieldExpiryCommands.COST, "Sets fields, optionally with a condition and a TTL."));
 

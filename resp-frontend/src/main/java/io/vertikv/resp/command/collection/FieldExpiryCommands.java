@@ -5,7 +5,9 @@ import static io.vertikv.resp.command.CommandSpec.Group.HASH;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.ExpireTime;
+import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.command.Tip;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.RedisHash;
@@ -26,17 +28,17 @@ final class FieldExpiryCommands {
   static final String COST = "O(N) with N fields named.";
 
   static final List<CommandSpec> TABLE = List.of(
-      setter("HEXPIRE", ExpireTime.EX, "seconds", "Sets the TTL of fields in seconds."),
-      setter("HPEXPIRE", ExpireTime.PX, "milliseconds", "Sets the TTL of fields in milliseconds."),
+      setter("HEXPIRE", ExpireTime.EX, "seconds", "Sets the TTL of fields in seconds.").uses(KeyUse.UPDATE),
+      setter("HPEXPIRE", ExpireTime.PX, "milliseconds", "Sets the TTL of fields in milliseconds.").uses(KeyUse.UPDATE),
       setter("HEXPIREAT", ExpireTime.EXAT, "unix-time-seconds",
-          "Sets the expiry time of fields as a Unix time in seconds."),
+          "Sets the expiry time of fields as a Unix time in seconds.").uses(KeyUse.UPDATE),
       setter("HPEXPIREAT", ExpireTime.PXAT, "unix-time-milliseconds",
-          "Sets the expiry time of fields as a Unix time in milliseconds."),
-      getter("HTTL", true, 1000, "Returns the TTL of fields in seconds."),
-      getter("HPTTL", true, 1, "Returns the TTL of fields in milliseconds."),
+          "Sets the expiry time of fields as a Unix time in milliseconds.").uses(KeyUse.UPDATE),
+      getter("HTTL", true, 1000, "Returns the TTL of fields in seconds.").tips(Tip.NONDETERMINISTIC),
+      getter("HPTTL", true, 1, "Returns the TTL of fields in milliseconds.").tips(Tip.NONDETERMINISTIC),
       getter("HEXPIRETIME", false, 1000, "Returns the expiry time of fields as a Unix time in seconds."),
       getter("HPEXPIRETIME", false, 1, "Returns the expiry time of fields as a Unix time in milliseconds."),
-      CommandSpec.write("HPERSIST", -5, Keys.at(1), FieldExpiryCommands::persist).syntax("key " + FIELDS).fast()
+      CommandSpec.write("HPERSIST", -5, Keys.at(1), FieldExpiryCommands::persist).uses(KeyUse.UPDATE).syntax("key " + FIELDS).fast()
           .doc(HASH, "7.4.0", COST, "Removes the TTL of fields."));
 
   private enum Condition {

@@ -4,6 +4,7 @@ import static io.vertikv.resp.command.CommandSpec.Group.GEO;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
@@ -21,7 +22,7 @@ public final class GeoCommands {
   private static final String EACH = "O(1) for each member.";
 
   private static final List<CommandSpec> OWN = List.of(
-      CommandSpec.write("GEOADD", -5, Keys.at(1), GeoCommands::add)
+      CommandSpec.write("GEOADD", -5, Keys.at(1), GeoCommands::add).uses(KeyUse.UPDATE)
           .syntax("key [NX | XX] [CH] (longitude latitude member)...").denyOom()
           .doc(GEO, "3.2.0", "O(log N) for each place, with N of them.", "Adds places, or moves them."),
       CommandSpec

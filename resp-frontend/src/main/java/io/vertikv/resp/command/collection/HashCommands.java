@@ -4,8 +4,10 @@ import static io.vertikv.resp.command.CommandSpec.Group.HASH;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.ScanArgs;
+import io.vertikv.resp.command.Tip;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.Element;
@@ -26,39 +28,39 @@ public final class HashCommands {
   private static final String PER_SCAN = "O(1) for every call, O(N) for a complete iteration with N fields.";
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.write("HSET", -4, Keys.at(1), HashCommands::hset).syntax("key (field value)...").denyOom().fast()
+      CommandSpec.write("HSET", -4, Keys.at(1), HashCommands::hset).uses(KeyUse.UPDATE).syntax("key (field value)...").denyOom().fast()
           .doc(HASH, "2.0.0", "O(N) with N fields set.", "Creates or overwrites fields of a hash."),
-      CommandSpec.write("HSETNX", 4, Keys.at(1), HashCommands::hsetnx).syntax("key field value").denyOom().fast()
+      CommandSpec.write("HSETNX", 4, Keys.at(1), HashCommands::hsetnx).uses(KeyUse.INSERT).syntax("key field value").denyOom().fast()
           .doc(HASH, "2.0.0", "O(1)", "Sets a field of a hash only if the field does not exist."),
       CommandSpec.read("HGET", 3, Keys.at(1), HashCommands::hget).syntax("key field").fast()
           .doc(HASH, "2.0.0", "O(1)", "Returns the value of a field of a hash."),
       CommandSpec.read("HMGET", -3, Keys.at(1), HashCommands::hmget).syntax("key field...").fast()
           .doc(HASH, "2.0.0", "O(N) with N fields requested.", "Returns the values of several fields of a hash."),
-      CommandSpec.write("HMSET", -4, Keys.at(1), HashCommands::hmset).syntax("key (field value)...").denyOom().fast()
+      CommandSpec.write("HMSET", -4, Keys.at(1), HashCommands::hmset).uses(KeyUse.UPDATE).syntax("key (field value)...").denyOom().fast()
           .doc(HASH, "2.0.0", "O(N) with N fields set.", "Sets fields as HSET does, and returns OK."),
-      CommandSpec.write("HDEL", -3, Keys.at(1), HashCommands::hdel).syntax("key field...").fast()
+      CommandSpec.write("HDEL", -3, Keys.at(1), HashCommands::hdel).uses(KeyUse.DELETE).syntax("key field...").fast()
           .doc(HASH, "2.0.0", "O(N) with N fields named.", "Removes fields, and the hash with its last one."),
-      CommandSpec.read("HLEN", 2, Keys.at(1), HashCommands::hlen).syntax("key").fast()
+      CommandSpec.read("HLEN", 2, Keys.at(1), HashCommands::hlen).uses(KeyUse.INSPECT).syntax("key").fast()
           .doc(HASH, "2.0.0", "O(1)", "Counts the fields of a hash."),
-      CommandSpec.read("HSTRLEN", 3, Keys.at(1), HashCommands::hstrlen).syntax("key field").fast()
+      CommandSpec.read("HSTRLEN", 3, Keys.at(1), HashCommands::hstrlen).uses(KeyUse.INSPECT).syntax("key field").fast()
           .doc(HASH, "3.2.0", "O(1)", "Returns the length of a field's value in bytes."),
-      CommandSpec.read("HEXISTS", 3, Keys.at(1), HashCommands::hexists).syntax("key field").fast()
+      CommandSpec.read("HEXISTS", 3, Keys.at(1), HashCommands::hexists).uses(KeyUse.INSPECT).syntax("key field").fast()
           .doc(HASH, "2.0.0", "O(1)", "Checks whether a hash has a field."),
-      CommandSpec.read("HKEYS", 2, Keys.at(1), HashCommands::hkeys).syntax("key")
+      CommandSpec.read("HKEYS", 2, Keys.at(1), HashCommands::hkeys).tips(Tip.UNORDERED).syntax("key")
           .doc(HASH, "2.0.0", "O(N) with N fields in the hash.", "Lists the fields of a hash."),
-      CommandSpec.read("HVALS", 2, Keys.at(1), HashCommands::hvals).syntax("key")
+      CommandSpec.read("HVALS", 2, Keys.at(1), HashCommands::hvals).tips(Tip.UNORDERED).syntax("key")
           .doc(HASH, "2.0.0", "O(N) with N fields in the hash.", "Lists the values of a hash."),
-      CommandSpec.read("HGETALL", 2, Keys.at(1), HashCommands::hgetall).syntax("key")
+      CommandSpec.read("HGETALL", 2, Keys.at(1), HashCommands::hgetall).tips(Tip.UNORDERED).syntax("key")
           .doc(HASH, "2.0.0", "O(N) with N fields in the hash.", "Returns all fields and values of a hash."),
       CommandSpec.write("HINCRBY", 4, Keys.at(1), HashCommands::hincrby).syntax("key field increment").denyOom().fast()
           .doc(HASH, "2.0.0", "O(1)", "Increments the integer value of a field; an absent field counts as 0."),
       CommandSpec.write("HINCRBYFLOAT", 4, Keys.at(1), HashCommands::hincrbyfloat).syntax("key field increment:double")
           .denyOom().fast()
           .doc(HASH, "2.6.0", "O(1)", "Increments the decimal value of a field; an absent field counts as 0."),
-      CommandSpec.read("HSCAN", -3, Keys.at(1), HashCommands::hscan)
+      CommandSpec.read("HSCAN", -3, Keys.at(1), HashCommands::hscan).tips(Tip.NONDETERMINISTIC)
           .syntax("key cursor [MATCH pattern] [COUNT count] [NOVALUES]")
           .doc(HASH, "2.8.0", PER_SCAN, "Iterates over a hash with a cursor."),
-      CommandSpec.read("HRANDFIELD", -2, Keys.at(1), HashCommands::hrandfield).syntax("key [count [WITHVALUES]]")
+      CommandSpec.read("HRANDFIELD", -2, Keys.at(1), HashCommands::hrandfield).tips(Tip.NONDETERMINISTIC).syntax("key [count [WITHVALUES]]")
           .doc(HASH, "6.2.0", "O(N) with N fields returned.", "Returns random fields of a hash."));
 
   private HashCommands() {}

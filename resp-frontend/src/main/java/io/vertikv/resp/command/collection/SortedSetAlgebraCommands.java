@@ -4,6 +4,7 @@ import static io.vertikv.resp.command.CommandSpec.Group.SORTED_SET;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.collection.CombineArgs.Operation;
 import io.vertikv.resp.reply.RespReply;
@@ -32,13 +33,13 @@ final class SortedSetAlgebraCommands {
           .doc(SORTED_SET, "6.2.0", INTERSECTION, "Returns the intersection of several sorted sets."),
       answers("ZDIFF", Operation.DIFFERENCE).syntax("numkeys key... [WITHSCORES]")
           .doc(SORTED_SET, "6.2.0", DIFFERENCE, "Returns the difference of several sorted sets."),
-      stores("ZUNIONSTORE", Operation.UNION)
+      stores("ZUNIONSTORE", Operation.UNION).uses(KeyUse.OVERWRITE, KeyUse.READ)
           .syntax("destination numkeys key... [WEIGHTS weight:integer...] [AGGREGATE <SUM | MIN | MAX>]")
           .doc(SORTED_SET, "2.0.0", UNION, "Stores the union of several sorted sets."),
-      stores("ZINTERSTORE", Operation.INTERSECTION)
+      stores("ZINTERSTORE", Operation.INTERSECTION).uses(KeyUse.OVERWRITE, KeyUse.READ)
           .syntax("destination numkeys key... [WEIGHTS weight:integer...] [AGGREGATE <SUM | MIN | MAX>]")
           .doc(SORTED_SET, "2.0.0", INTERSECTION, "Stores the intersection of several sorted sets."),
-      stores("ZDIFFSTORE", Operation.DIFFERENCE).syntax("destination numkeys key...")
+      stores("ZDIFFSTORE", Operation.DIFFERENCE).uses(KeyUse.OVERWRITE, KeyUse.READ).syntax("destination numkeys key...")
           .doc(SORTED_SET, "6.2.0", DIFFERENCE, "Stores the difference of several sorted sets."),
       CommandSpec.read("ZINTERCARD", -3, Keys.counted(1, 0), SortedSetAlgebraCommands::zintercard)
           .syntax("numkeys key... [LIMIT limit]")

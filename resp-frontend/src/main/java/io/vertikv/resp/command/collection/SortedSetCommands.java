@@ -4,9 +4,11 @@ import static io.vertikv.resp.command.CommandSpec.Group.SORTED_SET;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.Parse;
 import io.vertikv.resp.command.ScanArgs;
+import io.vertikv.resp.command.Tip;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.Numbers;
@@ -28,17 +30,17 @@ public final class SortedSetCommands {
   private static final String PER_SCAN = "O(1) for every call, O(N) for a complete iteration with N members.";
 
   private static final List<CommandSpec> ONE_BY_ONE = List.of(
-      CommandSpec.write("ZADD", -4, Keys.at(1), SortedSetCommands::zadd)
+      CommandSpec.write("ZADD", -4, Keys.at(1), SortedSetCommands::zadd).uses(KeyUse.UPDATE)
           .syntax("key [NX | XX] [GT | LT] [CH] [INCR] (score member)...").denyOom().fast()
           .doc(SORTED_SET, "1.2.0", "O(log N) for each member.",
               "Adds members or updates their scores; creates the sorted set if needed."),
       CommandSpec.write("ZINCRBY", 4, Keys.at(1), SortedSetCommands::zincrby).syntax("key increment member").denyOom()
           .fast()
           .doc(SORTED_SET, "1.2.0", "O(log N) with N members.", "Adds to a member's score, which begins at 0."),
-      CommandSpec.write("ZREM", -3, Keys.at(1), SortedSetCommands::zrem).syntax("key member...").fast()
+      CommandSpec.write("ZREM", -3, Keys.at(1), SortedSetCommands::zrem).uses(KeyUse.DELETE).syntax("key member...").fast()
           .doc(SORTED_SET, "1.2.0", "O(M*log N) with N members, M of them named.",
               "Removes members, and the sorted set with its last one."),
-      CommandSpec.read("ZCARD", 2, Keys.at(1), SortedSetCommands::zcard).syntax("key").fast()
+      CommandSpec.read("ZCARD", 2, Keys.at(1), SortedSetCommands::zcard).uses(KeyUse.INSPECT).syntax("key").fast()
           .doc(SORTED_SET, "1.2.0", "O(1)", "Returns the number of members."),
       CommandSpec.read("ZSCORE", 3, Keys.at(1), SortedSetCommands::zscore).syntax("key member").fast()
           .doc(SORTED_SET, "1.2.0", "O(1)", "Returns a member's score."),
@@ -52,22 +54,22 @@ public final class SortedSetCommands {
           .syntax("key member [WITHSCORE]").fast()
           .doc(SORTED_SET, "2.0.0", "O(log N) with N members.",
               "Returns the rank of a member, highest score first."),
-      CommandSpec.write("ZPOPMIN", -2, Keys.at(1), (tx, args) -> pop(tx, args, Direction.FORWARD)).syntax("key [count]")
+      CommandSpec.write("ZPOPMIN", -2, Keys.at(1), (tx, args) -> pop(tx, args, Direction.FORWARD)).uses(KeyUse.READ_DELETE).syntax("key [count]")
           .fast()
           .doc(SORTED_SET, "5.0.0", "O(M*log N) with N members, M of them popped.",
               "Removes and returns the members with the lowest scores."),
-      CommandSpec.write("ZPOPMAX", -2, Keys.at(1), (tx, args) -> pop(tx, args, Direction.BACKWARD))
+      CommandSpec.write("ZPOPMAX", -2, Keys.at(1), (tx, args) -> pop(tx, args, Direction.BACKWARD)).uses(KeyUse.READ_DELETE)
           .syntax("key [count]")
           .fast()
           .doc(SORTED_SET, "5.0.0", "O(M*log N) with N members, M of them popped.",
               "Removes and returns the members with the highest scores."),
-      CommandSpec.write("ZMPOP", -4, Keys.counted(1, 0), (tx, args) -> zmpop(tx, args, 1))
+      CommandSpec.write("ZMPOP", -4, Keys.counted(1, 0), (tx, args) -> zmpop(tx, args, 1)).uses(KeyUse.READ_DELETE)
           .syntax("numkeys key... <MIN | MAX> [COUNT count]")
           .doc(SORTED_SET, "7.0.0", "O(K+M*log N) with K keys, N members and M of them popped.",
               "Pops the lowest or highest members from the first non-empty sorted set."),
-      CommandSpec.read("ZRANDMEMBER", -2, Keys.at(1), SortedSetCommands::zrandmember).syntax("key [count [WITHSCORES]]")
+      CommandSpec.read("ZRANDMEMBER", -2, Keys.at(1), SortedSetCommands::zrandmember).tips(Tip.NONDETERMINISTIC).syntax("key [count [WITHSCORES]]")
           .doc(SORTED_SET, "6.2.0", "O(N) with N members returned.", "Returns random members."),
-      CommandSpec.read("ZSCAN", -3, Keys.at(1), SortedSetCommands::zscan)
+      CommandSpec.read("ZSCAN", -3, Keys.at(1), SortedSetCommands::zscan).tips(Tip.NONDETERMINISTIC)
           .syntax("key cursor [MATCH pattern] [COUNT count]")
           .doc(SORTED_SET, "2.8.0", PER_SCAN, "Iterates over a sorted set with a cursor."));
 

@@ -3,8 +3,11 @@ package io.vertikv.resp.command.generic;
 import static io.vertikv.resp.command.CommandSpec.Group.GENERIC;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Category;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.command.Tip;
 import io.vertikv.resp.rdb.BadPayload;
 import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.rdb.RdbPayload;
@@ -48,12 +51,12 @@ public final class DumpCommands {
   private static final int QUICK_BYTES_MAX = 256 << 10;
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.read("DUMP", 2, Keys.at(1), DumpCommands::dump).syntax("key")
+      CommandSpec.read("DUMP", 2, Keys.at(1), DumpCommands::dump).tips(Tip.NONDETERMINISTIC).syntax("key")
           .doc(GENERIC, "2.6.0", "O(N) with N elements", "Returns a value in the format of Redis' RDB files."),
-      restoring("RESTORE")
+      restoring("RESTORE").uses(KeyUse.OVERWRITE).in(Category.KEYSPACE, Category.DANGEROUS)
           .needing(Feature.STREAMS, args -> args.length(3) > 0 && RdbPayload.isOfNewerType(args.byteAt(3, 0)))
           .doc(GENERIC, "2.6.0", "O(N) with N elements", "Creates a key from a DUMP payload of VertiKV or Redis."),
-      restoring("RESTORE-ASKING").with(CommandSpec.Flag.ASKING).needing(Feature.GEO_AND_SKETCHES, args -> true)
+      restoring("RESTORE-ASKING").uses(KeyUse.OVERWRITE).in(Category.KEYSPACE, Category.DANGEROUS).with(CommandSpec.Flag.ASKING).needing(Feature.GEO_AND_SKETCHES, args -> true)
           .doc(CommandSpec.Group.SERVER, "3.0.0", "O(N) with N elements",
               "RESTORE, as the MIGRATE of a Redis Cluster sends it."));
 

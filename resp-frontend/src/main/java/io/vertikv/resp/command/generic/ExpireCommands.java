@@ -5,7 +5,9 @@ import static io.vertikv.resp.command.CommandSpec.Group.GENERIC;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.ExpireTime;
+import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.command.Tip;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.EventKind;
@@ -29,21 +31,21 @@ public final class ExpireCommands {
   private static final int LT = 8;
 
   public static final List<CommandSpec> TABLE = List.of(
-      expire("EXPIRE", ExpireTime.EX, "1.0.0", "Sets the TTL of a key in seconds.")
+      expire("EXPIRE", ExpireTime.EX, "1.0.0", "Sets the TTL of a key in seconds.").uses(KeyUse.UPDATE)
           .syntax("key seconds [NX | XX | GT | LT]"),
-      expire("PEXPIRE", ExpireTime.PX, "2.6.0", "Sets the TTL of a key in milliseconds.")
+      expire("PEXPIRE", ExpireTime.PX, "2.6.0", "Sets the TTL of a key in milliseconds.").uses(KeyUse.UPDATE)
           .syntax("key milliseconds [NX | XX | GT | LT]"),
-      expire("EXPIREAT", ExpireTime.EXAT, "1.2.0", "Sets the expiry time of a key as a Unix time in seconds.")
+      expire("EXPIREAT", ExpireTime.EXAT, "1.2.0", "Sets the expiry time of a key as a Unix time in seconds.").uses(KeyUse.UPDATE)
           .syntax("key unix-time-seconds [NX | XX | GT | LT]"),
-      expire("PEXPIREAT", ExpireTime.PXAT, "2.6.0", "Sets the expiry time of a key as a Unix time in milliseconds.")
+      expire("PEXPIREAT", ExpireTime.PXAT, "2.6.0", "Sets the expiry time of a key as a Unix time in milliseconds.").uses(KeyUse.UPDATE)
           .syntax("key unix-time-milliseconds [NX | XX | GT | LT]"),
-      remaining("TTL", true, 1000, "1.0.0", "Returns the TTL of a key in seconds.").syntax("key"),
-      remaining("PTTL", true, 1, "2.6.0", "Returns the TTL of a key in milliseconds.").syntax("key"),
+      remaining("TTL", true, 1000, "1.0.0", "Returns the TTL of a key in seconds.").tips(Tip.NONDETERMINISTIC).syntax("key"),
+      remaining("PTTL", true, 1, "2.6.0", "Returns the TTL of a key in milliseconds.").tips(Tip.NONDETERMINISTIC).syntax("key"),
       remaining("EXPIRETIME", false, 1000, "7.0.0", "Returns the expiry time of a key as a Unix time in seconds.")
           .syntax("key"),
       remaining("PEXPIRETIME", false, 1, "7.0.0", "Returns the expiry time of a key as a Unix time in milliseconds.")
           .syntax("key"),
-      CommandSpec.write("PERSIST", 2, Keys.at(1), ExpireCommands::persist).syntax("key").fast()
+      CommandSpec.write("PERSIST", 2, Keys.at(1), ExpireCommands::persist).uses(KeyUse.UPDATE).syntax("key").fast()
           .doc(GENERIC, "2.2.0", "O(1)", "Removes the TTL of a key."));
 
   private ExpireCommands() {}

@@ -4,6 +4,7 @@ import static io.vertikv.resp.command.CommandSpec.Group.GENERIC;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
@@ -23,12 +24,12 @@ public final class KeyMoveCommands {
   private static final String COST = "O(1) for small values, O(N) with N parts of a large one";
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.write("RENAME", 3, Keys.range(1, 2, 1), KeyMoveCommands::rename).syntax("key newkey")
+      CommandSpec.write("RENAME", 3, Keys.range(1, 2, 1), KeyMoveCommands::rename).uses(KeyUse.READ_DELETE, KeyUse.OVERWRITE).syntax("key newkey")
           .doc(GENERIC, "1.0.0", COST, "Renames a key, and overwrites the destination."),
-      CommandSpec.write("RENAMENX", 3, Keys.range(1, 2, 1), KeyMoveCommands::renameIfAbsent).syntax("key newkey").fast()
+      CommandSpec.write("RENAMENX", 3, Keys.range(1, 2, 1), KeyMoveCommands::renameIfAbsent).uses(KeyUse.READ_DELETE, KeyUse.CREATE).syntax("key newkey").fast()
           .doc(GENERIC, "1.0.0", COST, "Renames a key only if the destination does not exist."),
       CommandSpec.write("COPY", -3, Keys.alsoElsewhere(Keys.range(1, 2, 1), KeyMoveCommands::namesDatabase),
-          KeyMoveCommands::copy)
+          KeyMoveCommands::copy).uses(KeyUse.READ, KeyUse.OVERWRITE)
           .syntax("source destination [DB destination-db] [REPLACE]").denyOom()
           .doc(GENERIC, "6.2.0", COST, "Copies a value to another key, optionally in another database."),
       CommandSpec.write("MOVE", 3, Keys.alsoElsewhere(Keys.at(1), args -> true), KeyMoveCommands::move).syntax("key db")

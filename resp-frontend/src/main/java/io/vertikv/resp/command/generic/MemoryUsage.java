@@ -4,6 +4,7 @@ import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
@@ -16,7 +17,7 @@ import io.vertikv.txn.Tx;
 public final class MemoryUsage {
   private static final long SAMPLES = 5;
 
-  public static final CommandSpec COMMAND = CommandSpec.read("USAGE", -3, Keys.at(2), MemoryUsage::usage)
+  public static final CommandSpec COMMAND = CommandSpec.read("USAGE", -3, Keys.at(2), MemoryUsage::usage).uses(KeyUse.INSPECT)
       .syntax("key [SAMPLES count]")
       .doc(SERVER, "4.0.0", "O(N) with N samples", "Estimates the bytes of a key and its value.");
 

@@ -4,8 +4,10 @@ import static io.vertikv.resp.command.CommandSpec.Group.STREAM;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.Parse;
+import io.vertikv.resp.command.Tip;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.KeyEntry;
@@ -33,11 +35,11 @@ public final class StreamCommands {
   private static final String RANGE = "O(log N+M) with N entries, M of them returned.";
 
   private static final List<CommandSpec> OWN = List.of(
-      CommandSpec.write("XADD", -5, Keys.at(1), StreamCommands::xadd).denyOom().fast()
+      CommandSpec.write("XADD", -5, Keys.at(1), StreamCommands::xadd).uses(KeyUse.UPDATE).tips(Tip.NONDETERMINISTIC).denyOom().fast()
           .syntax("key [NOMKSTREAM] [KEEPREF | DELREF | ACKED] [" + TRIM + "] <* | id> (field value)...")
           .doc(STREAM, "5.0.0", "O(1); O(log N) with N entries when it trims.",
               "Appends an entry to a stream, and may trim it."),
-      CommandSpec.read("XLEN", 2, Keys.at(1), StreamCommands::xlen).syntax("key").fast()
+      CommandSpec.read("XLEN", 2, Keys.at(1), StreamCommands::xlen).uses(KeyUse.INSPECT).syntax("key").fast()
           .doc(STREAM, "5.0.0", "O(1)", "Counts the entries of a stream."),
       CommandSpec.read("XRANGE", -4, Keys.at(1), (tx, args) -> range(tx, args, 2, 3, Direction.FORWARD))
           .syntax("key start:string end:string [COUNT count]")
@@ -45,11 +47,11 @@ public final class StreamCommands {
       CommandSpec.read("XREVRANGE", -4, Keys.at(1), (tx, args) -> range(tx, args, 3, 2, Direction.BACKWARD))
           .syntax("key end:string start:string [COUNT count]")
           .doc(STREAM, "5.0.0", RANGE, "Returns the entries between two ids, newest first."),
-      CommandSpec.write("XTRIM", -4, Keys.at(1), StreamCommands::xtrim)
+      CommandSpec.write("XTRIM", -4, Keys.at(1), StreamCommands::xtrim).uses(KeyUse.DELETE).tips(Tip.NONDETERMINISTIC)
           .syntax("key " + TRIM + " [KEEPREF | DELREF | ACKED]")
           .doc(STREAM, "5.0.0", "O(log N) with N entries; with DELREF or ACKED, for each entry removed.",
               "Removes the oldest entries of a stream."),
-      CommandSpec.write("XSETID", -3, Keys.at(1), StreamCommands::xsetid).denyOom().fast()
+      CommandSpec.write("XSETID", -3, Keys.at(1), StreamCommands::xsetid).uses(KeyUse.UPDATE).denyOom().fast()
           .syntax("key last-id [ENTRIESADDED entries-added:integer] [MAXDELETEDID max-deleted-id]")
           .doc(STREAM, "5.0.0", "O(1)", "Sets the last id of a stream."));
 

@@ -4,6 +4,7 @@ import static io.vertikv.resp.command.CommandSpec.Group.STREAM;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
@@ -41,18 +42,18 @@ final class StreamGroupCommands {
       "    Print this help."));
 
   static final List<CommandSpec> TABLE = List.of(CommandSpec.session("XGROUP", -2).containing(List.of(
-      CommandSpec.write("CREATE", -5, Keys.at(2), StreamGroupCommands::create)
+      CommandSpec.write("CREATE", -5, Keys.at(2), StreamGroupCommands::create).uses(KeyUse.INSERT)
           .syntax("key group <id | $> [MKSTREAM] " + READ).denyOom()
           .doc(STREAM, "5.0.0", "O(1)", "Creates a consumer group."),
-      CommandSpec.write("CREATECONSUMER", 5, Keys.at(2), StreamGroupCommands::createConsumer)
+      CommandSpec.write("CREATECONSUMER", 5, Keys.at(2), StreamGroupCommands::createConsumer).uses(KeyUse.INSERT)
           .syntax("key group consumer").denyOom()
           .doc(STREAM, "6.2.0", "O(1)", "Adds a consumer to a group."),
-      CommandSpec.write("DELCONSUMER", 5, Keys.at(2), StreamGroupCommands::deleteConsumer).syntax("key group consumer")
+      CommandSpec.write("DELCONSUMER", 5, Keys.at(2), StreamGroupCommands::deleteConsumer).uses(KeyUse.DELETE).syntax("key group consumer")
           .doc(STREAM, "5.0.0", "O(M*log N) with N pending entries, M of them the consumer's.",
               "Removes a consumer, with its pending entries."),
-      CommandSpec.write("DESTROY", 4, Keys.at(2), StreamGroupCommands::destroy).syntax("key group")
+      CommandSpec.write("DESTROY", 4, Keys.at(2), StreamGroupCommands::destroy).uses(KeyUse.DELETE).syntax("key group")
           .doc(STREAM, "5.0.0", "O(1)", "Removes a group."),
-      CommandSpec.write("SETID", -5, Keys.at(2), StreamGroupCommands::setId).syntax("key group <id | $> " + READ)
+      CommandSpec.write("SETID", -5, Keys.at(2), StreamGroupCommands::setId).uses(KeyUse.UPDATE).syntax("key group <id | $> " + READ)
           .doc(STREAM, "5.0.0", "O(1)", "Sets the last delivered id of a group."),
       CommandSpec.help(HELP).doc(STREAM, "5.0.0", "O(1)", "Lists the subcommands.")))
       .doc(STREAM, "5.0.0", "Depends on subcommand.", "Commands on the groups of a stream."));

@@ -5,6 +5,7 @@ import static io.vertikv.resp.command.CommandSpec.Group.STREAM;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.command.Tip;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.ReplyFields;
 import io.vertikv.resp.reply.RespReply;
@@ -34,7 +35,7 @@ final class StreamInfoCommands {
       "    Print this help."));
 
   static final List<CommandSpec> TABLE = List.of(CommandSpec.session("XINFO", -2).containing(List.of(
-      CommandSpec.read("CONSUMERS", 4, Keys.at(2), StreamInfoCommands::consumers).syntax("key group")
+      CommandSpec.read("CONSUMERS", 4, Keys.at(2), StreamInfoCommands::consumers).tips(Tip.NONDETERMINISTIC).syntax("key group")
           .doc(STREAM, "5.0.0", "O(N) with N consumers.", "Describes the consumers of a group."),
       CommandSpec.read("GROUPS", 3, Keys.at(2), StreamInfoCommands::groups).syntax("key")
           .doc(STREAM, "5.0.0", "O(N) with N groups.", "Describes the groups of a stream."),

@@ -4,6 +4,7 @@ import static io.vertikv.resp.command.CommandSpec.Group.BITMAP;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
@@ -26,7 +27,7 @@ public final class BitfieldCommands {
   private static final long BITS_MAX = RedisString.BYTES_MAX << 3;
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.write("BITFIELD", -2, Keys.at(1), (tx, args) -> run(tx, args, false)).syntax(
+      CommandSpec.write("BITFIELD", -2, Keys.at(1), (tx, args) -> run(tx, args, false)).usesByArguments(KeyUse.READ_UPDATE, BitfieldCommands::keyUse).syntax(
           "key [(<GET encoding offset | [OVERFLOW <WRAP | SAT | FAIL>] <SET encoding offset value:integer | INCRBY encoding offset increment>>)...]")
           .denyOom()
           .doc(BITMAP, "3.2.0", "O(1) for each operation",
@@ -122,5 +123,12 @@ public final class BitfieldCommands {
     long bit = from == 1 ? number * bits : number;
     if (bit >= BITS_MAX) throw BitmapCommands.OFFSET;
     return bit;
+  }
+
+  /** Any operation but GET writes. */
+  private static KeyUse keyUse(Args args) {
+    int at = 2;
+    while (at < args.count() && (args.is(at, "GET") || args.is(at, "OVERFLOW"))) at += args.is(at, "GET") ? 3 : 2;
+    return at == args.count() ? KeyUse.READ : KeyUse.READ_UPDATE;
   }
 }

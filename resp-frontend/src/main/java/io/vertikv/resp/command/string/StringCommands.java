@@ -5,8 +5,10 @@ import static io.vertikv.resp.command.CommandSpec.Group.STRING;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.ExpireTime;
+import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.Parse;
+import io.vertikv.resp.command.Tip;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.EventKind;
@@ -28,33 +30,33 @@ public final class StringCommands {
   public static final List<CommandSpec> TABLE = List.of(
       CommandSpec.read("GET", 2, Keys.at(1), StringCommands::get).syntax("key").fast()
           .doc(STRING, "1.0.0", "O(1)", "Returns the string of a key."),
-      CommandSpec.write("SET", -3, Keys.at(1), StringCommands::set).syntax(
+      CommandSpec.write("SET", -3, Keys.at(1), StringCommands::set).usesByArguments(KeyUse.READ_UPDATE, StringCommands::keyUseOfSet).syntax(
           "key value [NX | XX | " + StringCondition.SYNTAX
               + "] [GET] [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | KEEPTTL]")
           .denyOom()
           .doc(STRING, "1.0.0", "O(1)",
               "Sets a key's string, whatever its type was, optionally with conditions and a TTL."),
-      CommandSpec.write("SETNX", 3, Keys.at(1), StringCommands::setIfAbsent).syntax("key value").denyOom().fast()
+      CommandSpec.write("SETNX", 3, Keys.at(1), StringCommands::setIfAbsent).uses(KeyUse.CREATE).syntax("key value").denyOom().fast()
           .doc(STRING, "1.0.0", "O(1)", "Sets a key's string only where the key does not exist."),
-      CommandSpec.write("SETEX", 4, Keys.at(1), (tx, args) -> setExpiring(tx, args, ExpireTime.EX, "setex"))
+      CommandSpec.write("SETEX", 4, Keys.at(1), (tx, args) -> setExpiring(tx, args, ExpireTime.EX, "setex")).uses(KeyUse.OVERWRITE)
           .syntax("key seconds value").denyOom()
           .doc(STRING, "2.0.0", "O(1)", "Sets a key's string and its TTL in seconds."),
-      CommandSpec.write("PSETEX", 4, Keys.at(1), (tx, args) -> setExpiring(tx, args, ExpireTime.PX, "psetex"))
+      CommandSpec.write("PSETEX", 4, Keys.at(1), (tx, args) -> setExpiring(tx, args, ExpireTime.PX, "psetex")).uses(KeyUse.OVERWRITE)
           .syntax("key milliseconds value").denyOom()
           .doc(STRING, "2.6.0", "O(1)", "Sets a key's string and its TTL in milliseconds."),
       CommandSpec.write("GETSET", 3, Keys.at(1), StringCommands::getAndSet).syntax("key value").denyOom().fast()
           .doc(STRING, "1.0.0", "O(1)", "Sets a key's string and returns the previous one."),
-      CommandSpec.write("GETDEL", 2, Keys.at(1), StringCommands::getAndDelete).syntax("key").fast()
+      CommandSpec.write("GETDEL", 2, Keys.at(1), StringCommands::getAndDelete).uses(KeyUse.READ_DELETE).syntax("key").fast()
           .doc(STRING, "6.2.0", "O(1)", "Returns the string of a key and removes the key."),
       CommandSpec.write("GETEX", -2, Keys.at(1), StringCommands::getAndExpire)
           .syntax("key [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | PERSIST]")
           .fast()
           .doc(STRING, "6.2.0", "O(1)", "Returns the string of a key and sets or removes its TTL."),
-      CommandSpec.read("MGET", -2, Keys.range(1, -1, 1), StringCommands::getMany).syntax("key...").fast()
+      CommandSpec.read("MGET", -2, Keys.range(1, -1, 1), StringCommands::getMany).tips(Tip.MULTI_SHARD).syntax("key...").fast()
           .doc(STRING, "1.0.0", "O(N) with N keys", "Returns the strings of many keys, nulls where there is none."),
-      CommandSpec.write("MSET", -3, Keys.range(1, -1, 2), StringCommands::setMany).syntax("(key value)...").denyOom()
+      CommandSpec.write("MSET", -3, Keys.range(1, -1, 2), StringCommands::setMany).uses(KeyUse.OVERWRITE).tips(Tip.MULTI_SHARD, Tip.ALL_SUCCEEDED).syntax("(key value)...").denyOom()
           .doc(STRING, "1.0.1", "O(N) with N keys", "Sets the strings of many keys at once."),
-      CommandSpec.write("MSETNX", -3, Keys.range(1, -1, 2), StringCommands::setManyIfAbsent).syntax("(key value)...")
+      CommandSpec.write("MSETNX", -3, Keys.range(1, -1, 2), StringCommands::setManyIfAbsent).uses(KeyUse.CREATE).syntax("(key value)...")
           .denyOom()
           .doc(STRING, "1.0.1", "O(N) with N keys",
               "Sets the strings of many keys, or of none if any of them exists."));
@@ -185,5 +187,14 @@ public final class StringCommands {
       if (!entry.remove()) EventKind.NEW.tell(tx, "new", entry.key());
     } else RedisString.of(tx, entry).set(args.buffer(), args.offset(valueAt), args.length(valueAt), expireAtMillis);
     EventKind.STRING.tell(tx, "set", entry.key());
+  }
+
+  /** SET reads the old value only with GET or a condition. */
+  private static KeyUse keyUseOfSet(Args args) {
+    for (int i = 3; i < args.count(); i++) {
+      if (args.is(i, "GET") || args.length(i) > 2 && args.text(i).regionMatches(true, 0, "IF", 0, 2))
+        return KeyUse.READ_UPDATE;
+    }
+    return KeyUse.OVERWRITE;
   }
 }

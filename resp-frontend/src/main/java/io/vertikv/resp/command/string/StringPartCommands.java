@@ -4,6 +4,7 @@ import static io.vertikv.resp.command.CommandSpec.Group.STRING;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
@@ -17,11 +18,11 @@ public final class StringPartCommands {
   private static final RespReply EMPTY = RespReply.bulk("");
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.write("APPEND", 3, Keys.at(1), StringPartCommands::append).syntax("key value").denyOom().fast()
+      CommandSpec.write("APPEND", 3, Keys.at(1), StringPartCommands::append).uses(KeyUse.INSERT).syntax("key value").denyOom().fast()
           .doc(STRING, "2.0.0", "O(1)", "Adds to the end of a key's string, which starts empty."),
-      CommandSpec.read("STRLEN", 2, Keys.at(1), StringPartCommands::length).syntax("key").fast()
+      CommandSpec.read("STRLEN", 2, Keys.at(1), StringPartCommands::length).uses(KeyUse.INSPECT).syntax("key").fast()
           .doc(STRING, "2.2.0", "O(1)", "Returns the length of a key's string in bytes."),
-      CommandSpec.write("SETRANGE", 4, Keys.at(1), StringPartCommands::setRange).syntax("key offset value").denyOom()
+      CommandSpec.write("SETRANGE", 4, Keys.at(1), StringPartCommands::setRange).uses(KeyUse.UPDATE).syntax("key offset value").denyOom()
           .doc(STRING, "2.2.0", "O(M) with M bytes given, however long the string is",
               "Overwrites a part of a key's string, which grows with zeros where it is too short."),
       CommandSpec.read("GETRANGE", 4, Keys.at(1), StringPartCommands::getRange).syntax("key start end")

@@ -1,7 +1,11 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Category;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.KeySpec;
+import io.vertikv.resp.command.KeyUse;
+import io.vertikv.resp.command.Tip;
 import io.vertikv.resp.rdb.RdbPayload;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
@@ -32,7 +36,7 @@ import java.util.stream.IntStream;
  * those who write the same keys wait for the target. On its session's loop.
  */
 public final class Migration {
-  public static final CommandSpec COMMAND = CommandSpec.session("MIGRATE", -6, MigrationArgs.KEYS)
+  public static final CommandSpec COMMAND = CommandSpec.session("MIGRATE", -6, MigrationArgs.KEYS).locating(KeySpec.at(KeyUse.READ_DELETE, 3), KeySpec.after(KeyUse.READ_DELETE, "KEYS", -2, -1, 0)).in(Category.KEYSPACE, Category.DANGEROUS).tips(Tip.NONDETERMINISTIC)
       .with(CommandSpec.Flag.WRITE)
       .syntax(
           "host port:integer key destination-db timeout [COPY] [REPLACE] [AUTH password | AUTH2 username password] [KEYS key...]")

@@ -12,12 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 
 /** What becomes of the regions' shares of one command on the whole key space, or on a slot that is cut. */
 abstract class Shares {
-  private static final Set<String> SERVED = Set.of("cluster|countkeysinslot", "cluster|getkeysinslot", "dbsize",
-      "flushall", "flushdb", "keys", "randomkey", "scan");
   /** Before all keys that anybody stores. */
   private static final byte[] LEAST = {0};
 
@@ -28,7 +25,7 @@ abstract class Shares {
     static Next from(byte[] key) { return new Next(null, key, null); }
   }
 
-  static boolean serves(BoundCommand route) { return SERVED.contains(route.name); }
+  static boolean serves(BoundCommand route) { return route.onSlot || route.wholeKeyspace && !route.settles; }
 
   /** @param db the stored one */
   static Shares of(BoundCommand route, Args args, int db, RegionFacts regions) {
