@@ -76,8 +76,10 @@ public final class AclCommands {
       changing("LOAD", 2).doc(SERVER, "6.0.0", USERS, "Replaces the users of all nodes by those of this node's file."),
       admin("LOG", -2).syntax("[count | RESET]").doc(SERVER, "6.0.0", "O(N) with N entries shown",
           "Shows or clears this node's log of denials."),
-      admin("SAVE", 2).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).doc(SERVER, "6.0.0", USERS, "Writes the users to this node's file."),
-      changing("SETUSER", -3).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).syntax("username [rule...]").doc(SERVER, "6.0.0", USERS,
+      admin("SAVE", 2).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).doc(SERVER, "6.0.0", USERS,
+          "Writes the users to this node's file."),
+      changing("SETUSER", -3).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).syntax("username [rule...]").doc(SERVER, "6.0.0",
+          USERS,
           "Creates or changes a user on all nodes."),
       admin("USERS", 2).doc(SERVER, "6.0.0", USERS, "Lists the names of the users."),
       open("WHOAMI", 2).doc(SERVER, "6.0.0", "O(1)", "Returns the user of the connection.")))

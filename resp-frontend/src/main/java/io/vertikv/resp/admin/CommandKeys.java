@@ -42,7 +42,8 @@ final class CommandKeys {
     CommandSpec command = table.find(inner);
     if (command == null) throw NO_COMMAND;
     if (!command.subcommands().isEmpty() && inner.count() > 1) {
-      CommandCommands.Named sub = CommandCommands.find(table, CommandDescription.name(null, command) + "|" + inner.text(1));
+      CommandCommands.Named sub = CommandCommands.find(table,
+          CommandDescription.name(null, command) + "|" + inner.text(1));
       if (sub == null) throw NO_COMMAND;
       command = sub.command();
     }
@@ -58,7 +59,8 @@ final class CommandKeys {
       if (!spec.positions(args, before::add)) return keysOfOddCount(command, before, args);
     IntFunction<KeySpec> specs = command.keySpecsByPosition(args);
     List<Found> found = new ArrayList<>();
-    command.keys().each(args, position -> found.add(new Found(args.bytes(position), specs.apply(position).flags(args))));
+    command.keys().each(args,
+        position -> found.add(new Found(args.bytes(position), specs.apply(position).flags(args))));
     if (found.isEmpty()) throw BAD_ARGUMENTS;
     return found;
   }

@@ -71,7 +71,8 @@ public final class CopyCommands {
           admin("RENEW", -3).syntax("name [timestamp]").doc(SERVER, SINCE, PER_REGION,
               "Renews a lease, and releases what is older than the timestamp.")))
           .doc(SERVER, SINCE, "Depends on subcommand.", "A container for retention lease commands."),
-      admin("CHANGES", -2).checking(Subject.ALL_KEYS).syntax("timestamp [COUNT count] [BLOCK milliseconds]").doc(SERVER, SINCE,
+      admin("CHANGES", -2).checking(Subject.ALL_KEYS).syntax("timestamp [COUNT count] [BLOCK milliseconds]").doc(SERVER,
+          SINCE,
           "O(N+M) with N regions and M changes",
           "Returns the timestamp up to which the reply is complete, and "
               + "the commits after the given timestamp as commands."),
@@ -79,15 +80,18 @@ public final class CopyCommands {
           admin("CURSORS", 2).doc(SERVER, SINCE, PER_REGION,
               "Returns a cursor for each region, to scan them in parallel."),
           help(),
-          admin("SCAN", 4).checking(Subject.ALL_KEYS).syntax("timestamp cursor").doc(SERVER, SINCE, "O(N) with N keys and elements returned",
+          admin("SCAN", 4).checking(Subject.ALL_KEYS).syntax("timestamp cursor").doc(SERVER, SINCE,
+              "O(N) with N keys and elements returned",
               "Returns the next cursor, and commands that restore some keys as they were at the timestamp.")))
           .doc(SERVER, SINCE, "Depends on subcommand.", "A container for commands that read a snapshot of all data."),
-      CommandSpec.write(KeyPart.COMMAND, 5, Keys.at(1), RestorePartCommand::run).uses(KeyUse.OVERWRITE).in(Category.KEYSPACE).denyOom()
+      CommandSpec.write(KeyPart.COMMAND, 5, Keys.at(1), RestorePartCommand::run).uses(KeyUse.OVERWRITE)
+          .in(Category.KEYSPACE).denyOom()
           .with(Flag.ADMIN, Flag.NOSCRIPT)
           .syntax("key <NEW | offset> unix-time-milliseconds serialized-value").doc(SERVER, SINCE,
               "O(N) with N elements",
               "Creates a key from the first part of a value, or adds the next part."),
-      CommandSpec.write("REPLAY", -2, ReplayCommand.KEYS, ReplayCommand::run).checking(Subject.REPLAYED_COMMANDS).denyOom()
+      CommandSpec.write("REPLAY", -2, ReplayCommand.KEYS, ReplayCommand::run).checking(Subject.REPLAYED_COMMANDS)
+          .denyOom()
           .with(Flag.ADMIN, Flag.NOSCRIPT, Flag.SKIP_SLOWLOG)
           .syntax("name [from to [argument...]]").doc(SERVER, SINCE, "Depends on the commands.",
               "Applies another server's writes exactly once, without "

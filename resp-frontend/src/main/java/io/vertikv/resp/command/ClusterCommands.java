@@ -23,26 +23,31 @@ final class ClusterCommands {
       "ERR the names would fill more than " + StringCommands.REPLY_BYTES_MAX + " bytes, ask for fewer");
 
   private static final List<CommandSpec> SUBCOMMANDS = List.of(
-      open("COUNT-FAILURE-REPORTS", 3).tips(Tip.NONDETERMINISTIC).with(Flag.ADMIN).syntax("node-id").doc(CLUSTER, "3.0.0", "O(1)",
+      open("COUNT-FAILURE-REPORTS", 3).tips(Tip.NONDETERMINISTIC).with(Flag.ADMIN).syntax("node-id").doc(CLUSTER,
+          "3.0.0", "O(1)",
           "Counts the failure reports for a node: always 0, because Raft detects failures per region."),
       CommandSpec.read("COUNTKEYSINSLOT", 3, Keys.NONE, ClusterCommands::countKeys).over(Scope.SLOT)
           .without(Flag.READONLY)
           .with(Flag.STALE)
           .syntax("slot")
           .doc(CLUSTER, "3.0.0", "O(N) with N keys in the slot", "Counts the keys of a slot."),
-      CommandSpec.read("GETKEYSINSLOT", 4, Keys.NONE, ClusterCommands::keys).tips(Tip.NONDETERMINISTIC).over(Scope.SLOT).without(Flag.READONLY)
+      CommandSpec.read("GETKEYSINSLOT", 4, Keys.NONE, ClusterCommands::keys).tips(Tip.NONDETERMINISTIC).over(Scope.SLOT)
+          .without(Flag.READONLY)
           .with(Flag.STALE)
           .syntax("slot count")
           .doc(CLUSTER, "3.0.0", "O(N) with N keys requested", "Returns the names of keys of a slot."),
       open("HELP", 2).with(Flag.LOADING).doc(CLUSTER, "5.0.0", "O(1)", "Lists the subcommands."),
-      open("INFO", 2).tips(Tip.NONDETERMINISTIC).doc(CLUSTER, "3.0.0", "O(1)", "Reports whether all slots have a leader."),
+      open("INFO", 2).tips(Tip.NONDETERMINISTIC).doc(CLUSTER, "3.0.0", "O(1)",
+          "Reports whether all slots have a leader."),
       open("KEYSLOT", 3).syntax("key:string").doc(CLUSTER, "3.0.0", "O(N) with N bytes in the key",
           "Returns the slot of a key."),
       open("LINKS", 2).tips(Tip.NONDETERMINISTIC).doc(CLUSTER, "7.0.0", "O(1)",
           "Always empty: there is no Redis Cluster bus. See the vertikv_wire metrics."),
       open("MYID", 2).doc(CLUSTER, "3.0.0", "O(1)", "Returns the id of this node."),
-      open("MYSHARDID", 2).tips(Tip.NONDETERMINISTIC).doc(CLUSTER, "7.2.0", "O(1)", "Returns the id of the shard that this node belongs to."),
-      open("NODES", 2).tips(Tip.NONDETERMINISTIC).doc(CLUSTER, "3.0.0", NODES, "Returns all nodes and the slots that they lead, as text."),
+      open("MYSHARDID", 2).tips(Tip.NONDETERMINISTIC).doc(CLUSTER, "7.2.0", "O(1)",
+          "Returns the id of the shard that this node belongs to."),
+      open("NODES", 2).tips(Tip.NONDETERMINISTIC).doc(CLUSTER, "3.0.0", NODES,
+          "Returns all nodes and the slots that they lead, as text."),
       open("REPLICAS", 3).tips(Tip.NONDETERMINISTIC).with(Flag.ADMIN).syntax("node-id").doc(CLUSTER, "5.0.0", NODES,
           "Returns the nodes that follow a leader."),
       open("SHARDS", 2).tips(Tip.NONDETERMINISTIC).with(Flag.LOADING).doc(CLUSTER, "7.0.0", NODES,

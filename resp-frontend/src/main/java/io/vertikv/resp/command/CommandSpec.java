@@ -206,18 +206,26 @@ public final class CommandSpec {
   }
 
   /** For keys whose specifications cannot be derived. A key that none of them locates has the use of the last. */
-  public CommandSpec locating(KeySpec... specs) { return changed(copy -> copy.keySpecs = List.of(specs)); }
+  public CommandSpec locating(KeySpec... specs) {
+    return changed(copy -> copy.keySpecs = List.of(specs));
+  }
 
   /** Replaces the ACL category of its group. Those that follow from flags are added. */
-  public CommandSpec in(Category... own) { return changed(copy -> copy.categories = List.of(own)); }
+  public CommandSpec in(Category... own) {
+    return changed(copy -> copy.categories = List.of(own));
+  }
 
   public CommandSpec tips(Tip... all) { return changed(copy -> copy.tips = List.of(all)); }
 
   /** For a command whose permissions do not follow from its keys and scope. */
-  public CommandSpec checking(Subject what) { return changed(copy -> copy.subject = what); }
+  public CommandSpec checking(Subject what) {
+    return changed(copy -> copy.subject = what);
+  }
 
   /** It reads keys that COMMAND GETKEYS does not report, and a user needs permission for them. */
-  public CommandSpec readingUnreported(Keys unreported) { return changed(copy -> copy.checkedKeys = unreported); }
+  public CommandSpec readingUnreported(Keys unreported) {
+    return changed(copy -> copy.checkedKeys = unreported);
+  }
 
   public CommandSpec doc(Group group, String since, String complexity, String summary) {
     return changed(copy -> copy.doc = new Doc(group, since, complexity, summary, doc.arguments()));
@@ -225,17 +233,24 @@ public final class CommandSpec {
 
   /** What may follow the name, see {@link Syntax}. */
   public CommandSpec syntax(String text) {
-    return changed(copy -> copy.doc = new Doc(doc.group(), doc.since(), doc.complexity(), doc.summary(), Syntax.parse(text)));
+    return changed(
+        copy -> copy.doc = new Doc(doc.group(), doc.since(), doc.complexity(), doc.summary(), Syntax.parse(text)));
   }
 
   /** Runs alone in its region, and in a block makes the block run alone: FLUSHALL, SWAPDB. */
-  public CommandSpec alone() { return changed(copy -> copy.exclusive = true); }
+  public CommandSpec alone() {
+    return changed(copy -> copy.exclusive = true);
+  }
 
   /** It works on more than the keys that it names. */
-  public CommandSpec over(Scope wider) { return changed(copy -> copy.scope = wider); }
+  public CommandSpec over(Scope wider) {
+    return changed(copy -> copy.scope = wider);
+  }
 
   /** If it finds nothing it waits, except in a block. */
-  public CommandSpec waiting(Wait how) { return changed(copy -> copy.wait = how).with(Flag.BLOCKING); }
+  public CommandSpec waiting(Wait how) {
+    return changed(copy -> copy.wait = how).with(Flag.BLOCKING);
+  }
 
   public CommandSpec departing(BeforeSend check) { return changed(copy -> copy.departure = check); }
 

@@ -26,7 +26,8 @@ public final class ConnectionCommands {
           .syntax(
               "<ip:port | (ID client-id | TYPE <NORMAL | MASTER | SLAVE | REPLICA | PUBSUB> | USER username | ADDR ip:port | LADDR ip:port | SKIPME yes-no)...>")
           .with(Flag.ADMIN),
-      client("LIST", -2, "2.4.0", "O(N) where N is the number of client connections", "Lists open connections.").tips(Tip.NONDETERMINISTIC)
+      client("LIST", -2, "2.4.0", "O(N) where N is the number of client connections", "Lists open connections.")
+          .tips(Tip.NONDETERMINISTIC)
           .syntax("[TYPE <NORMAL | MASTER | REPLICA | PUBSUB>] [ID client-id...]")
           .with(Flag.ADMIN),
       client("MAINT_NOTIFICATIONS", -3, "VertiKV", "O(1)",
@@ -42,9 +43,11 @@ public final class ConnectionCommands {
           .with(Flag.ADMIN),
       client("REPLY", 3, "3.2.0", "O(1)", "Instructs the server whether to reply to commands.")
           .syntax("<ON | OFF | SKIP>"),
-      client("SETINFO", 4, "7.2.0", "O(1)", "Sets information specific to the client or connection.").tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED)
+      client("SETINFO", 4, "7.2.0", "O(1)", "Sets information specific to the client or connection.")
+          .tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED)
           .syntax("<LIB-NAME libname | LIB-VER libver>"),
-      client("SETNAME", 3, "2.6.9", "O(1)", "Sets the connection name.").tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).syntax("connection-name"),
+      client("SETNAME", 3, "2.6.9", "O(1)", "Sets the connection name.").tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED)
+          .syntax("connection-name"),
       client("STALE-READS", -3, "7.2.0", "O(1)",
           "Lets this node's replica serve the connection's reads, even if they are stale.")
           .syntax("<ON [MAXAGE milliseconds] | OFF>"),
@@ -75,14 +78,17 @@ public final class ConnectionCommands {
           .doc(CONNECTION, "6.0.0", "O(1)", "Handshakes with the server."),
       CommandSpec.session("MONITOR", 1).with(Flag.ADMIN, Flag.NOSCRIPT, Flag.LOADING, Flag.STALE)
           .doc(SERVER, "1.0.0", "O(1)", "Streams all commands that this node runs."),
-      CommandSpec.session("PING", -1).tips(Tip.ALL_SHARDS, Tip.ALL_SUCCEEDED).with(Trait.WHILE_SUBSCRIBED).syntax("[message]").fast().doc(CONNECTION, "1.0.0", "O(1)",
-          "Returns the server's liveliness response."),
+      CommandSpec.session("PING", -1).tips(Tip.ALL_SHARDS, Tip.ALL_SUCCEEDED).with(Trait.WHILE_SUBSCRIBED)
+          .syntax("[message]").fast().doc(CONNECTION, "1.0.0", "O(1)",
+              "Returns the server's liveliness response."),
       CommandSpec.session("QUIT", -1).with(Trait.NEVER_QUEUED, Trait.WHILE_SUBSCRIBED)
           .with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.NO_AUTH, Flag.ALLOW_BUSY)
           .doc(CONNECTION, "1.0.0", "O(1)", "Closes the connection."),
-      CommandSpec.session("READONLY", 1).in(Category.CONNECTION).with(Flag.LOADING, Flag.STALE, Flag.FAST).doc(CLUSTER, "3.0.0", "O(1)",
+      CommandSpec.session("READONLY", 1).in(Category.CONNECTION).with(Flag.LOADING, Flag.STALE, Flag.FAST).doc(CLUSTER,
+          "3.0.0", "O(1)",
           "Lets this node's replica serve the connection's reads."),
-      CommandSpec.session("READWRITE", 1).in(Category.CONNECTION).with(Flag.LOADING, Flag.STALE, Flag.FAST).doc(CLUSTER, "3.0.0", "O(1)",
+      CommandSpec.session("READWRITE", 1).in(Category.CONNECTION).with(Flag.LOADING, Flag.STALE, Flag.FAST).doc(CLUSTER,
+          "3.0.0", "O(1)",
           "Sends all commands of the connection to the leader again."),
       CommandSpec.session("RESET", 1).with(Trait.NEVER_QUEUED, Trait.WHILE_SUBSCRIBED)
           .with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.NO_AUTH, Flag.ALLOW_BUSY)

@@ -23,7 +23,9 @@ public final class DatabaseMap {
 
   /** The command's line. */
   static CommandSpec swap(Databases databases) {
-    return CommandSpec.write("SWAPDB", 3, Keys.NONE, (tx, args) -> swap(tx, args, databases)).in(Category.KEYSPACE, Category.DANGEROUS).with(Trait.SWAPS_DATABASES, Trait.CHANGES_SETTINGS, Trait.ANY_DATABASE).syntax("index1 index2")
+    return CommandSpec.write("SWAPDB", 3, Keys.NONE, (tx, args) -> swap(tx, args, databases))
+        .in(Category.KEYSPACE, Category.DANGEROUS)
+        .with(Trait.SWAPS_DATABASES, Trait.CHANGES_SETTINGS, Trait.ANY_DATABASE).syntax("index1 index2")
         .fast()
         .alone().over(Scope.KEYSPACE)
         .doc(SERVER, "4.0.0", "O(1)", "Swaps two databases for all clients at once.");

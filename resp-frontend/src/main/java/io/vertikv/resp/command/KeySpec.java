@@ -65,7 +65,9 @@ public record KeySpec(KeyUse use, String keyword, int start, Find find, boolean 
   KeySpec varying(Function<Args, KeyUse> actual) { return new KeySpec(use, keyword, start, find, incomplete, actual); }
 
   /** The key flags for these arguments. */
-  public List<String> flags(Args args) { return byArguments == null ? flags() : byArguments.apply(args).flags(); }
+  public List<String> flags(Args args) {
+    return byArguments == null ? flags() : byArguments.apply(args).flags();
+  }
 
   public KeyUse use(Args args) { return byArguments == null ? use : byArguments.apply(args); }
 
@@ -101,8 +103,9 @@ public record KeySpec(KeyUse use, String keyword, int start, Find find, boolean 
 
   /** As in COMMAND INFO. */
   public RespReply reply() {
-    return RespReply.map(List.of(RespReply.bulk("flags"), RespReply.set(flags().stream().map(RespReply::simple).toList()),
-        RespReply.bulk("begin_search"), beginReply(), RespReply.bulk("find_keys"), findReply()));
+    return RespReply
+        .map(List.of(RespReply.bulk("flags"), RespReply.set(flags().stream().map(RespReply::simple).toList()),
+            RespReply.bulk("begin_search"), beginReply(), RespReply.bulk("find_keys"), findReply()));
   }
 
   private RespReply beginReply() {
@@ -121,7 +124,9 @@ public record KeySpec(KeyUse use, String keyword, int start, Find find, boolean 
   /** @param fields strings and integers */
   private static RespReply part(String type, Object... fields) {
     List<RespReply> spec = new ArrayList<>();
-    for (Object field : fields) spec.add(field instanceof Integer n ? RespReply.integer(n) : RespReply.bulk((String) field));
-    return RespReply.map(List.of(RespReply.bulk("type"), RespReply.bulk(type), RespReply.bulk("spec"), RespReply.map(spec)));
+    for (Object field : fields)
+      spec.add(field instanceof Integer n ? RespReply.integer(n) : RespReply.bulk((String) field));
+    return RespReply
+        .map(List.of(RespReply.bulk("type"), RespReply.bulk(type), RespReply.bulk("spec"), RespReply.map(spec)));
   }
 }

@@ -33,10 +33,14 @@ public enum KeyUse {
   public List<String> flags() { return List.of(flags.split(" ")); }
 
   /** The client learns something of the value, so it needs read permission. */
-  public boolean reads() { return flags.contains("access"); }
+  public boolean reads() {
+    return flags.contains("access");
+  }
 
   /** The client needs write permission. */
-  public boolean writes() { return flags.contains("insert") || flags.contains("delete") || flags.contains("update"); }
+  public boolean writes() {
+    return flags.contains("insert") || flags.contains("delete") || flags.contains("update");
+  }
 
   public boolean isReadOnly() { return this == INSPECT || this == READ; }
 }

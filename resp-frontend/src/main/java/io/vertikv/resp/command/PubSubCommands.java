@@ -26,7 +26,8 @@ final class PubSubCommands {
           + "channels", "Returns the count of subscribers of shard channels.").syntax("[shardchannel...]"));
 
   static final List<CommandSpec> TABLE = List.of(
-      listen(CommandSpec.session("PSUBSCRIBE", -2).checking(Subject.CHANNEL_PATTERNS)).syntax("pattern...").doc(PUBSUB, "2.0.0",
+      listen(CommandSpec.session("PSUBSCRIBE", -2).checking(Subject.CHANNEL_PATTERNS)).syntax("pattern...").doc(PUBSUB,
+          "2.0.0",
           "O(N) where N is the number of patterns to subscribe to.",
           "Listens for messages published to channels that match one or more patterns."),
       speak(CommandSpec.session("PUBLISH", 3).checking(Subject.CHANNEL)).syntax("channel message").doc(PUBSUB, "2.0.0",
@@ -38,18 +39,23 @@ final class PubSubCommands {
       listen(CommandSpec.session("PUNSUBSCRIBE", -1)).syntax("[pattern...]").doc(PUBSUB, "2.0.0",
           "O(N) where N is the number of patterns to unsubscribe.",
           "Stops listening to messages published to channels that match one or more patterns."),
-      speak(CommandSpec.session("SPUBLISH", 3, Keys.at(1)).uses(KeyUse.CHANNEL).checking(Subject.CHANNEL)).syntax("shardchannel message").doc(PUBSUB, "7.0.0",
-          "O(N) where N is the number of clients subscribed to the receiving shard channel.",
-          "Post a message to a shard channel"),
-      listen(CommandSpec.session("SSUBSCRIBE", -2, Keys.range(1, -1, 1)).uses(KeyUse.CHANNEL).checking(Subject.CHANNELS)).syntax("shardchannel...").doc(PUBSUB, "7.0.0",
-          "O(N) where N is the number of shard channels to subscribe to.",
-          "Listens for messages published to shard channels."),
-      listen(CommandSpec.session("SUBSCRIBE", -2).checking(Subject.CHANNELS)).syntax("channel...").doc(PUBSUB, "2.0.0", BY_CHANNELS,
+      speak(CommandSpec.session("SPUBLISH", 3, Keys.at(1)).uses(KeyUse.CHANNEL).checking(Subject.CHANNEL))
+          .syntax("shardchannel message").doc(PUBSUB, "7.0.0",
+              "O(N) where N is the number of clients subscribed to the receiving shard channel.",
+              "Post a message to a shard channel"),
+      listen(
+          CommandSpec.session("SSUBSCRIBE", -2, Keys.range(1, -1, 1)).uses(KeyUse.CHANNEL).checking(Subject.CHANNELS))
+          .syntax("shardchannel...").doc(PUBSUB, "7.0.0",
+              "O(N) where N is the number of shard channels to subscribe to.",
+              "Listens for messages published to shard channels."),
+      listen(CommandSpec.session("SUBSCRIBE", -2).checking(Subject.CHANNELS)).syntax("channel...").doc(PUBSUB, "2.0.0",
+          BY_CHANNELS,
           "Listens for messages published to channels."),
-      listen(CommandSpec.session("SUNSUBSCRIBE", -1, Keys.range(1, -1, 1)).uses(KeyUse.CHANNEL)).syntax("[shardchannel...]").doc(PUBSUB,
-          "7.0.0",
-          "O(N) where N is the number of shard channels to unsubscribe.",
-          "Stops listening to messages posted to shard channels."),
+      listen(CommandSpec.session("SUNSUBSCRIBE", -1, Keys.range(1, -1, 1)).uses(KeyUse.CHANNEL))
+          .syntax("[shardchannel...]").doc(PUBSUB,
+              "7.0.0",
+              "O(N) where N is the number of shard channels to unsubscribe.",
+              "Stops listening to messages posted to shard channels."),
       listen(CommandSpec.session("UNSUBSCRIBE", -1)).syntax("[channel...]").doc(PUBSUB, "2.0.0",
           "O(N) where N is the number of channels to unsubscribe.",
           "Stops listening to messages posted to channels."));

@@ -26,9 +26,11 @@ public final class RawCommands {
           .fast().doc(RAW, SINCE, "O(1)", "Returns the value of a raw key."),
       CommandSpec.read("RAW.MGET", -2, raw(Keys.range(1, -1, 1)), RawCommands::getMany).syntax("key...").fast()
           .doc(RAW, SINCE, "O(N) with N keys", "Returns the values of many raw keys, nulls where there is none."),
-      CommandSpec.write("RAW.SET", -3, raw(Keys.at(1)), RawCommands::set).uses(KeyUse.OVERWRITE).syntax("key value " + EXPIRY).denyOom().fast()
+      CommandSpec.write("RAW.SET", -3, raw(Keys.at(1)), RawCommands::set).uses(KeyUse.OVERWRITE)
+          .syntax("key value " + EXPIRY).denyOom().fast()
           .doc(RAW, SINCE, "O(1)", "Sets the value of a raw key, optionally with a TTL."),
-      CommandSpec.write("RAW.MSET", -3, raw(Keys.range(1, -1, 2)), RawCommands::setMany).uses(KeyUse.OVERWRITE).syntax("(key value)...")
+      CommandSpec.write("RAW.MSET", -3, raw(Keys.range(1, -1, 2)), RawCommands::setMany).uses(KeyUse.OVERWRITE)
+          .syntax("(key value)...")
           .denyOom()
           .doc(RAW, SINCE, "O(N) with N keys", "Sets the values of many raw keys atomically, in any regions."),
       CommandSpec.write("RAW.CAS", -4, raw(Keys.at(1)), RawCommands::compareAndSet)
@@ -36,9 +38,11 @@ public final class RawCommands {
           .doc(RAW, SINCE, "O(1)",
               "Sets a raw key only if it is absent or has the expected value. "
                   + "Returns whether it was set, and the previous value."),
-      CommandSpec.write("RAW.DEL", -2, raw(Keys.range(1, -1, 1)), RawCommands::delete).uses(KeyUse.REMOVE).syntax("key...")
+      CommandSpec.write("RAW.DEL", -2, raw(Keys.range(1, -1, 1)), RawCommands::delete).uses(KeyUse.REMOVE)
+          .syntax("key...")
           .doc(RAW, SINCE, "O(N) with N keys", "Removes raw keys."),
-      CommandSpec.read("RAW.PTTL", 2, raw(Keys.at(1)), RawCommands::timeLeft).tips(Tip.NONDETERMINISTIC).syntax("key").fast()
+      CommandSpec.read("RAW.PTTL", 2, raw(Keys.at(1)), RawCommands::timeLeft).tips(Tip.NONDETERMINISTIC).syntax("key")
+          .fast()
           .doc(RAW, SINCE, "O(1)",
               "Returns the TTL of a raw key in milliseconds: -1 if it has none, -2 if the key does not exist."));
 

@@ -20,12 +20,15 @@ public final class TransactionCommands {
       CommandSpec.session("COMMIT", 1).with(Flag.NOSCRIPT)
           .doc(TRANSACTIONS, OURS, "O(N) with N keys read and written",
               "Commits a transaction, unless another client has changed a key that it read."),
-      CommandSpec.session("DISCARD", 1).with(Trait.NEVER_QUEUED).with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.ALLOW_BUSY)
+      CommandSpec.session("DISCARD", 1).with(Trait.NEVER_QUEUED)
+          .with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.ALLOW_BUSY)
           .doc(TRANSACTIONS, "2.0.0", "O(N), when N is the number of queued commands", "Discards a transaction."),
-      CommandSpec.session("EXEC", 1).with(Trait.NEVER_QUEUED, Trait.EXECUTES_BLOCK).with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.SKIP_SLOWLOG)
+      CommandSpec.session("EXEC", 1).with(Trait.NEVER_QUEUED, Trait.EXECUTES_BLOCK)
+          .with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.SKIP_SLOWLOG)
           .doc(TRANSACTIONS, "1.2.0", "Depends on commands in the transaction",
               "Executes all commands in a transaction."),
-      CommandSpec.session("LOCK", -2, Keys.range(1, -1, 1)).uses(KeyUse.UPDATE).checking(Subject.LOCKED_KEYS).syntax("key...").with(Flag.NOSCRIPT, Flag.NO_MULTI)
+      CommandSpec.session("LOCK", -2, Keys.range(1, -1, 1)).uses(KeyUse.UPDATE).checking(Subject.LOCKED_KEYS)
+          .syntax("key...").with(Flag.NOSCRIPT, Flag.NO_MULTI)
           .doc(TRANSACTIONS, OURS, "O(N) with N keys",
               "Locks keys until the transaction ends, and makes the transaction pessimistic."),
       CommandSpec.session("MULTI", 1).with(Trait.NEVER_QUEUED)
@@ -35,7 +38,8 @@ public final class TransactionCommands {
           .doc(TRANSACTIONS, OURS, "O(1)", "Discards a transaction that was started by BEGIN."),
       CommandSpec.session("UNWATCH", 1).with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.ALLOW_BUSY)
           .doc(TRANSACTIONS, "2.2.0", "O(1)", "Forgets about watched keys of a transaction."),
-      CommandSpec.session("WATCH", -2, Keys.range(1, -1, 1)).uses(KeyUse.INSPECT).with(Trait.NEVER_QUEUED).syntax("key...")
+      CommandSpec.session("WATCH", -2, Keys.range(1, -1, 1)).uses(KeyUse.INSPECT).with(Trait.NEVER_QUEUED)
+          .syntax("key...")
           .with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.ALLOW_BUSY)
           .doc(TRANSACTIONS, "2.2.0", "O(1) for every key.",
               "Monitors changes to keys to determine the execution of a transaction."));

@@ -95,11 +95,13 @@ final class FunctionCommands {
 
   private static List<CommandSpec> subcommands(Functions functions) {
     return List.of(
-        changes(functions, "DELETE", 3, (tx, args) -> functions.delete(tx, args.text(2))).tips(Tip.ALL_SHARDS, Tip.ALL_SUCCEEDED).syntax("library-name")
+        changes(functions, "DELETE", 3, (tx, args) -> functions.delete(tx, args.text(2)))
+            .tips(Tip.ALL_SHARDS, Tip.ALL_SUCCEEDED).syntax("library-name")
             .doc(SCRIPTING, "7.0.0", "O(1)", "Deletes a library and its functions."),
         reads(functions, "DUMP", 2, (tx, args) -> functions.dump(tx)).doc(SCRIPTING, "7.0.0",
             "O(N) where N is the number of functions", "Dumps all libraries into a serialized binary payload."),
-        changes(functions, "FLUSH", -2, (tx, args) -> flush(functions, tx, args)).tips(Tip.ALL_SHARDS, Tip.ALL_SUCCEEDED).syntax("[ASYNC | SYNC]")
+        changes(functions, "FLUSH", -2, (tx, args) -> flush(functions, tx, args))
+            .tips(Tip.ALL_SHARDS, Tip.ALL_SUCCEEDED).syntax("[ASYNC | SYNC]")
             .doc(SCRIPTING, "7.0.0", "O(N) where N is the number of functions deleted",
                 "Deletes all libraries and functions."),
         CommandSpec.session("HELP", 2).with(Flag.LOADING, Flag.STALE)
@@ -109,18 +111,22 @@ final class FunctionCommands {
         reads(functions, "LIST", -2, (tx, args) -> list(functions, tx, args)).tips(Tip.UNORDERED)
             .syntax("[LIBRARYNAME library-name-pattern] [WITHCODE]").doc(SCRIPTING, "7.0.0",
                 "O(N) where N is the number of functions", "Returns information about all libraries."),
-        changes(functions, "LOAD", -3, (tx, args) -> load(functions, tx, args)).tips(Tip.ALL_SHARDS, Tip.ALL_SUCCEEDED).denyOom()
+        changes(functions, "LOAD", -3, (tx, args) -> load(functions, tx, args)).tips(Tip.ALL_SHARDS, Tip.ALL_SUCCEEDED)
+            .denyOom()
             .syntax("[REPLACE] function-code").doc(SCRIPTING, "7.0.0",
                 "O(1) (considering compilation time is redundant)", "Creates a library."),
-        changes(functions, "RESTORE", -3, (tx, args) -> restore(functions, tx, args)).tips(Tip.ALL_SHARDS, Tip.ALL_SUCCEEDED).denyOom()
+        changes(functions, "RESTORE", -3, (tx, args) -> restore(functions, tx, args))
+            .tips(Tip.ALL_SHARDS, Tip.ALL_SUCCEEDED).denyOom()
             .syntax("serialized-value [FLUSH | APPEND | REPLACE]").doc(SCRIPTING, "7.0.0",
                 "O(N) where N is the number of functions on the payload", "Restores all libraries from a payload."),
-        CommandSpec.session("STATS", 2).tips(Tip.NONDETERMINISTIC, Tip.ALL_SHARDS, Tip.SPECIAL).with(Flag.NOSCRIPT, Flag.ALLOW_BUSY)
+        CommandSpec.session("STATS", 2).tips(Tip.NONDETERMINISTIC, Tip.ALL_SHARDS, Tip.SPECIAL)
+            .with(Flag.NOSCRIPT, Flag.ALLOW_BUSY)
             .doc(SCRIPTING, "7.0.0", "O(1)", "Returns information about a function during execution."));
   }
 
   private static CommandSpec changes(Functions functions, String name, int arity, CommandSpec.Handler handler) {
-    return CommandSpec.write(name, arity, ELSEWHERE, handler).with(Flag.NOSCRIPT).alone().over(Scope.KEYSPACE).with(Trait.CHANGES_SETTINGS).departing(functions);
+    return CommandSpec.write(name, arity, ELSEWHERE, handler).with(Flag.NOSCRIPT).alone().over(Scope.KEYSPACE)
+        .with(Trait.CHANGES_SETTINGS).departing(functions);
   }
 
   private static CommandSpec reads(Functions functions, String name, int arity, CommandSpec.Handler handler) {

@@ -96,19 +96,22 @@ final class ScriptCommands {
     return List.of(
         CommandSpec.session("DEBUG", 3).syntax("<YES | SYNC | NO>").with(Flag.NOSCRIPT)
             .doc(SCRIPTING, "3.2.0", "O(1)", "Sets the debug mode of server-side Lua scripts."),
-        CommandSpec.session("EXISTS", -3).tips(Tip.ALL_SHARDS, Tip.LOGICAL_AND).syntax("sha1...").with(Flag.NOSCRIPT).doc(SCRIPTING, "2.6.0",
-            "O(N) with N being the number of scripts to check (so checking a single script is an O(1) operation).",
-            "Determines whether server-side Lua scripts exist in the script cache."),
-        CommandSpec.session("FLUSH", -2).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).syntax("[ASYNC | SYNC]").with(Flag.NOSCRIPT).doc(SCRIPTING, "2.6.0",
-            "O(N) with N being the number of scripts in cache",
-            "Removes all server-side Lua scripts from the script cache."),
+        CommandSpec.session("EXISTS", -3).tips(Tip.ALL_SHARDS, Tip.LOGICAL_AND).syntax("sha1...").with(Flag.NOSCRIPT)
+            .doc(SCRIPTING, "2.6.0",
+                "O(N) with N being the number of scripts to check (so checking a single script is an O(1) operation).",
+                "Determines whether server-side Lua scripts exist in the script cache."),
+        CommandSpec.session("FLUSH", -2).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).syntax("[ASYNC | SYNC]")
+            .with(Flag.NOSCRIPT).doc(SCRIPTING, "2.6.0",
+                "O(N) with N being the number of scripts in cache",
+                "Removes all server-side Lua scripts from the script cache."),
         CommandSpec.session("HELP", 2).with(Flag.LOADING, Flag.STALE)
             .doc(SCRIPTING, "5.0.0", "O(1)", "Returns helpful text about the different subcommands."),
         CommandSpec.session("KILL", 2).tips(Tip.ALL_SHARDS, Tip.ONE_SUCCEEDED).with(Flag.NOSCRIPT, Flag.ALLOW_BUSY)
             .doc(SCRIPTING, "2.6.0", "O(1)", "Terminates a server-side Lua script during execution."),
-        CommandSpec.session("LOAD", 3).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).syntax("script").with(Flag.NOSCRIPT, Flag.STALE).doc(SCRIPTING, "2.6.0",
-            "O(N) with N being the length in bytes of the script body.",
-            "Loads a server-side Lua script to the script cache."));
+        CommandSpec.session("LOAD", 3).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).syntax("script")
+            .with(Flag.NOSCRIPT, Flag.STALE).doc(SCRIPTING, "2.6.0",
+                "O(N) with N being the length in bytes of the script body.",
+                "Loads a server-side Lua script to the script cache."));
   }
 
   static Map<String, SessionCommand> code(Scripts scripts) {

@@ -35,7 +35,9 @@ public final class Replayer implements Closeable {
   private static final long TRANSACTION_BYTES_MAX = 16 << 20;
   /** Only describes commands: no handler of it runs. */
   private static final CommandTable COMMANDS = new CommandTable(
-      Stream.of(DataCommands.TABLE, ServerCommands.table(new Databases()), new Scripts(() -> true, () -> true, () -> 0).commands())
+      Stream
+          .of(DataCommands.TABLE, ServerCommands.table(new Databases()),
+              new Scripts(() -> true, () -> true, () -> 0).commands())
           .flatMap(List::stream).toList());
   /** Follows a checkpoint while only a part of its transaction is done. */
   private static final String PARTLY = " #";

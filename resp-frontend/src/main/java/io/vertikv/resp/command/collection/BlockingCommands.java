@@ -28,19 +28,23 @@ public final class BlockingCommands {
   private static final Keys COUNTED = Keys.counted(2, 0);
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.write("BLPOP", -3, ALL, (tx, args) -> popList(tx, args, ListEnd.HEAD)).uses(KeyUse.READ_DELETE).waiting(FOR_LISTS)
+      CommandSpec.write("BLPOP", -3, ALL, (tx, args) -> popList(tx, args, ListEnd.HEAD)).uses(KeyUse.READ_DELETE)
+          .waiting(FOR_LISTS)
           .syntax("key... timeout:double")
           .doc(LIST, "2.0.0", "O(N) with N keys",
               "Pops the first element of the first non-empty list; blocks until there is one."),
-      CommandSpec.write("BRPOP", -3, ALL, (tx, args) -> popList(tx, args, ListEnd.TAIL)).uses(KeyUse.READ_DELETE).waiting(FOR_LISTS)
+      CommandSpec.write("BRPOP", -3, ALL, (tx, args) -> popList(tx, args, ListEnd.TAIL)).uses(KeyUse.READ_DELETE)
+          .waiting(FOR_LISTS)
           .syntax("key... timeout:double")
           .doc(LIST, "2.0.0", "O(N) with N keys",
               "Pops the last element of the first non-empty list; blocks until there is one."),
-      CommandSpec.write("BLMOVE", 6, Keys.range(1, 2, 1), BlockingCommands::move).uses(KeyUse.READ_DELETE, KeyUse.INSERT).waiting(FOR_SOURCE)
+      CommandSpec.write("BLMOVE", 6, Keys.range(1, 2, 1), BlockingCommands::move)
+          .uses(KeyUse.READ_DELETE, KeyUse.INSERT).waiting(FOR_SOURCE)
           .syntax("source destination <LEFT | RIGHT> <LEFT | RIGHT> timeout:double").denyOom()
           .doc(LIST, "6.2.0", "O(1)",
               "Pops an element from one list and pushes it to another; blocks until there is one."),
-      CommandSpec.write("BRPOPLPUSH", 4, Keys.range(1, 2, 1), BlockingCommands::rotate).uses(KeyUse.READ_DELETE, KeyUse.INSERT).waiting(FOR_SOURCE)
+      CommandSpec.write("BRPOPLPUSH", 4, Keys.range(1, 2, 1), BlockingCommands::rotate)
+          .uses(KeyUse.READ_DELETE, KeyUse.INSERT).waiting(FOR_SOURCE)
           .syntax("source destination timeout:double").denyOom()
           .doc(LIST, "2.2.0", "O(1)",
               "Pops the last element of one list and prepends it to another; blocks until there is one."),
@@ -49,11 +53,13 @@ public final class BlockingCommands {
           .syntax("timeout:double numkeys key... <LEFT | RIGHT> [COUNT count]")
           .doc(LIST, "7.0.0", "O(N+M) with N keys and M elements popped",
               "Pops elements from the first non-empty list; blocks until there is one."),
-      CommandSpec.write("BZPOPMIN", -3, ALL, (tx, args) -> popZset(tx, args, Direction.FORWARD)).uses(KeyUse.READ_DELETE)
+      CommandSpec.write("BZPOPMIN", -3, ALL, (tx, args) -> popZset(tx, args, Direction.FORWARD))
+          .uses(KeyUse.READ_DELETE)
           .waiting(FOR_SORTED_SETS).fast().syntax("key... timeout:double")
           .doc(SORTED_SET, "5.0.0", "O(K+log N) with K keys and N members.",
               "Pops the member with the lowest score from the first non-empty sorted set; blocks until there is one."),
-      CommandSpec.write("BZPOPMAX", -3, ALL, (tx, args) -> popZset(tx, args, Direction.BACKWARD)).uses(KeyUse.READ_DELETE)
+      CommandSpec.write("BZPOPMAX", -3, ALL, (tx, args) -> popZset(tx, args, Direction.BACKWARD))
+          .uses(KeyUse.READ_DELETE)
           .waiting(FOR_SORTED_SETS).fast().syntax("key... timeout:double")
           .doc(SORTED_SET, "5.0.0", "O(K+log N) with K keys and N members.",
               "Pops the member with the highest score from the first non-empty sorted set; blocks until there is one."),

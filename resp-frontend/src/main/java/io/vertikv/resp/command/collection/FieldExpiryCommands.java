@@ -38,7 +38,8 @@ final class FieldExpiryCommands {
       getter("HPTTL", true, 1, "Returns the TTL of fields in milliseconds.").tips(Tip.NONDETERMINISTIC),
       getter("HEXPIRETIME", false, 1000, "Returns the expiry time of fields as a Unix time in seconds."),
       getter("HPEXPIRETIME", false, 1, "Returns the expiry time of fields as a Unix time in milliseconds."),
-      CommandSpec.write("HPERSIST", -5, Keys.at(1), FieldExpiryCommands::persist).uses(KeyUse.UPDATE).syntax("key " + FIELDS).fast()
+      CommandSpec.write("HPERSIST", -5, Keys.at(1), FieldExpiryCommands::persist).uses(KeyUse.UPDATE)
+          .syntax("key " + FIELDS).fast()
           .doc(HASH, "7.4.0", COST, "Removes the TTL of fields."));
 
   private enum Condition {

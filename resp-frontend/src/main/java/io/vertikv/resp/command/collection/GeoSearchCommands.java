@@ -36,14 +36,21 @@ final class GeoSearchCommands {
           .doc(GEO, "6.2.0", COST, "Returns the places in a circle or a box."),
       CommandSpec
           .write("GEOSEARCHSTORE", -8, Keys.range(1, 2, 1),
-              (tx, args) -> search(tx, args, Form.SEARCH_AND_STORE, false)).uses(KeyUse.OVERWRITE, KeyUse.READ)
+              (tx, args) -> search(tx, args, Form.SEARCH_AND_STORE, false))
+          .uses(KeyUse.OVERWRITE, KeyUse.READ)
           .syntax("destination source " + AREA + "[STOREDIST]").denyOom()
           .doc(GEO, "6.2.0", COST, "Stores the places in a circle or a box, or their distances."),
-      storing("GEORADIUS", Form.AROUND_POINT).locating(KeySpec.at(KeyUse.READ, 1), KeySpec.after(KeyUse.OVERWRITE, "STORE", 6, 0, 0), KeySpec.after(KeyUse.OVERWRITE, "STOREDIST", 6, 0, 0)).syntax("key longitude latitude" + RADIUS + STORE)
+      storing("GEORADIUS", Form.AROUND_POINT)
+          .locating(KeySpec.at(KeyUse.READ, 1), KeySpec.after(KeyUse.OVERWRITE, "STORE", 6, 0, 0),
+              KeySpec.after(KeyUse.OVERWRITE, "STOREDIST", 6, 0, 0))
+          .syntax("key longitude latitude" + RADIUS + STORE)
           .doc(GEO, "3.2.0", COST, "Returns or stores the places around a point."),
       reading("GEORADIUS_RO", Form.AROUND_POINT).syntax("key longitude latitude" + RADIUS)
           .doc(GEO, "3.2.10", COST, "Returns the places around a point."),
-      storing("GEORADIUSBYMEMBER", Form.AROUND_MEMBER).locating(KeySpec.at(KeyUse.READ, 1), KeySpec.after(KeyUse.OVERWRITE, "STORE", 5, 0, 0), KeySpec.after(KeyUse.OVERWRITE, "STOREDIST", 5, 0, 0)).syntax("key member" + RADIUS + STORE)
+      storing("GEORADIUSBYMEMBER", Form.AROUND_MEMBER)
+          .locating(KeySpec.at(KeyUse.READ, 1), KeySpec.after(KeyUse.OVERWRITE, "STORE", 5, 0, 0),
+              KeySpec.after(KeyUse.OVERWRITE, "STOREDIST", 5, 0, 0))
+          .syntax("key member" + RADIUS + STORE)
           .doc(GEO, "3.2.0", COST, "Returns or stores the places around a member."),
       reading("GEORADIUSBYMEMBER_RO", Form.AROUND_MEMBER).syntax("key member" + RADIUS)
           .doc(GEO, "3.2.10", COST, "Returns the places around a member."));

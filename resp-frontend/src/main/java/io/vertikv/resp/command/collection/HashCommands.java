@@ -28,15 +28,18 @@ public final class HashCommands {
   private static final String PER_SCAN = "O(1) for every call, O(N) for a complete iteration with N fields.";
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.write("HSET", -4, Keys.at(1), HashCommands::hset).uses(KeyUse.UPDATE).syntax("key (field value)...").denyOom().fast()
+      CommandSpec.write("HSET", -4, Keys.at(1), HashCommands::hset).uses(KeyUse.UPDATE).syntax("key (field value)...")
+          .denyOom().fast()
           .doc(HASH, "2.0.0", "O(N) with N fields set.", "Creates or overwrites fields of a hash."),
-      CommandSpec.write("HSETNX", 4, Keys.at(1), HashCommands::hsetnx).uses(KeyUse.INSERT).syntax("key field value").denyOom().fast()
+      CommandSpec.write("HSETNX", 4, Keys.at(1), HashCommands::hsetnx).uses(KeyUse.INSERT).syntax("key field value")
+          .denyOom().fast()
           .doc(HASH, "2.0.0", "O(1)", "Sets a field of a hash only if the field does not exist."),
       CommandSpec.read("HGET", 3, Keys.at(1), HashCommands::hget).syntax("key field").fast()
           .doc(HASH, "2.0.0", "O(1)", "Returns the value of a field of a hash."),
       CommandSpec.read("HMGET", -3, Keys.at(1), HashCommands::hmget).syntax("key field...").fast()
           .doc(HASH, "2.0.0", "O(N) with N fields requested.", "Returns the values of several fields of a hash."),
-      CommandSpec.write("HMSET", -4, Keys.at(1), HashCommands::hmset).uses(KeyUse.UPDATE).syntax("key (field value)...").denyOom().fast()
+      CommandSpec.write("HMSET", -4, Keys.at(1), HashCommands::hmset).uses(KeyUse.UPDATE).syntax("key (field value)...")
+          .denyOom().fast()
           .doc(HASH, "2.0.0", "O(N) with N fields set.", "Sets fields as HSET does, and returns OK."),
       CommandSpec.write("HDEL", -3, Keys.at(1), HashCommands::hdel).uses(KeyUse.DELETE).syntax("key field...").fast()
           .doc(HASH, "2.0.0", "O(N) with N fields named.", "Removes fields, and the hash with its last one."),
@@ -60,7 +63,8 @@ public final class HashCommands {
       CommandSpec.read("HSCAN", -3, Keys.at(1), HashCommands::hscan).tips(Tip.NONDETERMINISTIC)
           .syntax("key cursor [MATCH pattern] [COUNT count] [NOVALUES]")
           .doc(HASH, "2.8.0", PER_SCAN, "Iterates over a hash with a cursor."),
-      CommandSpec.read("HRANDFIELD", -2, Keys.at(1), HashCommands::hrandfield).tips(Tip.NONDETERMINISTIC).syntax("key [count [WITHVALUES]]")
+      CommandSpec.read("HRANDFIELD", -2, Keys.at(1), HashCommands::hrandfield).tips(Tip.NONDETERMINISTIC)
+          .syntax("key [count [WITHVALUES]]")
           .doc(HASH, "6.2.0", "O(N) with N fields returned.", "Returns random fields of a hash."));
 
   private HashCommands() {}

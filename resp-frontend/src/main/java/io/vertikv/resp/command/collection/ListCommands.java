@@ -37,15 +37,18 @@ public final class ListCommands {
           .syntax("key element...")
           .denyOom().fast()
           .doc(LIST, "2.2.0", "O(1) for each element", "Appends elements to a list that exists."),
-      CommandSpec.write("LPOP", -2, Keys.at(1), (tx, args) -> pop(tx, args, ListEnd.HEAD)).uses(KeyUse.READ_DELETE).syntax("key [count]").fast()
+      CommandSpec.write("LPOP", -2, Keys.at(1), (tx, args) -> pop(tx, args, ListEnd.HEAD)).uses(KeyUse.READ_DELETE)
+          .syntax("key [count]").fast()
           .doc(LIST, "1.0.0", "O(N) with N elements popped", "Removes and returns the first elements."),
-      CommandSpec.write("RPOP", -2, Keys.at(1), (tx, args) -> pop(tx, args, ListEnd.TAIL)).uses(KeyUse.READ_DELETE).syntax("key [count]").fast()
+      CommandSpec.write("RPOP", -2, Keys.at(1), (tx, args) -> pop(tx, args, ListEnd.TAIL)).uses(KeyUse.READ_DELETE)
+          .syntax("key [count]").fast()
           .doc(LIST, "1.0.0", "O(N) with N elements popped", "Removes and returns the last elements."),
       CommandSpec.read("LLEN", 2, Keys.at(1), ListCommands::length).uses(KeyUse.INSPECT).syntax("key").fast()
           .doc(LIST, "1.0.0", "O(1)", "Returns the number of elements."),
       CommandSpec.read("LINDEX", 3, Keys.at(1), ListCommands::index).syntax("key index")
           .doc(LIST, "1.0.0", "O(N/128) with N elements to the nearer end", "Returns the element at an index."),
-      CommandSpec.write("LSET", 4, Keys.at(1), ListCommands::set).uses(KeyUse.UPDATE).syntax("key index element").denyOom()
+      CommandSpec.write("LSET", 4, Keys.at(1), ListCommands::set).uses(KeyUse.UPDATE).syntax("key index element")
+          .denyOom()
           .doc(LIST, "1.0.0", "O(N/128) with N elements to the nearer end", "Replaces the element at an index."),
       CommandSpec.read("LRANGE", 4, Keys.at(1), ListCommands::range).syntax("key start stop")
           .doc(LIST, "1.0.0", "O(S/128+N) with S elements to the nearer end and N returned",
@@ -55,7 +58,8 @@ public final class ListCommands {
               "Keeps the elements between two indexes and removes the others."),
       CommandSpec.write("LREM", 4, Keys.at(1), ListCommands::remove).uses(KeyUse.DELETE).syntax("key count element")
           .doc(LIST, "1.0.0", "O(N) with N elements in the list", "Removes elements that are equal to a given one."),
-      CommandSpec.write("LINSERT", 5, Keys.at(1), ListCommands::insert).uses(KeyUse.INSERT).syntax("key <BEFORE | AFTER> pivot element")
+      CommandSpec.write("LINSERT", 5, Keys.at(1), ListCommands::insert).uses(KeyUse.INSERT)
+          .syntax("key <BEFORE | AFTER> pivot element")
           .denyOom()
           .doc(LIST, "2.2.0", "O(N) with N elements before the pivot",
               "Inserts an element before or after another element."),
@@ -66,7 +70,8 @@ public final class ListCommands {
           .syntax("source destination <LEFT | RIGHT> <LEFT | RIGHT>").denyOom()
           .doc(LIST, "6.2.0", "O(1)", "Pops an element from one list and pushes it to another."),
       CommandSpec.write("RPOPLPUSH", 3, Keys.range(1, 2, 1),
-          (tx, args) -> move(tx, args, ListEnd.TAIL, ListEnd.HEAD)).uses(KeyUse.READ_DELETE, KeyUse.INSERT).syntax("source destination").denyOom()
+          (tx, args) -> move(tx, args, ListEnd.TAIL, ListEnd.HEAD)).uses(KeyUse.READ_DELETE, KeyUse.INSERT)
+          .syntax("source destination").denyOom()
           .doc(LIST, "1.2.0", "O(1)", "Pops the last element of one list and prepends it to another."),
       CommandSpec.write("LMPOP", -4, Keys.counted(1, 0), (tx, args) -> popFirst(tx, args, 1)).uses(KeyUse.READ_DELETE)
           .syntax("numkeys key... <LEFT | RIGHT> [COUNT count]")

@@ -30,24 +30,30 @@ public final class SetAlgebraCommands {
   private static final String OF_SMALLEST = "O(N*M) at worst, with N members in the smallest of M sets.";
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.read("SDIFF", -2, Keys.range(1, -1, 1), SetAlgebraCommands::sdiff).tips(Tip.UNORDERED).syntax("key...")
+      CommandSpec.read("SDIFF", -2, Keys.range(1, -1, 1), SetAlgebraCommands::sdiff).tips(Tip.UNORDERED)
+          .syntax("key...")
           .doc(SET, "1.0.0", OF_ALL, "Returns the difference of several sets."),
-      CommandSpec.write("SDIFFSTORE", -3, Keys.range(1, -1, 1), SetAlgebraCommands::sdiffstore).uses(KeyUse.OVERWRITE, KeyUse.READ)
+      CommandSpec.write("SDIFFSTORE", -3, Keys.range(1, -1, 1), SetAlgebraCommands::sdiffstore)
+          .uses(KeyUse.OVERWRITE, KeyUse.READ)
           .syntax("destination key...")
           .denyOom()
           .doc(SET, "1.0.0", OF_ALL, "Stores the difference of several sets."),
-      CommandSpec.read("SINTER", -2, Keys.range(1, -1, 1), SetAlgebraCommands::sinter).tips(Tip.UNORDERED).syntax("key...")
+      CommandSpec.read("SINTER", -2, Keys.range(1, -1, 1), SetAlgebraCommands::sinter).tips(Tip.UNORDERED)
+          .syntax("key...")
           .doc(SET, "1.0.0", OF_SMALLEST, "Returns the intersection of several sets."),
-      CommandSpec.write("SINTERSTORE", -3, Keys.range(1, -1, 1), SetAlgebraCommands::sinterstore).uses(KeyUse.UPDATE, KeyUse.READ)
+      CommandSpec.write("SINTERSTORE", -3, Keys.range(1, -1, 1), SetAlgebraCommands::sinterstore)
+          .uses(KeyUse.UPDATE, KeyUse.READ)
           .syntax("destination key...").denyOom()
           .doc(SET, "1.0.0", OF_SMALLEST, "Stores the intersection of several sets."),
       CommandSpec.read("SINTERCARD", -3, Keys.counted(1, 0), SetAlgebraCommands::sintercard)
           .syntax("numkeys key... [LIMIT limit]")
           .doc(SET, "7.0.0", OF_SMALLEST,
               "Counts the members of the intersection of several sets, optionally up to a limit."),
-      CommandSpec.read("SUNION", -2, Keys.range(1, -1, 1), SetAlgebraCommands::sunion).tips(Tip.UNORDERED).syntax("key...")
+      CommandSpec.read("SUNION", -2, Keys.range(1, -1, 1), SetAlgebraCommands::sunion).tips(Tip.UNORDERED)
+          .syntax("key...")
           .doc(SET, "1.0.0", OF_ALL, "Returns the union of several sets."),
-      CommandSpec.write("SUNIONSTORE", -3, Keys.range(1, -1, 1), SetAlgebraCommands::sunionstore).uses(KeyUse.OVERWRITE, KeyUse.READ)
+      CommandSpec.write("SUNIONSTORE", -3, Keys.range(1, -1, 1), SetAlgebraCommands::sunionstore)
+          .uses(KeyUse.OVERWRITE, KeyUse.READ)
           .syntax("destination key...").denyOom()
           .doc(SET, "1.0.0", OF_ALL, "Stores the union of several sets."));
 

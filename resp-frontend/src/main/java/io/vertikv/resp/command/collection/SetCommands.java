@@ -26,25 +26,31 @@ public final class SetCommands {
   private static final String PER_SCAN = "O(1) for every call, O(N) for a complete iteration with N members.";
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.write("SADD", -3, Keys.at(1), SetCommands::sadd).uses(KeyUse.INSERT).syntax("key member...").denyOom().fast()
+      CommandSpec.write("SADD", -3, Keys.at(1), SetCommands::sadd).uses(KeyUse.INSERT).syntax("key member...").denyOom()
+          .fast()
           .doc(SET, "1.0.0", "O(N) with N members named.", "Adds members to a set."),
       CommandSpec.write("SREM", -3, Keys.at(1), SetCommands::srem).uses(KeyUse.DELETE).syntax("key member...").fast()
           .doc(SET, "1.0.0", "O(N) with N members named.", "Removes members, and the set with its last one."),
       CommandSpec.read("SMEMBERS", 2, Keys.at(1), SetCommands::smembers).tips(Tip.UNORDERED).syntax("key")
           .doc(SET, "1.0.0", "O(N) with N members in the set.", "Returns all members of a set."),
-      CommandSpec.read("SISMEMBER", 3, Keys.at(1), SetCommands::sismember).uses(KeyUse.INSPECT).syntax("key member").fast()
+      CommandSpec.read("SISMEMBER", 3, Keys.at(1), SetCommands::sismember).uses(KeyUse.INSPECT).syntax("key member")
+          .fast()
           .doc(SET, "1.0.0", "O(1)", "Checks whether a set has a member."),
       CommandSpec.read("SMISMEMBER", -3, Keys.at(1), SetCommands::smismember).syntax("key member...").fast()
           .doc(SET, "6.2.0", "O(N) with N members requested.", "Checks for several members whether a set has them."),
       CommandSpec.read("SCARD", 2, Keys.at(1), SetCommands::scard).uses(KeyUse.INSPECT).syntax("key").fast()
           .doc(SET, "1.0.0", "O(1)", "Counts the members of a set."),
-      CommandSpec.write("SPOP", -2, Keys.at(1), SetCommands::spop).uses(KeyUse.READ_DELETE).tips(Tip.NONDETERMINISTIC).syntax("key [count]").fast()
+      CommandSpec.write("SPOP", -2, Keys.at(1), SetCommands::spop).uses(KeyUse.READ_DELETE).tips(Tip.NONDETERMINISTIC)
+          .syntax("key [count]").fast()
           .doc(SET, "1.0.0", "O(N) with N members returned.", "Removes and returns random members of a set."),
-      CommandSpec.read("SRANDMEMBER", -2, Keys.at(1), SetCommands::srandmember).tips(Tip.NONDETERMINISTIC).syntax("key [count]")
+      CommandSpec.read("SRANDMEMBER", -2, Keys.at(1), SetCommands::srandmember).tips(Tip.NONDETERMINISTIC)
+          .syntax("key [count]")
           .doc(SET, "1.0.0", "O(N) with N members returned.", "Returns random members of a set."),
-      CommandSpec.write("SMOVE", 4, Keys.range(1, 2, 1), SetCommands::smove).uses(KeyUse.READ_DELETE, KeyUse.INSERT).syntax("source destination member").fast()
+      CommandSpec.write("SMOVE", 4, Keys.range(1, 2, 1), SetCommands::smove).uses(KeyUse.READ_DELETE, KeyUse.INSERT)
+          .syntax("source destination member").fast()
           .doc(SET, "1.0.0", "O(1)", "Moves a member from one set to another."),
-      CommandSpec.read("SSCAN", -3, Keys.at(1), SetCommands::sscan).tips(Tip.NONDETERMINISTIC).syntax("key cursor [MATCH pattern] [COUNT count]")
+      CommandSpec.read("SSCAN", -3, Keys.at(1), SetCommands::sscan).tips(Tip.NONDETERMINISTIC)
+          .syntax("key cursor [MATCH pattern] [COUNT count]")
           .doc(SET, "2.8.0", PER_SCAN, "Iterates over a set with a cursor."));
 
   private SetCommands() {}

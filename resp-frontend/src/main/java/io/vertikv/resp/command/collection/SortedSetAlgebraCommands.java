@@ -39,7 +39,8 @@ final class SortedSetAlgebraCommands {
       stores("ZINTERSTORE", Operation.INTERSECTION).uses(KeyUse.OVERWRITE, KeyUse.READ)
           .syntax("destination numkeys key... [WEIGHTS weight:integer...] [AGGREGATE <SUM | MIN | MAX>]")
           .doc(SORTED_SET, "2.0.0", INTERSECTION, "Stores the intersection of several sorted sets."),
-      stores("ZDIFFSTORE", Operation.DIFFERENCE).uses(KeyUse.OVERWRITE, KeyUse.READ).syntax("destination numkeys key...")
+      stores("ZDIFFSTORE", Operation.DIFFERENCE).uses(KeyUse.OVERWRITE, KeyUse.READ)
+          .syntax("destination numkeys key...")
           .doc(SORTED_SET, "6.2.0", DIFFERENCE, "Stores the difference of several sorted sets."),
       CommandSpec.read("ZINTERCARD", -3, Keys.counted(1, 0), SortedSetAlgebraCommands::zintercard)
           .syntax("numkeys key... [LIMIT limit]")

@@ -37,7 +37,8 @@ public final class SortedSetCommands {
       CommandSpec.write("ZINCRBY", 4, Keys.at(1), SortedSetCommands::zincrby).syntax("key increment member").denyOom()
           .fast()
           .doc(SORTED_SET, "1.2.0", "O(log N) with N members.", "Adds to a member's score, which begins at 0."),
-      CommandSpec.write("ZREM", -3, Keys.at(1), SortedSetCommands::zrem).uses(KeyUse.DELETE).syntax("key member...").fast()
+      CommandSpec.write("ZREM", -3, Keys.at(1), SortedSetCommands::zrem).uses(KeyUse.DELETE).syntax("key member...")
+          .fast()
           .doc(SORTED_SET, "1.2.0", "O(M*log N) with N members, M of them named.",
               "Removes members, and the sorted set with its last one."),
       CommandSpec.read("ZCARD", 2, Keys.at(1), SortedSetCommands::zcard).uses(KeyUse.INSPECT).syntax("key").fast()
@@ -54,11 +55,13 @@ public final class SortedSetCommands {
           .syntax("key member [WITHSCORE]").fast()
           .doc(SORTED_SET, "2.0.0", "O(log N) with N members.",
               "Returns the rank of a member, highest score first."),
-      CommandSpec.write("ZPOPMIN", -2, Keys.at(1), (tx, args) -> pop(tx, args, Direction.FORWARD)).uses(KeyUse.READ_DELETE).syntax("key [count]")
+      CommandSpec.write("ZPOPMIN", -2, Keys.at(1), (tx, args) -> pop(tx, args, Direction.FORWARD))
+          .uses(KeyUse.READ_DELETE).syntax("key [count]")
           .fast()
           .doc(SORTED_SET, "5.0.0", "O(M*log N) with N members, M of them popped.",
               "Removes and returns the members with the lowest scores."),
-      CommandSpec.write("ZPOPMAX", -2, Keys.at(1), (tx, args) -> pop(tx, args, Direction.BACKWARD)).uses(KeyUse.READ_DELETE)
+      CommandSpec.write("ZPOPMAX", -2, Keys.at(1), (tx, args) -> pop(tx, args, Direction.BACKWARD))
+          .uses(KeyUse.READ_DELETE)
           .syntax("key [count]")
           .fast()
           .doc(SORTED_SET, "5.0.0", "O(M*log N) with N members, M of them popped.",
@@ -67,7 +70,8 @@ public final class SortedSetCommands {
           .syntax("numkeys key... <MIN | MAX> [COUNT count]")
           .doc(SORTED_SET, "7.0.0", "O(K+M*log N) with K keys, N members and M of them popped.",
               "Pops the lowest or highest members from the first non-empty sorted set."),
-      CommandSpec.read("ZRANDMEMBER", -2, Keys.at(1), SortedSetCommands::zrandmember).tips(Tip.NONDETERMINISTIC).syntax("key [count [WITHSCORES]]")
+      CommandSpec.read("ZRANDMEMBER", -2, Keys.at(1), SortedSetCommands::zrandmember).tips(Tip.NONDETERMINISTIC)
+          .syntax("key [count [WITHSCORES]]")
           .doc(SORTED_SET, "6.2.0", "O(N) with N members returned.", "Returns random members."),
       CommandSpec.read("ZSCAN", -3, Keys.at(1), SortedSetCommands::zscan).tips(Tip.NONDETERMINISTIC)
           .syntax("key cursor [MATCH pattern] [COUNT count]")

@@ -39,7 +39,8 @@ final class SortedSetRangeCommands {
           .doc(SORTED_SET, "2.8.9", RANGE, "Returns the members of one score between two strings."),
       range("ZREVRANGEBYLEX", By.MEMBER, Direction.BACKWARD).syntax("key max:string min:string [LIMIT offset count]")
           .doc(SORTED_SET, "2.8.9", RANGE, "Returns the members of one score between two strings, last first."),
-      CommandSpec.write("ZRANGESTORE", -5, Keys.range(1, 2, 1), SortedSetRangeCommands::zrangestore).uses(KeyUse.OVERWRITE, KeyUse.READ)
+      CommandSpec.write("ZRANGESTORE", -5, Keys.range(1, 2, 1), SortedSetRangeCommands::zrangestore)
+          .uses(KeyUse.OVERWRITE, KeyUse.READ)
           .syntax("dst src min:string max:string [BYSCORE | BYLEX] [REV] [LIMIT offset count]").denyOom()
           .doc(SORTED_SET, "6.2.0", "O(log N+M) with N members, M of them stored.",
               "Stores the members of a range as a sorted set."),
@@ -49,10 +50,12 @@ final class SortedSetRangeCommands {
       CommandSpec.read("ZLEXCOUNT", 4, Keys.at(1),
           (tx, args) -> count(tx, args, ScoreBounds.byMember(args, 2, 3))).syntax("key min:string max:string").fast()
           .doc(SORTED_SET, "2.8.9", COUNT, "Counts the members of one score between two strings."),
-      CommandSpec.write("ZREMRANGEBYRANK", 4, Keys.at(1), SortedSetRangeCommands::removeByRank).uses(KeyUse.DELETE).syntax("key start stop")
+      CommandSpec.write("ZREMRANGEBYRANK", 4, Keys.at(1), SortedSetRangeCommands::removeByRank).uses(KeyUse.DELETE)
+          .syntax("key start stop")
           .doc(SORTED_SET, "2.0.0", REMOVAL, "Removes the members between two ranks."),
       CommandSpec.write("ZREMRANGEBYSCORE", 4, Keys.at(1),
-          (tx, args) -> remove(tx, args, ScoreBounds.byScore(args, 2, 3), "zremrangebyscore")).uses(KeyUse.DELETE).syntax("key min max")
+          (tx, args) -> remove(tx, args, ScoreBounds.byScore(args, 2, 3), "zremrangebyscore")).uses(KeyUse.DELETE)
+          .syntax("key min max")
           .doc(SORTED_SET, "1.2.0", REMOVAL, "Removes the members between two scores."),
       CommandSpec.write("ZREMRANGEBYLEX", 4, Keys.at(1),
           (tx, args) -> remove(tx, args, ScoreBounds.byMember(args, 2, 3), "zremrangebylex")).uses(KeyUse.DELETE)

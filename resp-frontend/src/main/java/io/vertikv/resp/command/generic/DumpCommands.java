@@ -56,7 +56,8 @@ public final class DumpCommands {
       restoring("RESTORE").uses(KeyUse.OVERWRITE).in(Category.KEYSPACE, Category.DANGEROUS)
           .needing(Feature.STREAMS, args -> args.length(3) > 0 && RdbPayload.isOfNewerType(args.byteAt(3, 0)))
           .doc(GENERIC, "2.6.0", "O(N) with N elements", "Creates a key from a DUMP payload of VertiKV or Redis."),
-      restoring("RESTORE-ASKING").uses(KeyUse.OVERWRITE).in(Category.KEYSPACE, Category.DANGEROUS).with(CommandSpec.Flag.ASKING).needing(Feature.GEO_AND_SKETCHES, args -> true)
+      restoring("RESTORE-ASKING").uses(KeyUse.OVERWRITE).in(Category.KEYSPACE, Category.DANGEROUS)
+          .with(CommandSpec.Flag.ASKING).needing(Feature.GEO_AND_SKETCHES, args -> true)
           .doc(CommandSpec.Group.SERVER, "3.0.0", "O(N) with N elements",
               "RESTORE, as the MIGRATE of a Redis Cluster sends it."));
 

@@ -35,12 +35,16 @@ public final class ExpireCommands {
           .syntax("key seconds [NX | XX | GT | LT]"),
       expire("PEXPIRE", ExpireTime.PX, "2.6.0", "Sets the TTL of a key in milliseconds.").uses(KeyUse.UPDATE)
           .syntax("key milliseconds [NX | XX | GT | LT]"),
-      expire("EXPIREAT", ExpireTime.EXAT, "1.2.0", "Sets the expiry time of a key as a Unix time in seconds.").uses(KeyUse.UPDATE)
+      expire("EXPIREAT", ExpireTime.EXAT, "1.2.0", "Sets the expiry time of a key as a Unix time in seconds.")
+          .uses(KeyUse.UPDATE)
           .syntax("key unix-time-seconds [NX | XX | GT | LT]"),
-      expire("PEXPIREAT", ExpireTime.PXAT, "2.6.0", "Sets the expiry time of a key as a Unix time in milliseconds.").uses(KeyUse.UPDATE)
+      expire("PEXPIREAT", ExpireTime.PXAT, "2.6.0", "Sets the expiry time of a key as a Unix time in milliseconds.")
+          .uses(KeyUse.UPDATE)
           .syntax("key unix-time-milliseconds [NX | XX | GT | LT]"),
-      remaining("TTL", true, 1000, "1.0.0", "Returns the TTL of a key in seconds.").tips(Tip.NONDETERMINISTIC).syntax("key"),
-      remaining("PTTL", true, 1, "2.6.0", "Returns the TTL of a key in milliseconds.").tips(Tip.NONDETERMINISTIC).syntax("key"),
+      remaining("TTL", true, 1000, "1.0.0", "Returns the TTL of a key in seconds.").tips(Tip.NONDETERMINISTIC)
+          .syntax("key"),
+      remaining("PTTL", true, 1, "2.6.0", "Returns the TTL of a key in milliseconds.").tips(Tip.NONDETERMINISTIC)
+          .syntax("key"),
       remaining("EXPIRETIME", false, 1000, "7.0.0", "Returns the expiry time of a key as a Unix time in seconds.")
           .syntax("key"),
       remaining("PEXPIRETIME", false, 1, "7.0.0", "Returns the expiry time of a key as a Unix time in milliseconds.")

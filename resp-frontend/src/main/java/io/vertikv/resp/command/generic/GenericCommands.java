@@ -17,13 +17,17 @@ public final class GenericCommands {
   private static final RespReply NONE = RespReply.simple("none");
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.write("DEL", -2, Keys.range(1, -1, 1), GenericCommands::delete).uses(KeyUse.REMOVE).tips(Tip.MULTI_SHARD, Tip.SUM).syntax("key...")
+      CommandSpec.write("DEL", -2, Keys.range(1, -1, 1), GenericCommands::delete).uses(KeyUse.REMOVE)
+          .tips(Tip.MULTI_SHARD, Tip.SUM).syntax("key...")
           .doc(GENERIC, "1.0.0", "O(N) with N keys, whatever they hold", "Removes keys."),
-      CommandSpec.write("UNLINK", -2, Keys.range(1, -1, 1), GenericCommands::delete).uses(KeyUse.REMOVE).tips(Tip.MULTI_SHARD, Tip.SUM).syntax("key...").fast()
+      CommandSpec.write("UNLINK", -2, Keys.range(1, -1, 1), GenericCommands::delete).uses(KeyUse.REMOVE)
+          .tips(Tip.MULTI_SHARD, Tip.SUM).syntax("key...").fast()
           .doc(GENERIC, "4.0.0", "O(N) with N keys, whatever they hold", "Removes keys, as DEL does."),
-      CommandSpec.read("EXISTS", -2, Keys.range(1, -1, 1), GenericCommands::exists).uses(KeyUse.INSPECT).tips(Tip.MULTI_SHARD, Tip.SUM).syntax("key...").fast()
+      CommandSpec.read("EXISTS", -2, Keys.range(1, -1, 1), GenericCommands::exists).uses(KeyUse.INSPECT)
+          .tips(Tip.MULTI_SHARD, Tip.SUM).syntax("key...").fast()
           .doc(GENERIC, "1.0.0", "O(N) with N keys", "Counts which of the named keys exist."),
-      CommandSpec.read("TOUCH", -2, Keys.range(1, -1, 1), GenericCommands::exists).uses(KeyUse.INSPECT).tips(Tip.MULTI_SHARD, Tip.SUM).syntax("key...").fast()
+      CommandSpec.read("TOUCH", -2, Keys.range(1, -1, 1), GenericCommands::exists).uses(KeyUse.INSPECT)
+          .tips(Tip.MULTI_SHARD, Tip.SUM).syntax("key...").fast()
           .doc(GENERIC, "3.2.1", "O(N) with N keys", "Counts which of the named keys exist; nothing is recorded."),
       CommandSpec.read("TYPE", 2, Keys.at(1), GenericCommands::type).uses(KeyUse.INSPECT).syntax("key").fast()
           .doc(GENERIC, "1.0.0", "O(1)", "Returns the data type of a key's value."));

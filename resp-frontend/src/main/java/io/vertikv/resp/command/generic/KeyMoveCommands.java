@@ -24,9 +24,11 @@ public final class KeyMoveCommands {
   private static final String COST = "O(1) for small values, O(N) with N parts of a large one";
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.write("RENAME", 3, Keys.range(1, 2, 1), KeyMoveCommands::rename).uses(KeyUse.READ_DELETE, KeyUse.OVERWRITE).syntax("key newkey")
+      CommandSpec.write("RENAME", 3, Keys.range(1, 2, 1), KeyMoveCommands::rename)
+          .uses(KeyUse.READ_DELETE, KeyUse.OVERWRITE).syntax("key newkey")
           .doc(GENERIC, "1.0.0", COST, "Renames a key, and overwrites the destination."),
-      CommandSpec.write("RENAMENX", 3, Keys.range(1, 2, 1), KeyMoveCommands::renameIfAbsent).uses(KeyUse.READ_DELETE, KeyUse.CREATE).syntax("key newkey").fast()
+      CommandSpec.write("RENAMENX", 3, Keys.range(1, 2, 1), KeyMoveCommands::renameIfAbsent)
+          .uses(KeyUse.READ_DELETE, KeyUse.CREATE).syntax("key newkey").fast()
           .doc(GENERIC, "1.0.0", COST, "Renames a key only if the destination does not exist."),
       CommandSpec.write("COPY", -3, Keys.alsoElsewhere(Keys.range(1, 2, 1), KeyMoveCommands::namesDatabase),
           KeyMoveCommands::copy).uses(KeyUse.READ, KeyUse.OVERWRITE)

@@ -35,17 +35,22 @@ public final class KeyspaceCommands {
           .syntax("cursor [MATCH pattern] [COUNT count] [TYPE type]")
           .doc(GENERIC, "2.8.0", "O(1) for each call, O(N) for a complete iteration with N keys",
               "Iterates over the keys of the database with a cursor."),
-      CommandSpec.read("KEYS", 2, Keys.NONE, KeyspaceCommands::keys).in(Category.KEYSPACE, Category.DANGEROUS).tips(Tip.UNORDERED).over(Scope.KEYSPACE).syntax("pattern")
+      CommandSpec.read("KEYS", 2, Keys.NONE, KeyspaceCommands::keys).in(Category.KEYSPACE, Category.DANGEROUS)
+          .tips(Tip.UNORDERED).over(Scope.KEYSPACE).syntax("pattern")
           .doc(GENERIC, "1.0.0", "O(N) with N keys in the database", "Returns all key names that match a pattern."),
-      CommandSpec.read("RANDOMKEY", 1, Keys.NONE, KeyspaceCommands::randomKey).tips(Tip.NONDETERMINISTIC).over(Scope.KEYSPACE)
+      CommandSpec.read("RANDOMKEY", 1, Keys.NONE, KeyspaceCommands::randomKey).tips(Tip.NONDETERMINISTIC)
+          .over(Scope.KEYSPACE)
           .doc(GENERIC, "1.0.0", "O(1)", "Returns a random key name."),
-      CommandSpec.read("DBSIZE", 1, Keys.NONE, (tx, args) -> RespReply.integer(Keyspace.size(tx, args.db()))).in(Category.KEYSPACE).fast()
+      CommandSpec.read("DBSIZE", 1, Keys.NONE, (tx, args) -> RespReply.integer(Keyspace.size(tx, args.db())))
+          .in(Category.KEYSPACE).fast()
           .over(Scope.KEYSPACE)
           .doc(SERVER, "1.0.0", "O(1)", "Counts the keys of the database."),
-      CommandSpec.write("FLUSHDB", -1, Keys.NONE, KeyspaceCommands::flushDatabase).in(Category.KEYSPACE, Category.DANGEROUS).over(Scope.KEYSPACE)
+      CommandSpec.write("FLUSHDB", -1, Keys.NONE, KeyspaceCommands::flushDatabase)
+          .in(Category.KEYSPACE, Category.DANGEROUS).over(Scope.KEYSPACE)
           .syntax("[ASYNC | SYNC]").alone()
           .doc(SERVER, "1.0.0", "O(1)", "Removes all keys of the database."),
-      CommandSpec.write("FLUSHALL", -1, Keys.NONE, KeyspaceCommands::flushAll).in(Category.KEYSPACE, Category.DANGEROUS).with(Trait.ANY_DATABASE).over(Scope.KEYSPACE)
+      CommandSpec.write("FLUSHALL", -1, Keys.NONE, KeyspaceCommands::flushAll).in(Category.KEYSPACE, Category.DANGEROUS)
+          .with(Trait.ANY_DATABASE).over(Scope.KEYSPACE)
           .syntax("[ASYNC | SYNC]").alone()
           .doc(SERVER, "1.0.0", "O(1)", "Removes all keys of all databases."));
 

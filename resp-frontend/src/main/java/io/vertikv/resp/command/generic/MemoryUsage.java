@@ -17,7 +17,8 @@ import io.vertikv.txn.Tx;
 public final class MemoryUsage {
   private static final long SAMPLES = 5;
 
-  public static final CommandSpec COMMAND = CommandSpec.read("USAGE", -3, Keys.at(2), MemoryUsage::usage).uses(KeyUse.INSPECT)
+  public static final CommandSpec COMMAND = CommandSpec.read("USAGE", -3, Keys.at(2), MemoryUsage::usage)
+      .uses(KeyUse.INSPECT)
       .syntax("key [SAMPLES count]")
       .doc(SERVER, "4.0.0", "O(N) with N samples", "Estimates the bytes of a key and its value.");
 

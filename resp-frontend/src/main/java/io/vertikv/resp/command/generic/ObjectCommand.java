@@ -45,15 +45,18 @@ public final class ObjectCommand {
       "    Print this help.");
 
   private static final List<CommandSpec> SUBCOMMANDS = List.of(
-      CommandSpec.read("ENCODING", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, ObjectCommand::encoding)).uses(KeyUse.INSPECT).tips(Tip.NONDETERMINISTIC).syntax("key")
+      CommandSpec.read("ENCODING", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, ObjectCommand::encoding))
+          .uses(KeyUse.INSPECT).tips(Tip.NONDETERMINISTIC).syntax("key")
           .doc(GENERIC, "2.2.3", "O(1)", "Returns the encoding that Redis would use for the value."),
       CommandSpec.read("FREQ", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, entry -> {
         throw NO_FREQUENCY;
       })).uses(KeyUse.INSPECT).tips(Tip.NONDETERMINISTIC).syntax("key")
           .doc(GENERIC, "4.0.0", "O(1)", "Access frequencies are not kept: always an error for a key that exists."),
-      CommandSpec.read("IDLETIME", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, entry -> NOT_IDLE)).uses(KeyUse.INSPECT).tips(Tip.NONDETERMINISTIC).syntax("key")
+      CommandSpec.read("IDLETIME", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, entry -> NOT_IDLE)).uses(KeyUse.INSPECT)
+          .tips(Tip.NONDETERMINISTIC).syntax("key")
           .doc(GENERIC, "2.2.3", "O(1)", "Access times are not kept: 0 for every key."),
-      CommandSpec.read("REFCOUNT", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, entry -> ONE_REFERENCE)).uses(KeyUse.INSPECT).tips(Tip.NONDETERMINISTIC).syntax("key")
+      CommandSpec.read("REFCOUNT", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, entry -> ONE_REFERENCE))
+          .uses(KeyUse.INSPECT).tips(Tip.NONDETERMINISTIC).syntax("key")
           .doc(GENERIC, "2.2.3", "O(1)", "Values are never shared: 1 for every key."),
       CommandSpec.read("HELP", 2, Keys.NONE, (tx, args) -> help()).without(Flag.READONLY).with(Flag.LOADING, Flag.STALE)
           .doc(GENERIC, "6.2.0", "O(1)", "Lists the subcommands."));

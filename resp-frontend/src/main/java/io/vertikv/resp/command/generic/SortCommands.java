@@ -38,12 +38,16 @@ public final class SortCommands {
   private static final String COST = "O(N+M*log(M)) with N elements and M returned";
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.write("SORT", -2, sortKeys(true), (tx, args) -> sort(tx, args, true)).locating(KeySpec.at(KeyUse.READ, 1), KeySpec.unknown(KeyUse.READ), KeySpec.unknown(KeyUse.OVERWRITE)).in(Category.SET, Category.SORTEDSET, Category.LIST, Category.DANGEROUS).with(Trait.READS_BY_PATTERN)
+      CommandSpec.write("SORT", -2, sortKeys(true), (tx, args) -> sort(tx, args, true))
+          .locating(KeySpec.at(KeyUse.READ, 1), KeySpec.unknown(KeyUse.READ), KeySpec.unknown(KeyUse.OVERWRITE))
+          .in(Category.SET, Category.SORTEDSET, Category.LIST, Category.DANGEROUS).with(Trait.READS_BY_PATTERN)
           .syntax("key [BY pattern] [LIMIT offset count] [(GET pattern)...] [ASC | DESC] [ALPHA] [STORE destination]")
           .denyOom()
           .doc(GENERIC, "1.0.0", COST,
               "Sorts the elements of a list, a set or a sorted set, and optionally stores the result."),
-      CommandSpec.read("SORT_RO", -2, sortKeys(false), (tx, args) -> sort(tx, args, false)).locating(KeySpec.at(KeyUse.READ, 1), KeySpec.unknown(KeyUse.READ)).in(Category.SET, Category.SORTEDSET, Category.LIST, Category.DANGEROUS).with(Trait.READS_BY_PATTERN)
+      CommandSpec.read("SORT_RO", -2, sortKeys(false), (tx, args) -> sort(tx, args, false))
+          .locating(KeySpec.at(KeyUse.READ, 1), KeySpec.unknown(KeyUse.READ))
+          .in(Category.SET, Category.SORTEDSET, Category.LIST, Category.DANGEROUS).with(Trait.READS_BY_PATTERN)
           .syntax("key [BY pattern] [LIMIT offset count] [(GET pattern)...] [ASC | DESC] [ALPHA]")
           .doc(GENERIC, "7.0.0", COST, "Sorts the elements of a list, a set or a sorted set."));
 

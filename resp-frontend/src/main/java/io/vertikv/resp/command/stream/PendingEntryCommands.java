@@ -32,17 +32,20 @@ final class PendingEntryCommands {
   private static final String EACH = "O(log N) for each entry, with N pending ones.";
 
   static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.write("XACK", -4, Keys.at(1), PendingEntryCommands::xack).uses(KeyUse.UPDATE).syntax("key group id...").fast()
+      CommandSpec.write("XACK", -4, Keys.at(1), PendingEntryCommands::xack).uses(KeyUse.UPDATE)
+          .syntax("key group id...").fast()
           .doc(STREAM, "5.0.0", EACH, "Acknowledges entries: they are not pending any more."),
       CommandSpec.read("XPENDING", -3, Keys.at(1), PendingEntryCommands::xpending).tips(Tip.NONDETERMINISTIC)
           .syntax("key group [[IDLE min-idle-time:integer] start:string end:string count [consumer]]")
           .doc(STREAM, "5.0.0", "O(N) with N entries examined; the summary: with N consumers.",
               "Lists the pending entries of a group, or sums them up."),
-      CommandSpec.write("XCLAIM", -6, Keys.at(1), PendingEntryCommands::xclaim).uses(KeyUse.UPDATE).tips(Tip.NONDETERMINISTIC).fast()
+      CommandSpec.write("XCLAIM", -6, Keys.at(1), PendingEntryCommands::xclaim).uses(KeyUse.UPDATE)
+          .tips(Tip.NONDETERMINISTIC).fast()
           .syntax(
               "key group consumer min-idle-time id... [IDLE ms:integer] [TIME unix-time-milliseconds] [RETRYCOUNT count] [FORCE] [JUSTID] [LASTID lastid]")
           .doc(STREAM, "5.0.0", EACH, "Gives pending entries to another consumer, by their ids."),
-      CommandSpec.write("XAUTOCLAIM", -6, Keys.at(1), PendingEntryCommands::xautoclaim).uses(KeyUse.DELETE).tips(Tip.NONDETERMINISTIC).fast()
+      CommandSpec.write("XAUTOCLAIM", -6, Keys.at(1), PendingEntryCommands::xautoclaim).uses(KeyUse.DELETE)
+          .tips(Tip.NONDETERMINISTIC).fast()
           .syntax("key group consumer min-idle-time start:string [COUNT count] [JUSTID]")
           .doc(STREAM, "6.2.0", EACH, "Gives a consumer the next entries that have been pending for too long."));
 

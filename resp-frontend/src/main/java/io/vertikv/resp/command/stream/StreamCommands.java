@@ -35,7 +35,8 @@ public final class StreamCommands {
   private static final String RANGE = "O(log N+M) with N entries, M of them returned.";
 
   private static final List<CommandSpec> OWN = List.of(
-      CommandSpec.write("XADD", -5, Keys.at(1), StreamCommands::xadd).uses(KeyUse.UPDATE).tips(Tip.NONDETERMINISTIC).denyOom().fast()
+      CommandSpec.write("XADD", -5, Keys.at(1), StreamCommands::xadd).uses(KeyUse.UPDATE).tips(Tip.NONDETERMINISTIC)
+          .denyOom().fast()
           .syntax("key [NOMKSTREAM] [KEEPREF | DELREF | ACKED] [" + TRIM + "] <* | id> (field value)...")
           .doc(STREAM, "5.0.0", "O(1); O(log N) with N entries when it trims.",
               "Appends an entry to a stream, and may trim it."),

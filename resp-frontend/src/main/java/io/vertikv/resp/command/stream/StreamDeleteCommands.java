@@ -29,11 +29,14 @@ final class StreamDeleteCommands {
   private static final String EACH = "O(log N) for each id, with N entries.";
 
   static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.write("XDEL", -3, Keys.at(1), StreamDeleteCommands::xdel).uses(KeyUse.DELETE).syntax("key id...").fast()
+      CommandSpec.write("XDEL", -3, Keys.at(1), StreamDeleteCommands::xdel).uses(KeyUse.DELETE).syntax("key id...")
+          .fast()
           .doc(STREAM, "5.0.0", EACH, "Removes entries from a stream."),
-      CommandSpec.write("XDELEX", -5, Keys.at(1), (tx, args) -> deleteEach(tx, args, false)).uses(KeyUse.DELETE).syntax("key " + IDS).fast()
+      CommandSpec.write("XDELEX", -5, Keys.at(1), (tx, args) -> deleteEach(tx, args, false)).uses(KeyUse.DELETE)
+          .syntax("key " + IDS).fast()
           .doc(STREAM, "8.2.0", EACH, "Removes entries, with regard to the groups that read them."),
-      CommandSpec.write("XACKDEL", -6, Keys.at(1), (tx, args) -> deleteEach(tx, args, true)).uses(KeyUse.UPDATE_DELETE).syntax("key group " + IDS)
+      CommandSpec.write("XACKDEL", -6, Keys.at(1), (tx, args) -> deleteEach(tx, args, true)).uses(KeyUse.UPDATE_DELETE)
+          .syntax("key group " + IDS)
           .fast()
           .doc(STREAM, "8.2.0", EACH, "Acknowledges entries for a group and removes them."));
 

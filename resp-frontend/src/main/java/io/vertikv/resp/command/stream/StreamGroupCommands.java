@@ -48,12 +48,14 @@ final class StreamGroupCommands {
       CommandSpec.write("CREATECONSUMER", 5, Keys.at(2), StreamGroupCommands::createConsumer).uses(KeyUse.INSERT)
           .syntax("key group consumer").denyOom()
           .doc(STREAM, "6.2.0", "O(1)", "Adds a consumer to a group."),
-      CommandSpec.write("DELCONSUMER", 5, Keys.at(2), StreamGroupCommands::deleteConsumer).uses(KeyUse.DELETE).syntax("key group consumer")
+      CommandSpec.write("DELCONSUMER", 5, Keys.at(2), StreamGroupCommands::deleteConsumer).uses(KeyUse.DELETE)
+          .syntax("key group consumer")
           .doc(STREAM, "5.0.0", "O(M*log N) with N pending entries, M of them the consumer's.",
               "Removes a consumer, with its pending entries."),
       CommandSpec.write("DESTROY", 4, Keys.at(2), StreamGroupCommands::destroy).uses(KeyUse.DELETE).syntax("key group")
           .doc(STREAM, "5.0.0", "O(1)", "Removes a group."),
-      CommandSpec.write("SETID", -5, Keys.at(2), StreamGroupCommands::setId).uses(KeyUse.UPDATE).syntax("key group <id | $> " + READ)
+      CommandSpec.write("SETID", -5, Keys.at(2), StreamGroupCommands::setId).uses(KeyUse.UPDATE)
+          .syntax("key group <id | $> " + READ)
           .doc(STREAM, "5.0.0", "O(1)", "Sets the last delivered id of a group."),
       CommandSpec.help(HELP).doc(STREAM, "5.0.0", "O(1)", "Lists the subcommands.")))
       .doc(STREAM, "5.0.0", "Depends on subcommand.", "Commands on the groups of a stream."));

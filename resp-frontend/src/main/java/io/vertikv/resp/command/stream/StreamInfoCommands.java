@@ -35,7 +35,8 @@ final class StreamInfoCommands {
       "    Print this help."));
 
   static final List<CommandSpec> TABLE = List.of(CommandSpec.session("XINFO", -2).containing(List.of(
-      CommandSpec.read("CONSUMERS", 4, Keys.at(2), StreamInfoCommands::consumers).tips(Tip.NONDETERMINISTIC).syntax("key group")
+      CommandSpec.read("CONSUMERS", 4, Keys.at(2), StreamInfoCommands::consumers).tips(Tip.NONDETERMINISTIC)
+          .syntax("key group")
           .doc(STREAM, "5.0.0", "O(N) with N consumers.", "Describes the consumers of a group."),
       CommandSpec.read("GROUPS", 3, Keys.at(2), StreamInfoCommands::groups).syntax("key")
           .doc(STREAM, "5.0.0", "O(N) with N groups.", "Describes the groups of a stream."),

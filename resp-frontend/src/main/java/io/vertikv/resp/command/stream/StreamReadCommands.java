@@ -27,11 +27,13 @@ final class StreamReadCommands {
   private static final String COST = "O(log N+M) for each stream, with N entries and M of them returned.";
 
   static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.read("XREAD", -4, ReadOptions.KEYS, StreamReadCommands::xread).locating(KeySpec.after(KeyUse.READ, "STREAMS", 1, -1, 2)).waiting(StreamWait.READER)
+      CommandSpec.read("XREAD", -4, ReadOptions.KEYS, StreamReadCommands::xread)
+          .locating(KeySpec.after(KeyUse.READ, "STREAMS", 1, -1, 2)).waiting(StreamWait.READER)
           .syntax("[COUNT count] [BLOCK milliseconds] (STREAMS key... id...)")
           .doc(STREAM, "5.0.0", COST,
               "Returns the entries of streams after the given ids; may block until there is one."),
-      CommandSpec.write("XREADGROUP", -7, ReadOptions.KEYS, StreamReadCommands::xreadgroup).locating(KeySpec.after(KeyUse.READ, "STREAMS", 4, -1, 2)).waiting(StreamWait.CONSUMER)
+      CommandSpec.write("XREADGROUP", -7, ReadOptions.KEYS, StreamReadCommands::xreadgroup)
+          .locating(KeySpec.after(KeyUse.READ, "STREAMS", 4, -1, 2)).waiting(StreamWait.CONSUMER)
           .syntax("(GROUP group consumer) [COUNT count] [BLOCK milliseconds] [NOACK] (STREAMS key... id...)")
           .doc(STREAM, "5.0.0", COST,
               "Gives a consumer entries that its group has not read, or its pending ones; may wait for one."));

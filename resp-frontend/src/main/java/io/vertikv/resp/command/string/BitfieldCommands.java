@@ -27,8 +27,9 @@ public final class BitfieldCommands {
   private static final long BITS_MAX = RedisString.BYTES_MAX << 3;
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.write("BITFIELD", -2, Keys.at(1), (tx, args) -> run(tx, args, false)).usesByArguments(KeyUse.READ_UPDATE, BitfieldCommands::keyUse).syntax(
-          "key [(<GET encoding offset | [OVERFLOW <WRAP | SAT | FAIL>] <SET encoding offset value:integer | INCRBY encoding offset increment>>)...]")
+      CommandSpec.write("BITFIELD", -2, Keys.at(1), (tx, args) -> run(tx, args, false))
+          .usesByArguments(KeyUse.READ_UPDATE, BitfieldCommands::keyUse).syntax(
+              "key [(<GET encoding offset | [OVERFLOW <WRAP | SAT | FAIL>] <SET encoding offset value:integer | INCRBY encoding offset increment>>)...]")
           .denyOom()
           .doc(BITMAP, "3.2.0", "O(1) for each operation",
               "Reads, sets and increments integers of any width in a string."),

@@ -35,7 +35,8 @@ public final class BitmapCommands {
           .doc(BITMAP, "2.6.0", "O(N) with N bytes stored", "Counts the ones in a key's string or in a part of it."),
       CommandSpec.read("BITPOS", -3, Keys.at(1), BitmapCommands::position).syntax("key bit [start [end [BYTE | BIT]]]")
           .doc(BITMAP, "2.8.7", "O(N) with N bytes stored", "Finds the first one or zero in a key's string."),
-      CommandSpec.write("BITOP", -4, Keys.range(2, -1, 1), BitmapCommands::operation).uses(KeyUse.OVERWRITE, KeyUse.READ).syntax("operation destkey key...")
+      CommandSpec.write("BITOP", -4, Keys.range(2, -1, 1), BitmapCommands::operation)
+          .uses(KeyUse.OVERWRITE, KeyUse.READ).syntax("operation destkey key...")
           .denyOom()
           .doc(BITMAP, "2.6.0", "O(N) with N bytes stored", "Combines strings bit by bit and stores the result."));
 

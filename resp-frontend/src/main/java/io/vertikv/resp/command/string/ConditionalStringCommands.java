@@ -39,13 +39,15 @@ public final class ConditionalStringCommands {
   };
 
   public static final List<CommandSpec> TABLE = CommandSpec.needing(Feature.GEO_AND_SKETCHES, List.of(List.of(
-      CommandSpec.write("DELEX", -2, Keys.at(1), ConditionalStringCommands::delete).usesByArguments(KeyUse.DELETE, ConditionalStringCommands::keyUseOfDelex)
+      CommandSpec.write("DELEX", -2, Keys.at(1), ConditionalStringCommands::delete)
+          .usesByArguments(KeyUse.DELETE, ConditionalStringCommands::keyUseOfDelex)
           .syntax("key [" + StringCondition.SYNTAX + "]").fast()
           .doc(STRING, "8.4.0", "O(N) with N bytes compared.",
               "Removes a key, optionally only if its string matches a condition."),
       CommandSpec.read("DIGEST", 2, Keys.at(1), ConditionalStringCommands::digest).syntax("key").fast()
           .doc(STRING, "8.4.0", "O(N) with N bytes.", "Returns the XXH3 hash of a key's string."),
-      CommandSpec.write("MSETEX", -4, PAIRS, ConditionalStringCommands::setMany).locating(KeySpec.counted(KeyUse.OVERWRITE, 1, 2)).denyOom()
+      CommandSpec.write("MSETEX", -4, PAIRS, ConditionalStringCommands::setMany)
+          .locating(KeySpec.counted(KeyUse.OVERWRITE, 1, 2)).denyOom()
           .syntax(
               "numkeys (key value)... [NX | XX] [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | KEEPTTL]")
           .doc(STRING, "8.4.0", "O(N) with N keys",
@@ -88,5 +90,7 @@ public final class ConditionalStringCommands {
   }
 
   /** A condition reveals something of the value. */
-  private static KeyUse keyUseOfDelex(Args args) { return args.count() > 2 ? KeyUse.READ_DELETE : KeyUse.REMOVE; }
+  private static KeyUse keyUseOfDelex(Args args) {
+    return args.count() > 2 ? KeyUse.READ_DELETE : KeyUse.REMOVE;
+  }
 }

@@ -16,12 +16,15 @@ import java.util.List;
 /** Strings that count different elements. */
 public final class HyperLogLogCommands {
   public static final List<CommandSpec> TABLE = CommandSpec.needing(Feature.GEO_AND_SKETCHES, List.of(List.of(
-      CommandSpec.write("PFADD", -2, Keys.at(1), HyperLogLogCommands::add).uses(KeyUse.INSERT).syntax("key [element...]").denyOom().fast()
+      CommandSpec.write("PFADD", -2, Keys.at(1), HyperLogLogCommands::add).uses(KeyUse.INSERT)
+          .syntax("key [element...]").denyOom().fast()
           .doc(HYPERLOGLOG, "2.8.9", "O(1) for each element.", "Adds elements to a HyperLogLog."),
-      CommandSpec.read("PFCOUNT", -2, Keys.range(1, -1, 1), HyperLogLogCommands::count).uses(KeyUse.READ_AND_CACHE).syntax("key...")
+      CommandSpec.read("PFCOUNT", -2, Keys.range(1, -1, 1), HyperLogLogCommands::count).uses(KeyUse.READ_AND_CACHE)
+          .syntax("key...")
           .doc(HYPERLOGLOG, "2.8.9", "O(N) with N keys.",
               "Estimates the number of distinct elements in the union of HyperLogLogs."),
-      CommandSpec.write("PFMERGE", -2, Keys.range(1, -1, 1), HyperLogLogCommands::merge).uses(KeyUse.READ_INSERT, KeyUse.READ)
+      CommandSpec.write("PFMERGE", -2, Keys.range(1, -1, 1), HyperLogLogCommands::merge)
+          .uses(KeyUse.READ_INSERT, KeyUse.READ)
           .syntax("destkey [sourcekey:key...]").denyOom()
           .doc(HYPERLOGLOG, "2.8.9", "O(N) with N keys.", "Merges HyperLogLogs into one."))));
 

@@ -30,33 +30,41 @@ public final class StringCommands {
   public static final List<CommandSpec> TABLE = List.of(
       CommandSpec.read("GET", 2, Keys.at(1), StringCommands::get).syntax("key").fast()
           .doc(STRING, "1.0.0", "O(1)", "Returns the string of a key."),
-      CommandSpec.write("SET", -3, Keys.at(1), StringCommands::set).usesByArguments(KeyUse.READ_UPDATE, StringCommands::keyUseOfSet).syntax(
-          "key value [NX | XX | " + StringCondition.SYNTAX
-              + "] [GET] [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | KEEPTTL]")
+      CommandSpec.write("SET", -3, Keys.at(1), StringCommands::set)
+          .usesByArguments(KeyUse.READ_UPDATE, StringCommands::keyUseOfSet).syntax(
+              "key value [NX | XX | " + StringCondition.SYNTAX
+                  + "] [GET] [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | KEEPTTL]")
           .denyOom()
           .doc(STRING, "1.0.0", "O(1)",
               "Sets a key's string, whatever its type was, optionally with conditions and a TTL."),
-      CommandSpec.write("SETNX", 3, Keys.at(1), StringCommands::setIfAbsent).uses(KeyUse.CREATE).syntax("key value").denyOom().fast()
+      CommandSpec.write("SETNX", 3, Keys.at(1), StringCommands::setIfAbsent).uses(KeyUse.CREATE).syntax("key value")
+          .denyOom().fast()
           .doc(STRING, "1.0.0", "O(1)", "Sets a key's string only where the key does not exist."),
-      CommandSpec.write("SETEX", 4, Keys.at(1), (tx, args) -> setExpiring(tx, args, ExpireTime.EX, "setex")).uses(KeyUse.OVERWRITE)
+      CommandSpec.write("SETEX", 4, Keys.at(1), (tx, args) -> setExpiring(tx, args, ExpireTime.EX, "setex"))
+          .uses(KeyUse.OVERWRITE)
           .syntax("key seconds value").denyOom()
           .doc(STRING, "2.0.0", "O(1)", "Sets a key's string and its TTL in seconds."),
-      CommandSpec.write("PSETEX", 4, Keys.at(1), (tx, args) -> setExpiring(tx, args, ExpireTime.PX, "psetex")).uses(KeyUse.OVERWRITE)
+      CommandSpec.write("PSETEX", 4, Keys.at(1), (tx, args) -> setExpiring(tx, args, ExpireTime.PX, "psetex"))
+          .uses(KeyUse.OVERWRITE)
           .syntax("key milliseconds value").denyOom()
           .doc(STRING, "2.6.0", "O(1)", "Sets a key's string and its TTL in milliseconds."),
       CommandSpec.write("GETSET", 3, Keys.at(1), StringCommands::getAndSet).syntax("key value").denyOom().fast()
           .doc(STRING, "1.0.0", "O(1)", "Sets a key's string and returns the previous one."),
-      CommandSpec.write("GETDEL", 2, Keys.at(1), StringCommands::getAndDelete).uses(KeyUse.READ_DELETE).syntax("key").fast()
+      CommandSpec.write("GETDEL", 2, Keys.at(1), StringCommands::getAndDelete).uses(KeyUse.READ_DELETE).syntax("key")
+          .fast()
           .doc(STRING, "6.2.0", "O(1)", "Returns the string of a key and removes the key."),
       CommandSpec.write("GETEX", -2, Keys.at(1), StringCommands::getAndExpire)
           .syntax("key [EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds | PERSIST]")
           .fast()
           .doc(STRING, "6.2.0", "O(1)", "Returns the string of a key and sets or removes its TTL."),
-      CommandSpec.read("MGET", -2, Keys.range(1, -1, 1), StringCommands::getMany).tips(Tip.MULTI_SHARD).syntax("key...").fast()
+      CommandSpec.read("MGET", -2, Keys.range(1, -1, 1), StringCommands::getMany).tips(Tip.MULTI_SHARD).syntax("key...")
+          .fast()
           .doc(STRING, "1.0.0", "O(N) with N keys", "Returns the strings of many keys, nulls where there is none."),
-      CommandSpec.write("MSET", -3, Keys.range(1, -1, 2), StringCommands::setMany).uses(KeyUse.OVERWRITE).tips(Tip.MULTI_SHARD, Tip.ALL_SUCCEEDED).syntax("(key value)...").denyOom()
+      CommandSpec.write("MSET", -3, Keys.range(1, -1, 2), StringCommands::setMany).uses(KeyUse.OVERWRITE)
+          .tips(Tip.MULTI_SHARD, Tip.ALL_SUCCEEDED).syntax("(key value)...").denyOom()
           .doc(STRING, "1.0.1", "O(N) with N keys", "Sets the strings of many keys at once."),
-      CommandSpec.write("MSETNX", -3, Keys.range(1, -1, 2), StringCommands::setManyIfAbsent).uses(KeyUse.CREATE).syntax("(key value)...")
+      CommandSpec.write("MSETNX", -3, Keys.range(1, -1, 2), StringCommands::setManyIfAbsent).uses(KeyUse.CREATE)
+          .syntax("(key value)...")
           .denyOom()
           .doc(STRING, "1.0.1", "O(N) with N keys",
               "Sets the strings of many keys, or of none if any of them exists."));

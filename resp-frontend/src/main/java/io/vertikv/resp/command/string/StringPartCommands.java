@@ -18,11 +18,13 @@ public final class StringPartCommands {
   private static final RespReply EMPTY = RespReply.bulk("");
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.write("APPEND", 3, Keys.at(1), StringPartCommands::append).uses(KeyUse.INSERT).syntax("key value").denyOom().fast()
+      CommandSpec.write("APPEND", 3, Keys.at(1), StringPartCommands::append).uses(KeyUse.INSERT).syntax("key value")
+          .denyOom().fast()
           .doc(STRING, "2.0.0", "O(1)", "Adds to the end of a key's string, which starts empty."),
       CommandSpec.read("STRLEN", 2, Keys.at(1), StringPartCommands::length).uses(KeyUse.INSPECT).syntax("key").fast()
           .doc(STRING, "2.2.0", "O(1)", "Returns the length of a key's string in bytes."),
-      CommandSpec.write("SETRANGE", 4, Keys.at(1), StringPartCommands::setRange).uses(KeyUse.UPDATE).syntax("key offset value").denyOom()
+      CommandSpec.write("SETRANGE", 4, Keys.at(1), StringPartCommands::setRange).uses(KeyUse.UPDATE)
+          .syntax("key offset value").denyOom()
           .doc(STRING, "2.2.0", "O(M) with M bytes given, however long the string is",
               "Overwrites a part of a key's string, which grows with zeros where it is too short."),
       CommandSpec.read("GETRANGE", 4, Keys.at(1), StringPartCommands::getRange).syntax("key start end")

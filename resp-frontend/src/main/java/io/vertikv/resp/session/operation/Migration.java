@@ -36,7 +36,9 @@ import java.util.stream.IntStream;
  * those who write the same keys wait for the target. On its session's loop.
  */
 public final class Migration {
-  public static final CommandSpec COMMAND = CommandSpec.session("MIGRATE", -6, MigrationArgs.KEYS).locating(KeySpec.at(KeyUse.READ_DELETE, 3), KeySpec.after(KeyUse.READ_DELETE, "KEYS", -2, -1, 0)).in(Category.KEYSPACE, Category.DANGEROUS).tips(Tip.NONDETERMINISTIC)
+  public static final CommandSpec COMMAND = CommandSpec.session("MIGRATE", -6, MigrationArgs.KEYS)
+      .locating(KeySpec.at(KeyUse.READ_DELETE, 3), KeySpec.after(KeyUse.READ_DELETE, "KEYS", -2, -1, 0))
+      .in(Category.KEYSPACE, Category.DANGEROUS).tips(Tip.NONDETERMINISTIC)
       .with(CommandSpec.Flag.WRITE)
       .syntax(
           "host port:integer key destination-db timeout [COPY] [REPLACE] [AUTH password | AUTH2 username password] [KEYS key...]")
