@@ -48,6 +48,12 @@ class TidyTest {
   }
 
   @Test
+  void anEmbeddedNodeRunsWithTheOlderSlf4jThatJedisBrings() {
+    assertEquals(NO_VIOLATIONS, sources.main().except("/vertikv/tools/", "/vertikv/proof/")
+        .code("\\.at(Level|Trace|Debug|Info|Warn|Error)\\(|isEnabledForLevel|org\\.slf4j\\.spi"));
+  }
+
+  @Test
   void onlyTheEnginePackageKnowsRocksDb() {
     assertEquals(NO_VIOLATIONS, sources.main().except("/store/engine/").lines("^import (static )?org\\.rocksdb\\..*"));
   }
