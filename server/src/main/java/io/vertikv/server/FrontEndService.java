@@ -1,17 +1,15 @@
 package io.vertikv.server;
 
-import io.vertikv.resp.cluster.ClusterClients;
-import io.vertikv.resp.command.DatabaseMap;
 import io.vertikv.resp.server.RespServer;
 import io.vertikv.resp.server.SecurePort;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.RegionFacts;
 import io.vertikv.resp.session.SwapMigration;
-import io.vertikv.resp.session.operation.SessionOperationReader;
 import io.vertikv.server.cluster.ClientAddress;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.config.TlsConfig;
+import io.vertikv.server.core.StoreMembership;
 import io.vertikv.server.node.Certificates;
 import io.vertikv.server.node.ClusterClientPorts;
 import io.vertikv.server.node.NodeContext;
@@ -19,11 +17,7 @@ import io.vertikv.server.node.OpenPort;
 import io.vertikv.server.node.Ports;
 import io.vertikv.server.node.Service;
 import io.vertikv.server.store.StoreDisk;
-import io.vertikv.server.store.StoreHousekeeping;
-import io.vertikv.server.store.StoreMembership;
-import io.vertikv.server.store.StoreReplicas;
 import io.vertikv.server.store.StoreService;
-import io.vertikv.txn.region.replica.RegionHost;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -42,7 +36,6 @@ final class FrontEndService implements Service {
   private final String host;
   private final StoreMembership member;
   private final List<RespServer> servers = new ArrayList<>();
-  private final StoreHousekeeping housekeeping;
   private final RegionFacts regions;
   private final SwapMigration oldSwaps;
   private String deployment;
@@ -53,16 +46,9 @@ final class FrontEndService implements Service {
     this.context = context;
     this.frontEnd = frontEnd;
     this.store = store;
-    housekeeping = new StoreHousekeeping(store.gatewaysWhereLed(), context.config().cleaning(), frontEnd.expired());
-    frontEnd.events().leaveFrom(store.loop());
-    store.tell(new ReplicaListener());
     regions = new RegionFacts(store.routes(), new SecureRandom());
     host = ClientAddress.hostOf(context.config());
-    frontEnd.serve(new ClusterClients(store.facts()::cluster));
-    frontEnd.regionFollowed();
-    frontEnd.lookAt(store.routes());
-    oldSwaps = new SwapMigration(store.loop(), store.home(), frontEnd.databases());
-    store.serve(loop -> new SessionOperationReader(frontEnd, loop));
+    oldSwaps = new SwapMigration(store.loop(), store.core().routing().home(), frontEnd.databases());
   }
 
   /**
@@ -117,27 +103,9 @@ final class FrontEndService implements Service {
     return Ports.explain(deployed, "port", context.config().listen().bind(), context.config().listen().port());
   }
 
-  /** Who serves the record of the databases has to know it well. */
-  private final class ReplicaListener implements StoreReplicas.Listener {
-    @Override
-    public void begins(RegionHost.Hosted region) {
-      if (holdsDatabases(region)) frontEnd.regionLed(region.loop());
-      housekeeping.begins(region);
-    }
-
-    @Override
-    public void ends(RegionHost.Hosted region) {
-      if (holdsDatabases(region)) frontEnd.regionFollowed();
-      housekeeping.ends(region);
-    }
-
-    private boolean holdsDatabases(RegionHost.Hosted region) {
-      return DatabaseMap.isIn(region.region().range());
-    }
-  }
-
   private RespServer server() {
-    RespServer server = new RespServer(frontEnd, store::gateway, regions, secure(), clusterClientOffset);
+    RespServer server = new RespServer(frontEnd, store.core().routing()::router, regions, secure(),
+        clusterClientOffset);
     servers.add(server);
     return server;
   }
@@ -158,7 +126,7 @@ final class FrontEndService implements Service {
   public Future<?> stop() {
     if (context.lifetime().hasFailed()) frontEnd.configure(config -> config.withDrainMillis(0));
     store.closeToClients();
-    store.loop().execute(housekeeping::stop);
+    store.loop().execute(store.core()::stopHousekeeping);
     store.loop().execute(oldSwaps::stop);
     return deployment == null ? Future.succeededFuture() : context.vertx().undeploy(deployment);
   }

@@ -1,42 +1,28 @@
 package io.vertikv.server;
 
-import io.vertikv.resp.admin.AdminCommands;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.ConnectionCommands;
-import io.vertikv.resp.command.DataCommands;
-import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.ServerCommands;
-import io.vertikv.resp.command.TransactionCommands;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.server.NetDialer;
 import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.session.RespConfig;
-import io.vertikv.resp.session.SessionCommand;
-import io.vertikv.resp.session.operation.Migration;
 import io.vertikv.resp.type.EventKind;
 import io.vertikv.server.acl.UsersService;
 import io.vertikv.server.admin.FollowPage;
+import io.vertikv.server.core.StoreMembership;
+import io.vertikv.server.feature.NodeFeatures;
 import io.vertikv.server.lease.LeaseLimit;
 import io.vertikv.server.lease.LeaseMetrics;
 import io.vertikv.server.metrics.FollowMetrics;
 import io.vertikv.server.metrics.ServerMetrics;
 import io.vertikv.server.metrics.ServerReadings;
-import io.vertikv.server.node.ModuleConfigs;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.NodeServices;
 import io.vertikv.server.node.Service;
 import io.vertikv.server.node.StartRefused;
 import io.vertikv.server.replication.ReplicationService;
-import io.vertikv.server.store.StoreMembership;
 import io.vertikv.server.store.StoreService;
 import io.vertikv.server.store.StoreVolume;
 import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 
 /** How a node is put together: the only place that knows every module. */
 public final class NodeAssembly implements NodeServices {
@@ -60,29 +46,15 @@ public final class NodeAssembly implements NodeServices {
     if (cluster != null) FrontEndService.announceStart(context, member);
     UsersService users = new UsersService(context, member.isAlone());
     StoreService store = StoreService.open(context, volume, member);
-    RespConfig config = ModuleConfigs.resp(context.config());
-    Databases databases = new Databases(config.databases(), () -> store.supports(Feature.SETTINGS));
-    List<CommandSpec> commands = new ArrayList<>(Stream.of(ConnectionCommands.TABLE, TransactionCommands.TABLE,
-        DataCommands.TABLE, ServerCommands.table(databases)).flatMap(List::stream).toList());
     Scripts scripts = new Scripts(() -> store.supports(Feature.SCRIPTS), () -> store.supports(Feature.FUNCTIONS),
         System::nanoTime);
-    commands.addAll(scripts.commands());
-    Map<String, SessionCommand> code = new HashMap<>(AdminCommands.all(store.facts()));
-    code.putAll(scripts.sessionCommands());
-    code.putAll(users.commands());
-    code.put("MIGRATE", Migration.through(new NetDialer(context.vertx())));
-    FrontEnd frontEnd = new FrontEnd(config, new CommandTable(commands), code, databases);
+    FrontEnd frontEnd = store.core().openFrontEnd(
+        NodeFeatures.all(new AdminFeature(store.facts(), new NetDialer(context.vertx())), users.feature(), scripts));
     users.serve(frontEnd.access(), store);
-    scripts.limit(context.config().memory().scriptBytes(), context.config().memory().workBytes());
     if (cluster != null) cluster.admitThrough(store, frontEnd.access());
-    scripts.serve(frontEnd);
-    scripts.follow(store.loop(), store.home());
-    scripts.clustered(store.facts().clustered() || config.clusterMode());
-    frontEnd.askForRoom(store.room());
+    scripts.limit(context.config().memory().scriptBytes(), context.config().memory().workBytes());
+    scripts.clustered(store.facts().clustered() || frontEnd.config().clusterMode());
     frontEnd.reportMemory(store::memoryAccounts);
-    store.share(scripts);
-    store.spread(frontEnd.channels(), frontEnd.events(), frontEnd.tracking());
-    frontEnd.upgradeWith(store::supports);
     frontEnd.events().tellOf(EventKind.parse(context.config().server().keyspaceEvents()));
     frontEnd.busyReplyAfter(context.config().server().busyReplyMillis());
     frontEnd.slowLog().keep(context.config().watch().slowlogLength());

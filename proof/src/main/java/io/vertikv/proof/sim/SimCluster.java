@@ -21,7 +21,6 @@ import io.vertikv.proof.sim.workload.ServiceOrder;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.resp.change.RedisChanges;
-import io.vertikv.server.store.StoreRotation;
 import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.raftlog.LogPoisoned;
 import java.io.IOException;
@@ -124,11 +123,6 @@ public final class SimCluster {
 
   public List<SimNode> nodes() { return nodes; }
 
-  /** Another store each time. */
-  public StoreRotation othersThan(long store) {
-    return new StoreRotation(store, () -> nodes.stream().map(SimNode::id).toList());
-  }
-
   public Membership founders() { return founders; }
 
   public SortedMap<Long, Long> homes() { return homes; }
@@ -181,6 +175,16 @@ public final class SimCluster {
   public void restart(SimNode node) {
     trace.note(node.id(), "starts", node.incarnation() + 1, 0);
     node.start(this);
+    if (node.up() && profile.front()) connect(node.store());
+  }
+
+  /** Both ends notice a new connection, upon which the features of the front end exchange their state. */
+  private void connect(SimStore started) {
+    for (SimNode other : nodes) {
+      if (!other.up() || other.id() == started.id() || !started.reaches(other.id())) continue;
+      other.store().connected(started.id());
+      started.connected(other.id());
+    }
   }
 
   /** A store stops by itself: as it should when its disk fails, and as it must not otherwise. */

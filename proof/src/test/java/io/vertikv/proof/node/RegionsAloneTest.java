@@ -9,7 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.vertikv.resp.script.SessionScript;
 import io.vertikv.resp.script.TcpTarget;
-import io.vertikv.server.store.SplitRunner;
+import io.vertikv.server.core.SplitRunner;
 import io.vertikv.server.store.StoreVolume;
 import io.vertikv.tools.ctl.CtlCommand;
 import java.io.IOException;

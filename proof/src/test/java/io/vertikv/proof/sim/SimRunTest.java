@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.vertikv.proof.sim.fault.Mutation;
+import io.vertikv.store.rpc.RequestKind;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +29,7 @@ class SimRunTest {
   private static final Set<String> HAPPENS = Set.of("acknowledges", "answers a read", "is at snapshot",
       "gives leadership away", "is going to fail a sync", "is killed", "loses power", "membership changes", "sleeps",
       "starts", "does not know",
-      "is asked by another store", "runs a slow script over several regions", "refuses, TRYAGAIN", "has a full disk",
+      "runs a slow script over several regions", "refuses, TRYAGAIN", "has a full disk",
       "has its clock set back",
       "has its clock set forward",
       "has no room for its log", "is going to fail a write", "finds no room to start", "refuses its damaged log",
@@ -46,6 +47,8 @@ class SimRunTest {
   void aFixedSetOfSeedsHolds() throws InterruptedException {
     Set<String> happened = allHold(1 + QUICK_SEEDS, SEEDS - QUICK_SEEDS).happened().keySet();
     assertTrue(happened.containsAll(HAPPENS), () -> "in all seeds together there was only " + happened);
+    for (RequestKind kind : RequestKind.values())
+      assertTrue(happened.contains("gets a request of kind " + kind), () -> "no seed sent " + kind);
   }
 
   /** A deposed leader gives an element to one client, and the next leader to another who has asked later. */

@@ -74,6 +74,16 @@ class TidyTest {
   }
 
   @Test
+  void theNodeCoreUsesOnlyItsPorts() {
+    for (String folder : new String[]{"/server/core/", "/server/feature/"}) {
+      assertEquals(NO_VIOLATIONS, sources.main().only(folder).lines(
+          "^import (io\\.vertx|java\\.nio\\.file|java\\.security|io\\.vertikv\\.server\\.(store|node|admin))\\..*"));
+      assertEquals(NO_VIOLATIONS,
+          sources.main().only(folder).code("Thread\\.|Executors\\.|System\\.(currentTimeMillis|nanoTime)"));
+    }
+  }
+
+  @Test
   void testsDoNotSleepAndAreNotSwitchedOff() {
     assertEquals(NO_VIOLATIONS,
         sources.test().except("TidyTest.java").code("Thread\\.sleep|@Disabled|assumeTrue\\(false"));

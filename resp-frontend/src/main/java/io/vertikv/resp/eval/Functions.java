@@ -59,8 +59,6 @@ final class Functions implements CommandSpec.BeforeSend {
     return found == null || !found.function().is(ScriptFlag.NO_WRITES);
   }
 
-  boolean isKnownEverywhere() { return everywhere.getAsBoolean(); }
-
   Libraries at(Tx tx) { return stored.at(tx); }
 
   /** Without asking anybody: as they were met last. */

@@ -56,18 +56,9 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport {
    * @param nanoTime            tells which scripts are slow
    */
   public Scripts(BooleanSupplier everywhere, BooleanSupplier functionsEverywhere, LongSupplier nanoTime) {
-    this(everywhere, functionsEverywhere, new Interpreter(nanoTime));
-  }
-
-  private Scripts(BooleanSupplier everywhere, BooleanSupplier functionsEverywhere, Interpreter interpreter) {
     this.everywhere = everywhere;
-    this.interpreter = interpreter;
+    interpreter = new Interpreter(nanoTime);
     functions = new Functions(interpreter, functionsEverywhere);
-  }
-
-  /** Of another node in this process: it knows scripts and libraries of its own, and is run by the same interpreters. */
-  public Scripts ofNeighbour() {
-    return new Scripts(everywhere, functions::isKnownEverywhere, interpreter);
   }
 
   /** Before the first script: whose commands they call, where they publish, and who knows whether there is room for more data. */

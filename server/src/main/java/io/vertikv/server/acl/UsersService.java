@@ -1,10 +1,9 @@
 package io.vertikv.server.acl;
 
 import io.vertikv.resp.acl.Access;
-import io.vertikv.resp.acl.AclCommands;
 import io.vertikv.resp.acl.SharedUsers;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.server.feature.UsersFeature;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.Readiness;
 import io.vertikv.server.node.Service;
@@ -15,7 +14,6 @@ import io.vertx.core.Promise;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.Map;
 import org.slf4j.LoggerFactory;
 
 /** The users of a node. It has started when it knows them, or has waited for long enough: until then it lets nobody in. */
@@ -29,6 +27,7 @@ public final class UsersService implements Service {
   private final OperatorAclFile file;
   private AuditFile audit;
   private StoreService store;
+  private UsersFeature feature;
   private SharedUsers users;
 
   /** Before the store is opened. Blocks. */
@@ -39,15 +38,22 @@ public final class UsersService implements Service {
     file = named.isEmpty() ? null : new OperatorAclFile(context.vertx(), Path.of(named));
   }
 
-  public Map<String, SessionCommand> commands() { return AclCommands.all(file, new SecureRandom()); }
+  /** Call it once, before {@link #serve}. */
+  public UsersFeature feature() {
+    feature = new UsersFeature(file, new SecureRandom(), copy, copy.kept(), this::applySettings);
+    return feature;
+  }
 
-  /** Before the start. Blocks. */
-  public void serve(Access access, StoreService store) {
-    this.store = store;
+  private void applySettings(Access access) {
     access.protect(context.config().acl().protectedMode());
     if (file != null) configure(access);
     if (!context.config().acl().auditLog().isEmpty()) access.auditTo(audit = audit(context.config().acl().auditLog()));
-    users = store.share(access, copy, copy.kept());
+  }
+
+  /** After the front end is opened, and before the start. */
+  public void serve(Access access, StoreService store) {
+    this.store = store;
+    users = feature.users();
     if (access.definesDefault() && !context.config().server().requirepass().isEmpty())
       LoggerFactory.getLogger(UsersService.class)
           .warn("server.requirepass is not used: ACL rules define the default user");

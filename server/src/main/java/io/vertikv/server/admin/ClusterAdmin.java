@@ -4,6 +4,11 @@ import io.vertikv.placement.host.PlacementAnswer;
 import io.vertikv.placement.host.PlacementClient;
 import io.vertikv.placement.host.PlacementRequest;
 import io.vertikv.raft.RaftStatus;
+import io.vertikv.server.core.NodeCore;
+import io.vertikv.server.core.PlacementPeer;
+import io.vertikv.server.core.StoreGroups;
+import io.vertikv.server.core.StoreLinks;
+import io.vertikv.server.core.StoreMembership;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.GroupMembers;
 import io.vertikv.store.group.member.GroupMembers.Progress;
@@ -12,6 +17,7 @@ import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.txn.region.replica.RegionHost;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -19,6 +25,7 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -82,6 +89,28 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
     this.groups = groups;
   }
 
+  /** Creates the admin of a node, and registers it for the requests of other stores. */
+  public static ClusterAdmin serve(NodeCore core) {
+    StoreMembership member = core.store().ports().member();
+    StoreLinks links = core.store().ports().links();
+    Stores stores = new Stores(member.cluster(), member.identity().cluster(), member.store(), member.addresses(),
+        links::reaches);
+    ClusterAdmin admin = new ClusterAdmin(links.home(), links.transport(links.home()), stores,
+        core.placement().client(), () -> groupsOf(core));
+    core.store().handle(RequestKind.ADMIN, admin);
+    return admin;
+  }
+
+  private static List<Member> groupsOf(NodeCore core) {
+    PlacementPeer placement = core.placementPeer();
+    List<Member> all = new ArrayList<>(List.of(new Member("placement", placement.group(), placement.members())));
+    for (RegionHost.Hosted region : core.store().host().all()) {
+      String name = region.id() == StoreGroups.FIRST_REGION ? "data" : "region " + region.id();
+      all.add(new Member(name, region.group(), placement.membersOf(region)));
+    }
+    return all;
+  }
+
   /** Any thread. */
   Future<JsonObject> status() {
     Promise<JsonObject> promise = Promise.promise();
@@ -90,7 +119,7 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
   }
 
   /** Any thread; one step towards the goal in every group. */
-  Future<JsonObject> act(Action action, long store) {
+  public Future<JsonObject> act(Action action, long store) {
     Promise<JsonObject> promise = Promise.promise();
     loop.execute(() -> agree(action, store, promise, () -> act(action, store, groups.get().iterator(), promise)));
     return promise.future();

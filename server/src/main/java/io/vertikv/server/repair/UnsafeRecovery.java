@@ -2,8 +2,8 @@ package io.vertikv.server.repair;
 
 import io.vertikv.placement.tso.PlacementState;
 import io.vertikv.raft.membership.Membership;
+import io.vertikv.server.core.StoreGroups;
 import io.vertikv.server.node.StartRefused;
-import io.vertikv.server.store.StoreGroups;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.member.LostMajority;

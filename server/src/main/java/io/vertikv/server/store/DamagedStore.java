@@ -1,5 +1,7 @@
 package io.vertikv.server.store;
 
+import io.vertikv.server.core.StoreGroups;
+import io.vertikv.server.core.StoreMembership;
 import io.vertikv.server.node.StartRefused;
 import java.nio.file.Path;
 

@@ -1,13 +1,14 @@
 package io.vertikv.server.store;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
+import io.vertikv.server.core.StoreReplicas;
 import io.vertikv.server.node.Readiness;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Whether a node of a cluster can serve clients, and what it waits for. One that holds no region can as soon as it knows whom

@@ -4,6 +4,7 @@ import io.vertikv.placement.host.PlacementAnswer;
 import io.vertikv.placement.host.PlacementClient;
 import io.vertikv.placement.host.PlacementRequest;
 import io.vertikv.server.admin.PlacementQuestion;
+import io.vertikv.server.core.StoreMembership;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.HashSet;

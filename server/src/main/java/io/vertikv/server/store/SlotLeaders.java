@@ -5,6 +5,7 @@ import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.cluster.ClusterMap.Range;
 import io.vertikv.server.cluster.ClientAddress;
+import io.vertikv.server.core.StoreMembership;
 import io.vertikv.store.bytes.Digest;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.rpc.StoreAddress;

@@ -7,6 +7,7 @@ import io.vertikv.placement.version.StoreVersion;
 import io.vertikv.placement.version.VersionRecord;
 import io.vertikv.resp.session.DiskRoom;
 import io.vertikv.server.config.StorageConfig;
+import io.vertikv.server.core.StoreStorage;
 import io.vertikv.server.node.DataFolder;
 import io.vertikv.server.node.FullDiskStart;
 import io.vertikv.server.node.ModuleConfigs;
@@ -27,6 +28,7 @@ import io.vertikv.store.group.LogAdoption;
 import io.vertikv.store.group.LogCompactor;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Durations;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.CorruptLog;
 import io.vertikv.store.raftlog.GroupHealth;
 import io.vertikv.store.raftlog.GroupLog;
@@ -40,6 +42,7 @@ import io.vertikv.store.snapshot.device.DiskSnapshots;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.store.version.NodeVersion;
+import io.vertikv.txn.coordinate.BlockingWorkers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -53,6 +56,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,7 +71,7 @@ import org.slf4j.LoggerFactory;
  * DATA/snapshots  of regions, coming and going
  * </pre>
  */
-public final class StoreDisk {
+public final class StoreDisk implements StoreStorage {
   /** In the data folder. */
   public static final String LOG_FOLDER = "log";
   public static final String ENGINE_FOLDER = "engine";
@@ -215,8 +219,8 @@ public final class StoreDisk {
     }
   }
 
-  /** Blocks. */
-  int folderFormat() {
+  @Override
+  public int folderFormat() {
     try {
       return DataFolder.format(context.data());
     } catch (IOException failed) {
@@ -224,8 +228,8 @@ public final class StoreDisk {
     }
   }
 
-  /** Where the cluster's version is written down. */
-  StoreVersion.Disk versions() {
+  @Override
+  public StoreVersion.Disk versions() {
     return new StoreVersion.Disk() {
       @Override
       public void refuseOlder(int version) { DataFolder.refuseOlder(context.data(), version); }
@@ -242,8 +246,8 @@ public final class StoreDisk {
     };
   }
 
-  /** The engine may be ahead of the log; see {@link LogAdoption}. */
-  void adopt(long group, long appliedIndex, long appliedTerm) {
+  @Override
+  public void adopt(long group, long appliedIndex, long appliedTerm) {
     GroupLog stored = log.group(group);
     if (log.recovery().health(group) instanceof GroupHealth.Quarantined quarantined) {
       throw new StartRefused("the Raft log of group " + group + " is damaged: " + quarantined.reason());
@@ -254,7 +258,8 @@ public final class StoreDisk {
         appliedIndex, end);
   }
 
-  void startWriting() {
+  @Override
+  public void startWriting() {
     writer = LogWriter.start(log, ModuleConfigs.writer(context.config()), System::nanoTime, this::synced,
         context.fatal());
     apply.start();
@@ -273,32 +278,44 @@ public final class StoreDisk {
     slowness.synced(nanos);
   }
 
-  Engine engine() { return engine; }
+  @Override
+  public Engine engine() { return engine; }
 
-  SegmentedLog log() { return log; }
+  @Override
+  public SegmentedLog log() { return log; }
 
   SnapshotStore snapshots() { return snapshots; }
 
-  LogWriter writer() { return writer; }
+  @Override
+  public LogWriter writer() { return writer; }
 
-  ApplyWorker apply() { return apply; }
+  @Override
+  public ApplyWorker apply() { return apply; }
 
-  ExecutorService workers() { return workers; }
+  @Override
+  public ExecutorService workers() { return workers; }
 
-  ScriptWorkers scriptWorkers() { return scriptWorkers; }
+  @Override
+  public Executor scriptWorkers() { return scriptWorkers.oneRegion(); }
 
-  /** From here on the group's log is cut when the engine has flushed. */
-  void keep(LogCompactor.Replica replica) {
+  @Override
+  public BlockingWorkers wideScriptWorkers() { return scriptWorkers; }
+
+  @Override
+  public void whenSynced(Loop loop, Consumer<Boolean> told) { writer.whenSynced(loop, told); }
+
+  @Override
+  public void keep(LogCompactor.Replica replica) {
     keeper.add(replica);
   }
 
-  /** Regions have split off. */
-  void newRegions() {
+  @Override
+  public void newRegions() {
     keeper.newRegions();
   }
 
-  /** The group's replica is destroyed. */
-  void forget(RaftGroup group) {
+  @Override
+  public void forget(RaftGroup group) {
     keeper.remove(group);
   }
 
@@ -374,8 +391,8 @@ public final class StoreDisk {
     return syncs;
   }
 
-  /** Whether commands that may add data can be taken. */
-  DiskRoom room() {
+  @Override
+  public DiskRoom room() {
     return watch;
   }
 
@@ -387,18 +404,18 @@ public final class StoreDisk {
     return engine.approximateBytes(Family.HISTORY, range);
   }
 
-  /** For placement, as of a moment ago. */
-  StoreReport.Disk space() {
+  @Override
+  public StoreReport.Disk space() {
     return space;
   }
 
-  /** For placement: 1 (quick) to 100. */
-  int slowScore() {
+  @Override
+  public int slowScore() {
     return slowness.score();
   }
 
-  /** About what the versions of each range's keys take, and how many keys of ours it holds, parts of collections included. Blocks. */
-  List<RegionSize> sizes(List<KeyRange> ranges) {
+  @Override
+  public List<RegionSize> sizes(List<KeyRange> ranges) {
     long[] keys = engine.approximateKeys(Family.WRITE, ranges);
     List<RegionSize> sizes = new ArrayList<>();
     for (int i = 0; i < keys.length; i++) {

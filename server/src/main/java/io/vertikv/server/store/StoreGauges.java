@@ -3,6 +3,9 @@ package io.vertikv.server.store;
 import io.vertikv.raft.RaftStatus;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.resp.admin.ServerFacts;
+import io.vertikv.server.core.NodeCore;
+import io.vertikv.server.core.NodePorts;
+import io.vertikv.server.core.StoreReplicas;
 import io.vertikv.server.metrics.StoreReadings;
 import io.vertikv.store.group.GroupSnapshots;
 import io.vertikv.store.group.RaftGroup;
@@ -22,7 +25,8 @@ final class StoreGauges {
 
   private final long store;
   private final Loop loop;
-  private final StoreGroups groups;
+  private final NodeCore core;
+  private final GroupSnapshots snapshots;
   private final StoreReplicas replicas;
   private final LongPredicate reaches;
   private volatile StoreReadings.OfLoop ofLoop;
@@ -30,12 +34,14 @@ final class StoreGauges {
   private long leaderHeardNanos;
   private boolean leaderHeard;
 
-  StoreGauges(long store, Loop loop, StoreGroups groups, StoreReplicas replicas, LongPredicate reaches) {
-    this.store = store;
-    this.loop = loop;
-    this.groups = groups;
-    this.replicas = replicas;
-    this.reaches = reaches;
+  StoreGauges(NodeCore core, GroupSnapshots snapshots) {
+    NodePorts ports = core.store().ports();
+    this.core = core;
+    this.snapshots = snapshots;
+    store = ports.member().store();
+    loop = ports.links().home();
+    replicas = core.routing().replicas();
+    reaches = ports.links()::reaches;
     read();
   }
 
@@ -45,13 +51,14 @@ final class StoreGauges {
 
   /** On the loop, or before anything starts. */
   void read() {
-    Collection<RegionHost.Hosted> regions = groups.host().all();
+    Collection<RegionHost.Hosted> regions = core.store().host().all();
     StoreReadings.OfGroup data = ofAll(regions);
     RegionExecutor.Stats stats = regions.stream().map(each -> each.executor().stats())
         .reduce(RegionExecutor.Stats.NONE, RegionExecutor.Stats::plus);
-    ofLoop = new StoreReadings.OfLoop(stats, data.commitIndex() - data.appliedIndex(), groups.oracle().given(),
-        groups.snapshots().underWay(), regions.size(), replicas.leaderlessCount(), groups.quarantine().all().size(),
-        List.of(ofGroup("placement", groups.placementGroup()), data));
+    ofLoop = new StoreReadings.OfLoop(stats, data.commitIndex() - data.appliedIndex(),
+        core.placementPeer().oracle().given(),
+        snapshots.underWay(), regions.size(), replicas.leaderlessCount(), core.store().quarantine().all().size(),
+        List.of(ofGroup("placement", core.placementPeer().group()), data));
     replication = replication(regions, data);
   }
 
@@ -81,7 +88,7 @@ final class StoreGauges {
   private StoreReadings.OfGroup ofGroup(String name, RaftGroup group) {
     RaftStatus status = group.status();
     return new StoreReadings.OfGroup(name, group.leads() ? 1 : 0, group.term(), status.commitIndex(),
-        status.appliedIndex(), answering(status), lag(status), groups.snapshots().tally(group.id()));
+        status.appliedIndex(), answering(status), lag(status), snapshots.tally(group.id()));
   }
 
   /** Indexes are added up; of how many followers answer, the best; of how far they lag, the worst. Of groups that sleep one stands for the others. */
@@ -92,14 +99,14 @@ final class StoreGauges {
     long applied = 0;
     long answering = 0;
     long lag = 0;
-    GroupSnapshots.Tally snapshots = GroupSnapshots.Tally.NONE;
+    GroupSnapshots.Tally total = GroupSnapshots.Tally.NONE;
     for (RegionHost.Hosted each : regions) {
       RaftGroup group = each.group();
       term = Math.max(term, group.term());
       committed += group.commitIndex();
       applied += group.appliedIndex();
-      GroupSnapshots.Tally tally = groups.snapshots().tally(group.id());
-      if (tally != GroupSnapshots.Tally.NONE) snapshots = snapshots.plus(tally);
+      GroupSnapshots.Tally tally = snapshots.tally(group.id());
+      if (tally != GroupSnapshots.Tally.NONE) total = total.plus(tally);
       if (!group.leads()) continue;
       leads++;
       if (leads > 1 && group.sleeps()) continue;
@@ -107,7 +114,7 @@ final class StoreGauges {
       answering = Math.max(answering, answering(status));
       lag = Math.max(lag, lag(status));
     }
-    return new StoreReadings.OfGroup("data", leads, term, committed, applied, answering, lag, snapshots);
+    return new StoreReadings.OfGroup("data", leads, term, committed, applied, answering, lag, total);
   }
 
   private static long answering(RaftStatus status) {

@@ -3,6 +3,8 @@ package io.vertikv.server.store;
 import io.vertikv.server.config.ClusterEncryption;
 import io.vertikv.server.config.ListenConfig;
 import io.vertikv.server.config.NodeConfig;
+import io.vertikv.server.core.StoreLinks;
+import io.vertikv.server.core.StoreMembership;
 import io.vertikv.server.node.Certificates;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.Ports;
@@ -29,7 +31,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /** The event loops of a node and their ways to other stores; to nobody when the node is alone. The first loop owns all groups. */
-final class StoreWire {
+final class StoreWire implements StoreLinks {
   private final List<Loop> loops = new ArrayList<>();
   private final Optional<StoreNetwork> network;
   private final StoreMembership member;
@@ -63,23 +65,24 @@ final class StoreWire {
     return new StoreWire(contexts, member, config.listen(), Optional.of(network));
   }
 
-  /** The loop of all groups. */
-  Loop home() { return loops.getFirst(); }
+  @Override
+  public Loop home() { return loops.getFirst(); }
 
-  /** The way of a front end's loop. */
-  Transport transport(Loop loop) {
+  @Override
+  public Transport transport(Loop loop) {
     int index = loops.indexOf(loop);
     if (network.isEmpty()) return new NoTransport(loop);
     if (index < 0) throw new IllegalArgumentException("a loop that the wire does not know");
     return network.get().transport(index);
   }
 
-  boolean reaches(long store) {
+  @Override
+  public boolean reaches(long store) {
     return network.map(net -> net.transport(0)).map((LoopTransport home) -> home.reaches(store)).orElse(false);
   }
 
-  /** What another store has said of its program; empty: it was not met yet. */
-  Optional<NodeVersion> versionOf(long store) {
+  @Override
+  public Optional<NodeVersion> versionOf(long store) {
     return network.flatMap(net -> net.versionOf(store));
   }
 

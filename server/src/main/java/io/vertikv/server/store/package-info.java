@@ -1,4 +1,2 @@
-/**
- * The store of a node: its disk, its wire, its replicas and its part in placement. Begin with {@code StoreService}.
- */
+/** The server's ports for the node core: files, threads and sockets, and the readings of them. Begin with {@code StoreService}. */
 package io.vertikv.server.store;

@@ -3,6 +3,7 @@ package io.vertikv.server.store;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.server.cluster.ClientAddress;
+import io.vertikv.server.core.StoreMembership;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.rpc.StoreIdentity;

@@ -1,7 +1,9 @@
 package io.vertikv.store.rpc;
 
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Hands requests of other stores to whoever knows about their kind; one for each loop, only for that loop. */
@@ -22,6 +24,13 @@ public final class RequestDispatcher {
 
   public void place(RequestKind kind, RequestHandler handler) {
     if (handlers.putIfAbsent(kind, handler) != null) throw new IllegalStateException("two answer requests of " + kind);
+  }
+
+  /** @throws IllegalStateException if a kind of request has no handler */
+  public void requireAllKinds() {
+    Set<RequestKind> missing = EnumSet.allOf(RequestKind.class);
+    missing.removeAll(handlers.keySet());
+    if (!missing.isEmpty()) throw new IllegalStateException("no handler for requests of " + missing);
   }
 
   public void disconnected(long store) {

@@ -51,7 +51,7 @@ final class FrontSabotage {
       last[0] = command.handler().run(tx, args);
       return last[0];
     };
-    return CommandSpec.read("FCALL", command.arity(), command.keys(), handler).departing(command.departure());
+    return asScript(CommandSpec.read("FCALL", command.arity(), command.keys(), handler), command);
   }
 
   /** EVAL answers what its first run has answered: only the data tells of the second. */
@@ -62,7 +62,14 @@ final class FrontSabotage {
       command.handler().run(tx, args);
       return first;
     };
-    return CommandSpec.write("EVAL", command.arity(), command.keys(), handler).departing(command.departure());
+    return asScript(CommandSpec.write("EVAL", command.arity(), command.keys(), handler), command);
+  }
+
+  /** Without the original's flags and group, the command would fail at once instead of running the planted bug. */
+  private static CommandSpec asScript(CommandSpec mutated, CommandSpec original) {
+    CommandSpec.Doc doc = original.doc();
+    return mutated.with(original.flags().toArray(CommandSpec.Flag[]::new)).departing(original.departure())
+        .doc(doc.group(), doc.since(), doc.complexity(), doc.summary());
   }
 
   /** XREADGROUP as if with NOACK. */

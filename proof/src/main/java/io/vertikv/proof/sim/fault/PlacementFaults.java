@@ -25,6 +25,7 @@ public final class PlacementFaults {
   /** A store is lost at one of so many looks, if at all. */
   private static final int LOOKS_BEFORE_LOSS = 200;
   private static final int LOOKS_BEFORE_ID = 20;
+  private static final int LOOKS_BEFORE_TRANSFER = 100;
   private static final long ID_NANOS = 500 * SimScheduler.MILLI;
 
   private final SimCluster cluster;
@@ -60,9 +61,11 @@ public final class PlacementFaults {
     if (chance(profile.joins())) up.forEach(node -> join(node, anyStore()));
     if (chance(profile.commands())) {
       ClusterCommand command = command(anyStore());
-      up.forEach(node -> node.store().replicas().placement().propose(command));
+      up.forEach(node -> node.store().placement().propose(command));
     }
     if (!up.isEmpty() && random.nextInt(LOOKS_BEFORE_ID) == 0) askForId(up.get(random.nextInt(up.size())).store());
+    if (!up.isEmpty() && random.nextInt(LOOKS_BEFORE_TRANSFER) == 0)
+      up.get(random.nextInt(up.size())).store().placement().transferLeaders(anyStore());
     if (profile.losesAStore() && random.nextInt(LOOKS_BEFORE_LOSS) == 0) loseOne();
   }
 

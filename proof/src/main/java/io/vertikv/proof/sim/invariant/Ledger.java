@@ -2,8 +2,8 @@ package io.vertikv.proof.sim.invariant;
 
 import io.vertikv.proof.sim.SimCluster;
 import io.vertikv.proof.sim.node.SimReplica;
-import io.vertikv.proof.sim.node.SimReplicas;
 import io.vertikv.raft.log.LogEntry;
+import io.vertikv.server.core.StoreGroups;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,7 +15,7 @@ public final class Ledger implements Check {
 
   public Ledger(ReferenceStore reference) {
     this.reference = reference;
-    long first = SimReplicas.FIRST_REGION;
+    long first = StoreGroups.FIRST_REGION;
     regions.put(first, new RegionLedger(first, reference.base(first)));
   }
 

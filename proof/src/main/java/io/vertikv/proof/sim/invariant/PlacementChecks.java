@@ -36,7 +36,7 @@ public final class PlacementChecks {
     public void look(SimCluster cluster) {
       if (++looks % EVERY != 0) return;
       for (SimNode node : cluster.nodes()) {
-        if (node.up()) node.store().replicas().placement().overview().ifPresent(OneOperatorPerRegion::look);
+        if (node.up()) node.store().placement().overview().ifPresent(OneOperatorPerRegion::look);
       }
     }
 

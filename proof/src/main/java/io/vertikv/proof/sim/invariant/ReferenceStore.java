@@ -3,11 +3,11 @@ package io.vertikv.proof.sim.invariant;
 import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.sim.SimViolation;
-import io.vertikv.proof.sim.node.SimReplicas;
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.MembershipPayload;
+import io.vertikv.server.core.StoreGroups;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineReader;
@@ -81,10 +81,10 @@ public final class ReferenceStore {
     this.format = format;
     EngineBatch batch = new EngineBatch();
     RegionRecord all = new RegionRecord(KeyRange.ALL, RegionEpoch.FIRST);
-    all.put(SimReplicas.FIRST_REGION, batch);
-    GroupRecord.put(SimReplicas.FIRST_REGION, new MembershipPayload(founders, homes.attachment()), batch);
+    all.put(StoreGroups.FIRST_REGION, batch);
+    GroupRecord.put(StoreGroups.FIRST_REGION, new MembershipPayload(founders, homes.attachment()), batch);
     engine.write(batch);
-    copies.put(SimReplicas.FIRST_REGION, new Copy(SimReplicas.FIRST_REGION, all));
+    copies.put(StoreGroups.FIRST_REGION, new Copy(StoreGroups.FIRST_REGION, all));
   }
 
   /** Says which regions have come into being by it. */

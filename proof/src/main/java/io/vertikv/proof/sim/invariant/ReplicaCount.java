@@ -57,7 +57,7 @@ public record ReplicaCount(SimCluster cluster) {
     Set<Long> staying = new TreeSet<>();
     for (SimNode node : cluster.living()) {
       if (node.up())
-        node.store().replicas().placement().overview().ifPresent(driver -> driver.record().stores().values()
+        node.store().placement().overview().ifPresent(driver -> driver.record().stores().values()
             .stream().filter(store -> store.life().stays()).forEach(store -> staying.add(store.id())));
     }
     staying.removeIf(store -> cluster.node(store).lost());

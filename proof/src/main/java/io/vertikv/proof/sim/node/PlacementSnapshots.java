@@ -1,6 +1,5 @@
 package io.vertikv.proof.sim.node;
 
-import io.vertikv.placement.tso.PlacementGroup;
 import io.vertikv.placement.tso.PlacementSnapshotSource;
 import io.vertikv.proof.sim.SimScheduler;
 import io.vertikv.raft.log.LogMark;
@@ -16,6 +15,7 @@ import io.vertikv.store.engine.EngineSnapshot;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.group.GroupSnapshots;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.SnapshotPort;
 import io.vertikv.store.rpc.RequestKind;
@@ -39,14 +39,14 @@ final class PlacementSnapshots implements SnapshotPort {
 
   private final SimStore store;
   private final PlacementSnapshotSource source;
-  private final PlacementGroup oracle;
+  private final GroupSnapshots.Replica replica;
   /** Null: none has come since the last one was put in place. */
   private Arrived arrived;
 
-  PlacementSnapshots(SimStore store, PlacementSnapshotSource source, PlacementGroup oracle) {
+  PlacementSnapshots(SimStore store, PlacementSnapshotSource source, GroupSnapshots.Replica replica) {
     this.store = store;
     this.source = source;
-    this.oracle = oracle;
+    this.replica = replica;
   }
 
   @Override
@@ -101,8 +101,11 @@ final class PlacementSnapshots implements SnapshotPort {
     }
     store.workers().execute(() -> {
       put(snapshot);
-      oracle.reload(store.engine());
-      store.loop().execute(() -> done.restored(true));
+      Runnable reloaded = replica.reread();
+      store.loop().execute(() -> {
+        reloaded.run();
+        done.restored(true);
+      });
     });
   }
 

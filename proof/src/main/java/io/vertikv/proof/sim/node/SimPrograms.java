@@ -151,9 +151,9 @@ public final class SimPrograms {
     return installed.running;
   }
 
-  int format(long store) { return stores.get(store).format; }
+  int format(long store) { return present ? stores.get(store).format : Feature.NEWEST; }
 
-  StoreVersion.Disk disk(long store) { return stores.get(store); }
+  StoreVersion.Disk disk(long store) { return present ? stores.get(store) : new Installed(cluster.trace(), store); }
 
   /** An earlier program's: it knows no such request. */
   static RequestDispatcher.RequestHandler strange(long store) {

@@ -1,5 +1,6 @@
 package io.vertikv.proof.sim.node;
 
+import io.vertikv.placement.tso.PlacementSnapshotSource;
 import io.vertikv.proof.sim.SimScheduler;
 import io.vertikv.proof.sim.fault.Sabotage;
 import io.vertikv.raft.log.LogMark;
@@ -8,6 +9,8 @@ import io.vertikv.raft.membership.MembershipPayload;
 import io.vertikv.raft.message.InstallSnapshot;
 import io.vertikv.raft.message.SnapshotMark;
 import io.vertikv.raft.ready.SnapshotNeed;
+import io.vertikv.server.core.SnapshotTransfer;
+import io.vertikv.server.core.StoreGroups;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
@@ -17,6 +20,7 @@ import io.vertikv.store.engine.EngineSnapshot;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.group.GroupSnapshots;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.SnapshotPort;
 import io.vertikv.store.group.member.GroupRecord;
@@ -24,6 +28,7 @@ import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.snapshot.RegionSource;
 import io.vertikv.txn.region.apply.LoadedRegion;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.ReplicaData;
@@ -40,7 +45,7 @@ import java.util.function.Consumer;
  *     | membership sized | (family u8, key sized, value sized)*
  * </pre>
  */
-final class SimSnapshots implements SnapshotPort {
+final class SimSnapshots implements SnapshotTransfer, SnapshotPort {
   private static final long DEADLINE_NANOS = 400 * SimScheduler.MILLI;
   private static final byte[] TAKEN = {1};
 
@@ -49,11 +54,33 @@ final class SimSnapshots implements SnapshotPort {
   private final SimStore store;
   private final SimReplicas replicas;
   private final Map<Long, Arrived> arrived = new HashMap<>();
+  private PlacementSnapshots placement;
 
   SimSnapshots(SimStore store, SimReplicas replicas) {
     this.store = store;
     this.replicas = replicas;
   }
+
+  @Override
+  public SnapshotPort port(RegionSource source, GroupSnapshots.Replica replica) {
+    if (!(source instanceof PlacementSnapshotSource ofPlacement)) return this;
+    placement = new PlacementSnapshots(store, ofPlacement, replica);
+    return placement;
+  }
+
+  // A snapshot is one request, so no transfer is ever in progress.
+
+  @Override
+  public long cutLimit(long group) { return Long.MAX_VALUE; }
+
+  @Override
+  public int underWay() { return 0; }
+
+  @Override
+  public void tick() {}
+
+  @Override
+  public void stop() {}
 
   @Override
   public void send(RaftGroup group, SnapshotNeed need, long toStore) {
@@ -92,10 +119,16 @@ final class SimSnapshots implements SnapshotPort {
   }
 
   /** What no replica here can take has no answer. */
-  void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
+  @Override
+  public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
     ByteReader in = new ByteReader(payload);
     in.u8();
-    SimReplica replica = replicas.find(in.u64());
+    long id = in.u64();
+    if (id == StoreGroups.PLACEMENT_GROUP) {
+      placement.asked(fromStore, replicas.oracle().group(), payload, answer);
+      return;
+    }
+    SimReplica replica = replicas.find(id);
     if (replica == null || replica.group().peer() != in.u64()) return;
     RaftGroup group = replica.group();
     long peer = in.u64();
@@ -117,7 +150,8 @@ final class SimSnapshots implements SnapshotPort {
   }
 
   /** The replica is being destroyed. */
-  void forget(long region) {
+  @Override
+  public void forget(long region) {
     arrived.remove(region);
   }
 

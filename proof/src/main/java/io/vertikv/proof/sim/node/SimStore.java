@@ -1,52 +1,67 @@
 package io.vertikv.proof.sim.node;
 
+import io.vertikv.placement.cluster.ClusterCommand;
+import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.sim.SimCluster;
 import io.vertikv.proof.sim.fault.FaultProfile;
 import io.vertikv.proof.sim.fault.Mutation;
 import io.vertikv.proof.sim.invariant.Ledger;
-import io.vertikv.store.group.ApplyWorker;
-import io.vertikv.store.group.GroupClock;
-import io.vertikv.store.group.member.Tombstones;
-import io.vertikv.store.loop.SerialWork;
-import io.vertikv.store.loop.SerialWorker;
-import io.vertikv.store.raftlog.CorruptLog;
-import io.vertikv.store.raftlog.RaftLogConfig;
+import io.vertikv.proof.sim.workload.Pipelines;
+import io.vertikv.proof.sim.workload.WorkUnits;
+import io.vertikv.resp.change.RedisChanges;
+import io.vertikv.resp.session.RespConfig;
+import io.vertikv.resp.type.RedisUnits;
+import io.vertikv.server.config.CleaningConfig;
+import io.vertikv.server.core.CoreConfig;
+import io.vertikv.server.core.NodeCore;
+import io.vertikv.server.core.NodePorts;
+import io.vertikv.server.core.StoreLinks;
+import io.vertikv.server.core.StoreMembership;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.SegmentedLog;
-import io.vertikv.store.raftlog.device.LogDevice;
-import io.vertikv.store.raftlog.writer.LogWriter;
 import io.vertikv.store.rpc.GroupMessage;
-import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.rpc.StoreAddress;
+import io.vertikv.store.rpc.StoreIdentity;
+import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.rpc.link.PeerAuthentication;
+import io.vertikv.store.version.NodeVersion;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
+import io.vertikv.txn.region.RegionTimings;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * One incarnation of a store, from its start to its death: the production classes, put together over simulated ports. The
- * constructor throws {@link SimRefusal} when the disk does not let it start.
+ * One incarnation of a store, from its start to its death: a {@link NodeCore} on simulated ports. The constructor throws
+ * {@link SimRefusal} if the disk does not let it start.
  */
 public final class SimStore {
+
   private static final int TICK_MILLIS = 5;
-  private static final int LOOK_MILLIS = 50;
+  private static final int SECOND_MILLIS = 1000;
+  private static final CleaningConfig CLEANING = new CleaningConfig(0, 1_000, 20, 10);
 
   private final SimNode node;
   private final SimCluster cluster;
   private final SimEngine engine;
   private final SimLoop loop;
-  private final List<SimWorker> lanes = new ArrayList<>();
+  private final PlacementLoop background;
   private final SimTransport transport;
-  private final SegmentedLog log;
-  private final ApplyWorker apply;
-  private final SimReplicas replicas;
-  /** Null: clients of this run ask the regions of stores directly. */
+  private final SimStorage storage;
+  private final SimReplicas replicas = new SimReplicas(this);
+  private final NodeCore core;
+  /** Null if the clients of this run call the regions directly. */
   private final SimFront front;
+  /** Null if the run has no placement. */
+  private final SimPlacement placement;
   private boolean dead;
   private long runsSinceNanos;
 
@@ -55,42 +70,46 @@ public final class SimStore {
     this.cluster = cluster;
     engine = new SimEngine(node.engine(), random, cluster.profile().cold, cluster.mutation());
     loop = new SimLoop(cluster.time(), node.clock(), random, this::fail);
+    background = new PlacementLoop(loop);
     transport = new SimTransport(node.id(), loop, cluster.network(), cluster::store, cluster.votes());
+    storage = new SimStorage(node, cluster, engine, loop, this::fail);
+    front = cluster.profile().front() ? new SimFront(this, cluster, this::fail) : null;
+    SimProbe probe = new SimProbe(this, cluster);
+    core = new NodeCore(new NodePorts(membership(), cluster.programs().version(id()), storage, new Links(),
+        (at, groups, bounds) -> new SimSnapshots(this, replicas), node::frontRandom, () -> random, SimStore::stop,
+        RegionTimings.NONE, config(), probe));
+    placement = core.placement() == null ? null : new SimPlacement(this, cluster, core);
+    if (front != null) front.open(core, probe.waits());
+    if (placement != null || core.store().host().count() > 0) loop.execute(core::start);
+    background.schedule(SECOND_MILLIS, this::everySecond);
+  }
+
+  private StoreMembership membership() {
+    Map<Long, StoreAddress> addresses = new TreeMap<>();
+    for (SimNode each : cluster.nodes()) addresses.put(each.id(), new StoreAddress("store-" + each.id(), 1));
+    return new StoreMembership("simulated", new StoreIdentity(1, id(), node.incarnation()),
+        new TreeSet<>(cluster.homes().values()),
+        () -> addresses, listener -> {}, departed -> {}, new StoreMembership.Clients(Map::of, at -> {}),
+        PeerAuthentication.none());
+  }
+
+  private CoreConfig config() {
     FaultProfile profile = cluster.profile();
     Mutation mutation = cluster.mutation();
-    log = open(mutation.device(node.device()), profile.log(), mutation);
-    Tombstones tombstones = SimReplicas.prepare(node, cluster, engine, log);
-    LogWriter writer = LogWriter.start(this::startLane, log, profile.writer(), loop::nanoTime, nanos -> {}, this::fail);
-    apply = new ApplyWorker(this::startLane, engine, this::fail);
-    apply.start();
-    RequestDispatcher requests = new RequestDispatcher();
-    GroupClock clock = new GroupClock(loop, TICK_MILLIS);
-    replicas = new SimReplicas(new SimReplicas.Ground(this, cluster, log, mutation.sink(writer, log), apply, requests,
-        clock, tombstones, random));
-    front = profile.front() ? front(requests) : null;
-    replicas.open();
-    lookLater();
+    RespConfig resp = profile.pipelines() ? Pipelines.SHORT_REPLIES : RespConfig.defaults();
+    return new CoreConfig("simulated", TICK_MILLIS, mutation.raft(profile.raft()), profile.limits(), profile.region(),
+        (group, store) -> store, profile.front() ? RedisUnits.INSTANCE : new WorkUnits(),
+        mutation.format(RedisChanges.FORMAT),
+        new ClusterCommand.PutStore(id(), new StoreAddresses("store-" + id(), "", ""),
+            profile.placement().labels(id())),
+        profile.front()
+            ? Optional.of(new CoreConfig.Front(resp, mutation.route(profile.route()), CLEANING))
+            : Optional.empty());
   }
 
-  /** As the server does it: damage in any place keeps the store down. */
-  private static SegmentedLog open(LogDevice device, RaftLogConfig config, Mutation mutation) {
-    try {
-      SegmentedLog opened = SegmentedLog.open(device, config);
-      if (!opened.recovery().damage().isEmpty() && !mutation.ignoresDamage()) throw SimRefusal.damaged();
-      return opened;
-    } catch (CorruptLog damage) {
-      throw SimRefusal.damaged();
-    } catch (LogDevice.NoSpace full) {
-      throw SimRefusal.full();
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-  }
-
-  private SimFront front(RequestDispatcher requests) {
-    SimLoop own = new SimLoop(cluster.time(), node.clock(), node.frontRandom(), this::fail);
-    SimTransport way = new SimTransport(node.id(), own, cluster.network(), cluster::store, cluster.votes());
-    return new SimFront(this, cluster, own, way, requests, node.frontRandom());
+  /** Ends the running task; its loop then reports the failure. */
+  private static void stop(RuntimeException failure) {
+    throw failure;
   }
 
   public String describe() {
@@ -99,7 +118,7 @@ public final class SimStore {
       all.append("\n  region ").append(each.region()).append(' ').append(each.executor().region().range())
           .append(each.group().wantsTicks() ? " is awake: " : " sleeps: ").append(each.group().status());
     }
-    if (replicas.placement() != null) all.append(replicas.placement().describe());
+    if (placement != null) all.append(placement.describe());
     return all.toString();
   }
 
@@ -107,7 +126,10 @@ public final class SimStore {
 
   public SimFront front() { return front; }
 
-  boolean diskFull() { return node.diskFull(); }
+  /** Null if the run has no placement. */
+  public SimPlacement placement() { return placement; }
+
+  NodeCore core() { return core; }
 
   public SimLoop loop() { return loop; }
 
@@ -120,9 +142,7 @@ public final class SimStore {
 
   SimTransport transport() { return transport; }
 
-  ApplyWorker apply() { return apply; }
-
-  SegmentedLog log() { return log; }
+  SegmentedLog log() { return storage.log(); }
 
   public SimReplicas replicas() { return replicas; }
 
@@ -135,19 +155,15 @@ public final class SimStore {
   public void trace(String what, long first, long second) { cluster.trace().note(node.id(), what, first, second); }
 
   /** Work off the loop that ends with the incarnation. */
-  Executor workers() {
-    return task -> cluster.time().after(node.diskNanos(), () -> {
-      if (!dead) task.run();
-    });
-  }
+  Executor workers() { return storage.workers(); }
 
   void received(long fromStore, List<GroupMessage> messages) {
-    loop.execute(() -> replicas.groups().received(fromStore, messages));
+    loop.execute(() -> core.received(fromStore, messages));
   }
 
   void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
-    if (RequestKind.of(payload) == RequestKind.OPERATIONS) trace("is asked by another store", fromStore, 0);
-    loop.execute(() -> replicas.groups().asked(fromStore, payload, answer));
+    trace("gets a request of kind " + RequestKind.of(payload), fromStore, 0);
+    loop.execute(() -> core.asked(fromStore, payload, answer));
   }
 
   /** Of a client, on the loop. @param here as this replica has it, leader or not */
@@ -163,8 +179,10 @@ public final class SimStore {
     }
   }
 
+  public void connected(long store) { loop.execute(() -> core.connected(store)); }
+
   public void disconnected(long store) {
-    if (!cluster.mutation().leavesSleepersAlone()) loop.execute(() -> replicas.groups().disconnected(store));
+    if (!cluster.mutation().leavesSleepersAlone()) loop.execute(() -> core.disconnected(store));
     if (front != null) front.disconnected(store);
   }
 
@@ -192,33 +210,48 @@ public final class SimStore {
     dead = true;
     loop.die();
     if (front != null) front.die();
-    lanes.forEach(SimWorker::die);
+    storage.die();
   }
 
   /** The simulation is over: ends the threads that it has started. */
   public void close() {
     if (front != null) front.die();
+    storage.die();
   }
 
   /** A heartbeat goes there and one comes back. */
-  boolean reaches(long store) {
+  public boolean reaches(long store) {
     SimNetwork network = cluster.network();
     return store != 0 && cluster.store(store) != null && network.connected(id(), store)
         && network.connected(store, id());
   }
 
-  private void lookLater() {
-    loop.schedule(LOOK_MILLIS, () -> {
-      replicas.look();
-      if (front != null) front.look();
-      lookLater();
-    });
+  private void everySecond() {
+    replicas.all().forEach(SimReplica::look);
+    if (placement != null) placement.configure();
+    if (front != null && cluster.mutation().rollsBackAlone()) front.rollBackAll(core.routing().home());
+    core.everySecond();
+    background.schedule(SECOND_MILLIS, this::everySecond);
   }
 
-  private SerialWorker startLane(String name, SerialWork work, Consumer<Throwable> failed) {
-    SimWorker lane = new SimWorker(cluster.time(), work, node::diskNanos, failed);
-    lanes.add(lane);
-    return lane;
+  private final class Links implements StoreLinks {
+    @Override
+    public Loop home() { return loop; }
+
+    @Override
+    public Loop background() { return background; }
+
+    @Override
+    public Transport transport(Loop at) {
+      if (at instanceof PlacementLoop paced) return paced.over(transport);
+      return at == loop ? transport : front.transport();
+    }
+
+    @Override
+    public boolean reaches(long store) { return SimStore.this.reaches(store); }
+
+    @Override
+    public Optional<NodeVersion> versionOf(long store) { return cluster.programs().told(store); }
   }
 
   private void fail(Throwable failure) {

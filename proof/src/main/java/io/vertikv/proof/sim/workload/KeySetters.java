@@ -6,6 +6,7 @@ import io.vertikv.proof.sim.SimScheduler;
 import io.vertikv.proof.sim.SimViolation;
 import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -18,6 +19,8 @@ import java.util.random.RandomGenerator;
 final class KeySetters {
   private static final int CLIENTS = 2;
   private static final int KEYS_MAX = 3;
+  private static final int SYNC_EVERY = 16;
+  private static final List<String> SYNC = List.of("WAITAOF", "1", "1", "20");
   private static final int ASKED_AT_ONCE = 200;
 
   private final SimCluster cluster;
@@ -58,6 +61,8 @@ final class KeySetters {
       if (connection != null && asked == 0) {
         List<String> command = looks ? look() : set();
         if (command.size() > 1) connection.ask(RespClients.encode(List.of(command)));
+        if (!looks && cluster.programs().supported(Feature.COPIES) && random.nextInt(SYNC_EVERY) == 0)
+          connection.ask(RespClients.encode(List.of(SYNC)));
       }
       later();
     }

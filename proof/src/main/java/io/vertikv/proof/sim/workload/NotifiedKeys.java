@@ -34,8 +34,7 @@ public final class NotifiedKeys {
   public NotifiedKeys(SimTrace trace) { this.trace = trace; }
 
   /** From here on this store tells, and hears what all do. @param regions publishes, ears listens */
-  public void listen(FrontEnd frontEnd, Loop regions, Loop ears) {
-    frontEnd.events().leaveFrom(regions);
+  public void listen(FrontEnd frontEnd, Loop ears) {
     frontEnd.events().tellOf(EventKind.parse("E$"));
     LoopChannels channels = new LoopChannels(frontEnd.channels(), ears, ears::execute);
     channels.subscribe(ChannelKind.CHANNEL, CHANNEL, new Ear());

@@ -9,10 +9,12 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.ReplicationWaitHandle;
 import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.region.once.RequestId;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /**
  * Whether clients that wait at one leader are served in the order in which they came. Looks at what is run there, and not at the line that the leader keeps:
@@ -117,6 +120,11 @@ public final class ServiceOrder {
 
         @Override
         public WaitHandle await(WaitingOperation operation) { return door.await(new Stay(Place.this, operation)); }
+
+        @Override
+        public ReplicationWaitHandle awaitDisks(Lane lane, int wanted, IntConsumer told) {
+          return door.awaitDisks(lane, wanted, told);
+        }
 
         @Override
         public void submitAgain(RegionOperation operation, RequestId name) { door.submitAgain(operation, name); }

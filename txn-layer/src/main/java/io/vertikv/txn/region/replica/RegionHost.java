@@ -65,11 +65,6 @@ public final class RegionHost {
           ReplicaGuard.Breakdown.NOBODY, version);
     }
 
-    /** The same, where somebody takes care of what breaks. */
-    public Shared guarded(ReplicaGuard.Breakdown by) {
-      return new Shared(engine, log, writer, apply, workers, scriptWorkers, raft, limits, config, machine, by, version);
-    }
-
     /** The same, with other threads for operations that may run long: they must not delay cold reads. */
     public Shared withScriptWorkers(Executor threads) {
       return new Shared(engine, log, writer, apply, workers, threads, raft, limits, config, machine, breakdown,
@@ -135,14 +130,7 @@ public final class RegionHost {
     return changes;
   }
 
-  /** Opens every replica that was {@link #found}. Blocks. */
-  public List<Hosted> openFound(ReplicaFactory replicaFactory) {
-    List<Hosted> opened = new ArrayList<>();
-    found(shared.engine()).forEach((id, record) -> opened.add(open(id, record, replicaFactory)));
-    return opened;
-  }
-
-  /** The same, but for those that are out of service or turn out to be broken. Blocks. */
+  /** Opens every replica that was {@link #found}, except those that are quarantined or turn out to be broken. Blocks. */
   public List<Hosted> openFound(ReplicaFactory replicaFactory, ReplicaQuarantine quarantine) {
     List<Hosted> opened = new ArrayList<>();
     found(shared.engine())

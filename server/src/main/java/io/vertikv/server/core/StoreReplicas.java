@@ -1,4 +1,4 @@
-package io.vertikv.server.store;
+package io.vertikv.server.core;
 
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.RegionRoute;
@@ -24,14 +24,14 @@ import java.util.function.LongConsumer;
  */
 public final class StoreReplicas implements Replicas {
   /** Hears, on the region's loop, which regions are served here. */
-  public interface Listener {
+  interface Listener {
     void begins(RegionHost.Hosted region);
 
     void ends(RegionHost.Hosted region);
   }
 
   /** How a front end gets at a replica, whose leader this view knows. */
-  public interface Access {
+  interface Access {
     RoutedGateway.Replica of(RegionHost.Hosted hosted, RegionLeader leader);
   }
 
@@ -55,20 +55,14 @@ public final class StoreReplicas implements Replicas {
   /** What is not as it was told: told together, since a store that dies takes the leaders of thousands with it. */
   private final Set<Held> news = new LinkedHashSet<>();
 
-  StoreReplicas(long store, RouteCache routes) {
-    this(store, routes,
-        (hosted, leader) -> new RoutedGateway.Replica(hosted.id(), store, hosted.loop(), hosted.executor(),
-            hosted.executor()::readHere, leader));
-  }
-
-  public StoreReplicas(long store, RouteCache routes, Access entrance) {
+  StoreReplicas(long store, RouteCache routes, Access entrance) {
     this.store = store;
     this.routes = routes;
     this.entrance = entrance;
   }
 
   /** Before anything starts. */
-  public void tell(Listener served) {
+  void tell(Listener served) {
     listener = served;
   }
 
@@ -83,13 +77,13 @@ public final class StoreReplicas implements Replicas {
   }
 
   /** Before its group starts. */
-  public void add(RegionHost.Hosted hosted) {
+  void add(RegionHost.Hosted hosted) {
     Held replica = new Held(hosted);
     held.put(hosted.id(), replica);
     hosted.executor().watch(replica);
   }
 
-  public void remove(long region) {
+  void remove(long region) {
     held.remove(region);
     leaves.accept(region);
   }
@@ -101,18 +95,18 @@ public final class StoreReplicas implements Replicas {
   }
 
   /** Where the region is led, as far as its replica here knows; 0: that is not known. */
-  long leaderOf(long region) {
+  public long leaderOf(long region) {
     Held replica = held.get(region);
     return replica == null ? 0 : replica.leader.leaderStore();
   }
 
   /** How many regions are led here. */
-  int led() {
+  public int led() {
     return (int) held.values().stream().filter(each -> each.leader.leaderStore() == store).count();
   }
 
   /** A region of which no leader is known; 0: there is none. A replica that holds nothing yet need not know. */
-  long leaderless() {
+  public long leaderless() {
     for (Held each : held.values()) {
       if (each.leader.leaderStore() == 0 && !each.hosted.group().isEmpty()) return each.hosted.id();
     }
@@ -120,7 +114,7 @@ public final class StoreReplicas implements Replicas {
   }
 
   /** How many regions of which a replica is here have no known leader. */
-  int leaderlessCount() {
+  public int leaderlessCount() {
     return (int) held.values().stream()
         .filter(each -> each.leader.leaderStore() == 0 && !each.hosted.group().isEmpty()).count();
   }
@@ -128,7 +122,7 @@ public final class StoreReplicas implements Replicas {
   boolean isEmpty() { return held.isEmpty(); }
 
   /** True when there is no replica here that holds anything. */
-  boolean isBare() {
+  public boolean isBare() {
     return held.values().stream().allMatch(each -> each.hosted.group().isEmpty());
   }
 
@@ -138,7 +132,7 @@ public final class StoreReplicas implements Replicas {
   }
 
   /** Tells of what has changed since the last look; on the store's loop. */
-  public void look() {
+  void look() {
     look(held.values());
   }
 

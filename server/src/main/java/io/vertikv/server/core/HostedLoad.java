@@ -1,4 +1,4 @@
-package io.vertikv.server.store;
+package io.vertikv.server.core;
 
 import io.vertikv.placement.host.RegionLoad;
 import io.vertikv.placement.report.LoadBucket;

@@ -1,4 +1,4 @@
-package io.vertikv.server.admin;
+package io.vertikv.server.core;
 
 import io.vertikv.placement.ids.IdClient;
 import io.vertikv.placement.ids.IdOutcome;
@@ -8,7 +8,7 @@ import io.vertikv.store.loop.Loop;
 import java.util.random.RandomGenerator;
 
 /** Ids for peers that operators add by hand, from wherever ids are given out: one is fetched when it is first asked for. */
-public final class NewPeerIds implements GroupMembers.PeerIds {
+final class NewPeerIds implements GroupMembers.PeerIds {
   private static final long PATIENCE_NANOS = 5_000_000_000L;
 
   private final Loop loop;
@@ -18,7 +18,7 @@ public final class NewPeerIds implements GroupMembers.PeerIds {
   private long next;
   private boolean fetching;
 
-  public NewPeerIds(Loop loop, IdClient ids, RandomGenerator random) {
+  NewPeerIds(Loop loop, IdClient ids, RandomGenerator random) {
     this.loop = loop;
     this.ids = ids;
     this.random = random;

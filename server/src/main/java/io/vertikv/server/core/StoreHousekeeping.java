@@ -1,4 +1,4 @@
-package io.vertikv.server.store;
+package io.vertikv.server.core;
 
 import io.vertikv.resp.server.Housekeeping;
 import io.vertikv.resp.session.ExpiredKeys;
@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.LongFunction;
 
 /** Housekeeping for each region that is served here, for as long as it is. On the store's loop. */
-public final class StoreHousekeeping {
+final class StoreHousekeeping {
   private static final long IDLE_MILLIS = 1_000;
   private static final int REGIONS_PER_IDLE = 250;
 
@@ -22,13 +22,13 @@ public final class StoreHousekeeping {
   private boolean stopped;
 
   /** @param gateways to a region, where it is led here only */
-  public StoreHousekeeping(LongFunction<RegionGateway> gateways, CleaningConfig config, ExpiredKeys expired) {
+  StoreHousekeeping(LongFunction<RegionGateway> gateways, CleaningConfig config, ExpiredKeys expired) {
     this.gateways = gateways;
     this.config = config;
     this.expired = expired;
   }
 
-  public void begins(RegionHost.Hosted region) {
+  void begins(RegionHost.Hosted region) {
     if (stopped) return;
     Housekeeping.Pace pace = new Housekeeping.Pace(config.expiryIntervalMillis(), config.expiryBatchKeys(),
         this::idleMillis);
@@ -44,12 +44,12 @@ public final class StoreHousekeeping {
     return IDLE_MILLIS * (1 + regions.size() / REGIONS_PER_IDLE);
   }
 
-  public void ends(RegionHost.Hosted region) {
+  void ends(RegionHost.Hosted region) {
     Housekeeping housekeeping = regions.remove(region.id());
     if (housekeeping != null) housekeeping.stop();
   }
 
-  public void stop() {
+  void stop() {
     stopped = true;
     regions.values().forEach(Housekeeping::stop);
     regions.clear();

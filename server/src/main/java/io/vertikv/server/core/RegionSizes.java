@@ -1,4 +1,4 @@
-package io.vertikv.server.store;
+package io.vertikv.server.core;
 
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.store.bytes.KeyRange;
@@ -18,10 +18,10 @@ import java.util.concurrent.TimeUnit;
  * How much the regions hold that are led here: estimated by the engine, on a worker, each once in ten seconds while it is written to. A key is one of
  * ours: an element of a collection counts as much as a string. Of its loop.
  */
-public final class RegionSizes {
+final class RegionSizes {
   /** Estimates how much ranges hold; blocks. */
   @FunctionalInterface
-  public interface Estimator {
+  interface Estimator {
     /** One size for each range. */
     List<RegionSize> weigh(List<KeyRange> ranges);
   }
@@ -41,18 +41,18 @@ public final class RegionSizes {
   private final Map<Long, Measured> measured = new HashMap<>();
   private boolean measuring;
 
-  public RegionSizes(Loop loop, Executor workers, Estimator scales) {
+  RegionSizes(Loop loop, Executor workers, Estimator scales) {
     this.loop = loop;
     this.workers = workers;
     this.scales = scales;
   }
 
-  public RegionSize of(long region) {
+  RegionSize of(long region) {
     Measured known = measured.get(region);
     return known == null ? RegionSize.EMPTY : known.size;
   }
 
-  public void look(Collection<RegionHost.Hosted> regions) {
+  void look(Collection<RegionHost.Hosted> regions) {
     if (measuring) return;
     Set<Long> led = new HashSet<>();
     List<RegionHost.Hosted> due = new ArrayList<>();

@@ -1,4 +1,4 @@
-package io.vertikv.server.store;
+package io.vertikv.server.core;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.region.RegionRoute;

@@ -1,4 +1,4 @@
-package io.vertikv.server.store;
+package io.vertikv.server.core;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

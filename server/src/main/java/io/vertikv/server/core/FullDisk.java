@@ -1,4 +1,4 @@
-package io.vertikv.server.store;
+package io.vertikv.server.core;
 
 import io.vertikv.raft.RaftStatus;
 import io.vertikv.raft.progress.ProgressState;

@@ -1,9 +1,9 @@
-package io.vertikv.server.store;
+package io.vertikv.server.core;
 
-import io.vertikv.store.rpc.link.PeerAuthentication;
 import io.vertikv.server.cluster.ClientAddress;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.store.rpc.StoreIdentity;
+import io.vertikv.store.rpc.link.PeerAuthentication;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;

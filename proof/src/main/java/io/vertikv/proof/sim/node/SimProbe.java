@@ -1,0 +1,212 @@
+package io.vertikv.proof.sim.node;
+
+import io.vertikv.placement.host.RegionReplica;
+import io.vertikv.placement.tso.PlacementGroup;
+import io.vertikv.placement.tso.PlacementReplica;
+import io.vertikv.placement.tso.TimestampSource;
+import io.vertikv.proof.sim.SimCluster;
+import io.vertikv.proof.sim.fault.Mutation;
+import io.vertikv.proof.sim.workload.ServiceOrder;
+import io.vertikv.raft.log.LogEntry;
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.server.core.CoreProbe;
+import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.group.member.PeerAddresses;
+import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.version.Feature;
+import io.vertikv.txn.region.CommittedChanges;
+import io.vertikv.txn.region.Freshness;
+import io.vertikv.txn.region.OpenTransaction;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionGateway;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.apply.RegionMachine;
+import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.replica.RegionHost;
+import io.vertikv.txn.region.replica.ReplicaGuard;
+import io.vertikv.txn.route.CrossRegionExecutor;
+import io.vertikv.txn.route.RegionLeader;
+import io.vertikv.txn.route.RoutedGateway;
+import io.vertikv.txn.route.remote.OperationReader;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Connects the checks and the run's mutation to the node core of one incarnation of a store. */
+final class SimProbe implements CoreProbe {
+
+  private static final int SLOW_EVERY = 4;
+  private static final CommandError NO_SCRIPTS_YET = new CommandError("TRYAGAIN not every store knows scripts");
+
+  private final SimStore store;
+  private final SimCluster cluster;
+  private final Mutation mutation;
+  private final ServiceOrder.Place waits;
+
+  SimProbe(SimStore store, SimCluster cluster) {
+    this.store = store;
+    this.cluster = cluster;
+    mutation = cluster.mutation();
+    waits = cluster.serviceOrder().place();
+  }
+
+  ServiceOrder.Place waits() { return waits; }
+
+  @Override
+  public boolean performs(Duty duty) {
+    return switch (duty) {
+      case RECOVER_SPLITS -> !mutation.forgetsSplits();
+      case CHECK_LIVENESS -> !mutation.leavesSleepersAlone();
+      case NOTIFY_REMOVED_PEERS -> !mutation.tellsNobodyThatHeLeft();
+      case CREATE_PEERS -> !mutation.makesNoPeers();
+      case UPGRADE -> cluster.programs().present() && !cluster.programs().earlier(store.id());
+      // Each store would drop old versions at its own time, but the checks compare replicas byte for byte.
+      case HOLD_HISTORY -> false;
+      // Other workloads leave no garbage.
+      case HOUSEKEEPING -> cluster.profile().pipelines();
+    };
+  }
+
+  @Override
+  public Optional<TimestampSource> timestampsWithoutPlacement() {
+    return cluster.profile().placement().present()
+        ? Optional.empty()
+        : Optional.of(cluster.oracle().seenFrom(store.loop()));
+  }
+
+  @Override
+  public RequestDispatcher.RequestHandler handler(RequestKind kind, RequestDispatcher.RequestHandler handler) {
+    if (cluster.programs().earlier(store.id()) && kind.code() >= RequestKind.CLUSTER_VERSION.code())
+      return SimPrograms.strange(store.id());
+    return kind == RequestKind.TIMESTAMPS ? cluster.timestamps().watch(store.id(), handler) : handler;
+  }
+
+  // ---- regions
+
+  @Override
+  public Transport raftTransport(Transport transport) { return mutation.transport(transport, store.id(), cluster); }
+
+  /** A quarantine would hide the defects that the simulator looks for. */
+  @Override
+  public ReplicaGuard.Breakdown breakdown(ReplicaGuard.Breakdown quarantine) { return ReplicaGuard.Breakdown.NOBODY; }
+
+  @Override
+  public RaftGroup.Identity identity(RaftGroup.Identity identity) {
+    if (!mutation.forgetsMembership()) return identity;
+    return new RaftGroup.Identity(identity.group(), store.id(), cluster.founders(), PeerAddresses.of(cluster.homes()));
+  }
+
+  @Override
+  public RegionMachine machine(RegionExecutor executor) { return store.replicas().watch(executor); }
+
+  @Override
+  public void starting(RegionHost.Hosted replica) { store.replicas().add(replica); }
+
+  @Override
+  public void silenced(long region) { store.replicas().remove(region); }
+
+  @Override
+  public void destroyed(long region) { store.trace("has destroyed its replica of", region, 0); }
+
+  // ---- placement
+
+  @Override
+  public List<LogEntry> placementEntries(List<LogEntry> entries, RaftGroup group) {
+    return mutation.oracleEntries(entries, group.leads());
+  }
+
+  @Override
+  public PlacementReplica placementReplica(PlacementReplica replica) { return mutation.oracle(replica); }
+
+  @Override
+  public TimestampSource timestamps(TimestampSource source, PlacementGroup oracle) {
+    return cluster.timestamps().watch(store.id(), source, oracle::leads);
+  }
+
+  @Override
+  public RegionReplica placedRegion(RegionReplica region) {
+    return mutation.region(new SimPlacement.Obedient(store, region));
+  }
+
+  // ---- front end
+
+  @Override
+  public CommandSpec command(CommandSpec command) {
+    return mutation.command(command.name().equals("EVAL") ? command.departing(new RetriedScript()) : command);
+  }
+
+  @Override
+  public RoutedGateway.Replica localReplica(RegionHost.Hosted hosted, RoutedGateway.Replica replica,
+      RegionLeader leader) {
+    boolean stale = mutation.freshness() == Freshness.STALE;
+    return new RoutedGateway.Replica(hosted.id(), store.id(), hosted.loop(), new Checked(hosted),
+        (read, staleNanosMax) -> hosted.executor().readHere(read, stale ? Long.MAX_VALUE : staleNanosMax), leader);
+  }
+
+  @Override
+  public Transport routerTransport(Transport transport) { return mutation.requests(transport); }
+
+  @Override
+  public CrossRegionExecutor coordinator(CrossRegionExecutor coordinator) { return new Counted(coordinator); }
+
+  @Override
+  public OperationReader reader(OperationReader reader) { return waits.reader(mutation.reader(reader)); }
+
+  @Override
+  public CommittedChanges changes(CommittedChanges changes) { return mutation.changes(changes); }
+
+  @Override
+  public RegionGateway housekeeping(RegionGateway gateway) { return BackgroundRound.checked(gateway); }
+
+  /** During an upgrade, refuses scripts with an error that the simulated clients retry. */
+  private final class RetriedScript implements CommandSpec.BeforeSend {
+    @Override
+    public CommandError obstacle() {
+      return cluster.programs().version(store.id()).supports(Feature.SCRIPTS) ? null : NO_SCRIPTS_YET;
+    }
+
+    @Override
+    public Args forAnotherNode(Args args) { return store.front().scripts().forAnotherNode(args); }
+  }
+
+  /** Checks and mutates the operations that reach a replica. */
+  private final class Checked implements RegionGateway {
+    private final RegionHost.Hosted hosted;
+
+    Checked(RegionHost.Hosted hosted) { this.hosted = hosted; }
+
+    @Override
+    public void submit(RegionOperation operation) {
+      cluster.programs().expectKnown(store.id(), operation);
+      SimReplica replica = store.replicas().find(hosted.id());
+      hosted.executor().submit(replica == null ? operation : mutation.operation(operation, replica));
+    }
+
+    @Override
+    public void flush() { hosted.executor().flush(); }
+  }
+
+  /** Traces operations over several regions. Some behave as slow scripts, except under a mutation, which is found sooner without them. */
+  private final class Counted implements CrossRegionExecutor {
+    private final CrossRegionExecutor coordinator;
+
+    Counted(CrossRegionExecutor coordinator) { this.coordinator = coordinator; }
+
+    @Override
+    public void run(RegionOperation operation, Consumer<RegionFailure> end) {
+      boolean slow = mutation == Mutation.NONE && cluster.node(store.id()).frontRandom().nextInt(SLOW_EVERY) == 0;
+      coordinator.run(slow ? new SlowOperation(operation) : operation, failure -> {
+        store.trace(
+            "is asked over several regions" + (failure == null ? "" : ", " + failure.getClass().getSimpleName()), 0, 0);
+        end.accept(failure);
+      });
+    }
+
+    @Override
+    public OpenTransaction begin() { return coordinator.begin(); }
+  }
+}

@@ -1,0 +1,172 @@
+package io.vertikv.proof.sim.node;
+
+import io.vertikv.placement.report.RegionSize;
+import io.vertikv.placement.report.StoreReport;
+import io.vertikv.placement.version.StoreVersion;
+import io.vertikv.proof.sim.SimCluster;
+import io.vertikv.proof.sim.fault.Mutation;
+import io.vertikv.resp.session.DiskRoom;
+import io.vertikv.server.core.StoreStorage;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.Engine;
+import io.vertikv.store.engine.EngineCursor;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.group.ApplyWorker;
+import io.vertikv.store.group.LogAdoption;
+import io.vertikv.store.group.LogCompactor;
+import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.loop.SerialWork;
+import io.vertikv.store.loop.SerialWorker;
+import io.vertikv.store.raftlog.CorruptLog;
+import io.vertikv.store.raftlog.RaftLogConfig;
+import io.vertikv.store.raftlog.SegmentedLog;
+import io.vertikv.store.raftlog.device.LogDevice;
+import io.vertikv.store.raftlog.writer.LogSink;
+import io.vertikv.store.raftlog.writer.LogWriter;
+import io.vertikv.txn.coordinate.BlockingWorkers;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** The storage of one incarnation of a store. Each step of a thread is an event, delayed by the simulated disk. */
+final class SimStorage implements StoreStorage {
+
+  private static final StoreReport.Disk SPACE = new StoreReport.Disk(1L << 40, 1L << 30, 1L << 39);
+
+  private final SimNode node;
+  private final SimCluster cluster;
+  private final SimEngine engine;
+  private final SimLoop loop;
+  private final SegmentedLog log;
+  private final Consumer<Throwable> failed;
+  private final SimBlockingWorkers wideScripts;
+  private final List<SimWorker> lanes = new ArrayList<>();
+  private LogWriter writer;
+  private LogSink sink;
+  private ApplyWorker apply;
+  private boolean dead;
+
+  /** @throws SimRefusal if the log cannot be opened */
+  SimStorage(SimNode node, SimCluster cluster, SimEngine engine, SimLoop loop, Consumer<Throwable> failed) {
+    this.node = node;
+    this.cluster = cluster;
+    this.engine = engine;
+    this.loop = loop;
+    this.failed = failed;
+    log = open(cluster.mutation().device(node.device()), cluster.profile().log(), cluster.mutation());
+    wideScripts = new SimBlockingWorkers(cluster.time(), node.frontRandom(),
+        what -> cluster.trace().note(node.id(), what, 0, 0));
+  }
+
+  /** As on the server, damage in any place keeps the store down. */
+  private static SegmentedLog open(LogDevice device, RaftLogConfig config, Mutation mutation) {
+    try {
+      SegmentedLog opened = SegmentedLog.open(device, config);
+      if (!opened.recovery().damage().isEmpty() && !mutation.ignoresDamage()) throw SimRefusal.damaged();
+      return opened;
+    } catch (CorruptLog damage) {
+      throw SimRefusal.damaged();
+    } catch (LogDevice.NoSpace full) {
+      throw SimRefusal.full();
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+  }
+
+  @Override
+  public Engine engine() { return engine; }
+
+  @Override
+  public SegmentedLog log() { return log; }
+
+  @Override
+  public void adopt(long group, long appliedIndex, long appliedTerm) {
+    LogAdoption.adopt(log, group, appliedIndex, appliedTerm);
+  }
+
+  @Override
+  public void startWriting() {
+    writer = LogWriter.start(this::startLane, log, cluster.profile().writer(), loop::nanoTime, nanos -> {}, failed);
+    sink = cluster.mutation().sink(writer, log);
+    apply = new ApplyWorker(this::startLane, engine, failed::accept);
+    apply.start();
+  }
+
+  private SerialWorker startLane(String name, SerialWork work, Consumer<Throwable> laneFailed) {
+    SimWorker lane = new SimWorker(cluster.time(), work, node::diskNanos, laneFailed);
+    lanes.add(lane);
+    return lane;
+  }
+
+  @Override
+  public LogSink writer() { return sink; }
+
+  @Override
+  public void whenSynced(Loop at, Consumer<Boolean> told) { writer.whenSynced(at, told); }
+
+  @Override
+  public ApplyWorker apply() { return apply; }
+
+  @Override
+  public Executor workers() {
+    return task -> cluster.time().after(node.diskNanos(), () -> {
+      if (!dead) task.run();
+    });
+  }
+
+  @Override
+  public Executor scriptWorkers() { return workers(); }
+
+  @Override
+  public BlockingWorkers wideScriptWorkers() { return wideScripts; }
+
+  // The nemesis decides when the engine is flushed and logs are compacted; see SimReplicas.compact.
+
+  @Override
+  public void keep(LogCompactor.Replica replica) {}
+
+  @Override
+  public void forget(RaftGroup group) {}
+
+  @Override
+  public void newRegions() {}
+
+  @Override
+  public DiskRoom room() { return () -> node.diskFull() ? "The disk of this node is full." : null; }
+
+  @Override
+  public StoreReport.Disk space() { return SPACE; }
+
+  @Override
+  public int slowScore() { return 1; }
+
+  @Override
+  public List<RegionSize> sizes(List<KeyRange> ranges) { return ranges.stream().map(this::size).toList(); }
+
+  private RegionSize size(KeyRange range) {
+    long bytes = 0;
+    long keys = 0;
+    try (EngineCursor cursor = node.engine().cursor(Family.WRITE, range, ReadTier.DISK)) {
+      for (; cursor.next(); keys++) bytes += cursor.key().length + cursor.value().length;
+    }
+    return new RegionSize(bytes, keys);
+  }
+
+  @Override
+  public int folderFormat() { return cluster.programs().format(node.id()); }
+
+  @Override
+  public StoreVersion.Disk versions() { return cluster.programs().disk(node.id()); }
+
+  /** Ends all work, and the real threads of slow scripts. */
+  void die() {
+    dead = true;
+    wideScripts.die();
+    lanes.forEach(SimWorker::die);
+  }
+}

@@ -1,0 +1,34 @@
+package io.vertikv.server;
+
+import io.vertikv.resp.admin.AdminCommands;
+import io.vertikv.resp.admin.ServerFacts;
+import io.vertikv.resp.cluster.ClusterClients;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.command.ServerCommands;
+import io.vertikv.resp.server.NetDialer;
+import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.operation.Migration;
+import io.vertikv.server.feature.FeatureHost;
+import io.vertikv.server.feature.NodeFeature;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The commands that need facts of the process or sockets, such as INFO, CONFIG and MIGRATE. */
+record AdminFeature(ServerFacts facts, NetDialer dialer) implements NodeFeature {
+
+  @Override
+  public List<CommandSpec> commands(Databases databases) { return ServerCommands.table(databases); }
+
+  @Override
+  public Map<String, SessionCommand> sessionCommands() {
+    Map<String, SessionCommand> all = new HashMap<>(AdminCommands.all(facts));
+    all.put("MIGRATE", Migration.through(dialer));
+    return all;
+  }
+
+  @Override
+  public void attach(FrontEnd frontEnd, FeatureHost host) { frontEnd.serve(new ClusterClients(facts::cluster)); }
+}

@@ -1,0 +1,95 @@
+package io.vertikv.server.core;
+
+import io.vertikv.placement.host.RegionReplica;
+import io.vertikv.placement.tso.PlacementGroup;
+import io.vertikv.placement.tso.PlacementReplica;
+import io.vertikv.placement.tso.TimestampSource;
+import io.vertikv.raft.log.LogEntry;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.rpc.Transport;
+import io.vertikv.txn.region.CommittedChanges;
+import io.vertikv.txn.region.RegionGateway;
+import io.vertikv.txn.region.apply.RegionMachine;
+import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.replica.RegionHost;
+import io.vertikv.txn.region.replica.ReplicaGuard;
+import io.vertikv.txn.route.CrossRegionExecutor;
+import io.vertikv.txn.route.RegionLeader;
+import io.vertikv.txn.route.RoutedGateway;
+import io.vertikv.txn.route.remote.OperationReader;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The places where the simulator observes a {@link NodeCore} or plants a bug in it. Each method is called when a part is built, and returns
+ * the part or a wrapper of it, so {@link #NONE} costs a running server nothing.
+ */
+public interface CoreProbe {
+
+  CoreProbe NONE = new CoreProbe() {};
+
+  /** Work that a simulation can leave out. */
+  enum Duty {
+    RECOVER_SPLITS, CHECK_LIVENESS, NOTIFY_REMOVED_PEERS, CREATE_PEERS, UPGRADE, HOLD_HISTORY, HOUSEKEEPING
+  }
+
+  default boolean performs(Duty duty) { return true; }
+
+  /** If present, the node runs without placement and takes its timestamps from here. */
+  default Optional<TimestampSource> timestampsWithoutPlacement() {
+    return Optional.empty();
+  }
+
+  default RequestDispatcher.RequestHandler handler(RequestKind kind, RequestDispatcher.RequestHandler handler) {
+    return handler;
+  }
+
+  // ---- regions
+
+  default Transport raftTransport(Transport transport) { return transport; }
+
+  default ReplicaGuard.Breakdown breakdown(ReplicaGuard.Breakdown quarantine) { return quarantine; }
+
+  default RaftGroup.Identity identity(RaftGroup.Identity identity) { return identity; }
+
+  default RegionMachine machine(RegionExecutor executor) { return executor; }
+
+  /** Called before the replica's group starts. */
+  default void starting(RegionHost.Hosted replica) {}
+
+  default void silenced(long region) {}
+
+  default void destroyed(long region) {}
+
+  // ---- placement
+
+  default List<LogEntry> placementEntries(List<LogEntry> entries, RaftGroup group) { return entries; }
+
+  default PlacementReplica placementReplica(PlacementReplica replica) { return replica; }
+
+  default TimestampSource timestamps(TimestampSource source, PlacementGroup oracle) { return source; }
+
+  default RegionReplica placedRegion(RegionReplica region) { return region; }
+
+  // ---- front end
+
+  default CommandSpec command(CommandSpec command) { return command; }
+
+  default RoutedGateway.Replica localReplica(RegionHost.Hosted hosted, RoutedGateway.Replica replica,
+      RegionLeader leader) {
+    return replica;
+  }
+
+  default Transport routerTransport(Transport transport) { return transport; }
+
+  default CrossRegionExecutor coordinator(CrossRegionExecutor coordinator) { return coordinator; }
+
+  default OperationReader reader(OperationReader reader) { return reader; }
+
+  default CommittedChanges changes(CommittedChanges changes) { return changes; }
+
+  default RegionGateway housekeeping(RegionGateway gateway) { return gateway; }
+}

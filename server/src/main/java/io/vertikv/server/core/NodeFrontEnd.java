@@ -1,0 +1,79 @@
+package io.vertikv.server.core;
+
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandTable;
+import io.vertikv.resp.command.DatabaseMap;
+import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.operation.SessionOperationReader;
+import io.vertikv.server.feature.FeatureHost;
+import io.vertikv.server.feature.NodeFeature;
+import io.vertikv.store.version.Feature;
+import io.vertikv.txn.region.replica.RegionHost;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The front end without its sockets: the command table, the features, and the expiry of keys in the regions that are led here. */
+final class NodeFrontEnd implements StoreReplicas.Listener {
+
+  private final List<NodeFeature> features;
+  private final FrontEnd frontEnd;
+  private final StoreHousekeeping housekeeping;
+  private final CoreProbe probe;
+
+  /** May block. */
+  NodeFrontEnd(SharedStore store, StoreRouting routing, CoreConfig.Front config, List<NodeFeature> features) {
+    NodePorts ports = store.ports();
+    this.features = features;
+    probe = ports.probe();
+    Databases databases = new Databases(config.resp().databases(), () -> ports.version().supports(Feature.SETTINGS));
+    List<CommandSpec> commands = features.stream().flatMap(each -> each.commands(databases).stream())
+        .map(probe::command).toList();
+    Map<String, SessionCommand> handlers = new HashMap<>();
+    features.forEach(each -> handlers.putAll(each.sessionCommands()));
+    frontEnd = new FrontEnd(config.resp(), new CommandTable(commands), handlers, databases);
+    frontEnd.upgradeWith(ports.version()::supports);
+    frontEnd.askForRoom(routing.room());
+    frontEnd.lookAt(routing.routes());
+    frontEnd.regionFollowed();
+    housekeeping = new StoreHousekeeping(region -> probe.housekeeping(routing.home().whereLed(region)),
+        config.cleaning(), frontEnd.expired());
+    routing.replicas().tell(this);
+    routing.serve(loop -> probe.reader(new SessionOperationReader(frontEnd, loop)));
+    StoreLinks links = ports.links();
+    FeatureHost host = new FeatureHost(ports.member().identity(), ports.member().isAlone(), ports.version(),
+        links.home(),
+        links.background(), links::transport, routing.home(), routing::others, links::reaches,
+        probe.changes(store.host().changes()),
+        ports.storage().scriptWorkers());
+    for (NodeFeature feature : features) {
+      feature.attach(frontEnd, host);
+      feature.handlers().forEach(store::handle);
+    }
+  }
+
+  FrontEnd frontEnd() { return frontEnd; }
+
+  void tick() { features.forEach(NodeFeature::tick); }
+
+  void connected(long store) {
+    tick();
+    features.forEach(feature -> feature.connected(store));
+  }
+
+  @Override
+  public void begins(RegionHost.Hosted region) {
+    if (DatabaseMap.isIn(region.region().range())) frontEnd.regionLed(region.loop());
+    if (probe.performs(CoreProbe.Duty.HOUSEKEEPING)) housekeeping.begins(region);
+  }
+
+  @Override
+  public void ends(RegionHost.Hosted region) {
+    if (DatabaseMap.isIn(region.region().range())) frontEnd.regionFollowed();
+    housekeeping.ends(region);
+  }
+
+  void stopHousekeeping() { housekeeping.stop(); }
+}

@@ -1,0 +1,22 @@
+package io.vertikv.server.core;
+
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.txn.region.RegionTimings;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Everything that a {@link NodeCore} gets from outside.
+ *
+ * @param version must be checked before anything is written or sent that older programs do not know
+ * @param secureRandom gives a generator for ids that must not repeat
+ * @param fastRandom gives a generator for one Raft group; called from any thread
+ * @param fatal stops the node
+ */
+public record NodePorts(StoreMembership member, ClusterVersion version, StoreStorage storage, StoreLinks links,
+    SnapshotTransfer.Factory snapshots, Supplier<RandomGenerator> secureRandom, Supplier<RandomGenerator> fastRandom,
+    Consumer<RuntimeException> fatal, RegionTimings timings, CoreConfig config, CoreProbe probe) {
+
+  long store() { return member.store(); }
+}

@@ -1,0 +1,163 @@
+package io.vertikv.server.core;
+
+import io.vertikv.placement.ids.IdClient;
+import io.vertikv.placement.ids.IdServer;
+import io.vertikv.placement.tso.OracleFollowsRegion;
+import io.vertikv.placement.tso.PlacementGroup;
+import io.vertikv.placement.tso.PlacementRaft;
+import io.vertikv.placement.tso.PlacementState;
+import io.vertikv.placement.tso.TimestampClient;
+import io.vertikv.placement.tso.TimestampServer;
+import io.vertikv.placement.tso.TimestampSource;
+import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.group.GroupClock;
+import io.vertikv.store.group.GroupHost;
+import io.vertikv.store.group.GroupSnapshots;
+import io.vertikv.store.group.LogCompactor;
+import io.vertikv.store.group.LoopGroups;
+import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.group.SnapshotPort;
+import io.vertikv.store.group.member.GroupMembers;
+import io.vertikv.store.group.member.Tombstone;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.raftlog.LogOperation;
+import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.rpc.Transport;
+import io.vertikv.txn.region.replica.RegionHost;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** This store's replica of the placement group, and its clients for timestamps and ids. Used only on the home loop. */
+public final class PlacementPeer {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PlacementPeer.class);
+  private static final long ID = StoreGroups.PLACEMENT_GROUP;
+
+  private final SharedStore store;
+  private final StoreStorage storage;
+  private final LoopGroups groups;
+  private final Loop loop;
+  private final PlacementGroup oracle;
+  private final RaftGroup group;
+  private final TimestampSource timestamps;
+  private final IdClient ids;
+  private final NewPeerIds peerIds;
+  /** Its own clock, so that its election does not wait behind thousands of regions that need its timestamps. */
+  private final GroupClock clock;
+  private long followedNanos;
+
+  /** Blocks. */
+  PlacementPeer(SharedStore store, StoreLoop home) {
+    this.store = store;
+    NodePorts ports = store.ports();
+    CoreProbe probe = ports.probe();
+    storage = ports.storage();
+    groups = home.groups();
+    loop = home.loop();
+    Transport transport = ports.links().transport(loop);
+    PlacementState found = PlacementState.read(storage.engine(), ReadTier.DISK);
+    oracle = new PlacementGroup(loop, found,
+        (target, entries) -> storage.apply().submit(target, loop, probe.placementEntries(entries, group())));
+    GroupHost host = new GroupHost(loop, storage.writer(), storage.apply(), storage.engine(), home.newWire(),
+        storage.workers(),
+        ports.config().raft(), ports.config().limits());
+    SnapshotPort snapshots = home.snapshots().port(store.groups().placementSource(), new Restore());
+    group = new RaftGroup(host, store.groups().identityIn(ID),
+        new RaftGroup.Machine(oracle, oracle, snapshots, found.index()),
+        storage.log().group(ID), ports.fastRandom().get());
+    oracle.bind(probe.placementReplica(new PlacementRaft(group)));
+    timestamps = probe.timestamps(new TimestampClient(loop, transport, oracle, ports.member().others()), oracle);
+    ids = new IdClient(loop, transport, oracle.ids(), ports.member().others());
+    peerIds = new NewPeerIds(loop, ids, ports.secureRandom().get());
+    clock = new GroupClock(loop, ports.config().tickMillis());
+    store.handle(RequestKind.TIMESTAMPS, new TimestampServer(oracle));
+    store.handle(RequestKind.IDS, new IdServer(oracle.ids(), transport));
+    if (store.tombstones().of(ID)) group.retire(() -> {});
+    else open(home.snapshots());
+  }
+
+  private void open(SnapshotTransfer snapshots) {
+    GroupClock.Ticked ticked = new Ticks();
+    group.onStir(() -> clock.wake(ticked));
+    groups.add(group);
+    storage.keep(new LogCompactor.Replica(group, loop, engine -> PlacementState.read(engine, ReadTier.FLUSHED).index(),
+        () -> snapshots.cutLimit(ID)));
+  }
+
+  /** With a single region, moves the leadership to that region's leader, which then gets its timestamps by a plain call. */
+  void followRegion() {
+    RegionHost.Hosted region = store.host().count() == 1 ? store.host().region(StoreGroups.FIRST_REGION) : null;
+    if (!group.leads() || region == null || region.group().leads()) return;
+    long nowNanos = loop.nanoTime();
+    long sinceNanos = followedNanos == 0 ? Long.MAX_VALUE : nowNanos - followedNanos;
+    long peer = OracleFollowsRegion
+        .target(new OracleFollowsRegion.Situation(store.ports().store(), region.group().leaderStore(),
+            group.status(), group.addresses(), sinceNanos));
+    if (peer == 0) return;
+    followedNanos = nowNanos;
+    group.transferLeader(peer);
+  }
+
+  /** The order matters: first the tombstone, then the group stops, and only then its state is deleted. */
+  void retire(Runnable buried) {
+    if (group.isRetired()) return;
+    LOG.warn("this store was removed from the placement group: its copy is being deleted");
+    store.tombstones().put(new Tombstone(ID, group.peer()), storage.workers(), loop, () -> {
+      buried.run();
+      groups.remove(ID);
+      group.retire(() -> storage.workers().execute(this::destroy));
+    });
+  }
+
+  /** Blocks. After a crash, the next start finds the tombstone and deletes the rest. */
+  private void destroy() {
+    store.groups().erasePlacement();
+    storage.writer().append(new LogOperation.Remove(ID), loop, removed -> storage.forget(group));
+  }
+
+  void stop() { clock.stop(); }
+
+  /** Changes the placement group's members. Their ids are fixed, because this group issues all other ids. */
+  public GroupMembers members() {
+    return new GroupMembers(group, new GroupMembers.OnePeerEach(store.groups()::placementPeerOn),
+        group::transferLeader);
+  }
+
+  /** Changes a region's members. */
+  public GroupMembers membersOf(RegionHost.Hosted region) {
+    return new GroupMembers(region.group(), peerIds, region.executor()::transferLeader);
+  }
+
+  public PlacementGroup oracle() { return oracle; }
+
+  public RaftGroup group() { return group; }
+
+  public IdClient ids() { return ids; }
+
+  TimestampSource timestamps() { return timestamps; }
+
+  private final class Ticks implements GroupClock.Ticked {
+    @Override
+    public void tick() {
+      followRegion();
+      oracle.tick();
+    }
+
+    @Override
+    public boolean wantsTicks() { return oracle.wantsTicks(); }
+  }
+
+  private final class Restore implements GroupSnapshots.Replica {
+    @Override
+    public void suspend(Runnable quiet) { loop.execute(quiet); }
+
+    @Override
+    public Runnable reread() {
+      oracle.reload(storage.engine());
+      return () -> {};
+    }
+
+    @Override
+    public void resume() {}
+  }
+}

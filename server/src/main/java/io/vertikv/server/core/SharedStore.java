@@ -1,0 +1,78 @@
+package io.vertikv.server.core;
+
+import io.vertikv.placement.tso.PlacementState;
+import io.vertikv.store.engine.Engine;
+import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.group.member.Tombstones;
+import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.txn.region.replica.RegionHost;
+import io.vertikv.txn.region.replica.ReplicaDestroyer;
+import io.vertikv.txn.region.replica.ReplicaQuarantine;
+import io.vertikv.txn.region.split.SplitRecovery;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** What all loops of a store share: the recovered log and engine, the tombstones, the quarantine and the index of regions. */
+public final class SharedStore {
+
+  private final NodePorts ports;
+  private final Tombstones tombstones;
+  private final ReplicaQuarantine quarantine;
+  private final StoreGroups groups;
+  private final RegionHost host;
+  private final RequestDispatcher dispatcher = new RequestDispatcher();
+
+  /** Completes what a crash interrupted, and then starts the log writer. Blocks. */
+  SharedStore(NodePorts ports, boolean withPlacement) {
+    this.ports = ports;
+    StoreStorage storage = ports.storage();
+    Engine engine = storage.engine();
+    CoreConfig config = ports.config();
+    tombstones = Tombstones.read(engine);
+    groups = new StoreGroups(ports, tombstones);
+    StoreGroups.describeFirstRegion(engine);
+    ReplicaDestroyer.resume(engine, storage.log(), tombstones, ports.store());
+    quarantine = ReplicaQuarantine.read(new ReplicaQuarantine.Environment(ports.store(), engine, storage.workers(),
+        ports.links().home(), ports.fatal(), config.build()));
+    if (ports.probe().performs(CoreProbe.Duty.RECOVER_SPLITS)) SplitRecovery.remember(engine, storage.log());
+    if (tombstones.of(StoreGroups.PLACEMENT_GROUP)) groups.erasePlacement();
+    groups.found(withPlacement);
+    adoptLogs(engine);
+    storage.startWriting();
+    host = new RegionHost(
+        new RegionHost.Shared(engine, storage.log(), storage.writer(), storage.apply(), storage.workers(),
+            storage.scriptWorkers(), config.raft(), config.limits(), config.region(), ports.probe()::machine,
+            ports.probe().breakdown(quarantine), ports.version()),
+        config.changeFormat());
+  }
+
+  private void adoptLogs(Engine engine) {
+    PlacementState placement = PlacementState.read(engine, ReadTier.DISK);
+    ports.storage().adopt(StoreGroups.PLACEMENT_GROUP, placement.index(), placement.term());
+    Set<Long> regions = new TreeSet<>(RegionHost.found(engine).keySet());
+    // The first region may be in the log and not yet in the engine.
+    regions.add(StoreGroups.FIRST_REGION);
+    for (long region : regions) {
+      if (!quarantine.admits(region, () -> RegionHost.appliedIndex(engine, region))) continue;
+      ports.storage().adopt(region, RegionHost.appliedIndex(engine, region), RegionHost.appliedTerm(engine, region));
+    }
+  }
+
+  /** Registers the handler of a kind of request, before the start. It is called on the home loop. */
+  public void handle(RequestKind kind, RequestDispatcher.RequestHandler handler) {
+    dispatcher.place(kind, ports.probe().handler(kind, handler));
+  }
+
+  public NodePorts ports() { return ports; }
+
+  public RegionHost host() { return host; }
+
+  public ReplicaQuarantine quarantine() { return quarantine; }
+
+  Tombstones tombstones() { return tombstones; }
+
+  StoreGroups groups() { return groups; }
+
+  RequestDispatcher dispatcher() { return dispatcher; }
+}

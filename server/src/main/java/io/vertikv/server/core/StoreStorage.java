@@ -1,0 +1,76 @@
+package io.vertikv.server.core;
+
+import io.vertikv.placement.report.RegionSize;
+import io.vertikv.placement.report.StoreReport;
+import io.vertikv.placement.version.StoreVersion;
+import io.vertikv.resp.session.DiskRoom;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.Engine;
+import io.vertikv.store.group.ApplyWorker;
+import io.vertikv.store.group.LogCompactor;
+import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.raftlog.SegmentedLog;
+import io.vertikv.store.raftlog.writer.LogSink;
+import io.vertikv.txn.coordinate.BlockingWorkers;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** The port to a store's log and engine, and to the threads that may block on them. All loops share it. */
+public interface StoreStorage {
+
+  Engine engine();
+
+  SegmentedLog log();
+
+  /** Makes a group's log continue from what the engine has applied. Only before {@link #startWriting}; blocks. */
+  void adopt(long group, long appliedIndex, long appliedTerm);
+
+  /** Starts the log writer and the apply thread. */
+  void startWriting();
+
+  /** Available after {@link #startWriting}. */
+  LogSink writer();
+
+  /** @see StoreSyncs.Disk */
+  void whenSynced(Loop loop, Consumer<Boolean> told);
+
+  ApplyWorker apply();
+
+  /** For cold reads and other short blocking work. */
+  Executor workers();
+
+  /** For slow scripts in one region. */
+  Executor scriptWorkers();
+
+  /** For slow scripts over several regions, which wait for other threads. */
+  BlockingWorkers wideScriptWorkers();
+
+  /** Starts compacting the replica's log. */
+  void keep(LogCompactor.Replica replica);
+
+  /** Stops compacting the log of a destroyed replica. */
+  void forget(RaftGroup group);
+
+  /** Regions were created, which a restart would have to create again until the engine is flushed. */
+  void newRegions();
+
+  /** Whether commands that add data can be accepted. */
+  DiskRoom room();
+
+  /** A recent reading, for placement. */
+  StoreReport.Disk space();
+
+  /** For placement: 1 (fast) to 100. */
+  int slowScore();
+
+  /** Estimates the size of each range. Blocks. */
+  List<RegionSize> sizes(List<KeyRange> ranges);
+
+  /** The cluster version for which the data folder is marked. Blocks. */
+  int folderFormat();
+
+  /** Where the cluster version is stored. */
+  StoreVersion.Disk versions();
+}

@@ -1,0 +1,39 @@
+package io.vertikv.server.feature;
+
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.RequestKind;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One feature of the front end: its commands, its requests between nodes and its periodic work. The methods up to {@link #handlers} are called
+ * once, in this order, before the node starts. The others run on the home loop.
+ */
+public interface NodeFeature {
+
+  /** Its rows of the command table. */
+  default List<CommandSpec> commands(Databases databases) { return List.of(); }
+
+  /** The handlers of its session commands, by name. */
+  default Map<String, SessionCommand> sessionCommands() {
+    return Map.of();
+  }
+
+  /** Connects it to the front end that was built from the commands of all features. May block. */
+  default void attach(FrontEnd frontEnd, FeatureHost host) {}
+
+  /** The requests of other nodes that it answers. */
+  default Map<RequestKind, RequestDispatcher.RequestHandler> handlers() {
+    return Map.of();
+  }
+
+  /** Called once a second, and whenever the set of peers may have changed. */
+  default void tick() {}
+
+  /** There is a new connection to the store, which may have restarted and lost its soft state. */
+  default void connected(long store) {}
+}

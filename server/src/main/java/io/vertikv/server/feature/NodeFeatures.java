@@ -1,0 +1,31 @@
+package io.vertikv.server.feature;
+
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.ConnectionCommands;
+import io.vertikv.resp.command.DataCommands;
+import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.command.TransactionCommands;
+import io.vertikv.resp.eval.Scripts;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The list of features, for the server and the simulator alike. */
+public final class NodeFeatures {
+
+  private NodeFeatures() {}
+
+  /** @param administration the commands that need facts of the process or sockets, such as INFO and MIGRATE */
+  public static List<NodeFeature> all(NodeFeature administration, UsersFeature users, Scripts scripts) {
+    return List.of(new Data(), administration, users, new PubSubFeature(), new KeyspaceEventsFeature(),
+        new ScriptsFeature(scripts), new TrackingFeature());
+  }
+
+  /** Connections, transactions and the data types. */
+  private static final class Data implements NodeFeature {
+    @Override
+    public List<CommandSpec> commands(Databases databases) {
+      return Stream.of(ConnectionCommands.TABLE, TransactionCommands.TABLE, DataCommands.TABLE).flatMap(List::stream)
+          .toList();
+    }
+  }
+}
