@@ -183,7 +183,8 @@ public final class RegionApplier implements RegionWrite.Visitor {
       return;
     }
     RegionRecord before = record;
-    // Children begin with this floor, whatever else is applied together with the split, and what is below it goes with theirs.
+    // Children begin with these floors, whatever else is applied together with the split, and what is below them goes with theirs.
+    dropChanges(out);
     raiseFloor();
     dues.split(split.starts(), out);
     become(split.parentAfter(before), SplitEffects.make(split, before, state, requests, out));
