@@ -7,6 +7,7 @@ import io.vertikv.lua.LuaError;
 import io.vertikv.lua.LuaFunction;
 import io.vertikv.lua.LuaString;
 import io.vertikv.lua.LuaTable;
+import io.vertikv.lua.Reservation;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.lua.ReplyTables;
 import io.vertikv.resp.lua.Sandbox;
@@ -27,6 +28,7 @@ final class LibraryMachine {
   private final LuaTable loadingGlobals = sandbox.loadingGlobals(this::register);
   /** Null unless the library is being loaded. */
   private List<LibraryFunction> registered;
+  private Reservation registeredMemory;
 
   /**
    * In a run: executes the library's text, and returns what it has registered.
@@ -38,7 +40,8 @@ final class LibraryMachine {
     LuaTable globals = lua.globals();
     registered = new ArrayList<>();
     lua.setGlobals(loadingGlobals);
-    try {
+    try (Reservation memory = lua.reserve()) {
+      registeredMemory = memory;
       lua.call(code);
       return List.copyOf(registered);
     } catch (LuaError error) {
@@ -129,11 +132,7 @@ final class LibraryMachine {
     if (!NAME.matcher(name.toString()).matches()) throw failure(Library.BAD_NAME.text().substring("ERR ".length()));
     if (lua.registry().get(name) != null) throw failure("Function already exists in the library");
     lua.registry().set(name, callback);
-    // Keeps the description alive, and counts what the list of functions takes.
-    LuaTable record = lua.table(2, 0);
-    record.set(1, description);
-    record.set(2, lua.blankString((long) FUNCTION_BYTES + name.length()));
-    lua.registry().set(registered.size() + 1, record);
+    registeredMemory.add((long) FUNCTION_BYTES + name.length() + (description == null ? 0 : description.length()));
     registered.add(new LibraryFunction(name.toString(), description == null ? null : description.bytes(), flags));
   }
 }
