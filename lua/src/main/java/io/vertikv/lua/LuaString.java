@@ -52,11 +52,16 @@ public final class LuaString extends HeapObject implements Comparable<LuaString>
   @Override
   public int compareTo(LuaString other) { return Arrays.compareUnsigned(bytes, other.bytes); }
 
-  /** The bytes before the first zero byte: what a C library would read of this string. */
-  public String toCString() {
+  /** The number of bytes before the first zero byte: what a C library would read of this string. */
+  public int cLength() {
     int end = 0;
     while (end < bytes.length && bytes[end] != 0) end++;
-    return new String(bytes, 0, end, StandardCharsets.ISO_8859_1);
+    return end;
+  }
+
+  /** The first {@link #cLength} bytes. */
+  public String toCString() {
+    return new String(bytes, 0, cLength(), StandardCharsets.ISO_8859_1);
   }
 
   /** One character for each byte. */

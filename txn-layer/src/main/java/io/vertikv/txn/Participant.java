@@ -49,7 +49,7 @@ public interface Participant {
    */
   void hold(byte[] record, List<Held> units, Reach reach);
 
-  /** True when nobody else has written in the region since the transaction closed it, see {@link LeaderDuties#close}. */
+  /** True when no other transaction has written in the region since this one closed it, see {@link LeaderDuties#close}. */
   boolean isClosedSince(long since);
 
   /** Waits until nobody else holds or has locked one of these. */

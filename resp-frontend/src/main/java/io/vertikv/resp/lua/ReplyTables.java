@@ -46,9 +46,7 @@ public final class ReplyTables {
 
   /** Up to a zero byte, as Redis reads it. */
   static String line(LuaString text) {
-    int end = 0;
-    while (end < text.length() && text.byteAt(end) != 0) end++;
-    return line(new String(text.bytes(), 0, end, StandardCharsets.UTF_8));
+    return line(new String(text.bytes(), 0, text.cLength(), StandardCharsets.UTF_8));
   }
 
   /** CR and LF would end the reply. */
@@ -64,5 +62,5 @@ public final class ReplyTables {
     return lua.string(text.bytes(), from, to - from);
   }
 
-  private static boolean isLineEnd(int character) { return character == '\r' || character == '\n'; }
+  static boolean isLineEnd(int character) { return character == '\r' || character == '\n'; }
 }

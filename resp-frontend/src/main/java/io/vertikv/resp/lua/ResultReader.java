@@ -78,9 +78,8 @@ final class ResultReader {
   }
 
   private String errorLine(LuaString text) {
-    int end = 0;
-    while (end < text.length() && text.byteAt(end) != 0) end++;
-    while (end > 0 && (text.byteAt(end - 1) == '\r' || text.byteAt(end - 1) == '\n')) end--;
+    int end = text.cLength();
+    while (end > 0 && ReplyTables.isLineEnd(text.byteAt(end - 1))) end--;
     return line(lua.string(text.bytes(), 0, end));
   }
 
