@@ -25,6 +25,9 @@ import java.util.random.RandomGenerator;
 public final class ClusterView {
   /** What a replica costs its store besides its data, so that regions without any are spread too; as in PD. */
   private static final long REPLICA_BYTES = 1 << 20;
+  /** As in PD, a store with fewer replicas and more free space is not low on space: other programs may fill most of its disk. */
+  private static final int FEW_REPLICAS = 30;
+  private static final long AMPLE_FREE_BYTES = 8L << 30;
 
   private final ClusterState record;
   private final SoftTables beliefs;
@@ -124,7 +127,7 @@ public final class ClusterView {
   public Reason refusesReplica(StoreEntry store, long bytes) {
     if (!state(store).takesMore() || store.report() == null || slow(store)) return Reason.NO_TARGET;
     if (store.pendingPeers() >= get(PlacementSetting.STORE_PENDING_PEERS_MAX)) return Reason.NO_TARGET;
-    if (available(store, bytes) < reserve(store)) return Reason.NO_TARGET;
+    if (isLowOnSpace(store, bytes)) return Reason.NO_TARGET;
     return operators().takesNone(store, config(), now);
   }
 
@@ -143,9 +146,10 @@ public final class ClusterView {
 
   /** Of all replicas there. */
   public long weight(StoreEntry store) {
-    long replicas = store.leaders().size() + store.followers().size() + store.inFlight().peers();
-    return bytes(store) + replicas * REPLICA_BYTES;
+    return bytes(store) + replicas(store) * REPLICA_BYTES;
   }
+
+  private static long replicas(StoreEntry store) { return store.peers() + store.inFlight().peers(); }
 
   /** As if it bore so much more, or less. */
   public double regionScore(StoreEntry store, long more) {
@@ -157,6 +161,11 @@ public final class ClusterView {
   /** Its last report is older than some of what it holds by now. */
   private double available(StoreEntry store, long more) {
     return store.report().disk().available() - (double) (bytes(store) + more - store.bytesWhenHeard());
+  }
+
+  private boolean isLowOnSpace(StoreEntry store, long moreBytes) {
+    double available = available(store, moreBytes);
+    return available < reserve(store) && (replicas(store) >= FEW_REPLICAS || available <= AMPLE_FREE_BYTES);
   }
 
   private double reserve(StoreEntry store) {

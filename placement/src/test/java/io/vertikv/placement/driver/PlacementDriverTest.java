@@ -36,10 +36,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PlacementDriverTest {
   private static final long GIB = 1 << 30;
   private ClusterState state = ClusterState.EMPTY;
+  private long freeBytes = 90 * GIB;
   private long now = 5_000_000;
   private PlacementDriver driver = newLeader();
 
@@ -61,7 +64,7 @@ class PlacementDriverTest {
   }
 
   private StoreAnswer hear(long store, int regions) {
-    return driver.heard(new StoreReport(store, new StoreReport.Disk(100 * GIB, 10 * GIB, 90 * GIB), regions, 0,
+    return driver.heard(new StoreReport(store, new StoreReport.Disk(100 * GIB, 10 * GIB, freeBytes), regions, 0,
         StoreReport.Condition.GOOD), now);
   }
 
@@ -98,6 +101,22 @@ class PlacementDriverTest {
     assertFalse(driver.overview(now).collecting());
     assertTrue(orders.stream().anyMatch(order -> order.region() == 1 && order.step() instanceof Step.AddLearner),
         orders.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"21, 30, true", "19, 29, true", "19, 30, false", "7, 0, false"})
+  void aStoreThatIsLowOnSpaceGetsAReplicaOnlyWhileItHasFewAndSomeGibibytes(long freeGib, int replicas, boolean gets) {
+    freeBytes = freeGib * GIB;
+    stores(3);
+    String start = "";
+    for (int id = 1; id <= replicas; id++) {
+      String end = "k" + (100 + id);
+      driver.heard(region(id, start, end, 1, voter(10 * id + 1, 1), voter(10 * id + 2, 2), voter(10 * id + 3, 3)), now);
+      start = end;
+    }
+    driver.heard(region(99, start, "", 1, voter(991, 1), voter(992, 2)), now);
+    tick(1_000);
+    assertEquals(gets, tick(10_000).stream().anyMatch(order -> order.step() instanceof Step.AddLearner));
   }
 
   @Test

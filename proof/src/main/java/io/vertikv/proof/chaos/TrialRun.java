@@ -1,5 +1,6 @@
 package io.vertikv.proof.chaos;
 
+import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
@@ -50,6 +51,10 @@ final class TrialRun implements AutoCloseable {
     cluster.startFounders();
     say("%d nodes serve after %.1f s; node %d leads", plan.nodes(), seconds(System.nanoTime() - beganNanos),
         cluster.awaitLeader() + 1);
+    try (AdminPort admin = cluster.node(0).admin()) {
+      // All nodes share this machine's disk, and what else is on it must not decide a trial.
+      admin.change("config?low-space-permille=0");
+    }
     load = Load.start(plan.load(), cluster.endpoints(), plan.opener());
     shownNanos = System.nanoTime();
     awaitWrite(shownNanos);
