@@ -22,6 +22,7 @@ import io.vertikv.proof.memory.MemoryCommand;
 import io.vertikv.proof.pause.PauseCommand;
 import io.vertikv.proof.programs.ProgramsCommand;
 import io.vertikv.proof.run.TrialCommand;
+import io.vertikv.proof.scale.ScaleCommand;
 import io.vertikv.proof.sim.SimCommand;
 import io.vertikv.server.NodeAssembly;
 import io.vertikv.tools.Main;
@@ -55,14 +56,15 @@ public final class ProofMain {
     return List.of(new SimCommand(), new CrashTestCommand(), new DifferentialCommand(), new ChaosCommand(),
         new FailoverCommand(), new RollingCommand(), new UpgradeCommand(), new AwayCommand(), new GrowCommand(),
         new HotCommand(), new BankCommand(), new BusyCommand(), new MemoryCommand(), new GrowthCommand(),
-        new PauseCommand(), new ManyCommand(), new OracleCommand(), new MoveTestCommand(), new BackupTestCommand(),
+        new ScaleCommand(), new PauseCommand(), new ManyCommand(), new OracleCommand(), new MoveTestCommand(),
+        new BackupTestCommand(),
         new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand());
   }
 
   private static String alias(String trial) {
     return switch (trial) {
       case "sim", "chaos" -> trial;
-      case "growth", "oracle" -> trial + "-bench";
+      case "growth", "oracle", "scale" -> trial + "-bench";
       default -> trial + "-test";
     };
   }

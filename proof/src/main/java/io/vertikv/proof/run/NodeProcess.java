@@ -54,7 +54,11 @@ public final class NodeProcess implements AutoCloseable {
       throws IOException {
     List<String> arguments = new ArrayList<>(List.of("start"));
     arguments.addAll(settings);
-    List<String> command = program.command(javaFlags, arguments);
+    return launch(program.command(javaFlags, arguments), output);
+  }
+
+  /** Runs a command that starts a node in the same process, as {@code taskset} does. */
+  public static NodeProcess launch(List<String> command, Path output) throws IOException {
     NodeProcess node = new NodeProcess(new ProcessBuilder(command).redirectErrorStream(true).start());
     Thread.ofPlatform().daemon().name("output of " + node.process.pid()).start(() -> node.follow(output));
     return node;

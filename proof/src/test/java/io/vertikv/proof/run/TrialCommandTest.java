@@ -16,7 +16,7 @@ import picocli.CommandLine;
 class TrialCommandTest {
   private static final String ALIASES = "away-test bank-test chaos failover-test grow-test hot-test many-test rolling-test "
       + "upgrade-test busy-test oracle-bench backup-test move-test crash-test differential-test lua-test "
-      + "growth-bench lua-fuzz-test memory-test pause-test programs-test sim";
+      + "growth-bench lua-fuzz-test memory-test pause-test programs-test scale-bench sim";
 
   private final CommandLine program = Commands.of(NodeServices.NONE, ProofMain.commands());
 
@@ -52,5 +52,6 @@ class TrialCommandTest {
     assertTrue(run(ExitCode.USAGE, "bank-test --clients 1001").contains("--clients = 1001: must be from 1 to 1000"));
     assertTrue(run(ExitCode.USAGE, "trial sim --seeds 0").contains("--seeds = 0: must be at least 1"));
     assertTrue(run(ExitCode.USAGE, "trial rolling --sync no").contains("--sync = no: must be one of always,"));
+    assertTrue(run(ExitCode.USAGE, "trial scale --loops 2,0").contains("--loops = 0: must be from 1 to 16"));
   }
 }

@@ -1,0 +1,2 @@
+/** Measures how a single node uses several processors. Linux only. */
+package io.vertikv.proof.scale;
