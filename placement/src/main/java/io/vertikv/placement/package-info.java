@@ -1,5 +1,5 @@
 /**
- * Where and when. {@code tso}: timestamps; {@code ids}: ids of stores, peers and regions; both from one replicated group.
+ * Where and when. {@code time} and {@code tso}: timestamps; {@code ids}: ids of stores, peers and regions; both from one replicated group.
  *
  * <p>The placement driver (placement/README.md), from the bottom up: {@code rule} (what is demanded), {@code cluster} (what is kept),
  * {@code report} (what is heard), {@code topology} (what is believed), {@code operator} (what is under way), {@code scheduler} (who

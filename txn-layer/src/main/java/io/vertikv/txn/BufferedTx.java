@@ -2,7 +2,6 @@ package io.vertikv.txn;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.txn.region.wait.Waiter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -1,6 +1,5 @@
 package io.vertikv.txn;
 
-import io.vertikv.txn.region.wait.Waiter;
 import java.util.List;
 
 /** How the operation of a {@link Tx} is run: its savepoints, its time and memory, and what follows it. For the operation's thread. */

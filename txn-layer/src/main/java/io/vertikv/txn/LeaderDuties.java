@@ -1,8 +1,7 @@
 package io.vertikv.txn;
 
 import io.vertikv.store.bytes.Bytes;
-import io.vertikv.txn.change.RetentionLeases;
-import io.vertikv.txn.region.wait.Waiter;
+import io.vertikv.txn.lease.RetentionLeases;
 import java.util.Set;
 
 /**

@@ -1,7 +1,7 @@
 package io.vertikv.txn;
 
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.txn.change.RetentionLeases;
+import io.vertikv.txn.lease.RetentionLeases;
 import java.util.Optional;
 
 /** What a {@link Tx} sees of its region as a whole: range, indexes, counters and settings. For the operation's thread. */

@@ -1,6 +1,6 @@
 package io.vertikv.placement.cluster;
 
-import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.time.Timestamps;
 
 /**
  * Somebody, say a backup, wants to read the state at this timestamp for a while: what was replaced after it is kept until then.

@@ -1,5 +1,7 @@
 package io.vertikv.placement.tso;
 
+import io.vertikv.placement.time.Timestamps;
+
 /**
  * The oracle's state, pure. Timestamps stay below a limit that was made durable before; so a successor that starts at the
  * limit gives out only greater ones, whatever its clock says. When the clock jumps backwards the counter goes on, when the

@@ -1,5 +1,5 @@
 /**
- * Timestamps: {@link io.vertikv.placement.tso.Timestamps} (what one is made of),
+ * Timestamps: {@link io.vertikv.placement.time.Timestamps} (what one is made of),
  * {@link io.vertikv.placement.tso.TimestampOracle} (gives them out, pure),
  * {@link io.vertikv.placement.tso.PlacementGroup} (its replicated window, and who may give any out).
  *

@@ -3,6 +3,7 @@ package io.vertikv.placement.tso;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.placement.time.Timestamps;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 

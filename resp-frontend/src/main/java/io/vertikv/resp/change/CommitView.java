@@ -10,7 +10,7 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.change.CommittedWrite;
-import io.vertikv.txn.change.RetentionLeases;
+import io.vertikv.txn.lease.RetentionLeases;
 import java.util.Arrays;
 import java.util.NavigableMap;
 import java.util.Optional;

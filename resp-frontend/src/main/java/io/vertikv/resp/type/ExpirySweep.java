@@ -5,7 +5,7 @@ import io.vertikv.resp.type.raw.RawKeys;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
-import io.vertikv.txn.change.RetentionLease;
+import io.vertikv.txn.lease.RetentionLease;
 
 /**
  * Removes keys and fields of hashes whose time has come and that nobody asked for since, in the background: one operation finds reminders that

@@ -1,6 +1,6 @@
 package io.vertikv.resp.server;
 
-import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.type.RedisUnits;
 import io.vertikv.store.loop.Loop;
@@ -16,9 +16,9 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.ReplicationWaitHandle;
+import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
-import io.vertikv.txn.region.once.RequestId;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.util.ArrayList;
 import java.util.List;

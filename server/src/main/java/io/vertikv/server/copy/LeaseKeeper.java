@@ -2,7 +2,7 @@ package io.vertikv.server.copy;
 
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.WriteCommand;
-import io.vertikv.txn.change.RetentionLease;
+import io.vertikv.txn.lease.RetentionLease;
 import java.io.Closeable;
 import java.io.IOException;
 import java.security.SecureRandom;

@@ -3,7 +3,7 @@ package io.vertikv.server.core;
 import io.vertikv.placement.ids.IdClient;
 import io.vertikv.placement.ids.IdOutcome;
 import io.vertikv.placement.ids.RequestKey;
-import io.vertikv.store.group.member.GroupMembers;
+import io.vertikv.store.group.GroupMembers;
 import io.vertikv.store.loop.Loop;
 import java.util.random.RandomGenerator;
 

@@ -19,7 +19,7 @@ import io.vertikv.txn.route.StoreSyncs;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteLookup;
 import io.vertikv.txn.route.remote.OperationDispatcher;
-import io.vertikv.txn.route.remote.OperationReader;
+import io.vertikv.txn.route.wire.OperationReader;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongConsumer;

@@ -5,7 +5,7 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
-import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.time.Timestamps;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 

@@ -1,11 +1,11 @@
 package io.vertikv.server.replication;
 
-import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.LeaseKeeper;
 import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.replication.FollowRecord.Phase;
-import io.vertikv.txn.change.RetentionLease;
+import io.vertikv.txn.lease.RetentionLease;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.UnaryOperator;

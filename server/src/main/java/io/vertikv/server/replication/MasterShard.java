@@ -14,7 +14,7 @@ import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.server.copy.RespLink;
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.txn.change.RetentionLease;
+import io.vertikv.txn.lease.RetentionLease;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.LinkedHashMap;

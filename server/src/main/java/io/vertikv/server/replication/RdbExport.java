@@ -1,6 +1,6 @@
 package io.vertikv.server.replication;
 
-import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.rdb.RdbWriter;
 import io.vertikv.resp.session.FrontEnd;
@@ -10,7 +10,7 @@ import io.vertikv.server.copy.LeaseKeeper;
 import io.vertikv.server.copy.PastReader;
 import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.node.AtomicFiles;
-import io.vertikv.txn.change.RetentionLease;
+import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.split.KeyUnits;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

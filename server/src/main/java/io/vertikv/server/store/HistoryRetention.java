@@ -1,7 +1,7 @@
 package io.vertikv.server.store;
 
 import io.vertikv.placement.host.StoreReporter;
-import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.server.config.CleaningConfig;
 import io.vertikv.txn.region.apply.SafePoint;
 import java.time.Instant;

@@ -6,7 +6,7 @@ import io.vertikv.server.lease.LeaseReadings;
 import io.vertikv.server.lease.LeaseSizes;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.ReadTier;
-import io.vertikv.txn.change.RetentionLeases;
+import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.vertikv.server.store;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.server.config.CleaningConfig;
 import io.vertikv.txn.region.apply.SafePoint;
 import java.util.Optional;

@@ -6,6 +6,7 @@ import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.message.Envelope;
 import io.vertikv.raft.message.SnapshotMark;
 import io.vertikv.raft.ready.LogAppend;
+import io.vertikv.store.group.entry.EntryCodec;
 import io.vertikv.store.raftlog.LogOperation;
 import io.vertikv.store.raftlog.StoredEntry;
 import io.vertikv.store.raftlog.StoredMark;

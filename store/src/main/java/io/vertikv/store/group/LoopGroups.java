@@ -1,6 +1,5 @@
 package io.vertikv.store.group;
 
-import io.vertikv.store.group.member.RemovalNotices;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Mailbox;
 import io.vertikv.store.rpc.RequestDispatcher;

@@ -1,6 +1,6 @@
 package io.vertikv.tools.backup;
 
-import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.time.Timestamps;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Instant;

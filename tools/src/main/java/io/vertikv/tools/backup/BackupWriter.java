@@ -10,7 +10,7 @@ import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.server.copy.RespLink;
 import io.vertikv.tools.ctl.Table;
 import io.vertikv.tools.load.Report;
-import io.vertikv.txn.change.RetentionLease;
+import io.vertikv.txn.lease.RetentionLease;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.vertikv.tools.backup;
 
-import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.BulkLoader;
@@ -11,7 +11,7 @@ import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.server.copy.RespLink;
 import io.vertikv.tools.load.ClusterOptions;
 import io.vertikv.tools.load.Report;
-import io.vertikv.txn.change.RetentionLease;
+import io.vertikv.txn.lease.RetentionLease;
 import java.io.IOException;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;

@@ -1,6 +1,6 @@
 package io.vertikv.tools.ctl;
 
-import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.time.Timestamps;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;

@@ -10,7 +10,7 @@ import io.vertikv.server.copy.LeaseKeeper;
 import io.vertikv.server.copy.Replayer;
 import io.vertikv.server.copy.RespLink;
 import io.vertikv.tools.ctl.Table;
-import io.vertikv.txn.change.RetentionLease;
+import io.vertikv.txn.lease.RetentionLease;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;

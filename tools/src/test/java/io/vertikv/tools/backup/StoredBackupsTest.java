@@ -3,7 +3,7 @@ package io.vertikv.tools.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.PastReader;
 import io.vertikv.tools.folder.Folders;

@@ -1,2 +1,2 @@
-/** What a region keeps for those who copy it: leases on its past, and the log of its changes. Start at {@link io.vertikv.txn.change.RetentionLeases}. */
+/** The log of a region's changes, for clients that copy it. Begin with {@code ChangeLog}. */
 package io.vertikv.txn.change;

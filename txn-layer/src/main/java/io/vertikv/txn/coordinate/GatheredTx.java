@@ -1,6 +1,6 @@
 package io.vertikv.txn.coordinate;
 
-import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.NotInMemory;
@@ -17,8 +17,8 @@ import io.vertikv.txn.Version;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.RegionScan;
 import io.vertikv.txn.action.RegionWideChange;
-import io.vertikv.txn.change.RetentionLeases;
-import io.vertikv.txn.region.execute.KeyState;
+import io.vertikv.txn.lease.RetentionLeases;
+import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.ArrayList;
 import java.util.Arrays;

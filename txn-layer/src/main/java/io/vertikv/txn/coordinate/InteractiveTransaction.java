@@ -1,6 +1,6 @@
 package io.vertikv.txn.coordinate;
 
-import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.SharedSettings;

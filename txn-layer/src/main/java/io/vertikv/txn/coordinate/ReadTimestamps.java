@@ -1,6 +1,6 @@
 package io.vertikv.txn.coordinate;
 
-import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.time.Timestamps;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 

@@ -1,7 +1,5 @@
 package io.vertikv.txn.region;
 
-import io.vertikv.txn.region.once.RequestLimits;
-
 /**
  * Limits of a region's executor (R10).
  *

@@ -1,6 +1,5 @@
 package io.vertikv.txn.region;
 
-import io.vertikv.txn.region.once.RequestId;
 import java.util.function.IntConsumer;
 
 /**

@@ -1,7 +1,5 @@
 package io.vertikv.txn.region;
 
-import io.vertikv.txn.region.once.RequestId;
-
 /** A {@link WaitingOperation} as seen from where it was sent. */
 public interface WaitHandle {
   /** Asks for its end: it completes soon, with nothing unless it was served before. Once is enough. */

@@ -1,6 +1,6 @@
 package io.vertikv.txn.region;
 
-import io.vertikv.txn.region.wait.Waiter;
+import io.vertikv.txn.Waiter;
 
 /** An operation that waits at the leader of its keys when it finds nothing: {@link RegionGateway#await} sends it there. It stands in no lane. */
 public interface WaitingOperation extends RegionOperation {

@@ -9,7 +9,7 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.action.Action;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.region.RegionFailure;
-import io.vertikv.txn.route.remote.PortableOperation;
+import io.vertikv.txn.route.wire.PortableOperation;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.function.Consumer;
 

@@ -2,7 +2,6 @@ package io.vertikv.txn.route;
 
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.RegionFailure;
-import io.vertikv.txn.route.remote.RedirectedOperations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

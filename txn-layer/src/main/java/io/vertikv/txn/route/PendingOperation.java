@@ -6,8 +6,9 @@ import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
-import io.vertikv.txn.region.once.RequestId;
-import io.vertikv.txn.route.remote.PortableOperation;
+import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.route.wire.OperationRequest;
+import io.vertikv.txn.route.wire.PortableOperation;
 
 /**
  * An operation between its submission and its outcome: in the gateway's line, and perhaps on its way. At the region of this
@@ -36,7 +37,7 @@ public final class PendingOperation extends ForwardingOperation {
   /** Its last journey to another store, if that counts; else null. */
   RemoteSender.RemoteCall flight;
   /** The attempt that it set out with. */
-  public long attempt;
+  long attempt;
   /** The number of the settings by which it was placed. */
   long settings;
   /** A region has said that it needs keys elsewhere. */
@@ -70,7 +71,7 @@ public final class PendingOperation extends ForwardingOperation {
 
   long staleNanosMax() { return portable == null ? 0 : portable.staleNanosMax(); }
 
-  public long laneNumber() { return portable.laneNumber(); }
+  long laneNumber() { return portable.laneNumber(); }
 
   boolean anyReplica() { return portable != null && reads() && !leaderOnly && portable.anyReplica(); }
 
@@ -108,6 +109,11 @@ public final class PendingOperation extends ForwardingOperation {
   }
 
   public byte[] form() { return form; }
+
+  /** As it is sent to another store: see {@link OperationRequest}. */
+  public byte[] encode(long region, long stream, long position) {
+    return OperationRequest.encode(region, stream, attempt, position, laneNumber(), request(), form);
+  }
 
   int formBytes() { return form == null ? 0 : form.length; }
 

@@ -4,8 +4,7 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.Transport.RequestFailure;
 import io.vertikv.txn.region.RegionFailure;
-import io.vertikv.txn.route.remote.OperationRequest;
-import io.vertikv.txn.route.remote.OperationResponse;
+import io.vertikv.txn.route.wire.OperationResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,7 +52,7 @@ final class RemoteSender {
 
   /** Sends one that is encoded. */
   void submit(PendingOperation pending, long region, long store, long answerBy) {
-    byte[] payload = OperationRequest.encode(region, stream, position++, pending);
+    byte[] payload = pending.encode(region, stream, position++);
     flyingBytes += payload.length;
     pending.flight = new RemoteCall(pending, store, payload.length);
     unsent = true;

@@ -30,7 +30,7 @@ import java.util.random.RandomGenerator;
  *      └───────────────────── a leader is known, or the time has come ◄────── RESTING ◄┘
  * </pre>
  *
- * <p><b>Once.</b> A write carries a {@link io.vertikv.txn.region.once.RequestId}, under which all replicas remember its outcome. So
+ * <p><b>Once.</b> A write carries a {@link io.vertikv.txn.region.RequestId}, under which all replicas remember its outcome. So
  * when it was lost on the way it may be sent again, marked as such, and the leader either runs it or recalls what it did.
  * Only when that fails for good, or there are no names, is the outcome {@link RegionFailure.Unknown}. Reads are sent again
  * without further ado.

@@ -1,6 +1,6 @@
 /**
  * How an operation gets to the leader of its region, wherever that is, and its outcome back: once, in order, within a
- * deadline. {@link io.vertikv.txn.route.remote.PortableOperation} is what can travel, {@link io.vertikv.txn.route.remote.OperationReader}
+ * deadline. {@link io.vertikv.txn.route.wire.PortableOperation} is what can travel, {@link io.vertikv.txn.route.wire.OperationReader}
  * makes it runnable on the other side. Nothing here knows Redis.
  *
  * <p>Read {@link io.vertikv.txn.route.RoutedGateway} (a front-end loop's gateway to one region), then {@code PendingOperation} (an operation

@@ -1,7 +1,6 @@
 package io.vertikv.txn.region;
 
 import io.vertikv.txn.Tx;
-import io.vertikv.txn.region.once.RequestId;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.function.Function;

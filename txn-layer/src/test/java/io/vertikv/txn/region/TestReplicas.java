@@ -1,7 +1,7 @@
 package io.vertikv.txn.region;
 
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.placement.tso.TimestampSource;
-import io.vertikv.placement.tso.Timestamps;
 import io.vertikv.raft.RaftConfig;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.quorum.PeerSet;

@@ -13,7 +13,7 @@ import io.vertikv.store.raftlog.RaftLogConfig;
 import io.vertikv.store.raftlog.writer.LogWriterConfig;
 import io.vertikv.store.raftlog.writer.SyncMode;
 import io.vertikv.txn.region.RegionConfig;
-import io.vertikv.txn.region.once.RequestLimits;
+import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.route.RouteConfig;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Origin;
-import io.vertikv.txn.route.remote.OperationReader;
+import io.vertikv.txn.route.wire.OperationReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import io.vertikv.txn.region.CommitTimes;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
-import io.vertikv.txn.region.once.RequestId;
+import io.vertikv.txn.region.RequestId;
 import java.util.function.Consumer;
 
 /** An operation whose outcome leaves too early; see {@link Mutation}. */

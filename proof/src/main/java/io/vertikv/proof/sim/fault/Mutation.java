@@ -16,7 +16,7 @@ import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.route.RouteConfig;
-import io.vertikv.txn.route.remote.OperationReader;
+import io.vertikv.txn.route.wire.OperationReader;
 import java.util.List;
 import java.util.Locale;
 

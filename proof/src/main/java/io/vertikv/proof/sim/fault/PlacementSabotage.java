@@ -12,7 +12,7 @@ import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
-import io.vertikv.store.group.EntryBytes;
+import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.region.RegionEpoch;
 import java.util.List;
 import java.util.Optional;

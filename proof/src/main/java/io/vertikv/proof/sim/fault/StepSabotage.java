@@ -8,7 +8,7 @@ import io.vertikv.txn.region.CommitTimes;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
-import io.vertikv.txn.region.once.RequestId;
+import io.vertikv.txn.region.RequestId;
 import java.util.function.Consumer;
 
 /** A step of a transaction that does not do what it should at its region; see {@link Mutation}. */

@@ -9,7 +9,7 @@ import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.MembershipPayload;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.Bytes;
-import io.vertikv.store.group.EntryBytes;
+import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.raftlog.GroupLog;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.vertikv.proof.sim.node;
 
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.placement.tso.TimestampSource;
-import io.vertikv.placement.tso.Timestamps;
 import io.vertikv.proof.sim.SimScheduler;
 import io.vertikv.store.loop.Loop;
 import java.util.random.RandomGenerator;

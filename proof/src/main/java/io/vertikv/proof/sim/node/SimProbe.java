@@ -31,7 +31,7 @@ import io.vertikv.txn.region.replica.ReplicaGuard;
 import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.RegionLeader;
 import io.vertikv.txn.route.RoutedGateway;
-import io.vertikv.txn.route.remote.OperationReader;
+import io.vertikv.txn.route.wire.OperationReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

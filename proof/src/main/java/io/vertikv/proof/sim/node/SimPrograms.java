@@ -9,7 +9,7 @@ import io.vertikv.proof.sim.fault.FaultProfile;
 import io.vertikv.proof.sim.invariant.Check;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.bytes.ByteWriter;
-import io.vertikv.store.group.EntryBytes;
+import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;

@@ -6,7 +6,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
-import io.vertikv.txn.region.once.RequestId;
+import io.vertikv.txn.region.RequestId;
 import java.util.function.Consumer;
 
 /** A client's work as a region runs it; one object for each time that it is sent. */

@@ -14,7 +14,7 @@ import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.txn.region.RegionFailure;
-import io.vertikv.txn.region.once.RequestId;
+import io.vertikv.txn.region.RequestId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;

@@ -14,7 +14,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
-import io.vertikv.txn.region.once.RequestId;
+import io.vertikv.txn.region.RequestId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -13,7 +13,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.CommitTimes;
 import io.vertikv.txn.region.Origin;
-import io.vertikv.txn.route.remote.PortableOperation;
+import io.vertikv.txn.route.wire.PortableOperation;
 
 /**
  * A reply that waits for an operation on the data, and the times at which that came from {@link Stage} to stage. Only its run

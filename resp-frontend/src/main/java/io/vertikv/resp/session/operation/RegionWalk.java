@@ -4,7 +4,7 @@ import io.vertikv.resp.session.Session;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
-import io.vertikv.txn.route.remote.PortableOperation;
+import io.vertikv.txn.route.wire.PortableOperation;
 
 /**
  * Asks regions one after the other, in the order of their keys. Each region reports its own end when it runs, so a split during the walk

@@ -10,12 +10,12 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.WaitingOperation;
-import io.vertikv.txn.region.wait.Waiter;
-import io.vertikv.txn.route.remote.OperationReader;
+import io.vertikv.txn.route.wire.OperationReader;
 import java.util.List;
 import java.util.function.Consumer;
 

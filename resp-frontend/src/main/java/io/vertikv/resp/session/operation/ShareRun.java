@@ -6,7 +6,7 @@ import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
-import io.vertikv.txn.change.RetentionLease;
+import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.function.Consumer;
 

@@ -2,12 +2,12 @@ package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.session.Session;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.region.WrittenRanges;
-import io.vertikv.txn.region.wait.Waiter;
-import io.vertikv.txn.route.remote.PortableOperation;
+import io.vertikv.txn.route.wire.PortableOperation;
 
 /** One stay of a blocking command at a leader. */
 final class WaitOperation extends RunOperation<WaitRun> implements WaitingOperation, PortableOperation {

@@ -10,7 +10,7 @@ import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
-import io.vertikv.txn.route.remote.PortableOperation;
+import io.vertikv.txn.route.wire.PortableOperation;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -38,7 +38,7 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
-import io.vertikv.txn.route.remote.PortableOperation;
+import io.vertikv.txn.route.wire.PortableOperation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

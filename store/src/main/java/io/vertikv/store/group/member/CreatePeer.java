@@ -22,14 +22,14 @@ import io.vertikv.store.rpc.RequestKind;
 public record CreatePeer(long region, long peer, RegionRecord record) {
   private static final int VERSION = 1;
 
-  byte[] encode() {
+  public byte[] encode() {
     return new ByteWriter(64).u8(RequestKind.CREATE_PEER.code()).u8(VERSION).u64(region).u64(peer)
         .u64(record.epoch().version()).u64(record.epoch().confVersion()).sized(record.range().start())
         .sized(record.range().end()).toByteArray();
   }
 
   /** Throws {@link MalformedBytes}. */
-  static CreatePeer decode(byte[] bytes) {
+  public static CreatePeer decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes, 1, bytes.length - 1);
     CreatePeerAnswer.expect(VERSION, in);
     long region = in.u64();

@@ -13,7 +13,7 @@ import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
-import io.vertikv.store.group.EntryCodec;
+import io.vertikv.store.group.entry.EntryCodec;
 import io.vertikv.store.raftlog.StoredEntry;
 
 /**

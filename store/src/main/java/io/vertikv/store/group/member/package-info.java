@@ -1,2 +1,2 @@
-/** Who takes part in a group and where: changes of membership, and peers that are new, removed or lost. */
+/** The records and messages that say which peers a group has, and where: new, removed and lost peers. */
 package io.vertikv.store.group.member;

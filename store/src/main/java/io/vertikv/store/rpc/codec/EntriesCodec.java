@@ -12,7 +12,7 @@ import io.vertikv.raft.membership.MembershipCodec;
 import io.vertikv.raft.membership.MembershipPayload;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
-import io.vertikv.store.group.EntryBytes;
+import io.vertikv.store.group.entry.EntryBytes;
 import java.util.ArrayList;
 import java.util.List;
 

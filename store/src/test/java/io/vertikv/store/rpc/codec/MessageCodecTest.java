@@ -35,7 +35,7 @@ import io.vertikv.raft.message.WakeUp;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
-import io.vertikv.store.group.EntryBytes;
+import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.rpc.GroupMessage;
 import java.util.List;
 import java.util.SplittableRandom;

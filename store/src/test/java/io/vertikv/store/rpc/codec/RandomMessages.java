@@ -27,7 +27,7 @@ import io.vertikv.raft.message.VoteRequest;
 import io.vertikv.raft.message.WakeUp;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.store.bytes.Bytes;
-import io.vertikv.store.group.EntryBytes;
+import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.rpc.GroupMessage;
 import java.util.ArrayList;
 import java.util.List;

@@ -12,7 +12,7 @@ import io.vertikv.raft.log.LogMark;
 import io.vertikv.raft.message.AppendRequest;
 import io.vertikv.raft.message.WakeUp;
 import io.vertikv.store.bytes.Bytes;
-import io.vertikv.store.group.EntryBytes;
+import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.RpcConfig;
 import io.vertikv.store.rpc.StoreIdentity;

@@ -7,7 +7,7 @@ import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.txn.SharedSettings;
-import io.vertikv.txn.change.RetentionLeases;
+import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.RegionKeys;
 import java.util.Arrays;
 

@@ -7,10 +7,9 @@ import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.txn.region.RegionKeys;
+import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.region.lock.EndedTransactions;
-import io.vertikv.txn.region.lock.LockRecovery;
 import io.vertikv.txn.region.once.RequestCodec;
-import io.vertikv.txn.region.once.RequestLimits;
 import io.vertikv.txn.region.once.RequestWindow;
 
 /**

@@ -7,11 +7,11 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.SharedSettings;
-import io.vertikv.txn.change.RetentionLeases;
-import io.vertikv.txn.region.execute.Batch;
-import io.vertikv.txn.region.execute.KeyState;
+import io.vertikv.txn.lease.RetentionLeases;
+import io.vertikv.txn.region.batch.Batch;
+import io.vertikv.txn.region.batch.KeyState;
+import io.vertikv.txn.region.batch.RequestGroup;
 import io.vertikv.txn.region.once.RequestCodec;
-import io.vertikv.txn.region.once.RequestGroup;
 import java.util.List;
 
 /**

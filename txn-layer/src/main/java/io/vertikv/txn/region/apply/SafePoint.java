@@ -1,6 +1,6 @@
 package io.vertikv.txn.region.apply;
 
-import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.time.Timestamps;
 
 /**
  * Up to where history may go on this store: what is older than the retention, unless somebody in the cluster still reads it, or has a

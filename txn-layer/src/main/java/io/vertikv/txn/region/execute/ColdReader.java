@@ -5,6 +5,7 @@ import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.mvcc.Versioned;
+import io.vertikv.txn.region.batch.KeyState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;

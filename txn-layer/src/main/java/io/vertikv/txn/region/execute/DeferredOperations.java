@@ -3,6 +3,7 @@ package io.vertikv.txn.region.execute;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.wait.ParkedOperation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,6 +3,7 @@ package io.vertikv.txn.region.execute;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.wait.ParkedOperation;
 
 /**
  * The operation that runs alone (R8): an exclusive one, or a writing one that had to leave the loop. Nothing else is run from

@@ -1,6 +1,6 @@
 package io.vertikv.txn.region.execute;
 
-import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.ReadTier;
@@ -12,7 +12,7 @@ import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.change.ChangeLog;
-import io.vertikv.txn.change.RetentionLeases;
+import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.mvcc.PastCursor;
 import io.vertikv.txn.region.KeyOutsideRegion;

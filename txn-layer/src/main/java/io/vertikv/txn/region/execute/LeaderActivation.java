@@ -1,8 +1,8 @@
 package io.vertikv.txn.region.execute;
 
 import io.vertikv.txn.region.apply.DuePartitions;
+import io.vertikv.txn.region.apply.LockRecovery;
 import io.vertikv.txn.region.apply.RegionApplier;
-import io.vertikv.txn.region.lock.LockRecovery;
 import io.vertikv.txn.region.lock.LockTable;
 import java.util.List;
 import java.util.function.LongSupplier;

@@ -1,11 +1,12 @@
 package io.vertikv.txn.region.execute;
 
-import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.OutcomeNotifier;
@@ -15,16 +16,16 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionTimings;
 import io.vertikv.txn.region.RegionTraffic;
+import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.apply.AppliedState;
+import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.lock.EndedTransactions;
 import io.vertikv.txn.region.lock.LockTable;
-import io.vertikv.txn.region.lock.LockWaiters;
 import io.vertikv.txn.region.lock.UnitLocked;
-import io.vertikv.txn.region.once.RequestId;
 import io.vertikv.txn.region.once.RequestMemory;
 import io.vertikv.txn.region.once.RequestWindow;
+import io.vertikv.txn.region.wait.ParkedOperation;
 import io.vertikv.txn.region.wait.ReplicationWaiters;
-import io.vertikv.txn.region.wait.Waiter;
 import io.vertikv.txn.region.wait.Waiters;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -169,7 +170,7 @@ public final class OperationRunner {
   void drop(RegionFailure elsewhere) {
     active = false;
     fenced = false;
-    waiters.sendBack(all -> true);
+    waiters.sendBack((_, _) -> true);
     replicationWaiters.refuse(all -> true, elsewhere);
     for (ParkedOperation waiting : tx.locks().drop()) parking.refuse(waiting.operation, elsewhere);
     batches.drop(new RegionFailure.Unknown("leadership was lost before the write was known to be committed"),
@@ -338,7 +339,7 @@ public final class OperationRunner {
   /** False when there is nothing to run. */
   private boolean runNext() {
     if (!readsOnly() && waiters.hasWork()) {
-      RegionOperation fed = waiters.next(tx);
+      RegionOperation fed = waiters.next(tx::mayExist);
       if (fed != null) {
         attempt(fed, null);
         waiters.passes();
@@ -477,13 +478,13 @@ public final class OperationRunner {
   private void feed(RegionOperation operation) {
     // Names may stand for other keys from here on, and ranges be gone.
     if (tx.settled() || !batches.open().deletedRanges.isEmpty() || operation.mode() == RegionOperation.Mode.EXCLUSIVE)
-      waiters.sendBack(all -> true);
-    else waiters.written(tx);
+      waiters.sendBack((_, _) -> true);
+    else tx.eachWritten(row -> waiters.written(row.key, row.value == null));
   }
 
   /** Those whose keys do not lie in the region any more look for them elsewhere. */
   void parted() {
-    waiters.sendBack(this::isOutside);
+    waiters.sendBack((waiter, _) -> isOutside(waiter));
     replicationWaiters.refuse(this::isOutside, bounds.elsewhere(tx.agreed()));
   }
 
@@ -584,12 +585,12 @@ public final class OperationRunner {
 
   /** What these entries did of requests. */
   void requestsApplied(RequestWindow.Entry entry) {
-    if (once.applied(entry) && !waiters.isEmpty()) waiters.sendBack(this::isNamedTooLongAgo);
+    if (once.applied(entry) && !waiters.isEmpty()) waiters.sendBack((_, operation) -> isNamedTooLongAgo(operation));
   }
 
   /** Of its name nobody could tell any more whether it was done: it comes again with another one. */
-  private boolean isNamedTooLongAgo(Waiter waiter) {
-    RequestId name = waiter.operation.request();
+  private boolean isNamedTooLongAgo(RegionOperation operation) {
+    RequestId name = operation.request();
     return name != null && once.isForgotten(name);
   }
 

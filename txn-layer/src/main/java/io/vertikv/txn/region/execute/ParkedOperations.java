@@ -5,6 +5,8 @@ import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.batch.KeyState;
+import io.vertikv.txn.region.wait.ParkedOperation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;

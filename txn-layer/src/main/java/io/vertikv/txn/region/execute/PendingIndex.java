@@ -1,6 +1,7 @@
 package io.vertikv.txn.region.execute;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.region.batch.KeyState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

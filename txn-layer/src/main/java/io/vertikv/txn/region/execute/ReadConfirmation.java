@@ -5,6 +5,7 @@ import io.vertikv.store.group.RaftGroup;
 import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.batch.UnconfirmedReads;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -18,8 +18,9 @@ import io.vertikv.txn.RegionAccess;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
-import io.vertikv.txn.change.RetentionLease;
-import io.vertikv.txn.change.RetentionLeases;
+import io.vertikv.txn.Waiter;
+import io.vertikv.txn.lease.RetentionLease;
+import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.mvcc.MvccCursor;
 import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.mvcc.Versioned;
@@ -28,10 +29,11 @@ import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.apply.DueCursor;
-import io.vertikv.txn.region.execute.KeyState.Knowledge;
+import io.vertikv.txn.region.batch.Batch;
+import io.vertikv.txn.region.batch.KeyState;
+import io.vertikv.txn.region.batch.KeyState.Knowledge;
 import io.vertikv.txn.region.lock.EndedTransactions;
 import io.vertikv.txn.region.lock.LockTable;
-import io.vertikv.txn.region.wait.Waiter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -236,7 +238,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   }
 
   /** Rows that the operation has written, in the order of the writes; some more than once. */
-  public void eachWritten(Consumer<KeyState> each) {
+  void eachWritten(Consumer<KeyState> each) {
     for (int i = 0; i < undoCount; i++) {
       Undo done = undo.get(i);
       if (done.kind == Kind.ROW) each.accept(done.state);
@@ -273,7 +275,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   }
 
   /** Of a key that was written lately. False: there is certainly nothing now. Its row may have been evicted while the region waited for room. */
-  public boolean mayExist(byte[] key) {
+  boolean mayExist(byte[] key) {
     if (!bounds.contains(key)) return false;
     KeyState state = table.find(key, table.hash(key));
     return state == null || !state.known() || state.value != null;
@@ -369,7 +371,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   private KeyState read(byte[] key) {
     KeyState state = row(key);
     if (locks.isAboutToBeCleared()) locks.passClearer();
-    if (state.lock != null) locks.pass(state, false);
+    if (state.isLocked()) locks.pass(state, false);
     if (!state.known()) fetch(state);
     if (state.batch != null && !state.batch.committed) raiseGate(state.batch);
     return state;
@@ -413,7 +415,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     written += 1 + weight(value);
     KeyState state = row(key);
     if (locks.isClosed()) locks.passClosed();
-    if (state.lock != null) locks.pass(state, true);
+    if (state.isLocked()) locks.pass(state, true);
     if (value == null && state.knowledge == Knowledge.NEWEST && state.value == null) return;
     remember(state, value);
     if (state.batch != batch) {
@@ -543,7 +545,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   void expectReadable(byte[] unit) {
     KeyState state = row(unit);
     if (locks.isAboutToBeCleared()) locks.passClearer();
-    if (state.lock != null) locks.pass(state, false);
+    if (state.isLocked()) locks.pass(state, false);
   }
 
   @Override

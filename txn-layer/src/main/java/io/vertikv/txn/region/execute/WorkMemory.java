@@ -3,6 +3,7 @@ package io.vertikv.txn.region.execute;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.batch.HeapBytes;
 
 /**
  * What one running operation of a client holds of the {@link WorkBudget}. It is counted while it grows: a limit that is checked at the end

@@ -19,7 +19,7 @@ public final class EndedTransactions {
     return dueMillis == State.COMMITTED.dueMillis() || dueMillis == State.ROLLED_BACK.dueMillis();
   }
 
-  void add(byte[] record) { records.add(record); }
+  public void add(byte[] record) { records.add(record); }
 
   /** A reminder was moved. */
   public void moved(byte[] key, long oldDueMillis, long newDueMillis) {

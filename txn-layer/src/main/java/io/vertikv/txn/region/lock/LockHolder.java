@@ -2,8 +2,7 @@ package io.vertikv.txn.region.lock;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.Participant.Wait;
-import io.vertikv.txn.region.execute.KeyState;
-import io.vertikv.txn.region.execute.ParkedOperation;
+import io.vertikv.txn.region.wait.ParkedOperation;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,7 +25,7 @@ final class LockHolder {
   /** The error for its waiters, as of its last heartbeat; null: they may wait. */
   String busy;
   /** Rows of its units. */
-  final List<KeyState> rows = new ArrayList<>();
+  final List<LockableKey> rows = new ArrayList<>();
   List<ParkedOperation> waiters = new ArrayList<>(0);
 
   LockHolder(Bytes name, byte[] record, long nowNanos) {

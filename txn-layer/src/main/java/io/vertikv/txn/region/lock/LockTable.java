@@ -5,10 +5,9 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.action.TransactionRecord.State;
-import io.vertikv.txn.region.execute.KeyState;
-import io.vertikv.txn.region.execute.ParkedOperation;
 import io.vertikv.txn.region.lock.UnitLock.Mode;
 import io.vertikv.txn.region.lock.UnitLock.Use;
+import io.vertikv.txn.region.wait.ParkedOperation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -34,17 +33,17 @@ import java.util.function.Predicate;
  * the region's loop.
  */
 public final class LockTable implements Participant {
-  /** A record with what it says, as read by {@link LockRecovery}. */
+  /** A record with what it says, as read by {@code LockRecovery}. */
   public record Found(byte[] key, TransactionRecord record) {}
 
-  private final Function<byte[], KeyState> rows;
+  private final Function<byte[], LockableKey> rows;
   /** By their names. */
   private final Map<Bytes, LockHolder> all = new HashMap<>();
   /** How many of them are remembered by records, and how many of those have not ended. */
   private int remembered;
   private int prepared;
   /** Units that nobody else may read, for scans. */
-  private final NavigableMap<byte[], KeyState> alone = new TreeMap<>(Arrays::compareUnsigned);
+  private final NavigableMap<byte[], LockableKey> alone = new TreeMap<>(Arrays::compareUnsigned);
   /** Operations that run when nothing is remembered or nothing is prepared any more; until then no transaction begins here. */
   private final List<ParkedOperation> wantEmpty = new ArrayList<>(0);
   private final List<Runnable> noted = new ArrayList<>(0);
@@ -74,7 +73,7 @@ public final class LockTable implements Participant {
    * @param rows      finds or makes the row of a key
    * @param uniqueIds raises what the region gives out next
    */
-  public LockTable(Function<byte[], KeyState> rows, LongConsumer uniqueIds) {
+  public LockTable(Function<byte[], LockableKey> rows, LongConsumer uniqueIds) {
     this.rows = rows;
     this.uniqueIds = uniqueIds;
   }
@@ -116,7 +115,7 @@ public final class LockTable implements Participant {
   }
 
   /** For a row that has a lock. */
-  public void pass(KeyState row, boolean writes) {
+  public void pass(LockableKey row, boolean writes) {
     LockHolder other = row.lock.inTheWay(actors, writes ? Use.CHANGE : Use.READ);
     if (other != null) stoppedAt = row.key;
     stopAt(other);
@@ -145,8 +144,8 @@ public final class LockTable implements Participant {
   public void pass(KeyRange range) {
     if (isAboutToBeCleared()) passClearer();
     if (alone.isEmpty()) return;
-    NavigableMap<byte[], KeyState> part = alone.tailMap(range.start(), true);
-    for (KeyState row : part.values()) {
+    NavigableMap<byte[], LockableKey> part = alone.tailMap(range.start(), true);
+    for (LockableKey row : part.values()) {
       if (!range.contains(row.key)) return;
       pass(row, false);
     }
@@ -155,7 +154,7 @@ public final class LockTable implements Participant {
   /** For what rests on every key of the region. */
   public void passAll() {
     if (isAboutToBeCleared()) passClearer();
-    for (KeyState row : alone.values()) pass(row, false);
+    for (LockableKey row : alone.values()) pass(row, false);
   }
 
   /**
@@ -175,9 +174,9 @@ public final class LockTable implements Participant {
   }
 
   /** The first keys of units that may not be read, for an operation that leaves the loop. */
-  public NavigableMap<byte[], KeyState> unreadable() {
+  public NavigableMap<byte[], LockableKey> unreadable() {
     if (alone.isEmpty()) return alone;
-    NavigableMap<byte[], KeyState> others = new TreeMap<>(alone);
+    NavigableMap<byte[], LockableKey> others = new TreeMap<>(alone);
     others.values().removeIf(row -> row.lock.inTheWay(actors, Use.READ) == null);
     return others;
   }
@@ -226,7 +225,7 @@ public final class LockTable implements Participant {
   public boolean isClosedSince(long since) { return since == closedSince(); }
 
   /** An operation runs alone, whoever has closed the region; that one will find out. Returns those that may run now. */
-  List<ParkedOperation> reopen() {
+  public List<ParkedOperation> reopen() {
     return region.reopen();
   }
 
@@ -266,7 +265,7 @@ public final class LockTable implements Participant {
     return hold;
   }
 
-  private void take(KeyState row, LockHolder hold, Mode mode) {
+  private void take(LockableKey row, LockHolder hold, Mode mode) {
     if (row.lock == null) row.lock = new UnitLock(mode);
     row.lock.add(hold, mode);
     hold.rows.add(row);
@@ -276,7 +275,7 @@ public final class LockTable implements Participant {
   @Override
   public void awaitUnlocked(List<byte[]> units) {
     for (byte[] unit : units) {
-      KeyState row = rows.apply(unit);
+      LockableKey row = rows.apply(unit);
       if (row.lock != null) pass(row, true);
     }
   }
@@ -290,7 +289,7 @@ public final class LockTable implements Participant {
       LockHolder hold = all.computeIfAbsent(transaction, name -> new LockHolder(name, null, nowNanos));
       hold.silentSinceNanos = nowNanos;
       for (byte[] unit : units) {
-        KeyState row = rows.apply(unit);
+        LockableKey row = rows.apply(unit);
         if (row.lock == null || !row.lock.isHeldBy(hold)) take(row, hold, Mode.LOCKED);
       }
     });
@@ -334,7 +333,7 @@ public final class LockTable implements Participant {
     region.free(hold);
     if (hold.prepared && --prepared == 0) wakeWantEmpty();
     hold.prepared = false;
-    for (KeyState row : hold.rows) {
+    for (LockableKey row : hold.rows) {
       if (!row.lock.remove(hold)) continue;
       if (row.lock.mode() == Mode.ALONE) alone.remove(row.key);
       row.lock = null;
@@ -389,7 +388,7 @@ public final class LockTable implements Participant {
 
   /** One that has met a held unit elsewhere than on the loop. False: it may be free by now. */
   public boolean await(ParkedOperation parked, byte[] unit, long nowNanos) {
-    KeyState row = alone.get(unit);
+    LockableKey row = alone.get(unit);
     if (row == null) return false;
     await(parked, row.lock.inTheWay(null, Use.READ), unit, nowNanos);
     return true;
@@ -409,14 +408,14 @@ public final class LockTable implements Participant {
   /**
    * For a writing operation that is about to leave the loop, where nobody looks at locks. False: nobody has locked that unit.
    */
-  boolean awaitUnlocked(ParkedOperation parked, KeyState unit, long nowNanos) {
+  public boolean awaitUnlocked(ParkedOperation parked, LockableKey unit, long nowNanos) {
     LockHolder other = unit.lock == null ? null : unit.lock.inTheWay(null, Use.CHANGE);
     if (other != null) await(parked, other, unit.key, nowNanos);
     return other != null;
   }
 
   /** The same for the region as a whole. False: it is open. */
-  boolean awaitOpen(ParkedOperation parked, long nowNanos) {
+  public boolean awaitOpen(ParkedOperation parked, long nowNanos) {
     if (isClosed()) await(parked, region.closer(), null, nowNanos);
     return region.closer() != null;
   }
@@ -443,7 +442,7 @@ public final class LockTable implements Participant {
    *
    * @param forLocks whether for transactions that have locked, or for those that are prepared
    */
-  List<ParkedOperation> waitingSince(long nanos, boolean forLocks) {
+  public List<ParkedOperation> waitingSince(long nanos, boolean forLocks) {
     List<ParkedOperation> late = new ArrayList<>();
     Predicate<ParkedOperation> isLate = parked -> parked.heldSinceNanos - nanos <= 0 && late.add(parked);
     for (LockHolder hold : all.values()) if (hold.isRemembered() != forLocks) hold.waiters.removeIf(isLate);
@@ -452,7 +451,7 @@ public final class LockTable implements Participant {
   }
 
   /** Removes the operations that wait for a slow script, and returns each with its error. */
-  Map<ParkedOperation, String> takeWaitersOfBusy() {
+  public Map<ParkedOperation, String> takeWaitersOfBusy() {
     Map<ParkedOperation, String> refused = new LinkedHashMap<>();
     for (LockHolder hold : all.values()) {
       if (hold.busy == null) continue;
@@ -477,7 +476,7 @@ public final class LockTable implements Participant {
   }
 
   /** What was locked by transactions of which nothing was heard since that time is free. Returns those that may run now. */
-  List<ParkedOperation> unlockSilentSince(long nanos) {
+  public List<ParkedOperation> unlockSilentSince(long nanos) {
     awake.clear();
     List<LockHolder> silent = new ArrayList<>(0);
     for (LockHolder hold : all.values()) {

@@ -2,7 +2,7 @@ package io.vertikv.txn.region.lock;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.Participant;
-import io.vertikv.txn.region.execute.ParkedOperation;
+import io.vertikv.txn.region.wait.ParkedOperation;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -13,7 +13,7 @@ import java.util.List;
  * ALONE                 no               no                         no
  * </pre>
  */
-public final class UnitLock {
+final class UnitLock {
   enum Mode {
     /** A prepared transaction has read it. */
     RESTS,

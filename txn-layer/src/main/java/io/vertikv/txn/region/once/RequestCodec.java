@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.region.RegionKeys;
+import io.vertikv.txn.region.batch.RequestGroup;
 import java.util.ArrayList;
 import java.util.List;
 

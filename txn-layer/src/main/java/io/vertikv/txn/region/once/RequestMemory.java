@@ -1,7 +1,9 @@
 package io.vertikv.txn.region.once;
 
 import io.vertikv.txn.region.RegionConfig;
-import io.vertikv.txn.region.execute.Batch;
+import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.batch.Batch;
+import io.vertikv.txn.region.batch.RequestGroup;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.vertikv.txn.region.once;
 
+import io.vertikv.txn.region.RequestLimits;
+import io.vertikv.txn.region.batch.RequestGroup;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

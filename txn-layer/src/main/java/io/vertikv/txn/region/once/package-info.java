@@ -1,5 +1,5 @@
 /**
- * Requests are done once, however often they are sent: their ids, and the outcomes that each replica remembers. Begin
- * with {@code RequestMemory}.
+ * Requests are done once, however often they are sent: each replica remembers their outcomes. Begin with {@code
+ * RequestMemory}.
  */
 package io.vertikv.txn.region.once;

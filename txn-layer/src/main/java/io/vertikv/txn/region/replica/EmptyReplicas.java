@@ -2,10 +2,10 @@ package io.vertikv.txn.region.replica;
 
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.group.NewPeers;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.CreatePeer;
 import io.vertikv.store.group.member.CreatePeerAnswer;
-import io.vertikv.store.group.member.NewPeers;
 import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.group.member.ReplicaRecord;
 import io.vertikv.store.group.member.Tombstones;

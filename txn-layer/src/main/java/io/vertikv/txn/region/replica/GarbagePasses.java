@@ -1,6 +1,6 @@
 package io.vertikv.txn.region.replica;
 
-import io.vertikv.placement.tso.Timestamps;
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.loop.Loop;
 import java.util.ArrayDeque;
 import java.util.Collection;

@@ -49,7 +49,7 @@ public record RegionSplit(RegionEpoch epoch, List<Child> children) {
     children = List.copyOf(children);
   }
 
-  static RegionSplit of(RegionEpoch epoch, List<SplitChild> children, Membership parents, PeerAddresses homes) {
+  public static RegionSplit of(RegionEpoch epoch, List<SplitChild> children, Membership parents, PeerAddresses homes) {
     List<Child> made = new ArrayList<>();
     for (SplitChild child : children) {
       Map<Long, Long> childsHomes = new TreeMap<>();
@@ -69,7 +69,7 @@ public record RegionSplit(RegionEpoch epoch, List<Child> children) {
   }
 
   /** Null: these children can split off this region; or why not. */
-  static String refusal(Region parent, List<SplitChild> children, Membership members, PeerAddresses homes) {
+  public static String refusal(Region parent, List<SplitChild> children, Membership members, PeerAddresses homes) {
     if (children.isEmpty()) return "no children";
     if (members.isJoint()) return "its peers are being changed";
     for (int i = 0; i < members.peers().size(); i++) {
@@ -108,7 +108,7 @@ public record RegionSplit(RegionEpoch epoch, List<Child> children) {
   }
 
   /** @param before of the parent */
-  RegionRecord child(int at, RegionRecord before) {
+  public RegionRecord child(int at, RegionRecord before) {
     byte[] end = at + 1 < children.size() ? children.get(at + 1).start() : before.range().end();
     return new RegionRecord(new KeyRange(children.get(at).start(), end), epochAfter());
   }
@@ -119,7 +119,7 @@ public record RegionSplit(RegionEpoch epoch, List<Child> children) {
     return command.length > 0 && command[0] == VERSION;
   }
 
-  byte[] encode() {
+  public byte[] encode() {
     ByteWriter out = new ByteWriter().u8(VERSION).u64(epoch.version()).u64(epoch.confVersion());
     out.varint(children.size());
     for (Child child : children) {

@@ -1,5 +1,5 @@
 /**
- * One region becomes several: the fence at the leader, the entry, and what every replica writes for it. Begin with
- * {@code SplitFence}.
+ * The log entry that splits a region, and its recovery after a crash. Begin with {@code RegionSplit}. The leader
+ * proposes it in {@code SplitFence}, and every replica applies it in {@code SplitEffects}.
  */
 package io.vertikv.txn.region.split;

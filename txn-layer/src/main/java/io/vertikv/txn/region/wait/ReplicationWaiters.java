@@ -1,11 +1,13 @@
 package io.vertikv.txn.region.wait;
 
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +29,7 @@ public final class ReplicationWaiters implements Waiter.Owner {
   /** They are to be run again. */
   private final ArrayDeque<Waiter> ready = new ArrayDeque<>();
   private RaftGroup group;
-  private int count;
+  private final Map<Waiter, RegionOperation> operations = new HashMap<>();
 
   /** @param flush lets the region run */
   public ReplicationWaiters(OutcomeNotifier outcomes, Runnable flush) {
@@ -39,13 +41,14 @@ public final class ReplicationWaiters implements Waiter.Owner {
 
   /** The operation's run has found too few. False: it does not wait, and is to be told how many there are. */
   public boolean add(Waiter waiter, RegionOperation operation, long nowNanos) {
-    if (waiter.withdrawn) return false;
-    if (count >= Waiters.COUNT_MAX) {
+    if (waiter.isWithdrawn()) return false;
+    if (operations.size() >= Waiters.COUNT_MAX) {
       outcomes.failed(operation, new RegionFailure.Busy("too many clients wait for the replication of one region"));
       return true;
     }
-    if (count++ == 0) group.onCopies(this::look);
-    waiter.comes(this, operation, nowNanos, 0);
+    if (operations.isEmpty()) group.onCopies(this::look);
+    waiter.comes(this, nowNanos, 0);
+    operations.put(waiter, operation);
     lines.computeIfAbsent(waiter.copies, copies -> new LinkedHashSet<>()).add(waiter);
     return true;
   }
@@ -69,14 +72,14 @@ public final class ReplicationWaiters implements Waiter.Owner {
   /** Who is to run now; null: nobody. */
   public RegionOperation next() {
     Waiter next = ready.poll();
-    if (next == null) return null;
-    left(next);
-    return next.operation;
+    return next == null ? null : left(next);
   }
 
-  private void left(Waiter waiter) {
-    waiter.stands = false;
-    if (--count == 0) group.onCopies(null);
+  private RegionOperation left(Waiter waiter) {
+    waiter.leaves();
+    RegionOperation operation = operations.remove(waiter);
+    if (operations.isEmpty()) group.onCopies(null);
+    return operation;
   }
 
   /** It is run once more, to tell how many there are. */
@@ -91,15 +94,16 @@ public final class ReplicationWaiters implements Waiter.Owner {
 
   /** What this leader knows of their copies is not to be told: it leads no more, or their keys have gone elsewhere. */
   public void refuse(Predicate<Waiter> these, RegionFailure why) {
-    if (count == 0) return;
+    if (operations.isEmpty()) return;
     List<Waiter> all = new ArrayList<>(ready);
     lines.values().forEach(all::addAll);
     all.removeIf(these.negate());
+    List<RegionOperation> refused = new ArrayList<>();
     for (Waiter each : all) {
       if (!ready.remove(each)) lines.get(each.copies).remove(each);
-      left(each);
+      refused.add(left(each));
     }
     lines.values().removeIf(SequencedSet::isEmpty);
-    for (Waiter each : all) outcomes.failed(each.operation, why);
+    for (RegionOperation each : refused) outcomes.failed(each, why);
   }
 }

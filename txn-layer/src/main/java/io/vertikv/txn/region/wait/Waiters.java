@@ -1,19 +1,17 @@
 package io.vertikv.txn.region.wait;
 
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
-import io.vertikv.txn.region.execute.RegionTx;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -28,16 +26,11 @@ public final class Waiters implements Waiter.Owner {
   /** One more is refused. */
   static final int COUNT_MAX = 1 << 17;
 
-  private static final Comparator<Waiter> ARRIVAL = (a, b) -> {
-    long later = a.sinceNanos - b.sinceNanos;
-    return later != 0 ? Long.signum(later) : Long.compare(a.number, b.number);
-  };
-
   private static final class Line {
     final Bytes key;
     final Map<Object, TreeSet<Waiter>> byKind = new HashMap<>(2);
     /** The first of each kind that has not found nothing since the key was written last. */
-    final TreeSet<Waiter> hopeful = new TreeSet<>(ARRIVAL);
+    final TreeSet<Waiter> hopeful = new TreeSet<>(Waiter.ARRIVAL);
     /** It is among those that were written. */
     boolean written;
     /** So many are to run when the key is deleted. */
@@ -46,7 +39,7 @@ public final class Waiters implements Waiter.Owner {
     Line(Bytes key) { this.key = key; }
 
     void add(Waiter waiter) {
-      if (byKind.computeIfAbsent(waiter.kind, kind -> new TreeSet<>(ARRIVAL)).add(waiter) && waiter.endsWithKey)
+      if (byKind.computeIfAbsent(waiter.kind, kind -> new TreeSet<>(Waiter.ARRIVAL)).add(waiter) && waiter.endsWithKey)
         ending++;
     }
 
@@ -74,15 +67,15 @@ public final class Waiters implements Waiter.Owner {
   private final ArrayDeque<Line> written = new ArrayDeque<>();
   /** Whom the operation that runs now was taken from. */
   private Line served;
-  private int count;
+  private final Map<Waiter, RegionOperation> operations = new HashMap<>();
   private long arrivals;
 
   public Waiters(OutcomeNotifier outcomes) { this.outcomes = outcomes; }
 
   /** Nobody waits: nothing else need be asked. */
-  public boolean isEmpty() { return count == 0; }
+  public boolean isEmpty() { return operations.isEmpty(); }
 
-  int count() { return count; }
+  int count() { return operations.size(); }
 
   /** Somebody may be served. */
   public boolean hasWork() {
@@ -91,40 +84,37 @@ public final class Waiters implements Waiter.Owner {
 
   /** The operation's run has found nothing. False: it does not wait, and is to be told so. */
   public boolean add(Waiter waiter, RegionOperation operation, long nowNanos) {
-    if (waiter.withdrawn) return false;
-    if (count >= COUNT_MAX) {
+    if (waiter.isWithdrawn()) return false;
+    if (count() >= COUNT_MAX) {
       outcomes.failed(operation, new RegionFailure.Busy("too many clients wait for keys of one region"));
       return true;
     }
     if (served != null) served.disappoint(waiter.kind);
-    waiter.comes(this, operation, nowNanos, ++arrivals);
-    count++;
+    waiter.comes(this, nowNanos, ++arrivals);
+    operations.put(waiter, operation);
     for (Bytes key : waiter.keys) lines.computeIfAbsent(key, Line::new).add(waiter);
     return true;
   }
 
-  /** An operation has left these writes, and nothing has run since. */
-  public void written(RegionTx tx) {
-    tx.eachWritten(row -> {
-      Line line = lines.get(Bytes.of(row.key));
-      if (line == null || row.value == null && line.ending == 0) return;
-      // Who was served from a line has only taken.
-      if (line != served) line.hope();
-      if (line.written) return;
-      line.written = true;
-      written.add(line);
-    });
+  /** An operation has written or deleted the key, and nothing has run since. */
+  public void written(byte[] key, boolean deleted) {
+    Line line = lines.get(Bytes.of(key));
+    if (line == null || deleted && line.ending == 0) return;
+    // Who was served from a line has only taken.
+    if (line != served) line.hope();
+    if (line.written) return;
+    line.written = true;
+    written.add(line);
   }
 
   /** Who is to run now, taken out of all lines; null: nobody. */
-  public RegionOperation next(RegionTx tx) {
+  public RegionOperation next(Predicate<byte[]> mayExist) {
     served = null;
     for (Line line = written.peek(); line != null; line = written.peek()) {
-      if (!line.hopeful.isEmpty() && (line.ending > 0 || tx.mayExist(line.key.array()))) {
+      if (!line.hopeful.isEmpty() && (line.ending > 0 || mayExist.test(line.key.array()))) {
         Waiter first = line.hopeful.first();
         served = line;
-        leave(first);
-        return first.operation;
+        return leave(first);
       }
       written.remove();
       line.written = false;
@@ -137,9 +127,9 @@ public final class Waiters implements Waiter.Owner {
     served = null;
   }
 
-  private void leave(Waiter waiter) {
-    waiter.stands = false;
-    count--;
+  private RegionOperation leave(Waiter waiter) {
+    waiter.leaves();
+    RegionOperation operation = operations.remove(waiter);
     for (Bytes key : waiter.keys) {
       Line line = lines.get(key);
       // The same key may be named twice.
@@ -148,23 +138,23 @@ public final class Waiters implements Waiter.Owner {
       if (line.byKind.isEmpty()) lines.remove(key);
     }
     if (isEmpty()) written.clear();
+    return operation;
   }
 
   /** It completes with the nothing that it has found. */
   @Override
   public void sendBack(Waiter waiter) {
-    leave(waiter);
-    outcomes.completed(waiter.operation);
+    outcomes.completed(leave(waiter));
   }
 
   /** The same for all of whom this is true, in the order of their arrival. */
-  public void sendBack(Predicate<Waiter> these) {
+  public void sendBack(BiPredicate<Waiter, RegionOperation> these) {
     if (isEmpty()) return;
-    Set<Waiter> all = new HashSet<>();
-    for (Line line : lines.values())
-      for (TreeSet<Waiter> alike : line.byKind.values()) alike.stream().filter(these).forEach(all::add);
-    List<Waiter> sorted = new ArrayList<>(all);
-    sorted.sort(ARRIVAL);
+    List<Waiter> sorted = new ArrayList<>();
+    operations.forEach((waiter, operation) -> {
+      if (these.test(waiter, operation)) sorted.add(waiter);
+    });
+    sorted.sort(Waiter.ARRIVAL);
     sorted.forEach(this::sendBack);
   }
 }

@@ -1,6 +1,6 @@
 package io.vertikv.txn.route.remote;
 
-import io.vertikv.txn.region.once.RequestId;
+import io.vertikv.txn.region.RequestId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,6 +1,7 @@
 package io.vertikv.txn.route.remote;
 
 import io.vertikv.txn.region.Lane;
+import io.vertikv.txn.route.RedirectedOperations;
 import java.util.Arrays;
 
 /**

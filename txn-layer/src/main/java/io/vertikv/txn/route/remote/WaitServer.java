@@ -1,12 +1,15 @@
 package io.vertikv.txn.route.remote;
 
+import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.WaitingOperation;
-import io.vertikv.txn.region.once.RequestId;
-import io.vertikv.txn.region.wait.Waiter;
 import io.vertikv.txn.route.ReplicationOperation;
 import io.vertikv.txn.route.RoutedGateway;
+import io.vertikv.txn.route.wire.OperationReader;
+import io.vertikv.txn.route.wire.OperationResponse;
+import io.vertikv.txn.route.wire.WaitRequest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,2 @@
-/**
- * Operations between stores: what travels, and the leader's side that runs it. Begin with {@code OperationServer}.
- */
+/** The leader's side of operations that come from other stores. Begin with {@code OperationServer}. */
 package io.vertikv.txn.route.remote;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.batch.KeyState;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.region.batch.Batch;
+import io.vertikv.txn.region.batch.KeyState;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.store.engine.Family;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionKeys;
+import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.region.Rows;
 import io.vertikv.txn.region.SplitOutcome;
 import io.vertikv.txn.region.TestOperation;

@@ -3,8 +3,8 @@ package io.vertikv.txn.region.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.placement.tso.TimestampSource;
-import io.vertikv.placement.tso.Timestamps;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.quorum.PeerSet;

@@ -12,12 +12,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
+import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestStore;
-import io.vertikv.txn.region.once.RequestId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

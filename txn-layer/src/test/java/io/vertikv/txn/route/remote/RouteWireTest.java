@@ -19,7 +19,7 @@ import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.TransactionHeartbeat;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionRoute;
-import io.vertikv.txn.region.once.RequestId;
+import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.route.ActionOperation;
 import io.vertikv.txn.route.InFlightOperations;
 import io.vertikv.txn.route.Note;
@@ -27,6 +27,9 @@ import io.vertikv.txn.route.PendingOperation;
 import io.vertikv.txn.route.RouteCluster;
 import io.vertikv.txn.route.RouteConfig;
 import io.vertikv.txn.route.RouteTime;
+import io.vertikv.txn.route.wire.OperationRequest;
+import io.vertikv.txn.route.wire.OperationResponse;
+import io.vertikv.txn.route.wire.WaitRequest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -56,17 +59,17 @@ class RouteWireTest {
     PendingOperation named = pending(Note.inLane(Note.Mode.WRITE, "a", null, 42), 7);
     named.uncertain = true;
     named.setsOut(3);
-    assertArrayEquals(hex(NAMED), OperationRequest.encode(2, 255, 5, named));
+    assertArrayEquals(hex(NAMED), named.encode(2, 255, 5));
     PendingOperation nameless = pending(Note.read("b"), 0);
     nameless.setsOut(3);
-    assertArrayEquals(hex(NAMELESS), OperationRequest.encode(2, 255, 5, nameless));
+    assertArrayEquals(hex(NAMELESS), nameless.encode(2, 255, 5));
   }
 
   @Test
   void oneThatMovedHereKeepsTheNameOfItsFirstStream() {
     PendingOperation moved = pending(Note.write("a"), 7);
     moved.setsOut(3);
-    byte[] asked = OperationRequest.encode(2, 254, 5, moved);
+    byte[] asked = moved.encode(2, 254, 5);
     assertArrayEquals(hex("02 02 0000000000000002 00000000000000fe 03 05 00 05 07 00000000000000ff 0161"), asked);
     OperationRequest ask = OperationRequest.decode(asked);
     assertEquals(new OperationRequest(2, 254, 3, 5, 0, new RequestId(255, 7, false), ask.operation()), ask);

@@ -1,0 +1,65 @@
+package io.vertikv.txn.lease;
+
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The leases of one region. They are replicated with its data and handed on when it splits, so they hold from the entry that brings them, whoever
+ * leads. Immutable.
+ *
+ * <pre>
+ * count varint | (name sized | kinds u8 | from ts u64 | ms varint | until ms u64)*
+ * </pre>
+ */
+public record RetentionLeases(List<RetentionLease> all) {
+  public static final RetentionLeases NONE = new RetentionLeases(List.of());
+
+  public boolean isEmpty() { return all.isEmpty(); }
+
+  /** Without those that have lapsed by then. */
+  public RetentionLeases at(long clockMillis) {
+    if (all.isEmpty() || all.stream().allMatch(lease -> lease.untilMillis() > clockMillis)) return this;
+    return new RetentionLeases(all.stream().filter(lease -> lease.untilMillis() > clockMillis).toList());
+  }
+
+  public boolean keep(RetentionLease.Kind kind) {
+    return !all.isEmpty() && keptFrom(kind) != Long.MAX_VALUE;
+  }
+
+  /** The oldest timestamp that anybody wants; Long.MAX_VALUE: nobody wants any. */
+  public long keptFrom(RetentionLease.Kind kind) {
+    long from = Long.MAX_VALUE;
+    for (int i = 0; i < all.size(); i++)
+      if (all.get(i).kinds().contains(kind)) from = Math.min(from, all.get(i).fromTs());
+    return from;
+  }
+
+  public Optional<RetentionLease> find(Bytes name) {
+    return all.stream().filter(lease -> lease.name().equals(name)).findFirst();
+  }
+
+  /** In place of its namesake. */
+  public RetentionLeases with(RetentionLease lease) {
+    return new RetentionLeases(Stream.concat(without(lease.name()).all.stream(), Stream.of(lease)).toList());
+  }
+
+  public RetentionLeases without(Bytes name) {
+    return new RetentionLeases(all.stream().filter(lease -> !lease.name().equals(name)).toList());
+  }
+
+  public void writeTo(ByteWriter out) {
+    out.varint(all.size());
+    all.forEach(lease -> lease.writeTo(out));
+  }
+
+  public static RetentionLeases readFrom(ByteReader in) {
+    List<RetentionLease> all = new ArrayList<>();
+    for (long left = in.varint(); left > 0; left--) all.add(RetentionLease.readFrom(in));
+    return new RetentionLeases(List.copyOf(all));
+  }
+}

@@ -1,0 +1,88 @@
+package io.vertikv.txn.region.batch;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.Version;
+import io.vertikv.txn.lease.RetentionLeases;
+import io.vertikv.txn.region.CommitTimes;
+import io.vertikv.txn.region.RegionOperation;
+import java.util.ArrayList;
+import java.util.Arrays;
+
+/**
+ * What one run of the inbox wrote: one Raft entry, one commit timestamp, one write to the engine. Operations whose replies
+ * read or wrote it wait here until it is committed (R2).
+ */
+public final class Batch implements Version, CommitTimes {
+  /** A moved reminder. */
+  public record Reminder(byte[] key, long oldDueMillis, long newDueMillis) {}
+
+  /** Rises by one per batch of the region; what a gate compares. */
+  public final long sequence;
+  /** Keys written, each once; a state whose {@link KeyState#batch} is another one by now was rolled back. */
+  public final ArrayList<KeyState> states = new ArrayList<>();
+  public final ArrayList<Reminder> reminders = new ArrayList<>();
+  public final ArrayList<KeyRange> deletedRanges = new ArrayList<>();
+  /** See {@link io.vertikv.txn.LeaderDuties#writeAsOf}: of the ranges. */
+  public long deletedAsOf;
+  /** Null: they stay as they are. */
+  public SharedSettings settings;
+  /** See {@link io.vertikv.txn.LeaderDuties#writeAsOf}. */
+  public long settledAsOf;
+  /** Null: they stay as they are. */
+  public RetentionLeases leases;
+  /** What it has done of requests that are remembered. */
+  public final ArrayList<RequestGroup> requests = new ArrayList<>(0);
+  /** Ran before the batch was proposed: that it commits proves that this replica led after they ran. */
+  public final ArrayList<RegionOperation> gated = new ArrayList<>();
+  /** Read it later: its commit says nothing about that moment. Null: nobody has. */
+  public UnconfirmedReads readLater;
+  public long[] counterDeltas = new long[0];
+  public long commitTs;
+  public long index;
+  public long payloadBytes;
+  public boolean committed;
+  /** It is written although it does nothing, for the time that it tells: what is remembered of requests may be forgotten. */
+  public boolean tellsTime;
+  public long startedNanos;
+  public long proposedNanos;
+  public long loggedNanos;
+  public long committedNanos;
+
+  public Batch(long sequence) { this.sequence = sequence; }
+
+  /** {@link Version#UNDECIDED} until the run has ended and the batch has its timestamp. */
+  @Override
+  public long commitTs() { return commitTs == 0 ? UNDECIDED : commitTs; }
+
+  @Override
+  public long proposedNanos() { return proposedNanos; }
+
+  @Override
+  public long loggedNanos() { return loggedNanos; }
+
+  @Override
+  public long committedNanos() { return committedNanos; }
+
+  public void count(int counter, long delta) {
+    if (counter >= counterDeltas.length) counterDeltas = Arrays.copyOf(counterDeltas, counter + 8);
+    counterDeltas[counter] += delta;
+  }
+
+  /** What its writes take in its entry, about. */
+  public long loggedBytes() {
+    long bytes = 0;
+    for (KeyState state : states) if (state.batch == this) bytes += state.loggedBytes();
+    return bytes;
+  }
+
+  public boolean isEmpty() {
+    // What was written and taken back again has been done all the same.
+    if (tellsTime || settings != null || leases != null || !requests.isEmpty() || !reminders.isEmpty()
+        || !deletedRanges.isEmpty())
+      return false;
+    for (KeyState state : states) if (state.batch == this && state.changes()) return false;
+    for (long delta : counterDeltas) if (delta != 0) return false;
+    return true;
+  }
+}

@@ -1,0 +1,98 @@
+package io.vertikv.txn.region.batch;
+
+import io.vertikv.txn.Version;
+import io.vertikv.txn.region.lock.LockableKey;
+import io.vertikv.txn.region.wait.ParkedOperation;
+import java.util.ArrayList;
+
+/** What the leader knows of one key: its newest version, committed or not. A row of {@code KeyTable}. */
+public final class KeyState extends LockableKey {
+  /** Objects, array headers, table slot: measured with a heap histogram, rounded up. */
+  private static final int OVERHEAD_BYTES = 144;
+
+  private static final int ENTRY_BYTES = 8;
+
+  public enum Knowledge {
+    /** Nothing: as if the row were not there. */
+    NONE,
+    /** A worker is reading it. */
+    LOADING,
+    /** {@link #value} and {@link #commitTs} are the newest version. */
+    NEWEST,
+    /** Written without having been read: {@link #value} holds, its version in the engine is not known. */
+    BLIND
+  }
+
+  public final int hash;
+  public KeyState next;
+  public Knowledge knowledge = Knowledge.NONE;
+  /** Null when absent. */
+  public byte[] value;
+  /**
+   * Of the newest version that is in the engine; 0 when there is none, or none known. Of a key that a batch has made and deleted again the engine knows nothing,
+   * but whoever has watched it must not find it unchanged: until the row is evicted, that batch's.
+   */
+  public long commitTs;
+  /** The batch that wrote {@link #value}, until the engine has it; null then. */
+  public Batch batch;
+  /** The commit_ts of {@link #value} when that is not the batch's; else 0. Of no meaning without a batch. */
+  public long asOf;
+  /** There was certainly nothing when the batch first wrote the key. */
+  public boolean wasAbsent;
+  /** Used since the eviction's hand passed; a new row has a first chance. */
+  public boolean referenced = true;
+  public boolean indexed;
+  /** Where {@code RegionTx} may have noted how it was before the operation that runs. */
+  public int undoAt;
+  public ArrayList<ParkedOperation> waiters;
+
+  public KeyState(byte[] key, int hash) {
+    super(key);
+    this.hash = hash;
+  }
+
+  public boolean known() { return knowledge == Knowledge.NEWEST || knowledge == Knowledge.BLIND; }
+
+  /** False when the batch created the key and deleted it again: there is nothing to say to the engine. */
+  public boolean changes() {
+    return value != null || !wasAbsent;
+  }
+
+  public Version version() {
+    if (batch != null && asOf == 0) return batch;
+    long known = batch == null ? commitTs : asOf;
+    return () -> known;
+  }
+
+  /** The engine has what {@link #batch} has made of it. */
+  public void settle() {
+    knowledge = Knowledge.NEWEST;
+    commitTs = asOf == 0 ? batch.commitTs : asOf;
+  }
+
+  public boolean evictable() { return batch == null && !isLocked() && knowledge != Knowledge.LOADING; }
+
+  /** It is evicted. Whoever still has it in a list, such as {@code PendingIndex}, does not keep the value in memory. */
+  public void leaves() {
+    knowledge = Knowledge.NONE;
+    value = null;
+  }
+
+  /** In an entry: the key, the value, their lengths, and what it is. */
+  public int loggedBytes() {
+    return ENTRY_BYTES + key.length + (value == null ? 0 : value.length);
+  }
+
+  public int sizeBytes() { return sizeBytes(key, value); }
+
+  public static int sizeBytes(byte[] key, byte[] value) {
+    return OVERHEAD_BYTES + key.length + (value == null ? 0 : value.length);
+  }
+
+  /** What it takes of the heap at worst. */
+  public int heapBytes() {
+    return OVERHEAD_BYTES + heapBytes(key) + heapBytes(value);
+  }
+
+  public static int heapBytes(byte[] array) { return array == null ? 0 : (int) HeapBytes.ofArray(array.length); }
+}

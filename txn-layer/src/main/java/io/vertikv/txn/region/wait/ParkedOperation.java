@@ -1,0 +1,18 @@
+package io.vertikv.txn.region.wait;
+
+import io.vertikv.txn.region.RegionOperation;
+
+/** An operation that waits for keys to be loaded. */
+public final class ParkedOperation {
+  public final RegionOperation operation;
+  /** Keys still being read. */
+  public int awaited;
+  /** How often it has been run in vain. */
+  public int rounds;
+  /** Since when it waits for transactions over several regions to end; 0: it never had to. */
+  public long heldSinceNanos;
+  /** The first key of the unit that it waited for last; null: none, or the whole region. */
+  public byte[] heldAt;
+
+  public ParkedOperation(RegionOperation operation) { this.operation = operation; }
+}

@@ -1,0 +1,50 @@
+package io.vertikv.txn.route;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.Lane;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+class RedirectedOperationsTest {
+  private final RedirectedOperations sentBack = new RedirectedOperations();
+
+  private record Write(Lane lane) implements RegionOperation {
+    @Override
+    public Mode mode() { return Mode.WRITE; }
+
+    @Override
+    public void keys(Consumer<byte[]> each) { each.accept(new byte[1]); }
+
+    @Override
+    public void run(Tx tx) {}
+
+    @Override
+    public void completed() {}
+
+    @Override
+    public void failed(RegionFailure failure) {}
+  }
+
+  /** Found by the simulator, seed 946483456: DBSIZE was answered before writes that came before it were done at another leader. */
+  @Test
+  void whatIsBehindOneOfUnknownFateComesAgainWithIt() {
+    Write unsure = new Write(new Lane());
+    sentBack.refused(unsure, 3, new RegionFailure.Unknown("forgotten"));
+    assertTrue(sentBack.has(unsure.lane(), 3));
+    assertFalse(sentBack.has(new Lane(), 3), "others do not wait for it");
+    assertFalse(sentBack.has(unsure.lane(), 4), "it has come before them");
+  }
+
+  @Test
+  void whoeverIsToldAnOutcomeKeepsNobodyBack() {
+    Write full = new Write(new Lane());
+    sentBack.refused(full, 3, new RegionFailure.DiskFull("no space left"));
+    sentBack.refused(full, 3, null);
+    assertFalse(sentBack.has(full.lane(), 3));
+  }
+}
