@@ -1,23 +1,26 @@
 package io.vertikv.server;
 
 import io.vertikv.resp.admin.AdminCommands;
+import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.admin.ServerFacts;
 import io.vertikv.resp.cluster.ClusterClients;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.ServerCommands;
+import io.vertikv.resp.node.FrontPorts;
+import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.server.NetDialer;
-import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.operation.Migration;
-import io.vertikv.server.feature.FeatureHost;
+import io.vertikv.resp.session.stats.MemoryAccount;
 import io.vertikv.server.feature.NodeFeature;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** The commands that need facts of the process or sockets, such as INFO, CONFIG and MIGRATE. */
-record AdminFeature(ServerFacts facts, NetDialer dialer) implements NodeFeature {
+record AdminFeature(ServerFacts facts, NetDialer dialer, RedisReplication replication,
+    Supplier<List<MemoryAccount>> storeAccounts) implements NodeFeature {
 
   @Override
   public List<CommandSpec> commands(Databases databases) { return ServerCommands.table(databases); }
@@ -30,5 +33,7 @@ record AdminFeature(ServerFacts facts, NetDialer dialer) implements NodeFeature 
   }
 
   @Override
-  public void attach(FrontEnd frontEnd, FeatureHost host) { frontEnd.serve(new ClusterClients(facts::cluster)); }
+  public FrontPorts addPorts(FrontPorts ports) {
+    return ports.withServer(replication, new ClusterClients(facts::cluster), storeAccounts);
+  }
 }

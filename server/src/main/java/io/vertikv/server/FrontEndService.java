@@ -1,11 +1,11 @@
 package io.vertikv.server;
 
+import io.vertikv.resp.database.SwapMigration;
+import io.vertikv.resp.node.RegionFacts;
 import io.vertikv.resp.server.RespServer;
 import io.vertikv.resp.server.SecurePort;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
-import io.vertikv.resp.session.RegionFacts;
-import io.vertikv.resp.session.SwapMigration;
 import io.vertikv.server.cluster.ClientAddress;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.config.TlsConfig;
@@ -48,7 +48,7 @@ final class FrontEndService implements Service {
     this.store = store;
     regions = new RegionFacts(store.routes(), new SecureRandom());
     host = ClientAddress.hostOf(context.config());
-    oldSwaps = new SwapMigration(store.loop(), store.core().routing().home(), frontEnd.databases());
+    oldSwaps = new SwapMigration(store.loop(), store.core().routing().home(), frontEnd.databases().latest());
   }
 
   /**

@@ -23,6 +23,7 @@ import io.vertikv.server.store.StoreVolume;
 import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** How a node is put together: the only place that knows every module. */
 public final class NodeAssembly implements NodeServices {
@@ -48,13 +49,17 @@ public final class NodeAssembly implements NodeServices {
     StoreService store = StoreService.open(context, volume, member);
     Scripts scripts = new Scripts(() -> store.supports(Feature.SCRIPTS), () -> store.supports(Feature.FUNCTIONS),
         System::nanoTime);
+    // The front end answers REPLICAOF through the replication, which writes through the front end's loops.
+    AtomicReference<FrontEndService> served = new AtomicReference<>();
+    ReplicationService replication = new ReplicationService(context, member.store(), () -> served.get().loops());
+    AdminFeature admin = new AdminFeature(store.facts(), new NetDialer(context.vertx()), replication,
+        store::memoryAccounts);
     FrontEnd frontEnd = store.core().openFrontEnd(
-        NodeFeatures.all(new AdminFeature(store.facts(), new NetDialer(context.vertx())), users.feature(), scripts));
+        NodeFeatures.all(admin, users.feature(), scripts));
     users.serve(frontEnd.access(), store);
     if (cluster != null) cluster.admitThrough(store, frontEnd.access());
     scripts.limit(context.config().memory().scriptBytes(), context.config().memory().workBytes());
     scripts.clustered(store.facts().clustered() || frontEnd.config().clusterMode());
-    frontEnd.reportMemory(store::memoryAccounts);
     frontEnd.events().tellOf(EventKind.parse(context.config().server().keyspaceEvents()));
     frontEnd.busyReplyAfter(context.config().server().busyReplyMillis());
     frontEnd.slowLog().keep(context.config().watch().slowlogLength());
@@ -68,10 +73,9 @@ public final class NodeAssembly implements NodeServices {
     services.add(users);
     services.add(new RunningScripts(scripts));
     FrontEndService clients = new FrontEndService(context, frontEnd, store, member);
+    served.set(clients);
     services.add(clients);
-    ReplicationService replication = new ReplicationService(context, member.store(), clients::loops);
     context.meters().getPrometheusRegistry().register(new FollowMetrics(replication::masters));
-    frontEnd.replicateWith(replication);
     context.door().open(new FollowPage(replication, () -> store.supports(Feature.RETENTION)));
     services.add(replication);
     LeaseLimit leaseLimit = new LeaseLimit(store::leases, replication.ownNode());

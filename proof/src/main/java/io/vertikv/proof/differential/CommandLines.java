@@ -1,11 +1,11 @@
 package io.vertikv.proof.differential;
 
+import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.ConnectionCommands;
-import io.vertikv.resp.command.DataCommands;
 import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.ServerCommands;
-import io.vertikv.resp.command.TransactionCommands;
+import io.vertikv.resp.command.table.ConnectionCommands;
+import io.vertikv.resp.command.table.DataCommands;
+import io.vertikv.resp.command.table.TransactionCommands;
 import io.vertikv.resp.eval.Scripts;
 import java.util.Collection;
 import java.util.LinkedHashMap;

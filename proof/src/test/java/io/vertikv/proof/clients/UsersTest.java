@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
-import io.vertikv.resp.acl.Login;
+import io.vertikv.resp.session.Login;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.ctl.CtlCommand;
 import io.vertx.core.json.JsonObject;

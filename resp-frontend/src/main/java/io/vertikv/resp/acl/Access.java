@@ -3,9 +3,8 @@ package io.vertikv.resp.acl;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Caller;
 import io.vertikv.resp.command.generic.SortCommands;
+import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.session.BoundCommand;
-import io.vertikv.resp.session.client.ClientInfo;
 import io.vertikv.store.bytes.ByteReader;
 import java.util.Arrays;
 import java.util.Collection;
@@ -26,14 +25,14 @@ public final class Access {
    *
    * @param table null: this node has yet to learn it
    */
-  record State(UserTable table, User byDefault) {
+  public record State(UserTable table, User byDefault) {
     /** Null: there is none. */
-    User user(String name) {
+    public User user(String name) {
       return name.equals(User.DEFAULT) ? byDefault : table.users().get(name);
     }
 
     /** By name, the default user among them. */
-    Collection<User> all() {
+    public Collection<User> all() {
       SortedMap<String, User> all = new TreeMap<>(table.users());
       all.put(User.DEFAULT, byDefault);
       return all.values();
@@ -88,23 +87,25 @@ public final class Access {
   }
 
   /** The default user of a table that does not define him. */
-  synchronized User ofPassword() { return ofPassword; }
+  public synchronized User ofPassword() {
+    return ofPassword;
+  }
 
-  State state() { return state; }
+  public State state() { return state; }
 
-  CommandCatalog catalog() { return catalog; }
+  public CommandCatalog catalog() { return catalog; }
 
   public DenialLog denials() { return denials; }
 
   public void auditTo(AuditLog log) { audit = log; }
 
-  void audit(String what, String user, String client, Map<String, String> details) {
+  public void audit(String what, String user, String client, Map<String, String> details) {
     audit.write(new AuditLog.Event(what, user, client, details));
   }
 
   void share(SharedUsers with) { shared = with; }
 
-  SharedUsers shared() { return shared; }
+  public SharedUsers shared() { return shared; }
 
   /** The configured password is that of the default user no more. */
   public boolean definesDefault() {
@@ -129,7 +130,7 @@ public final class Access {
   // Checks.
 
   /** The user, if that is his password; else null, and it is noted. */
-  User authenticate(State now, String name, byte[] password, Attempt attempt) {
+  public User authenticate(State now, String name, byte[] password, Attempt attempt) {
     User user = now.user(name);
     // An unknown name takes as long as a wrong password.
     boolean right = (user == null ? now.byDefault : user).accepts(password) && user != null;
@@ -139,10 +140,10 @@ public final class Access {
   }
 
   /** @param described the client as CLIENT INFO shows it */
-  record Attempt(String context, String client, Supplier<String> described, long nowMillis) {}
+  public record Attempt(String context, String client, Supplier<String> described, long nowMillis) {}
 
   /** Why he may not, as an error's text without its code; null: he may. A refusal is noted. */
-  String refusal(User user, BoundCommand command, Args args, Supplier<Attempt> attempt) {
+  public String refusal(User user, BoundCommand command, Args args, Supplier<Attempt> attempt) {
     Denial denial = user.check(command, args);
     if (denial == null) return null;
     Attempt by = attempt.get();
@@ -153,7 +154,7 @@ public final class Access {
   }
 
   /** SORT reads keys that it does not name. Null: he may, or it does not. */
-  static CommandError patternRefusal(User user, BoundCommand command, Args args) {
+  public static CommandError patternRefusal(User user, BoundCommand command, Args args) {
     String option = command.sorts ? SortCommands.patternOption(args) : null;
     if (option == null || user.readsAllKeys(command, args)) return null;
     return new CommandError("ERR " + option + " option of SORT denied due to insufficient ACL permissions.");
@@ -192,8 +193,8 @@ public final class Access {
   private static Attempt attempt(User user, Caller caller, long nowMillis) {
     String line = caller.client().startsWith("id=")
         ? caller.client()
-        : ClientInfo.of(caller.client(), user.shownName());
-    return new Attempt("lua", ClientInfo.address(line), () -> line, nowMillis);
+        : clientLine(caller.client(), user.shownName());
+    return new Attempt("lua", address(line), () -> line, nowMillis);
   }
 
   /**
@@ -208,7 +209,7 @@ public final class Access {
     if (now.table == null) return Verdict.NOT_YET;
     boolean isProtected = !isLocal && turnsStrangersAway();
     if (now.table.users().isEmpty() && now.byDefault.isOpen()) return isProtected ? Verdict.PROTECTED : Verdict.ALLOWED;
-    Attempt attempt = new Attempt("admin", client, () -> ClientInfo.of(client, ""), nowMillis);
+    Attempt attempt = new Attempt("admin", client, () -> clientLine(client, ""), nowMillis);
     User user = name != null
         ? authenticate(now, RuleText.of(name), password, attempt)
         : now.byDefault.isOpen() ? now.byDefault : null;
@@ -216,5 +217,17 @@ public final class Access {
     if (isProtected && user.isOpen()) return Verdict.PROTECTED;
     Args as = Args.of(0, RuleText.bytes("CONFIG"), RuleText.bytes(changes ? "SET" : "GET"));
     return refusal(user, catalog.find(as), as, () -> attempt) == null ? Verdict.ALLOWED : Verdict.NOT_ALLOWED;
+  }
+
+  /** The line of CLIENT LIST for a client without a session here, such as one of the admin port. Client libraries expect every field. */
+  private static String clientLine(String address, String user) {
+    return "id=0 addr=" + address + " laddr= fd=0 name= age=0 idle=0 flags=N db=0 sub=0 psub=0 ssub=0 multi=-1 qbuf=0"
+        + " qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl=0 oll=0 omem=0 tot-mem=0 events= cmd=NULL user=" + user
+        + " redir=-1 resp=2 lib-name= lib-ver=";
+  }
+
+  /** The field addr of a line. */
+  private static String address(String line) {
+    return line.substring(line.indexOf(" addr=") + " addr=".length(), line.indexOf(" laddr="));
   }
 }

@@ -1,7 +1,7 @@
 package io.vertikv.resp.acl;
 
 /** A rule that cannot be applied, with Redis' words for why. An answer, not a defect: no stack trace. */
-final class BadRule extends RuntimeException {
+public final class BadRule extends RuntimeException {
   static final BadRule SYNTAX = new BadRule("Syntax error");
   static final BadRule UNKNOWN = new BadRule("Unknown command or category name in ACL");
   static final BadRule DATABASES = new BadRule(

@@ -1,15 +1,15 @@
 package io.vertikv.resp.acl;
 
-import io.vertikv.resp.admin.MissingCommands;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Category;
-import io.vertikv.resp.command.CommandSpec.Subject;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Subject;
 import io.vertikv.resp.command.KeySpec;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
-import io.vertikv.resp.session.BoundCommand;
-import io.vertikv.resp.session.BoundCommands;
+import io.vertikv.resp.command.MissingCommands;
+import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.resp.command.table.BoundCommands;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -21,7 +21,7 @@ import java.util.function.IntUnaryOperator;
 
 /** What rules say of the command table: commands by name and category, and what each does with which of its arguments. Immutable. */
 public final class CommandCatalog {
-  static final List<String> CATEGORIES = Arrays.stream(Category.values()).map(Category::text).toList();
+  public static final List<String> CATEGORIES = Arrays.stream(Category.values()).map(Category::text).toList();
   /** Of Redis 8 and its modules. No command here belongs to them, so a rule that names one changes nothing. */
   private static final List<String> EMPTY_CATEGORIES = List.of("array", "bloom", "cms", "cuckoo", "json", "search",
       "tdigest", "timeseries", "topk");
@@ -88,7 +88,7 @@ public final class CommandCatalog {
   }
 
   /** Null: there is no such category. Not to be changed. */
-  BitSet inCategory(String category) {
+  public BitSet inCategory(String category) {
     return byCategory.get(category);
   }
 
@@ -97,7 +97,7 @@ public final class CommandCatalog {
     return writingKeys;
   }
 
-  BoundCommand at(int index) { return commands.at(index); }
+  public BoundCommand at(int index) { return commands.at(index); }
 
   /** What the arguments ask for; null: nothing that there is. */
   public BoundCommand find(Args args) {

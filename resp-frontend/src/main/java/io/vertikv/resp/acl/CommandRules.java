@@ -1,7 +1,7 @@
 package io.vertikv.resp.acl;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.session.BoundCommand;
+import io.vertikv.resp.command.table.BoundCommand;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.vertikv.resp.acl;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.session.BoundCommand;
+import io.vertikv.resp.command.table.BoundCommand;
 import java.util.Locale;
 
 /**
@@ -9,7 +9,7 @@ import java.util.Locale;
  *
  * @param position of the key or channel; 0: none in particular
  */
-record Denial(Reason reason, int position) {
+public record Denial(Reason reason, int position) {
   static final Denial OF_COMMAND = new Denial(Reason.COMMAND, 0);
   static final Denial OF_ALL_KEYS = new Denial(Reason.KEY, 0);
 
@@ -40,7 +40,7 @@ record Denial(Reason reason, int position) {
   }
 
   /** For ACL DRYRUN, with the names as their bytes are. */
-  byte[] explanation(User user, BoundCommand command, Args args) {
+  public byte[] explanation(User user, BoundCommand command, Args args) {
     return RuleText.bytes(sentence(user.name(), object(command, args)));
   }
 
@@ -50,7 +50,7 @@ record Denial(Reason reason, int position) {
   }
 
   /** Without any names. */
-  String inGeneral() {
+  public String inGeneral() {
     return "no permission to " + switch (reason) {
       case AUTH, COMMAND -> "execute the command or subcommand";
       case KEY -> "touch the specified keys";

@@ -36,7 +36,7 @@ public final class DenialLog {
     keep(entriesMax);
   }
 
-  synchronized void clear() { entries.clear(); }
+  public synchronized void clear() { entries.clear(); }
 
   public synchronized int entriesMax() { return entriesMax; }
 
@@ -53,7 +53,7 @@ public final class DenialLog {
     return all;
   }
 
-  synchronized RespReply newest(long count, long nowMillis) {
+  public synchronized RespReply newest(long count, long nowMillis) {
     return RespReply.array(entries.stream().limit(count)
         .map(entry -> new ReplyFields().put("count", entry.count).put("reason", entry.kind.reason.word())
             .put("context", entry.kind.context).put("object", entry.kind.object).put("username", entry.kind.user)

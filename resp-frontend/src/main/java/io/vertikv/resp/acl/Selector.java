@@ -1,9 +1,9 @@
 package io.vertikv.resp.acl;
 
-import io.vertikv.resp.change.CopyCommands;
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.resp.replay.ReplayCommand;
 import io.vertikv.resp.reply.ReplyFields;
-import io.vertikv.resp.session.BoundCommand;
 import io.vertikv.resp.type.Glob;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -115,7 +115,7 @@ final class Selector {
   }
 
   private Denial checkReplayed(Args args) {
-    for (Args each : CopyCommands.replayed(args)) {
+    for (Args each : ReplayCommand.inAnyDatabase(args)) {
       BoundCommand command = catalog.find(each);
       if (command != null && !commands.allows(command, each)) return Denial.OF_COMMAND;
     }

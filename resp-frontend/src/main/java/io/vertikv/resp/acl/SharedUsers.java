@@ -111,7 +111,7 @@ public final class SharedUsers implements RequestDispatcher.RequestHandler {
   private void readIfInDoubt() { if (doubts && !reads && !stopped) read(() -> {}); }
 
   /** Any thread. @param told on the caller's loop, when all have it who answer within a second; null: it is done */
-  void change(Consumer<UserTable> change, Loop caller, Consumer<CommandError> told) {
+  public void change(Consumer<UserTable> change, Loop caller, Consumer<CommandError> told) {
     home.execute(() -> record.change(change, outcome -> {
       Runnable over = () -> caller.execute(() -> told.accept(outcome.failure()));
       doubts |= outcome.table() == null;

@@ -1,9 +1,9 @@
 package io.vertikv.resp.acl;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.reply.ReplyFields;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.BoundCommand;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Digest;
@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * </pre>
  */
 public final class User {
-  static final String DEFAULT = "default";
+  public static final String DEFAULT = "default";
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
   private static final BadRule NO_HASH = new BadRule(
       "The password hash must be exactly 64 characters and contain only lowercase hexadecimal characters");
@@ -58,18 +58,18 @@ public final class User {
    *
    * @param since tells him from an earlier one of his name
    */
-  static User named(CommandCatalog catalog, String name, long since) {
+  public static User named(CommandCatalog catalog, String name, long since) {
     return new User(catalog, name, since).done();
   }
 
   /** The default user as long as nobody has defined him. @param password empty: none */
-  static User ofPassword(CommandCatalog catalog, String password) {
+  public static User ofPassword(CommandCatalog catalog, String password) {
     return named(catalog, DEFAULT, 0).with(List.of("on", passwordRule(password), "~*", "&*", "+@all"),
         (rule, bad) -> bad);
   }
 
   /** The rule that gives a configured password; empty: none. */
-  static String passwordRule(String password) {
+  public static String passwordRule(String password) {
     return password.isEmpty() ? "nopass" : "#" + hash(password.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -84,7 +84,7 @@ public final class User {
    *
    * @param refusal makes what is thrown of a rule that cannot be applied
    */
-  User with(List<String> rules, BiFunction<String, BadRule, RuntimeException> refusal) {
+  public User with(List<String> rules, BiFunction<String, BadRule, RuntimeException> refusal) {
     User next = new User(catalog, name, since);
     for (String rule : words()) next.apply(rule, true);
     for (String rule : rules) {
@@ -98,7 +98,7 @@ public final class User {
   }
 
   /** A selector may be spread over several words: each becomes one. @param unclosed makes what is thrown of the word that begins one without an end */
-  static List<String> rulesOf(List<String> words, Function<String, RuntimeException> unclosed) {
+  public static List<String> rulesOf(List<String> words, Function<String, RuntimeException> unclosed) {
     List<String> rules = new ArrayList<>();
     for (int i = 0; i < words.size(); i++) {
       int first = i;
@@ -161,23 +161,23 @@ public final class User {
     return Digest.SHA_256.hex(password);
   }
 
-  String name() { return name; }
+  public String name() { return name; }
 
   /** For people, and CLIENT LIST. */
   public String shownName() { return RuleText.shown(name); }
 
-  long since() { return since; }
+  public long since() { return since; }
 
   /** Read only. */
-  byte[] encoded() { return encoded; }
+  public byte[] encoded() { return encoded; }
 
   /** Nothing need be checked. */
   public boolean isUnrestricted() { return unrestricted; }
 
-  boolean needsNoPassword() { return needsNoPassword; }
+  public boolean needsNoPassword() { return needsNoPassword; }
 
   /** Whoever connects is this user. */
-  boolean isOpen() { return enabled && needsNoPassword; }
+  public boolean isOpen() { return enabled && needsNoPassword; }
 
   boolean accepts(byte[] password) {
     byte[] given = RuleText.bytes(hash(password));
@@ -187,7 +187,7 @@ public final class User {
   }
 
   /** Null: one of his selectors allows it. */
-  Denial check(BoundCommand command, Args args) {
+  public Denial check(BoundCommand command, Args args) {
     Denial denial = Denial.OF_COMMAND;
     for (int i = 0; i < selectors.size(); i++) {
       Denial its = selectors.get(i).check(command, args);
@@ -203,9 +203,9 @@ public final class User {
         .anyMatch(each -> each.allowsAllKeys(CommandCatalog.READ) && each.check(command, args) == null);
   }
 
-  boolean mayLock(byte[] key) { return selectors.stream().anyMatch(each -> each.allowsLock(key)); }
+  public boolean mayLock(byte[] key) { return selectors.stream().anyMatch(each -> each.allowsLock(key)); }
 
-  boolean mayHear(byte[] channel, boolean isPattern) {
+  public boolean mayHear(byte[] channel, boolean isPattern) {
     return selectors.stream().anyMatch(each -> each.allowsChannel(channel, isPattern));
   }
 
@@ -227,10 +227,12 @@ public final class User {
   }
 
   /** As a file has him, and ACL LIST. */
-  String line() { return "user " + name + " " + String.join(" ", words()); }
+  public String line() {
+    return "user " + name + " " + String.join(" ", words());
+  }
 
   /** ACL GETUSER. */
-  RespReply describe() {
+  public RespReply describe() {
     ReplyFields fields = new ReplyFields().put("flags", RespReply.set(flags().stream().map(RuleText::bulk).toList()))
         .put("passwords", RespReply.array(passwords.stream().map(RuleText::bulk).toList()));
     List<RespReply> others = selectors.stream().skip(1).map(each -> each.describe(new ReplyFields()).map()).toList();

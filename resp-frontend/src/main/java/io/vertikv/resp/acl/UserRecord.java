@@ -1,7 +1,7 @@
 package io.vertikv.resp.acl;
 
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.type.Encoding;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.RedisKeys;

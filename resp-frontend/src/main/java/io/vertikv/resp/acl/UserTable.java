@@ -17,11 +17,11 @@ import java.util.TreeMap;
  *
  * @param number rises with each change. 0: there was none, and each node goes by its configuration
  */
-record UserTable(long number, SortedMap<String, User> users) {
+public record UserTable(long number, SortedMap<String, User> users) {
   static final UserTable NONE = new UserTable(0, Collections.emptySortedMap());
   /** Each change sends all of it to each node. */
-  static final int BYTES_MAX = 1 << 20;
-  static final CommandError TOO_LARGE = new CommandError(
+  public static final int BYTES_MAX = 1 << 20;
+  public static final CommandError TOO_LARGE = new CommandError(
       "ERR the rules of all users together may take " + BYTES_MAX + " bytes");
   private static final int VERSION = 1;
 

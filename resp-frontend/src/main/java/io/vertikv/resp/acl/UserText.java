@@ -11,13 +11,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Users as the text of Redis' ACL files: {@code user NAME RULE...} on each line. Empty lines and those that begin with # say nothing. */
-final class UserText {
+public final class UserText {
   private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
   private static final Pattern PASSWORD_IN_SELECTOR = Pattern.compile("(^\\(| )[><#!]");
 
   private UserText() {}
 
-  static byte[] write(Collection<User> users) {
+  public static byte[] write(Collection<User> users) {
     return RuleText.bytes(users.stream().map(user -> user.line() + "\n").collect(Collectors.joining()));
   }
 
@@ -25,7 +25,7 @@ final class UserText {
    * @param blank makes a user of a name who may do nothing
    * @throws CommandError with the file's name and the line
    */
-  static SortedMap<String, User> read(String file, byte[] bytes, Function<String, User> blank) {
+  public static SortedMap<String, User> read(String file, byte[] bytes, Function<String, User> blank) {
     String text = RuleText.of(bytes);
     if (text.indexOf(0) >= 0) throw new CommandError("ERR " + file + " is not a text in UTF-8");
     List<String> lines = text.substring(text.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK.length() : 0).lines()

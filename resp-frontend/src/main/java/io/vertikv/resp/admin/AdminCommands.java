@@ -1,12 +1,11 @@
 package io.vertikv.resp.admin;
 
-import io.vertikv.resp.change.CopyCommands;
-import io.vertikv.resp.cluster.ClusterHandlers;
-import io.vertikv.resp.replication.ReplicationCommands;
+import io.vertikv.resp.admin.cluster.ClusterHandlers;
+import io.vertikv.resp.admin.copy.CopyCommands;
+import io.vertikv.resp.admin.copy.ReplicationCommands;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.SessionCommand;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /** The code of {@code ServerCommands}, by the names of the table. */
@@ -27,13 +26,8 @@ public final class AdminCommands {
     all.putAll(CopyCommands.code());
     all.put("DEBUG", DebugCommand::run);
     all.put("MODULE|LIST", (session, args) -> RespReply.EMPTY_ARRAY);
-    all.put("MODULE|HELP", help("MODULE <subcommand>. Subcommands are:", "LIST",
+    all.put("MODULE|HELP", SessionCommand.help("MODULE <subcommand>. Subcommands are:", "LIST",
         "    List the modules: there are none.", "HELP", "    Print this help."));
     return Map.copyOf(all);
-  }
-
-  /** What a container's HELP answers. */
-  public static SessionCommand help(String... lines) {
-    return SessionCommand.help(List.of(lines));
   }
 }

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 
 /** COMMAND and its subcommands: the table as clients read it. */
 final class CommandCommands {
-  private static final SessionCommand HELP = AdminCommands.help(
+  private static final SessionCommand HELP = SessionCommand.help(
       "COMMAND <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "(no subcommand)",
       "    Return details about all Redis commands.",

@@ -2,6 +2,7 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Group;
+import io.vertikv.resp.command.MissingCommands;
 import io.vertikv.resp.command.Syntax;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,14 +1,13 @@
 package io.vertikv.resp.admin;
 
-import io.vertikv.resp.acl.AclCommands;
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.type.Glob;
 import io.vertikv.store.version.Feature;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +25,7 @@ final class ConfigCommands {
   private static final CommandError NOT_REWRITTEN = new CommandError(
       "ERR Rewriting config file: not supported, the server never "
           + "changes its configuration file. See `vertikv config`");
-  private static final SessionCommand HELP = AdminCommands.help(
+  private static final SessionCommand HELP = SessionCommand.help(
       "CONFIG <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "GET <pattern>",
       "    Return parameters matching the glob-like <pattern> and their values.",

@@ -4,13 +4,13 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.generic.ObjectCommand;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.Numbers;
-import io.vertikv.resp.type.ValueSize;
+import io.vertikv.resp.type.generic.ValueSize;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.List;
@@ -61,9 +61,9 @@ final class DebugCommand {
   private static RespReply object(Session session, Args args) {
     int db = session.db();
     byte[] name = args.bytes(2);
-    byte[] header = new Key(session.frontEnd().databases().stored(db), name).header();
+    byte[] header = new Key(session.frontEnd().databases().latest().stored(db), name).header();
     return session.transact(Mode.READ, header,
-        tx -> describe(tx, session.frontEnd().databasesFor(tx).stored(db), name));
+        tx -> describe(tx, session.frontEnd().databases().at(tx).stored(db), name));
   }
 
   /** Redis' fields; what has no meaning here says 0. */

@@ -6,10 +6,10 @@ import static io.vertikv.resp.admin.Directive.only;
 import static io.vertikv.resp.admin.Directive.parsed;
 import static io.vertikv.resp.admin.Directive.text;
 
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.type.EventKind;
 import io.vertikv.resp.type.Packed;
 import io.vertikv.resp.type.set.IntSet;

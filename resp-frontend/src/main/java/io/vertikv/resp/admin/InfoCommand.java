@@ -1,12 +1,12 @@
 package io.vertikv.resp.admin;
 
+import io.vertikv.resp.admin.copy.MasterOffset;
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.replication.MasterOffset;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.txn.Tx;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -105,7 +105,7 @@ final class InfoCommand implements SessionCommand {
 
   private static void databases(Session session, Set<InfoSection> wanted, Consumer<List<Database>> then,
       ReplyPromise otherwise) {
-    if (!wanted.contains(InfoSection.KEYSPACE) || session.frontEnd().clusterClients().hidesKeys(session)) {
+    if (!wanted.contains(InfoSection.KEYSPACE) || session.seesNoKeys()) {
       then.accept(List.of());
       return;
     }

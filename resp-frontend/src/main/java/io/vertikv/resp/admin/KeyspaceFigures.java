@@ -3,15 +3,15 @@ package io.vertikv.resp.admin;
 import io.vertikv.resp.admin.InfoCommand.Database;
 import io.vertikv.resp.change.KeyCounts;
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.command.Scope;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.operation.RegionVisit;
 import io.vertikv.resp.session.operation.RegionWalk;
 import io.vertikv.resp.session.operation.TaskRun;
+import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
@@ -48,7 +48,7 @@ final class KeyspaceFigures extends RegionWalk<TaskRun> {
   static List<Database> of(FrontEnd frontEnd, Tx tx, Args args) {
     Scope.KEYSPACE.require(tx, args);
     List<Database> found = new ArrayList<>();
-    for (KeyCounts.Count count : KeyCounts.count(tx, frontEnd.databasesFor(tx)))
+    for (KeyCounts.Count count : KeyCounts.count(tx, frontEnd.databases().at(tx)))
       if (count.keys() > 0) found.add(database(count.number(), count.keys(), count.expires(), count.ttlMillis()));
     return found;
   }
@@ -75,7 +75,7 @@ final class KeyspaceFigures extends RegionWalk<TaskRun> {
     byte[][] end = new byte[1][];
     session.look(from, tx -> {
       end[0] = RegionVisit.enter(tx, from);
-      return KeyCounts.read(tx, session.frontEnd().databasesFor(tx));
+      return KeyCounts.read(tx, session.frontEnd().databases().at(tx));
     }, reply -> {
       byte[] next = add(from, reply, end[0]);
       if (next != null) moveTo(next);

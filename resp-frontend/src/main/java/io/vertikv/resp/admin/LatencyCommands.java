@@ -3,9 +3,9 @@ package io.vertikv.resp.admin;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.session.stats.LatencyEvents;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import org.HdrHistogram.Histogram;
 
 /** LATENCY and its subcommands. */
 final class LatencyCommands {
-  private static final SessionCommand HELP = AdminCommands.help(
+  private static final SessionCommand HELP = SessionCommand.help(
       "LATENCY <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "DOCTOR",
       "    Return a human readable latency analysis report.",

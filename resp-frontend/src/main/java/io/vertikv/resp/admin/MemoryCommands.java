@@ -5,9 +5,9 @@ import static io.vertikv.resp.session.SessionCommand.ofNode;
 import io.vertikv.resp.admin.InfoCommand.Database;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.session.stats.MemoryAccount;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.Map;
 
 /** MEMORY's subcommands without USAGE, which is one on data. */
 final class MemoryCommands {
-  private static final SessionCommand HELP = AdminCommands.help(
+  private static final SessionCommand HELP = SessionCommand.help(
       "MEMORY <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "DOCTOR",
       "    Return memory problems reports.",

@@ -1,9 +1,9 @@
 package io.vertikv.resp.admin;
 
 import io.vertikv.resp.admin.Directive.Refused;
+import io.vertikv.resp.node.RespConfig;
+import io.vertikv.resp.node.RespConfig.Subscribers;
 import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.session.RespConfig;
-import io.vertikv.resp.session.RespConfig.Subscribers;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;

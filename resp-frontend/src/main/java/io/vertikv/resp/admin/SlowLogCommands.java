@@ -17,7 +17,7 @@ final class SlowLogCommands {
       "ERR count should be greater than or equal to -1");
   private static final CommandError TOO_MANY = new CommandError(
       "ERR unknown subcommand or wrong number of arguments for 'GET'. Try SLOWLOG HELP.");
-  private static final SessionCommand HELP = AdminCommands.help(
+  private static final SessionCommand HELP = SessionCommand.help(
       "SLOWLOG <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "GET [<count>]",
       "    Return top <count> entries from the slowlog (default: 10, -1 mean all).",

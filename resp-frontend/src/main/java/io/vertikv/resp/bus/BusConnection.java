@@ -5,9 +5,9 @@ import io.netty.buffer.Unpooled;
 import io.vertikv.client.bus.Answer;
 import io.vertikv.client.bus.BusMessage;
 import io.vertikv.client.bus.Request;
-import io.vertikv.resp.session.Connection;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.client.CloseReason;
+import io.vertikv.resp.session.client.Connection;
 import io.vertikv.store.loop.Loop;
 import io.vertx.core.buffer.Buffer;
 

@@ -1,8 +1,8 @@
 package io.vertikv.resp.bus;
 
 import io.vertikv.client.bus.Request;
-import io.vertikv.resp.acl.Login;
 import io.vertikv.resp.session.FrontLoop;
+import io.vertikv.resp.session.Login;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -5,11 +5,11 @@ import io.vertikv.resp.type.DatabaseNumbers;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.KeyChange;
+import io.vertikv.resp.type.RawKeys;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.resp.type.list.ListDiff;
-import io.vertikv.resp.type.raw.RawKeys;
 import io.vertikv.resp.type.stream.StreamDiff;
 import io.vertikv.resp.type.string.StringDiff;
 import io.vertikv.store.bytes.ByteReader;
@@ -51,7 +51,7 @@ public final class RedisChanges {
     stored = storedDatabases(write.settings());
   }
 
-  static List<WriteCommand> decode(byte[] record) {
+  public static List<WriteCommand> decode(byte[] record) {
     ByteReader in = new ByteReader(record);
     if (in.u8() != VERSION) throw new MalformedBytes("changes of an unknown version");
     List<WriteCommand> commands = new ArrayList<>();

@@ -1,2 +1,2 @@
-/** The data for those who copy it: snapshots, the feed of changes, and the commands that take both in. Start at {@link io.vertikv.resp.change.CopyCommands}. */
+/** The data for those who copy it: snapshots and the feed of changes, as a region reads them. Start at {@code RegionTask}. */
 package io.vertikv.resp.change;

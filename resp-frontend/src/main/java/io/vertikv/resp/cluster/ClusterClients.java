@@ -2,11 +2,9 @@ package io.vertikv.resp.cluster;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.generic.KeyspaceCommands;
+import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.BoundCommand;
-import io.vertikv.resp.session.Session;
-import io.vertikv.store.version.Feature;
 import java.util.function.Supplier;
 
 /**
@@ -28,16 +26,14 @@ public final class ClusterClients {
   /** @param map as of now */
   public ClusterClients(Supplier<ClusterMap> map) { this.map = map; }
 
-  /** True: another node tells this client of the keys, and this one must not. Blocks and scripts always see all keys. */
-  public boolean hidesKeys(Session session) {
-    if (!session.isClusterClient() || session.isInExec()) return false;
+  /** Whether this node tells cluster clients of the keys. */
+  public boolean isSenior() {
     ClusterMap now = map.get();
-    return now.senior().store() != now.self();
+    return now.senior().store() == now.self();
   }
 
-  /** The reply to DBSIZE, KEYS or SCAN where {@link #hidesKeys}; null: the command runs as for any client. */
-  public RespReply emptyShare(Session session, BoundCommand route, Args args) {
-    if (!hidesKeys(session)) return null;
+  /** The reply to DBSIZE, KEYS or SCAN of a node that is not the senior; null: the command runs as for any client. */
+  public static RespReply emptyShare(BoundCommand route, Args args) {
     return switch (route.name) {
       case "dbsize" -> RespReply.integer(0);
       case "keys" -> hasHashTag(args.text(1)) ? null : RespReply.EMPTY_ARRAY;
@@ -65,9 +61,8 @@ public final class ClusterClients {
   }
 
   /** True: PUBSUB counts the cluster. False: it counts this node, because the client may add up the counts of all nodes. */
-  public boolean countsAllSubscribers(Session session) {
+  public boolean countsAllSubscribers(boolean forClusterClient) {
     ClusterMap now = map.get();
-    return now != null && now.own().clusterClientOffset() != 0 && !session.isClusterClient()
-        && session.frontEnd().supports(Feature.SUBSCRIBER_COUNTS);
+    return now != null && now.own().clusterClientOffset() != 0 && !forClusterClient;
   }
 }

@@ -46,12 +46,12 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
     }
 
     /** The port to name in place of one for plain clients. */
-    int forClusterClients(int plain) {
+    public int forClusterClients(int plain) {
       return plain + clusterClientOffset;
     }
 
     /** Not by an address. */
-    boolean named() {
+    public boolean named() {
       return !host.contains(":") && !host.matches("[0-9.]+");
     }
   }
@@ -77,7 +77,7 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
       return first >= end ? Optional.empty() : Optional.of(new Range(first, end - 1, leader, replicas));
     }
 
-    int slots() { return last - first + 1; }
+    public int slots() { return last - first + 1; }
 
     /** One of its slots, with the node as its master and all other holders as replicas. */
     private Range lend(int slot, Node master) {
@@ -114,11 +114,11 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
 
   public Optional<Node> node(long store) { return nodes.stream().filter(node -> node.store() == store).findFirst(); }
 
-  Optional<Node> node(String id) { return nodes.stream().filter(node -> node.id().equals(id)).findFirst(); }
+  public Optional<Node> node(String id) { return nodes.stream().filter(node -> node.id().equals(id)).findFirst(); }
 
   public Node own() { return node(self).orElseThrow(); }
 
-  boolean hasClusterClientPorts() { return nodes.stream().anyMatch(node -> node.clusterClientOffset() != 0); }
+  public boolean hasClusterClientPorts() { return nodes.stream().anyMatch(node -> node.clusterClientOffset() != 0); }
 
   /** The reachable nodes, the longest-running first. */
   private List<Node> bySeniority() {
@@ -136,7 +136,7 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
    * masters in it; a node that leads nothing today may be the senior, or publish notifications, tomorrow. Clients that ask a single
    * node about all keys, such as redis-py, take the first one.
    */
-  ClusterMap shown() {
+  public ClusterMap shown() {
     if (!hasClusterClientPorts()) return this;
     List<Node> masters = bySeniority();
     List<Range> shown = new ArrayList<>();
@@ -149,12 +149,12 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
   }
 
   /** Stores to go to for some slots. */
-  Set<Long> leaders() {
+  public Set<Long> leaders() {
     return ranges.stream().map(range -> entry(range).store()).collect(Collectors.toSet());
   }
 
   /** Where to go for a range: to its leader, or else here, where the command waits until the leader is known. */
-  Node entry(Range range) {
+  public Node entry(Range range) {
     return node(range.leader()).orElseGet(this::own);
   }
 }

@@ -22,7 +22,7 @@ public final class DatabaseMap {
   private DatabaseMap() {}
 
   /** The command's line. */
-  static CommandSpec swap(Databases databases) {
+  public static CommandSpec swap(Databases databases) {
     return CommandSpec.write("SWAPDB", 3, Keys.NONE, (tx, args) -> swap(tx, args, databases))
         .in(Category.KEYSPACE, Category.DANGEROUS)
         .with(Trait.SWAPS_DATABASES, Trait.CHANGES_SETTINGS, Trait.ANY_DATABASE).syntax("index1 index2")

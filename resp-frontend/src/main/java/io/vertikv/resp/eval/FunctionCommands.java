@@ -27,7 +27,7 @@ final class FunctionCommands {
   private static final CommandError POLICIES = new CommandError(
       "ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.");
   private static final CommandError NO_NAME = new CommandError("ERR library name argument was not given");
-  private static final List<String> HELP = List.of(
+  private static final SessionCommand HELP = SessionCommand.help(
       "FUNCTION <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "LOAD [REPLACE] <FUNCTION CODE>",
       "    Create a new library with the given library name and code.",
@@ -136,7 +136,7 @@ final class FunctionCommands {
 
   static Map<String, SessionCommand> code(Functions functions) {
     return Map.of(
-        "FUNCTION|HELP", SessionCommand.help(HELP));
+        "FUNCTION|HELP", HELP);
   }
 
   private static CommandError arity(String name) {

@@ -43,7 +43,7 @@ final class Interpreter {
 
   void serve(FrontEnd frontEnd) {
     this.frontEnd = frontEnd;
-    calls = new ScriptCalls(frontEnd.routes());
+    calls = new ScriptCalls(frontEnd.routes(), frontEnd::code);
   }
 
   FrontEnd frontEnd() { return frontEnd; }

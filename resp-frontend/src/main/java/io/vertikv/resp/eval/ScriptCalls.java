@@ -2,11 +2,13 @@ package io.vertikv.resp.eval;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec.Flag;
+import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.resp.command.table.BoundCommands;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.BoundCommand;
-import io.vertikv.resp.session.BoundCommands;
+import io.vertikv.resp.session.SessionCommand;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** The commands that scripts may call: all without the flag NOSCRIPT. Immutable. */
@@ -27,14 +29,16 @@ final class ScriptCalls {
   /** By {@link BoundCommand#index}. */
   private final Code[] code;
 
-  ScriptCalls(BoundCommands routes) {
+  ScriptCalls(BoundCommands routes, Function<BoundCommand, SessionCommand> sessionCode) {
     this.routes = routes;
-    code = IntStream.range(0, routes.count()).mapToObj(routes::at).map(ScriptCalls::codeOf).toArray(Code[]::new);
+    code = IntStream.range(0, routes.count()).mapToObj(routes::at).map(route -> codeOf(route, sessionCode.apply(route)))
+        .toArray(Code[]::new);
   }
 
-  private static Code codeOf(BoundCommand route) {
+  private static Code codeOf(BoundCommand route, SessionCommand session) {
     if (route.command.is(Flag.NOSCRIPT)) return null;
-    if (route.inScript != null) return ScriptClient::askNode;
+    SessionCommand.InScript inScript = session == null ? null : session.inScript();
+    if (inScript != null) return (client, _, args) -> client.askNode(inScript, args);
     if (route.handler == null) return OF_CLIENT.get(route.name);
     if (!route.command.exclusive()) return ScriptClient::runOnData;
     // RAW.DELRANGE works on one region at a time.

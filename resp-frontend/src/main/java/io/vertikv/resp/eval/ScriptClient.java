@@ -5,15 +5,15 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Flag;
 import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.command.Errors;
+import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.Publication;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.ReplyMeter;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.BoundCommand;
-import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.session.handler.ConnectionHandlers;
+import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.type.EventKind;
 import io.vertikv.resp.type.Numbers;
 import io.vertikv.store.bytes.Bytes;
@@ -124,7 +124,7 @@ final class ScriptClient {
     }
   }
 
-  RespReply askNode(BoundCommand route, Args args) { return route.inScript.run(frontEnd, tx, args); }
+  RespReply askNode(SessionCommand.InScript code, Args args) { return code.run(frontEnd, tx, args); }
 
   /** A command that fails leaves nothing. A blocking command answers as if its time were over. */
   RespReply runOnData(BoundCommand route, Args args) {
@@ -157,13 +157,14 @@ final class ScriptClient {
   RespReply runExclusive(BoundCommand route, Args args) {
     if (++exclusiveCalls > EXCLUSIVE_CALLS_MAX) throw TOO_MANY_EXCLUSIVE;
     // Before cluster version 2 a swap changes the node's map at once, which an aborted run could not undo.
-    if (!route.mayCloseRegions(frontEnd) && tx.region().settings().number() == 0) throw Errors.UNKNOWN_TO_SOME;
+    if (!route.mayCloseRegions(frontEnd.databases().settles()) && tx.region().settings().number() == 0)
+      throw Errors.UNKNOWN_TO_SOME;
     route.command.scope().require(tx, args);
     if (!tx.execution().hasTime()) tx.execution().takeTime();
     if (!route.swaps) return runOnData(route, args);
     queueEvents();
     RespReply reply = runOnData(route, args);
-    swapped = frontEnd.databasesFor(tx);
+    swapped = frontEnd.databases().at(tx);
     db = swapped.stored(dbNumber);
     return reply;
   }
@@ -173,7 +174,7 @@ final class ScriptClient {
     KeyEvents events = tx.execution().tally().events();
     if (events.happened().isEmpty()) return;
     List<KeyEvents.Event> happened = List.copyOf(events.happened());
-    Databases databases = frontEnd.databasesFor(tx);
+    Databases databases = frontEnd.databases().at(tx);
     events.undoAfter(0);
     script.listener().unlessUndone(() -> frontEnd.events().leave(tx, databases, happened));
   }
@@ -206,7 +207,7 @@ final class ScriptClient {
 
   /** For what the script calls from here on. */
   RespReply select(Args args) {
-    dbNumber = ConnectionHandlers.database(frontEnd, args);
+    dbNumber = frontEnd.databases().numberIn(args);
     db = args.stored(dbNumber);
     return RespReply.OK;
   }

@@ -28,7 +28,7 @@ final class ScriptCommands {
   private static final CommandError FLUSH_HOW = new CommandError("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
   private static final CommandError DEBUG_HOW = new CommandError("ERR Use SCRIPT DEBUG YES/SYNC/NO");
   private static final CommandError NO_DEBUGGER = new CommandError("ERR there is no debugger for scripts");
-  private static final List<String> HELP = List.of(
+  private static final SessionCommand HELP = SessionCommand.help(
       "SCRIPT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "DEBUG (YES|SYNC|NO)",
       "    Set the debug mode for subsequent scripts executed.",
@@ -119,7 +119,7 @@ final class ScriptCommands {
         "SCRIPT|DEBUG", (session, args) -> debug(args),
         "SCRIPT|EXISTS", (session, args) -> exist(scripts, args),
         "SCRIPT|FLUSH", (session, args) -> flush(scripts, session, args),
-        "SCRIPT|HELP", SessionCommand.help(HELP),
+        "SCRIPT|HELP", HELP,
         "SCRIPT|KILL", (session, args) -> scripts.kill(session, false),
         "SCRIPT|LOAD", (session, args) -> scripts.load(session, args.bytes(2)));
   }

@@ -5,9 +5,9 @@ import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.session.stats.MemoryAccount;
 import io.vertikv.resp.session.stats.ScriptReport;
 import io.vertikv.store.loop.Loop;
@@ -64,7 +64,6 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport {
   /** Before the first script: whose commands they call, where they publish, and who knows whether there is room for more data. */
   public void serve(FrontEnd frontEnd) {
     interpreter.serve(frontEnd);
-    frontEnd.reportScripts(this);
   }
 
   /**

@@ -1,12 +1,26 @@
 package io.vertikv.resp.replication;
 
 import io.vertikv.resp.rdb.RdbDialect;
-import io.vertikv.resp.session.Session;
+import io.vertikv.store.loop.Loop;
 import java.util.function.LongConsumer;
 
 /** A client that has said REPLCONF or PSYNC, for the thread that feeds it. It stays a session: CLIENT KILL and changes of its user end it. */
 public final class ReplicaConnection {
-  private final Session session;
+  /** The session of a replica. All methods but {@link #loop} are called on that loop. */
+  public interface Link {
+    Loop loop();
+
+    String peerAddress();
+
+    /** Returns how many bytes the kernel has yet to take; -1: the connection has ended. */
+    long sendUnasked(byte[] bytes);
+
+    void closeAfterReplies();
+
+    void close();
+  }
+
+  private final Link session;
   private final String host;
   private volatile int port;
   private volatile boolean wantsOnlyFile;
@@ -16,7 +30,7 @@ public final class ReplicaConnection {
   private volatile RdbDialect announced;
   private volatile LongConsumer acknowledgements = _ -> {};
 
-  ReplicaConnection(Session session) {
+  public ReplicaConnection(Link session) {
     this.session = session;
     String address = session.peerAddress();
     host = address.substring(0, address.lastIndexOf(':'));
@@ -49,30 +63,29 @@ public final class ReplicaConnection {
   /** It has asked for the data. */
   public boolean isFed() { return fed; }
 
-  void listensOn(int number) { port = number; }
+  public void listensOn(int number) { port = number; }
   /** Only Valkey tells one. */
-  void hasVersion(String version) {
+  public void hasVersion(String version) {
     announced = version.matches("(9|\\d{2,})\\..*") ? RdbDialect.VALKEY9 : RdbDialect.REDIS72;
   }
 
   /** This one came with Redis 8. */
-  void hasCapability(String name) {
+  public void hasCapability(String name) {
     if (name.equalsIgnoreCase("rdb-channel-repl")) announced = RdbDialect.REDIS74;
   }
 
-  void wantOnlyFile(boolean wanted) { wantsOnlyFile = wanted; }
+  public void wantOnlyFile(boolean wanted) { wantsOnlyFile = wanted; }
 
-  void acknowledged(long offset) {
+  public void acknowledged(long offset) {
     acknowledgedOffset = offset;
     acknowledgements.accept(offset);
   }
 
-  void feed() { fed = true; }
+  public void feed() { fed = true; }
 
   /** Any thread. @param unsent hears, on the session's loop, how many bytes the kernel has yet to take; -1: the connection has ended */
   public void send(byte[] bytes, LongConsumer unsent) {
-    session.loop()
-        .execute(() -> unsent.accept(session.isClosing() || session.isClosed() ? -1 : session.sendUnasked(bytes)));
+    session.loop().execute(() -> unsent.accept(session.sendUnasked(bytes)));
   }
 
   /** Any thread. @param orderly what was sent leaves first */

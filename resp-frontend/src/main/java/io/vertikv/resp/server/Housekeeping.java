@@ -1,10 +1,10 @@
 package io.vertikv.resp.server;
 
-import io.vertikv.resp.session.ExpiredKeys;
-import io.vertikv.resp.type.ExpirySweep;
+import io.vertikv.resp.events.ExpiredKeys;
 import io.vertikv.resp.type.GarbageCollection;
 import io.vertikv.resp.type.Reminder;
 import io.vertikv.resp.type.SweepBatch;
+import io.vertikv.resp.type.generic.ExpirySweep;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;

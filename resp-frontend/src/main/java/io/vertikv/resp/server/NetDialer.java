@@ -1,6 +1,6 @@
 package io.vertikv.resp.server;
 
-import io.vertikv.resp.session.RespDialer;
+import io.vertikv.resp.node.RespDialer;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

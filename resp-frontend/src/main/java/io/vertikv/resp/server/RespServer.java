@@ -1,10 +1,10 @@
 package io.vertikv.resp.server;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.vertikv.resp.node.RegionFacts;
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
-import io.vertikv.resp.session.RegionFacts;
-import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.store.loop.LogThrottle;
 import io.vertikv.store.loop.Loop;

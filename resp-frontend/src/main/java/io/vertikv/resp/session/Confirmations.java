@@ -1,10 +1,9 @@
 package io.vertikv.resp.session;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.operation.ExecOperation;
-import io.vertikv.resp.session.output.SessionReply;
 
 /**
  * A connection's replies to SUBSCRIBE, UNSUBSCRIBE and their variants, while they wait for the other nodes. Messages stay behind
@@ -32,7 +31,7 @@ public final class Confirmations {
       reply.answer(notices);
       if (pending == 0 && deferred != null) resume();
     });
-    return ExecOperation.IN_LINE;
+    return SessionCommand.IN_LINE;
   }
 
   /** True: the command has to wait, and will be dispatched again. */

@@ -2,13 +2,13 @@ package io.vertikv.resp.session;
 
 import io.netty.buffer.ByteBuf;
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.protocol.ProtocolError;
 import io.vertikv.resp.protocol.RespDecoder;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.client.CloseReason;
-import io.vertikv.resp.session.operation.PostponedReads;
+import io.vertikv.resp.session.client.Connection;
 import io.vertikv.resp.session.output.ReplyForecast;
-import io.vertikv.resp.session.output.ReplyWriter;
 
 /**
  * A session's flow control: when commands are taken from the input, and when the socket is read.
@@ -62,7 +62,7 @@ public final class FlowControl {
   public PostponedReads postponed() { return postponed; }
 
   /** Of long replies. */
-  public long untakenBytes() { return replyBytes; }
+  long untakenBytes() { return replyBytes; }
 
   /** False: there is more than may be kept, and nothing was taken. */
   boolean append(ByteBuf bytes, long nowNanos) {
@@ -127,7 +127,7 @@ public final class FlowControl {
     connection.reading(wanted);
   }
 
-  public boolean isReading() { return reading; }
+  boolean isReading() { return reading; }
 
   /** No further command is taken until {@link #release}; calls nest. */
   public void hold() { holds++; }

@@ -2,13 +2,14 @@ package io.vertikv.resp.session;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec.Flag;
+import io.vertikv.resp.command.Errors;
+import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.resp.node.RegionFacts;
 import io.vertikv.resp.pubsub.LoopChannels;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.client.ClientRegistry;
 import io.vertikv.resp.session.client.CloseLog;
 import io.vertikv.resp.session.client.CloseReason;
-import io.vertikv.resp.session.client.Monitors;
-import io.vertikv.resp.session.output.SubscriberBacklog;
+import io.vertikv.resp.session.client.Connection;
 import io.vertikv.resp.session.stats.LoopStatistics;
 import io.vertikv.resp.session.stats.StageTimes;
 import io.vertikv.resp.tracking.TrackingLoop;
@@ -40,7 +41,7 @@ public final class FrontLoop {
   private final RegionFacts regions;
   private final LoopStatistics statistics;
   private final StageTimes stageTimes = new StageTimes();
-  private final Dispatcher dispatcher;
+  private final Dispatch dispatcher;
   private final TurnBatcher turn;
   private final LoopLoad load;
   private final SubscriberBacklog backlog;
@@ -69,7 +70,7 @@ public final class FrontLoop {
     this.gateway = gateway;
     this.regions = regions;
     statistics = new LoopStatistics(frontEnd.routes().count());
-    dispatcher = new Dispatcher(this);
+    dispatcher = frontEnd.dispatchFor(this);
     load = new LoopLoad(frontEnd);
     turn = new TurnBatcher(loop, gateway, stageTimes);
     backlog = new SubscriberBacklog(frontEnd);
@@ -147,7 +148,7 @@ public final class FrontLoop {
 
   public StageTimes stageTimes() { return stageTimes; }
 
-  Dispatcher dispatcher() { return dispatcher; }
+  Dispatch dispatcher() { return dispatcher; }
 
   public TurnBatcher turn() { return turn; }
 
@@ -219,7 +220,7 @@ public final class FrontLoop {
     if (frontEnd.clients().isMonitored() && (!route.isExec || failure != null)) monitors.ran(session, route, args);
     long slowMicros = frontEnd.config().slowMicros();
     if (slowMicros >= 0 && nanos / 1000 >= slowMicros && !route.skipsSlowLog) {
-      frontEnd.slowLog().add(session, args, nanos / 1000);
+      frontEnd.slowLog().add(args, nanos / 1000, loop.wallMillis(), session.peerAddress(), session.name());
     }
     frontEnd.latencyEvents().executed(route.command.is(Flag.FAST), loop, nanos);
     if (failure != null) {
@@ -251,7 +252,7 @@ public final class FrontLoop {
   }
 
   /** Each tries its command again; those that still have to wait come back. */
-  public void resumePaused() {
+  void resumePaused() {
     if (pauseEnd != null) pauseEnd.cancel();
     pauseEnd = null;
     List<Session> waiting = paused;

@@ -1,5 +1,6 @@
 package io.vertikv.resp.session;
 
+import io.vertikv.resp.node.RespConfig;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -68,7 +69,7 @@ public final class LoopLoad {
   /** More encoded bytes wait for the kernel, or fewer. */
   public void unsent(long change) { unsentBytes += change; }
 
-  public boolean socketsAreFull() { return unsentBytes > part(load().socketsBytesMax()); }
+  boolean socketsAreFull() { return unsentBytes > part(load().socketsBytesMax()); }
 
   /** Other threads see it late. */
   long unsentBytes() { return unsentBytes; }

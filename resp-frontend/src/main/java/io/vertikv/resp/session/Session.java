@@ -2,19 +2,21 @@ package io.vertikv.resp.session;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.vertikv.resp.acl.Login;
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Errors;
+import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.protocol.RespEncoder;
+import io.vertikv.resp.replication.ReplicaConnection;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.client.BlockedCommand;
 import io.vertikv.resp.session.client.Client;
 import io.vertikv.resp.session.client.CloseReason;
+import io.vertikv.resp.session.client.Connection;
 import io.vertikv.resp.session.client.Subscriptions;
-import io.vertikv.resp.session.operation.DataReply;
-import io.vertikv.resp.session.operation.WorkOperation;
-import io.vertikv.resp.session.output.OutputBuffer;
-import io.vertikv.resp.session.output.PendingReply;
-import io.vertikv.resp.session.output.ReplyWriter;
+import io.vertikv.resp.session.output.DeferredReply;
+import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.OpenTransaction;
@@ -28,7 +30,7 @@ import java.util.function.Function;
  * {@link ReplyWriter} sends what comes of them in order, and {@link SessionState} is what they leave for the next ones. Here it is
  * held together: how a session command runs, how one waits, how a connection ends.
  */
-public final class Session {
+public final class Session implements ReplicaConnection.Link {
   private final long id;
   private final FrontLoop frontLoop;
   private final Connection connection;
@@ -102,11 +104,11 @@ public final class Session {
   }
 
   /** Runs a session command; LATER: its answer is to be had by {@link #takeAnswer}. */
-  RespReply run(BoundCommand route, Args args) {
+  public RespReply run(BoundCommand route, Args args) {
     long start = frontLoop.loop().nanoTime();
     RespReply reply;
     try {
-      reply = route.session.run(this, args);
+      reply = frontEnd().code(route).run(this, args);
       // A block measures its replies together.
       if (!inExec && RespEncoder.lengthUpTo(reply, limits.outputBytesMax()) > limits.outputBytesMax())
         throw Errors.REPLY_TOO_LARGE;
@@ -180,7 +182,15 @@ public final class Session {
     frontLoop.submit(new WorkOperation(state.lane(), Mode.READ, key, work, then::accept));
   }
 
-  void pause(Args args, BoundCommand route) {
+  /** The data may have another map of the databases than this node: a swap was not completed. */
+  public void reloadDatabases() {
+    look(tx -> {
+      frontEnd().databases().reloadIfKnown(tx);
+      return RespReply.OK;
+    }, reply -> {});
+  }
+
+  public void pause(Args args, BoundCommand route) {
     pausedArgs = args;
     pausedRoute = route;
     intake.hold();
@@ -274,7 +284,7 @@ public final class Session {
   }
 
   /** See {@link Confirmations#defers}. */
-  boolean defers(BoundCommand route, Args args) {
+  public boolean defers(BoundCommand route, Args args) {
     return confirmations != null && confirmations.defers(route, args);
   }
 
@@ -303,13 +313,13 @@ public final class Session {
   // Replies.
 
   /** Takes the next place in the line of replies. */
-  <T extends PendingReply> T enqueue(T pending) {
+  public <T extends PendingReply> T enqueue(T pending) {
     delivery.enqueue(pending);
     return pending;
   }
 
   /** The same for a command that keeps so much in memory until it is answered. */
-  public <T extends DataReply> T enqueue(T pending, long bytes) {
+  public <T extends PendingReply> T enqueue(T pending, long bytes) {
     long expected = bytes + (pending.route.repliesWithData ? intake.forecast().next() : 0);
     pending.weighs(expected);
     intake.outstanding(expected);
@@ -318,7 +328,7 @@ public final class Session {
   }
 
   /** The reply of the command that is being dispatched. */
-  void reply(RespReply reply) { delivery.reply(reply); }
+  public void reply(RespReply reply) { delivery.reply(reply); }
 
   /** The client has taken so much of long replies, or never will. */
   public void taken(long replyBytes) {
@@ -358,6 +368,7 @@ public final class Session {
   // End.
 
   /** Takes no further command; closes when the replies to the earlier ones have left. */
+  @Override
   public void closeAfterReplies() {
     closing = true;
     stopListening();
@@ -372,7 +383,7 @@ public final class Session {
   }
 
   /** Says why it is not served, and closes. */
-  public void turnAway(RespReply why, CloseReason reason) {
+  void turnAway(RespReply why, CloseReason reason) {
     reply(why);
     closeAfterReplies(reason);
   }
@@ -395,6 +406,7 @@ public final class Session {
   }
 
   /** Closes at once; replies that have not left are lost, and commands that have not begun are not run. */
+  @Override
   public void close() {
     if (closed) return;
     closing = true;
@@ -451,6 +463,7 @@ public final class Session {
 
   public long id() { return id; }
 
+  @Override
   public Loop loop() { return frontLoop.loop(); }
 
   public FrontEnd frontEnd() { return frontLoop.frontEnd(); }
@@ -488,11 +501,18 @@ public final class Session {
     return connection.isClusterClient();
   }
 
+  /** True if another node tells this client of the keys, see {@link ClusterClients}. Blocks always see all keys. */
+  public boolean seesNoKeys() {
+    return isClusterClient() && !inExec && !frontEnd().clusterClients().isSenior();
+  }
+
   /** It has said PSYNC. */
   public boolean isReplica() { return state.replica() != null && state.replica().isFed(); }
 
   /** For a replica, which gets no replies any more. Returns how many bytes the kernel has yet to take. */
+  @Override
   public long sendUnasked(byte[] bytes) {
+    if (closing || closed) return -1;
     connection.send(Unpooled.wrappedBuffer(bytes));
     connection.flush();
     client.sent(bytes.length);
@@ -508,6 +528,7 @@ public final class Session {
   /** As CLIENT SETINFO told it; empty: not told. */
   public String libraryName() { return client.libraryName(); }
 
+  @Override
   public String peerAddress() { return connection.peerAddress(); }
 
   public String localAddress() { return connection.localAddress(); }

@@ -1,6 +1,5 @@
 package io.vertikv.resp.session;
 
-import io.vertikv.resp.session.output.PendingReply;
 import io.vertikv.resp.session.stats.Stage;
 import io.vertikv.resp.session.stats.StageTimes;
 
@@ -21,7 +20,7 @@ public final class SessionClock {
 
   public long receivedNanos() { return receivedNanos; }
 
-  public void enqueued(PendingReply reply) {
+  void enqueued(PendingReply reply) {
     if (unparsed == null) unparsed = reply;
   }
 

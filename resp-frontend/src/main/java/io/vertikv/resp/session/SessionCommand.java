@@ -4,8 +4,8 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.txn.Tx;
-import java.util.List;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * A command that the front end answers by itself: PING, CLIENT, CONFIG, INFO. It runs on the connection's loop, in the
@@ -23,6 +23,9 @@ import java.util.function.BiFunction;
 public interface SessionCommand {
   /** Not a reply: the answer comes through the {@link ReplyPromise} that was taken. Compared by identity, never sent. */
   RespReply LATER = new RespReply.Simple("the answer comes later");
+
+  /** Not a reply: the command has taken its place in the line of replies. Compared by identity, never sent. */
+  RespReply IN_LINE = new RespReply.Simple("the reply is in line");
 
   /**
    * Answers a script's call at once, on the thread and the node that run the script. May run more than once for one call, like a
@@ -55,8 +58,8 @@ public interface SessionCommand {
   }
 
   /** A container's HELP. */
-  static SessionCommand help(List<String> lines) {
-    RespReply reply = RespReply.array(lines.stream().map(RespReply::simple).toList());
+  static SessionCommand help(String... lines) {
+    RespReply reply = RespReply.array(Stream.of(lines).map(RespReply::simple).toList());
     return ofNode((frontEnd, args) -> reply);
   }
 }

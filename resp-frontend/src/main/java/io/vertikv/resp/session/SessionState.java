@@ -1,7 +1,7 @@
 package io.vertikv.resp.session;
 
+import io.vertikv.resp.command.table.MultiBlock;
 import io.vertikv.resp.replication.ReplicaConnection;
-import io.vertikv.resp.session.client.SessionTracking;
 import io.vertikv.resp.session.client.Subscriptions;
 import io.vertikv.resp.session.client.Watches;
 import io.vertikv.txn.region.Lane;
@@ -77,7 +77,7 @@ public final class SessionState {
   boolean isToldUnasked() { return toldInvalid || listens(); }
 
   /** Of keys that are invalid: he may have redirected that from another connection. */
-  public void toldInvalid() {
+  void toldInvalid() {
     toldInvalid = true;
   }
 
@@ -114,7 +114,9 @@ public final class SessionState {
   }
 
   /** A command of the open transaction was refused: it cannot be committed any more. */
-  void spoil() { spoiled = true; }
+  public void spoil() {
+    spoiled = true;
+  }
 
   public boolean isSpoiled() { return spoiled; }
 

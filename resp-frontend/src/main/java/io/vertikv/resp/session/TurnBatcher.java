@@ -11,7 +11,7 @@ import java.util.ArrayList;
  * leave together, and each session's replies leave in one write. The turn's end is a task behind everything that is queued
  * when the first operation or reply of the turn comes.
  */
-public final class TurnBatcher implements Runnable {
+final class TurnBatcher implements Runnable {
   /** A pipeline that has been read goes from turn to turn without any socket: after so long the others are heard. */
   private static final long DEAF_NANOS_MAX = 1_000_000;
 
@@ -41,7 +41,7 @@ public final class TurnBatcher implements Runnable {
   }
 
   /** The session has something to send. */
-  public void replying(Session session) {
+  void replying(Session session) {
     replying.add(session);
     schedule();
   }

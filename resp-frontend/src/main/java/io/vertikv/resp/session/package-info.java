@@ -1,13 +1,7 @@
 /**
- * Connections. {@link io.vertikv.resp.session.FrontEnd} (what all loops share), {@link io.vertikv.resp.session.FrontLoop}
- * (one event loop's part of it), {@link io.vertikv.resp.session.Session} (one connection: {@code FlowControl}, {@code SessionState}, {@code ReplyWriter}),
- * {@link io.vertikv.resp.session.Dispatcher} (what happens to a command: refused, queued by MULTI, answered here through a
- * {@link io.vertikv.resp.session.SessionCommand}, or submitted as an operation on the data).
- * An operation that runs on another node travels as {@code OperationCodec} writes it, is read there by
- * {@link io.vertikv.resp.session.operation.SessionOperationReader}, and is run by the same {@code CommandRun}, {@code BlockRun} or
- * {@code WatchRun} as here.
- * What is measured on the way: {@link io.vertikv.resp.session.stats.Stage}.
- * {@link io.vertikv.resp.session.LoopLoad} bounds what all clients of a loop make the server hold.
- * No sockets in here: a session sees a {@link io.vertikv.resp.session.Connection}. Uses: command, protocol, reply.
+ * Connections. {@code FrontEnd} is what all loops share, {@code FrontLoop} one event loop's part of it, and {@code Session} one
+ * connection: {@code FlowControl} takes its commands, a {@code Dispatch} decides what happens to each, and {@code ReplyWriter}
+ * sends the replies in order. {@code LoopLoad} bounds the memory of all clients of a loop.
+ * The code of commands is in the packages above this one. There are no sockets here: a session sees a {@code Connection}.
  */
 package io.vertikv.resp.session;

@@ -44,7 +44,7 @@ public final class FieldRecord {
    *
    * @param from null: it was copied
    */
-  static void moved(Tx tx, byte[] record, byte[] from, byte[] to) {
+  public static void moved(Tx tx, byte[] record, byte[] from, byte[] to) {
     long dueMillis = expireAtMillis(record);
     if (dueMillis == 0) return;
     if (from != null) tx.remind(from, dueMillis, 0);

@@ -1,6 +1,5 @@
 package io.vertikv.resp.type;
 
-import io.vertikv.resp.type.raw.RawKeys;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.NotInMemory;

@@ -52,7 +52,7 @@ public final class RedisHash {
   }
 
   /** For the sweep: removes a field that is stored and has expired, and the hash if no other field is alive. */
-  static void removeExpired(Tx tx, Key key, byte[] field) {
+  public static void removeExpired(Tx tx, Key key, byte[] field) {
     RedisHash hash = new RedisHash(tx, KeyEntry.withExpiredFields(tx, key));
     hash.erase(field);
     hash.save("hexpired");

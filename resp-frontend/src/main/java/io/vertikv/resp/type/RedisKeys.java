@@ -243,7 +243,7 @@ public final class RedisKeys {
   }
 
   /** The same part of a value under another key and generation. */
-  static byte[] moved(byte[] part, Key from, Key to, long generation) {
+  public static byte[] moved(byte[] part, Key from, Key to, long generation) {
     int fromPrefix = from.header().length - 1;
     int prefix = to.header().length - 1;
     byte[] bytes = Arrays.copyOf(to.header(), prefix + part.length - fromPrefix);

@@ -1,6 +1,5 @@
 package io.vertikv.resp.type;
 
-import io.vertikv.resp.type.raw.RawKeys;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Tx;
@@ -14,26 +13,26 @@ import java.util.function.Consumer;
  */
 public record Reminder(byte[] key, long dueMillis) {
   /** Reminders of keys whose time has come, earliest first; see {@link GarbageCollection} for the others. */
-  static Cursor expiring(Tx tx) {
+  public static Cursor expiring(Tx tx) {
     return tx.region().due(Tx.DUE_MILLIS_MIN, new byte[0], tx.nowMillis() - 1);
   }
 
   /** Those of {@link #expiring} that come behind this one. */
-  Cursor expiringBehind(Tx tx) {
+  public Cursor expiringBehind(Tx tx) {
     return tx.region().due(dueMillis, Arrays.copyOf(key, key.length + 1), tx.nowMillis() - 1);
   }
 
   /** Reminders of keys whose time is yet to come, earliest first. */
-  static Cursor toExpire(Tx tx) {
+  public static Cursor toExpire(Tx tx) {
     return tx.region().due(tx.nowMillis(), new byte[0], Long.MAX_VALUE);
   }
 
-  static Reminder of(Cursor due) { return new Reminder(due.key(), new ByteReader(due.value()).u64()); }
+  public static Reminder of(Cursor due) { return new Reminder(due.key(), new ByteReader(due.value()).u64()); }
 
-  boolean isOfField() { return !RawKeys.isRaw(key) && !RedisKeys.isHeader(key); }
+  public boolean isOfField() { return !RawKeys.isRaw(key) && !RedisKeys.isHeader(key); }
 
   /** Of the Redis key or raw key that it belongs to. */
-  byte[] header() {
+  public byte[] header() {
     return isOfField() ? RedisUnits.INSTANCE.startOf(key) : key;
   }
 
@@ -44,7 +43,7 @@ public record Reminder(byte[] key, long dueMillis) {
   }
 
   /** True when what it stands for is gone or dies at another time, for which it has another reminder. */
-  boolean isStale(Tx tx) {
+  public boolean isStale(Tx tx) {
     byte[] stored = tx.get(header());
     if (stored == null) return true;
     Header header = Header.decode(stored);
@@ -55,7 +54,7 @@ public record Reminder(byte[] key, long dueMillis) {
   }
 
   /** True when it stands for something that is still stored and has expired. */
-  boolean isOfExpired(Tx tx) {
+  public boolean isOfExpired(Tx tx) {
     return dueMillis < tx.nowMillis() && !isStale(tx);
   }
 }

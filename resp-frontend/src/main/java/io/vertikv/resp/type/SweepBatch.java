@@ -26,15 +26,15 @@ public final class SweepBatch<W> {
     this.reached = behind;
   }
 
-  W behind() { return behind; }
+  public W behind() { return behind; }
 
   /** This one and all before it were dealt with. */
-  void reach(W item) { reached = item; }
+  public void reach(W item) { reached = item; }
 
   /** Where the next round goes on, once this one is committed. */
   public W reached() { return reached; }
 
-  void add(W item, long itsBytes) {
+  public void add(W item, long itsBytes) {
     items.add(item);
     bytes += itsBytes;
   }
@@ -50,7 +50,7 @@ public final class SweepBatch<W> {
   public List<W> items() { return items; }
 
   /** True when so much of it was written that the rest is better left to the next round. */
-  static boolean isEnough(long bytesWritten) {
+  public static boolean isEnough(long bytesWritten) {
     return bytesWritten >= BYTES_MAX;
   }
 }

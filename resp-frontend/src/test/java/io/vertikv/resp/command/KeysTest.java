@@ -2,6 +2,7 @@ package io.vertikv.resp.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.vertikv.resp.command.table.DataCommands;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

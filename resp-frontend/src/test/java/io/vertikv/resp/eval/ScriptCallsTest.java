@@ -3,8 +3,8 @@ package io.vertikv.resp.eval;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.resp.command.CommandSpec.Flag;
+import io.vertikv.resp.command.table.BoundCommands;
 import io.vertikv.resp.server.TestServer;
-import io.vertikv.resp.session.BoundCommands;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ class ScriptCallsTest {
   void scriptsMayCallEveryCommandWithoutTheFlagNoscript() {
     try (TestServer server = TestServer.start()) {
       BoundCommands routes = server.frontEnd().routes();
-      ScriptCalls calls = new ScriptCalls(routes);
+      ScriptCalls calls = new ScriptCalls(routes, server.frontEnd()::code);
       List<String> refused = IntStream.range(0, routes.count()).mapToObj(routes::at)
           .filter(route -> route.subcommands.isEmpty() || route.command.accepts(1))
           .filter(route -> route.command.is(Flag.NOSCRIPT) != (calls.code(route) == null))

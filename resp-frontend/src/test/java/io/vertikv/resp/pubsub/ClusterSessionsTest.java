@@ -6,22 +6,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertikv.resp.admin.AdminCommands;
+import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.cluster.ClusterClients;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.ConnectionCommands;
-import io.vertikv.resp.command.DataCommands;
 import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.ServerCommands;
-import io.vertikv.resp.command.TransactionCommands;
+import io.vertikv.resp.command.table.ConnectionCommands;
+import io.vertikv.resp.command.table.DataCommands;
+import io.vertikv.resp.command.table.TransactionCommands;
+import io.vertikv.resp.node.RespConfig;
+import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.server.MemoryGateway;
 import io.vertikv.resp.server.TestFacts;
-import io.vertikv.resp.session.Connection;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
-import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.TestPorts;
+import io.vertikv.resp.session.client.Connection;
+import io.vertikv.resp.session.dispatch.FrontEnds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,11 +50,12 @@ class ClusterSessionsTest {
     commands.addAll(DataCommands.TABLE);
     commands.addAll(ServerCommands.table(databases));
     commands.removeIf(command -> command.name().matches("ACL|MIGRATE"));
-    FrontEnd node = new FrontEnd(RespConfig.defaults(), new CommandTable(commands),
-        AdminCommands.all(new TestFacts(new CompletableFuture<>())), databases);
-    node.serve(new ClusterClients(() -> new ClusterMap(1, self, IntStream.rangeClosed(1, 3)
+    ClusterClients clients = new ClusterClients(() -> new ClusterMap(1, self, IntStream.rangeClosed(1, 3)
         .mapToObj(id -> new ClusterMap.Node(id, "id", "host", 1, 0, 2, true, 0, clusterClientOffset, id == 2 ? 10 : 20))
-        .toList(), List.of())));
+        .toList(), List.of()));
+    FrontEnd node = FrontEnds.create(RespConfig.defaults(), new CommandTable(commands),
+        AdminCommands.all(new TestFacts(new CompletableFuture<>())), databases,
+        TestPorts.alone().withServer(RedisReplication.NONE, clients, List::of));
     return node;
   }
 

@@ -2,16 +2,18 @@ package io.vertikv.resp.server;
 
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.ConnectionCommands;
-import io.vertikv.resp.command.DataCommands;
 import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.TransactionCommands;
+import io.vertikv.resp.command.table.ConnectionCommands;
+import io.vertikv.resp.command.table.DataCommands;
+import io.vertikv.resp.command.table.TransactionCommands;
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.TestPorts;
+import io.vertikv.resp.session.dispatch.FrontEnds;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.Feature;
@@ -48,8 +50,9 @@ public final class BenchServer {
     SessionCommand none = (session, args) -> { throw CommandError.SYNTAX; };
     SessionCommand config = (session, args) -> RespReply.EMPTY_ARRAY;
     commands.add(CommandSpec.session("CONFIG", -2));
-    FrontEnd frontEnd = new FrontEnd(RespConfig.defaults().listeningOn("127.0.0.1", Integer.parseInt(arguments[0])),
-        new CommandTable(commands), Map.of("INFO", none, "DEBUG", none, "CONFIG", config), new Databases());
+    FrontEnd frontEnd = FrontEnds.create(RespConfig.defaults().listeningOn("127.0.0.1", Integer.parseInt(arguments[0])),
+        new CommandTable(commands), Map.of("INFO", none, "DEBUG", none, "CONFIG", config), new Databases(),
+        TestPorts.alone());
     Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     vertx.deployVerticle(() -> new RespServer(frontEnd, Door::new), new DeploymentOptions().setInstances(1));
   }

@@ -3,7 +3,7 @@ package io.vertikv.resp.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.session.RespConfig;
+import io.vertikv.resp.node.RespConfig;
 import org.junit.jupiter.api.Test;
 
 /** A server with another number of databases than Redis' sixteen. */

@@ -3,8 +3,8 @@ package io.vertikv.resp.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.session.RespConfig;
-import io.vertikv.resp.session.RespConfig.Limits;
+import io.vertikv.resp.node.RespConfig;
+import io.vertikv.resp.node.RespConfig.Limits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.session.RespConfig;
-import io.vertikv.resp.session.RespConfig.Limits;
+import io.vertikv.resp.node.RespConfig;
+import io.vertikv.resp.node.RespConfig.Limits;
 import io.vertikv.resp.session.stats.SlowLog;
 import io.vertikv.resp.session.stats.Statistics;
 import io.vertikv.txn.region.RegionFailure;
@@ -334,10 +334,10 @@ class RespServerTest {
     try (TestServer server = TestServer.start(); Wire wire = server.connect()) {
       wire.send("SET k zero\r\nSELECT 1\r\nSET k one\r\nWATCH k nothing\r\n");
       wire.replies(4);
-      server.frontEnd().databases().restore(new int[]{1, 0, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15});
+      server.frontEnd().databases().latest().restore(new int[]{1, 0, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15});
       wire.send("MULTI\r\nGET k\r\nEXEC\r\nGET k\r\nWATCH nothing\r\nSELECT 0\r\nGET k\r\n");
       assertEquals(List.of("OK", "QUEUED", "(nil array)", "\"zero\"", "OK", "OK", "\"one\""), wire.replies(7));
-      server.frontEnd().databases().restore(new int[]{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15});
+      server.frontEnd().databases().latest().restore(new int[]{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15});
       wire.send("MULTI\r\nGET k\r\nEXEC\r\n");
       assertEquals(List.of("OK", "QUEUED", "1) \"zero\""), wire.replies(3));
     }

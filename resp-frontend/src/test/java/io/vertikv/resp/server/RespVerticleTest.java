@@ -1,11 +1,12 @@
 package io.vertikv.resp.server;
 
 import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.ConnectionCommands;
 import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.TransactionCommands;
-import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.session.RespConfig;
+import io.vertikv.resp.command.table.ConnectionCommands;
+import io.vertikv.resp.command.table.TransactionCommands;
+import io.vertikv.resp.node.RespConfig;
+import io.vertikv.resp.session.TestPorts;
+import io.vertikv.resp.session.dispatch.FrontEnds;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -28,7 +29,8 @@ class RespVerticleTest {
     Databases databases = new Databases(config.databases(), () -> true);
     CommandTable table = new CommandTable(
         Stream.concat(ConnectionCommands.TABLE.stream(), TransactionCommands.TABLE.stream()).toList());
-    RespServer server = new RespServer(new FrontEnd(config, table, Map.of(), databases), new MemoryGateway(0)::on);
+    RespServer server = new RespServer(FrontEnds.create(config, table, Map.of(), databases, TestPorts.alone()),
+        new MemoryGateway(0)::on);
     NetClient client = vertx.createNetClient();
     vertx.deployVerticle(server).onComplete(test.succeeding(id -> {
       int port = server.port();

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.session.RespConfig.Limits;
-import io.vertikv.resp.session.RespConfig.Load;
+import io.vertikv.resp.node.RespConfig.Limits;
+import io.vertikv.resp.node.RespConfig.Load;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -173,7 +173,7 @@ class ServerLoadTest {
   void aDiskWithoutRoomRefusesWhatMayAddData() {
     try (TestServer server = TestServer.start(); Wire wire = server.connect()) {
       assertEquals("OK", wire.ask("SET", "k", "v"));
-      server.frontEnd().askForRoom(() -> "Nothing is free.");
+      server.diskRoom(() -> "Nothing is free.");
       String full = "MISCONF There is no room on disk for writes. Commands that may add data are disabled. Nothing is free.";
       assertEquals("(error) " + full, wire.ask("INCR", "n"));
       assertEquals("\"v\"", wire.ask("GET", "k"));
@@ -181,7 +181,7 @@ class ServerLoadTest {
       assertEquals("OK", wire.ask("MULTI"));
       assertEquals("(error) " + full, wire.ask("INCR", "n"));
       assertFalse(wire.ask("EXEC").equals("OK"));
-      server.frontEnd().askForRoom(() -> null);
+      server.diskRoom(() -> null);
       assertEquals("(integer) 1", wire.ask("INCR", "n"));
     }
   }
@@ -208,7 +208,7 @@ class ServerLoadTest {
   @Test
   void aScriptIsRefusedForRoomOnlyBeforeItsFirstWrite() {
     try (TestServer server = TestServer.start(); Wire wire = server.connect()) {
-      server.frontEnd().askForRoom(() -> "Nothing is free.");
+      server.diskRoom(() -> "Nothing is free.");
       String both = "redis.call(ARGV[1], 'a') return redis.call('INCR', 'b')";
       assertTrue(wire.ask("EVAL", both, "0", "GET").startsWith("(error) MISCONF "));
       assertTrue(wire.ask("EVAL", both, "0", "INCR").startsWith("(error) MISCONF "));

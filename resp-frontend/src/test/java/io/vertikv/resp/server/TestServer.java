@@ -1,26 +1,29 @@
 package io.vertikv.resp.server;
 
-import io.vertikv.resp.acl.AclCommands;
 import io.vertikv.resp.acl.SharedUsers;
+import io.vertikv.resp.admin.AclCommands;
 import io.vertikv.resp.admin.AdminCommands;
+import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.ConnectionCommands;
-import io.vertikv.resp.command.DataCommands;
 import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.command.Keys;
-import io.vertikv.resp.command.ServerCommands;
-import io.vertikv.resp.command.TransactionCommands;
+import io.vertikv.resp.command.table.ConnectionCommands;
+import io.vertikv.resp.command.table.DataCommands;
+import io.vertikv.resp.command.table.TransactionCommands;
 import io.vertikv.resp.eval.Scripts;
+import io.vertikv.resp.node.DiskRoom;
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
-import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.TestPorts;
+import io.vertikv.resp.session.dispatch.FrontEnds;
 import io.vertikv.resp.session.operation.Migration;
 import io.vertikv.resp.type.Encoding;
 import io.vertikv.resp.type.Header;
@@ -55,6 +58,7 @@ public final class TestServer implements AutoCloseable {
   private final MemoryGateway region;
   private final TestFacts facts;
   private final List<RespServer> servers = new CopyOnWriteArrayList<>();
+  private volatile DiskRoom diskRoom = DiskRoom.ENOUGH;
 
   private TestServer(RespConfig config, long seed, int loops, boolean sleeping) {
     this(config, seed, loops, sleeping, new TestFacts(new CompletableFuture<>()));
@@ -71,7 +75,8 @@ public final class TestServer implements AutoCloseable {
     vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(loops));
     session.putAll(AclCommands.all(null, new Random(seed)));
     session.put("MIGRATE", Migration.through(new NetDialer(vertx)));
-    frontEnd = new FrontEnd(config, table(databases, List.of(HALFWAY), scripts), session, databases);
+    frontEnd = FrontEnds.create(config, table(databases, List.of(HALFWAY), scripts), session, databases,
+        TestPorts.alone(feature -> true, () -> diskRoom.lacking()).withScripts(scripts));
     scripts.serve(frontEnd);
     frontEnd.tracking().follow(region.changes());
     await(vertx.deployVerticle(() -> {
@@ -158,6 +163,8 @@ public final class TestServer implements AutoCloseable {
   }
 
   public List<FrontLoop> loops() { return servers.stream().map(RespServer::frontLoop).toList(); }
+
+  void diskRoom(DiskRoom room) { diskRoom = room; }
 
   public MemoryGateway region() { return region; }
 

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.session.RespConfig.Limits;
-import io.vertikv.resp.session.RespConfig.Load;
+import io.vertikv.resp.node.RespConfig.Limits;
+import io.vertikv.resp.node.RespConfig.Load;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.script.TableTarget;
 import io.vertikv.resp.session.client.WatchedKey;
+import io.vertikv.resp.type.generic.ExpirySweep;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

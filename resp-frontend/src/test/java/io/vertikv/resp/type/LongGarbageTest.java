@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.script.MemoryTx;
+import io.vertikv.resp.type.generic.ExpirySweep;
 import io.vertikv.resp.type.set.RedisSet;
 import io.vertikv.resp.type.string.RedisString;
 import java.nio.ByteBuffer;

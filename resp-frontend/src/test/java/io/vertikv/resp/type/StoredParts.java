@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.script.MemoryTx;
-import io.vertikv.resp.type.raw.RawKeys;
 import java.util.ArrayList;
 import java.util.List;
 

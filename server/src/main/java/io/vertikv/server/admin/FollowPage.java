@@ -1,8 +1,8 @@
 package io.vertikv.server.admin;
 
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.Errors;
 import io.vertikv.server.replication.ReplicationService;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,8 +1,8 @@
 package io.vertikv.server.copy;
 
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.rdb.KeyPart;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.txn.split.KeyUnits;

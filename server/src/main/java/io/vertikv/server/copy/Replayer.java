@@ -1,14 +1,14 @@
 package io.vertikv.server.copy;
 
-import io.vertikv.resp.command.CommandSpec.Trait;
+import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.DataCommands;
 import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.ServerCommands;
+import io.vertikv.resp.command.Errors;
+import io.vertikv.resp.command.table.DataCommands;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.type.WriteCommand;
 import java.io.Closeable;
 import java.io.IOException;

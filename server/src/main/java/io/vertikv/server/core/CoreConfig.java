@@ -2,7 +2,7 @@ package io.vertikv.server.core;
 
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.raft.RaftConfig;
-import io.vertikv.resp.session.RespConfig;
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.server.config.CleaningConfig;
 import io.vertikv.store.group.GroupLimits;
 import io.vertikv.txn.change.ChangeFormat;

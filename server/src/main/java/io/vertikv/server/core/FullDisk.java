@@ -2,7 +2,7 @@ package io.vertikv.server.core;
 
 import io.vertikv.raft.RaftStatus;
 import io.vertikv.raft.progress.ProgressState;
-import io.vertikv.resp.session.DiskRoom;
+import io.vertikv.resp.node.DiskRoom;
 import io.vertikv.store.group.GroupMembers;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.PeerAddresses;

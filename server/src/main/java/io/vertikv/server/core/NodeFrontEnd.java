@@ -4,8 +4,10 @@ import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.command.DatabaseMap;
 import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.node.FrontPorts;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.dispatch.FrontEnds;
 import io.vertikv.resp.session.operation.SessionOperationReader;
 import io.vertikv.server.feature.FeatureHost;
 import io.vertikv.server.feature.NodeFeature;
@@ -33,11 +35,10 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
         .map(probe::command).toList();
     Map<String, SessionCommand> handlers = new HashMap<>();
     features.forEach(each -> handlers.putAll(each.sessionCommands()));
-    frontEnd = new FrontEnd(config.resp(), new CommandTable(commands), handlers, databases);
-    frontEnd.upgradeWith(ports.version()::supports);
-    frontEnd.askForRoom(routing.room());
-    frontEnd.lookAt(routing.routes());
-    frontEnd.regionFollowed();
+    FrontPorts frontPorts = FrontPorts.of(ports.version()::supports, routing.room(), routing::routes);
+    for (NodeFeature feature : features) frontPorts = feature.addPorts(frontPorts);
+    frontEnd = FrontEnds.create(config.resp(), new CommandTable(commands), handlers, databases, frontPorts);
+    frontEnd.databases().regionFollowed();
     housekeeping = new StoreHousekeeping(region -> probe.housekeeping(routing.home().whereLed(region)),
         config.cleaning(), frontEnd.expired());
     routing.replicas().tell(this);
@@ -65,13 +66,13 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
 
   @Override
   public void begins(RegionHost.Hosted region) {
-    if (DatabaseMap.isIn(region.region().range())) frontEnd.regionLed(region.loop());
+    if (DatabaseMap.isIn(region.region().range())) frontEnd.databases().regionLed(region.loop());
     if (probe.performs(CoreProbe.Duty.HOUSEKEEPING)) housekeeping.begins(region);
   }
 
   @Override
   public void ends(RegionHost.Hosted region) {
-    if (DatabaseMap.isIn(region.region().range())) frontEnd.regionFollowed();
+    if (DatabaseMap.isIn(region.region().range())) frontEnd.databases().regionFollowed();
     housekeeping.ends(region);
   }
 

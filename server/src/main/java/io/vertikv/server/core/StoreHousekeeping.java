@@ -1,7 +1,7 @@
 package io.vertikv.server.core;
 
+import io.vertikv.resp.events.ExpiredKeys;
 import io.vertikv.resp.server.Housekeeping;
-import io.vertikv.resp.session.ExpiredKeys;
 import io.vertikv.server.config.CleaningConfig;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.replica.RegionHost;

@@ -2,7 +2,7 @@ package io.vertikv.server.core;
 
 import io.vertikv.placement.tso.TimestampRequest;
 import io.vertikv.placement.tso.TimestampSource;
-import io.vertikv.resp.session.DiskRoom;
+import io.vertikv.resp.node.DiskRoom;
 import io.vertikv.resp.type.RedisUnits;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestKind;

@@ -3,7 +3,7 @@ package io.vertikv.server.core;
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.version.StoreVersion;
-import io.vertikv.resp.session.DiskRoom;
+import io.vertikv.resp.node.DiskRoom;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.group.ApplyWorker;

@@ -2,6 +2,7 @@ package io.vertikv.server.feature;
 
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.node.FrontPorts;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.store.rpc.RequestDispatcher;
@@ -21,6 +22,11 @@ public interface NodeFeature {
   /** The handlers of its session commands, by name. */
   default Map<String, SessionCommand> sessionCommands() {
     return Map.of();
+  }
+
+  /** Returns the ports of the front end, with those that it implements. */
+  default FrontPorts addPorts(FrontPorts ports) {
+    return ports;
   }
 
   /** Connects it to the front end that was built from the commands of all features. May block. */

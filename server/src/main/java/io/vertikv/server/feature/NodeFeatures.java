@@ -1,10 +1,10 @@
 package io.vertikv.server.feature;
 
 import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.ConnectionCommands;
-import io.vertikv.resp.command.DataCommands;
 import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.TransactionCommands;
+import io.vertikv.resp.command.table.ConnectionCommands;
+import io.vertikv.resp.command.table.DataCommands;
+import io.vertikv.resp.command.table.TransactionCommands;
 import io.vertikv.resp.eval.Scripts;
 import java.util.List;
 import java.util.stream.Stream;

@@ -4,6 +4,7 @@ import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.eval.SharedScripts;
+import io.vertikv.resp.node.FrontPorts;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.store.rpc.RequestDispatcher;
@@ -27,6 +28,9 @@ final class ScriptsFeature implements NodeFeature {
 
   @Override
   public Map<String, SessionCommand> sessionCommands() { return scripts.sessionCommands(); }
+
+  @Override
+  public FrontPorts addPorts(FrontPorts ports) { return ports.withScripts(scripts); }
 
   @Override
   public void attach(FrontEnd frontEnd, FeatureHost node) {

@@ -1,9 +1,9 @@
 package io.vertikv.server.feature;
 
 import io.vertikv.resp.acl.Access;
-import io.vertikv.resp.acl.AclCommands;
 import io.vertikv.resp.acl.AclFile;
 import io.vertikv.resp.acl.SharedUsers;
+import io.vertikv.resp.admin.AclCommands;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.store.rpc.RequestDispatcher;

@@ -1,7 +1,7 @@
 package io.vertikv.server.node;
 
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.protocol.RespDecoder;
-import io.vertikv.resp.session.RespConfig;
 import io.vertikv.server.config.ClusterMode;
 import io.vertikv.server.config.LimitsConfig;
 import io.vertikv.server.config.NodeConfig;

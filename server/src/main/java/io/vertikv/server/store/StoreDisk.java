@@ -5,7 +5,7 @@ import io.vertikv.placement.report.RegionSize;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.version.StoreVersion;
 import io.vertikv.placement.version.VersionRecord;
-import io.vertikv.resp.session.DiskRoom;
+import io.vertikv.resp.node.DiskRoom;
 import io.vertikv.server.config.StorageConfig;
 import io.vertikv.server.core.StoreStorage;
 import io.vertikv.server.node.DataFolder;

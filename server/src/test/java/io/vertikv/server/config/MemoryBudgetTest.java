@@ -3,7 +3,7 @@ package io.vertikv.server.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.session.RespConfig;
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.server.config.setting.Machine;
 import io.vertikv.server.config.setting.MemoryBudget;
 import io.vertikv.server.node.ModuleConfigs;

@@ -3,7 +3,7 @@ package io.vertikv.tools.load;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.DataCommands;
+import io.vertikv.resp.command.table.DataCommands;
 import io.vertikv.resp.type.Glob;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.resp.type.WriteCommand;

@@ -4,9 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.vertikv.proof.sim.SimScheduler;
-import io.vertikv.resp.session.Connection;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.client.Connection;
 import java.util.random.RandomGenerator;
 
 /**

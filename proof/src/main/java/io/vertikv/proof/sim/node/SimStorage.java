@@ -5,7 +5,7 @@ import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.version.StoreVersion;
 import io.vertikv.proof.sim.SimCluster;
 import io.vertikv.proof.sim.fault.Mutation;
-import io.vertikv.resp.session.DiskRoom;
+import io.vertikv.resp.node.DiskRoom;
 import io.vertikv.server.core.StoreStorage;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Engine;

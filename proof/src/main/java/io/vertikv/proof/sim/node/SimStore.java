@@ -10,7 +10,7 @@ import io.vertikv.proof.sim.invariant.Ledger;
 import io.vertikv.proof.sim.workload.Pipelines;
 import io.vertikv.proof.sim.workload.WorkUnits;
 import io.vertikv.resp.change.RedisChanges;
-import io.vertikv.resp.session.RespConfig;
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.type.RedisUnits;
 import io.vertikv.server.config.CleaningConfig;
 import io.vertikv.server.core.CoreConfig;

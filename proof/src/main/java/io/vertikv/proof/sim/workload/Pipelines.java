@@ -6,7 +6,7 @@ import io.vertikv.proof.sim.SimScheduler;
 import io.vertikv.proof.sim.SimViolation;
 import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
-import io.vertikv.resp.session.RespConfig;
+import io.vertikv.resp.node.RespConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;

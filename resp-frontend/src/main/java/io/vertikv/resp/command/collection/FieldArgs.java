@@ -1,10 +1,10 @@
 package io.vertikv.resp.command.collection;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.command.ExpireTime;
 import io.vertikv.resp.command.Parse;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.session.Errors;
 import io.vertikv.txn.Tx;
 import java.util.Locale;
 

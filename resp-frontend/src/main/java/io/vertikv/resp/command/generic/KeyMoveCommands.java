@@ -11,7 +11,7 @@ import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.EventKind;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.KeyEntry;
-import io.vertikv.resp.type.ValueCopy;
+import io.vertikv.resp.type.generic.ValueCopy;
 import io.vertikv.txn.Tx;
 import java.util.List;
 

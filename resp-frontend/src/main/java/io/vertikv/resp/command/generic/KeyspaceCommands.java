@@ -5,13 +5,13 @@ import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Category;
-import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.ScanArgs;
 import io.vertikv.resp.command.Scope;
 import io.vertikv.resp.command.Tip;
-import io.vertikv.resp.command.string.StringCommands;
+import io.vertikv.resp.command.ValueReplies;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.Glob;
@@ -28,7 +28,7 @@ public final class KeyspaceCommands {
   /** Bytes of names after which a SCAN ends its reply. */
   private static final int SCAN_BYTES_MAX = 1 << 20;
   private static final CommandError TOO_MANY = new CommandError(
-      "ERR the names would fill more than " + StringCommands.REPLY_BYTES_MAX + " bytes, use SCAN");
+      "ERR the names would fill more than " + ValueReplies.REPLY_BYTES_MAX + " bytes, use SCAN");
 
   public static final List<CommandSpec> TABLE = List.of(
       CommandSpec.read("SCAN", -2, Keys.NONE, KeyspaceCommands::scan).tips(Tip.NONDETERMINISTIC).over(Scope.KEYSPACE)
@@ -73,7 +73,7 @@ public final class KeyspaceCommands {
         if (!keys.alive() || wanted.type() != null && !keys.type().label().equalsIgnoreCase(wanted.type())) continue;
         Slice name = Slice.of(keys.name());
         if (!wanted.shows(name)) continue;
-        shown.add(StringCommands.bulk(name));
+        shown.add(ValueReplies.bulk(name));
         bytes += name.length();
       }
       return ScanArgs.reply(keys.nextPlace(), shown);
@@ -109,7 +109,7 @@ public final class KeyspaceCommands {
         if (!pattern.matchesAll() && !pattern.matches(name)) continue;
         names.add(RespReply.bulk(name));
         bytes += name.length;
-        if (bytes > StringCommands.REPLY_BYTES_MAX) throw TOO_MANY;
+        if (bytes > ValueReplies.REPLY_BYTES_MAX) throw TOO_MANY;
       }
     }
     return RespReply.array(names);

@@ -10,7 +10,7 @@ import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.EventKind;
 import io.vertikv.resp.type.KeyEntry;
-import io.vertikv.resp.type.ValueSize;
+import io.vertikv.resp.type.generic.ValueSize;
 import io.vertikv.txn.Tx;
 
 /** MEMORY USAGE: the bytes of the records that a key has, not of what happens to be cached of them. */

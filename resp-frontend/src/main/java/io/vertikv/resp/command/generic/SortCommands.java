@@ -4,12 +4,12 @@ import static io.vertikv.resp.command.CommandSpec.Group.GENERIC;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Category;
-import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.KeySpec;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
-import io.vertikv.resp.command.string.StringCommands;
+import io.vertikv.resp.command.ValueReplies;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.EventKind;
@@ -34,7 +34,7 @@ public final class SortCommands {
   private static final CommandError TOO_MANY = new CommandError(
       "ERR SORT of more than " + ELEMENTS_MAX + " elements");
   private static final CommandError REPLY_TOO_LONG = new CommandError(
-      "ERR the sorted elements hold more than " + StringCommands.REPLY_BYTES_MAX + " bytes, use LIMIT");
+      "ERR the sorted elements hold more than " + ValueReplies.REPLY_BYTES_MAX + " bytes, use LIMIT");
   private static final String COST = "O(N+M*log(M)) with N elements and M returned";
 
   public static final List<CommandSpec> TABLE = List.of(
@@ -153,7 +153,7 @@ public final class SortCommands {
         get.prefetch(tx, args, sorted, at);
         Slice value = get.lookUp(tx, args, sorted.get(at));
         bytes += value == null ? 1 : value.length() + 1;
-        if (bytes > StringCommands.REPLY_BYTES_MAX) throw REPLY_TOO_LONG;
+        if (bytes > ValueReplies.REPLY_BYTES_MAX) throw REPLY_TOO_LONG;
         values.add(kept(tx, value));
       }
     }
@@ -162,7 +162,7 @@ public final class SortCommands {
 
   private static RespReply reply(Args args, List<Slice> values) {
     List<RespReply> replies = args.replyItems();
-    for (Slice value : values) replies.add(value == null ? RespReply.NIL : StringCommands.bulk(value));
+    for (Slice value : values) replies.add(value == null ? RespReply.NIL : ValueReplies.bulk(value));
     return RespReply.array(replies);
   }
 

@@ -4,11 +4,11 @@ import static io.vertikv.resp.command.CommandSpec.Group.STREAM;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.resp.type.stream.RedisStream;

@@ -4,12 +4,12 @@ import static io.vertikv.resp.command.CommandSpec.Group.STREAM;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.Tip;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.ReplyFields;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.type.stream.RedisStream;
 import io.vertikv.resp.type.stream.StreamConsumer;
 import io.vertikv.resp.type.stream.StreamGroup;

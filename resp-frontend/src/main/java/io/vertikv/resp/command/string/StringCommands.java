@@ -9,11 +9,11 @@ import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.Parse;
 import io.vertikv.resp.command.Tip;
+import io.vertikv.resp.command.ValueReplies;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.EventKind;
 import io.vertikv.resp.type.KeyEntry;
-import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.resp.type.string.RedisString;
 import io.vertikv.txn.Tx;
@@ -21,11 +21,6 @@ import java.util.List;
 
 /** Strings: whole values in and out. */
 public final class StringCommands {
-  /** The most that one reply carries: MGET may name the same long string many times. */
-  public static final long REPLY_BYTES_MAX = 64L << 20;
-
-  public static final CommandError REPLY_TOO_LONG = new CommandError(
-      "ERR the reply would hold more than " + REPLY_BYTES_MAX + " bytes, ask for fewer keys at once");
 
   public static final List<CommandSpec> TABLE = List.of(
       CommandSpec.read("GET", 2, Keys.at(1), StringCommands::get).syntax("key").fast()
@@ -73,10 +68,8 @@ public final class StringCommands {
 
   private static RespReply get(Tx tx, Args args) { return value(RedisString.of(tx, args.key(1))); }
 
-  static RespReply value(RedisString string) { return string.exists() ? bulk(string.whole()) : RespReply.NIL; }
-
-  public static RespReply bulk(Slice slice) {
-    return new RespReply.Bulk(slice.array(), slice.offset(), slice.length());
+  static RespReply value(RedisString string) {
+    return string.exists() ? ValueReplies.bulk(string.whole()) : RespReply.NIL;
   }
 
   private static RespReply set(Tx tx, Args args) {
@@ -157,8 +150,8 @@ public final class StringCommands {
       if (entry.exists() && entry.header().type() == ValueType.STRING) {
         RedisString string = RedisString.of(tx, entry);
         bytes += string.length();
-        if (bytes > REPLY_BYTES_MAX) throw REPLY_TOO_LONG;
-        values.add(bulk(string.whole()));
+        if (bytes > ValueReplies.REPLY_BYTES_MAX) throw ValueReplies.REPLY_TOO_LONG;
+        values.add(ValueReplies.bulk(string.whole()));
       } else {
         values.add(RespReply.NIL);
       }

@@ -6,6 +6,7 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.command.ValueReplies;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.string.RedisString;
@@ -64,6 +65,6 @@ public final class StringPartCommands {
     if (start < 0 && end < 0 && start > end) return EMPTY;
     long from = start < 0 ? Math.max(0, length + start) : start;
     long to = Math.min(end < 0 ? Math.max(0, length + end) : end, length - 1);
-    return from > to ? EMPTY : StringCommands.bulk(string.range(from, to + 1));
+    return from > to ? EMPTY : ValueReplies.bulk(string.range(from, to + 1));
   }
 }

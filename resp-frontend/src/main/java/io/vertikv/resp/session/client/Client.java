@@ -25,11 +25,11 @@ public final class Client {
 
   public void sent(int bytes) { outputBytes += bytes; }
 
-  long connectedNanos() { return connectedNanos; }
+  public long connectedNanos() { return connectedNanos; }
 
   public long activeNanos() { return activeNanos; }
 
-  long commands() { return commands; }
+  public long commands() { return commands; }
 
   long inputBytes() { return inputBytes; }
 
@@ -43,20 +43,20 @@ public final class Client {
 
   public void libraryName(String libraryName) { this.libraryName = libraryName; }
 
-  String libraryVersion() { return libraryVersion; }
+  public String libraryVersion() { return libraryVersion; }
 
   public void libraryVersion(String libraryVersion) { this.libraryVersion = libraryVersion; }
 
   /** As {@code client|list}; "NULL" before the first. */
-  String lastCommand() { return lastCommand; }
+  public String lastCommand() { return lastCommand; }
 
   public void lastCommand(String lastCommand) { this.lastCommand = lastCommand; }
 
-  boolean noEvict() { return noEvict; }
+  public boolean noEvict() { return noEvict; }
 
   public void noEvict(boolean noEvict) { this.noEvict = noEvict; }
 
-  boolean noTouch() { return noTouch; }
+  public boolean noTouch() { return noTouch; }
 
   public void noTouch(boolean noTouch) { this.noTouch = noTouch; }
 

@@ -9,7 +9,7 @@ import java.util.Map;
 /**
  * BCAST: keys of reads that have no reply yet. A change that a client is told of before the reply passes it, and the reply may say what was so before.
  */
-final class ReadsInFlight {
+public final class ReadsInFlight {
   private static final class Reads {
     private int count;
     private boolean passed;
@@ -17,12 +17,12 @@ final class ReadsInFlight {
 
   private final Map<Bytes, Reads> keys = new HashMap<>();
 
-  void add(Collection<Bytes> read) {
+  public void add(Collection<Bytes> read) {
     for (Bytes each : read) keys.computeIfAbsent(each, first -> new Reads()).count++;
   }
 
   /** The client is told of these; null: of all. */
-  void pass(List<Bytes> changed) {
+  public void pass(List<Bytes> changed) {
     if (keys.isEmpty()) return;
     if (changed == null) {
       keys.values().forEach(each -> each.passed = true);
@@ -35,7 +35,7 @@ final class ReadsInFlight {
   }
 
   /** The reply to one read of the key has left. True: he was told of a change before. */
-  boolean remove(Bytes key) {
+  public boolean remove(Bytes key) {
     Reads reads = keys.get(key);
     if (--reads.count == 0) keys.remove(key);
     return reads.passed;

@@ -30,11 +30,11 @@ public final class ScriptReads {
   }
 
   /** True: the names were dropped, so the client may cache nothing. */
-  boolean areTooMany() {
+  public boolean areTooMany() {
     return bytes > BYTES_MAX;
   }
 
-  Set<Bytes> keys() { return keys; }
+  public Set<Bytes> keys() { return keys; }
 
   public void writeTo(ByteWriter out) {
     out.varint(areTooMany() ? 0 : keys.size() + 1);

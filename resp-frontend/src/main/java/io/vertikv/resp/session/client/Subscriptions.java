@@ -1,11 +1,10 @@
 package io.vertikv.resp.session.client;
 
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.Channels;
 import io.vertikv.resp.pubsub.LoopChannels;
 import io.vertikv.resp.pubsub.Subscriber;
-import io.vertikv.resp.session.Errors;
-import io.vertikv.resp.session.Session;
 import io.vertikv.store.bytes.Bytes;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -43,16 +42,15 @@ public final class Subscriptions {
    * The last quarter of the account is for connections that hold little, so that one with very many subscriptions does not lock the others out, here or at
    * another node.
    *
+   * @param present null: the connection has none
+   * @param total the bytes of the account
    * @throws io.vertikv.resp.reply.CommandError there is no room for so many bytes more
    */
-  public static void requireRoom(Session session, long moreBytes) {
-    Subscriptions present = session.state().subscriptions();
+  public static void requireRoom(Subscriptions present, long moreBytes, Channels all, long total) {
     long own = (present == null ? 0 : present.bytes) + moreBytes;
-    long total = session.frontEnd().config().limits().subscribers().totalBytes();
     boolean small = own <= total / SMALL_DIVISOR;
     long allowed = small ? total : total - total / 4;
     if (own > allowed) throw Errors.TOO_MUCH_SUBSCRIBED;
-    Channels all = session.frontEnd().channels();
     if (all.bytes() + (small ? 0 : all.remoteBytes()) + moreBytes > allowed) throw Errors.SUBSCRIBERS_OVERLOAD;
   }
 
@@ -78,7 +76,7 @@ public final class Subscriptions {
     return List.copyOf(of(kind));
   }
 
-  int count(ChannelKind kind) { return of(kind).size(); }
+  public int count(ChannelKind kind) { return of(kind).size(); }
 
   /** The number that the client is told with each change: shard channels count for themselves, the others together. */
   public int told(ChannelKind kind) {

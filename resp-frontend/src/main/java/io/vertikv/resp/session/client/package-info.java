@@ -1,2 +1,2 @@
-/** Who is connected: the registry, what CLIENT tells of each, and what each has subscribed to, watches or tracks. */
+/** The plain state of one client: its connection, its names, and what it has subscribed to, watches or has read. */
 package io.vertikv.resp.session.client;

@@ -1,17 +1,15 @@
 package io.vertikv.resp.session.handler;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.BlockedCommand;
-import io.vertikv.resp.session.Errors;
-import io.vertikv.resp.session.ReplyPromise;
+import io.vertikv.resp.session.ClientInfo;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
-import io.vertikv.resp.session.client.ClientFilter;
-import io.vertikv.resp.session.client.ClientInfo;
-import io.vertikv.resp.session.client.ClientType;
+import io.vertikv.resp.session.client.BlockedCommand;
 import io.vertikv.resp.session.client.CloseReason;
+import io.vertikv.resp.session.output.ReplyPromise;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -54,7 +52,7 @@ public final class ClientHandlers {
         Map.entry("CLIENT|PAUSE", ClientHandlers::pause),
         Map.entry("CLIENT|UNPAUSE", ClientHandlers::unpause),
         Map.entry("CLIENT|UNBLOCK", ClientHandlers::unblock),
-        Map.entry("CLIENT|HELP", SessionCommand.help(HELP)));
+        Map.entry("CLIENT|HELP", HELP));
   }
 
   private static RespReply text(String text) {
@@ -225,7 +223,7 @@ public final class ClientHandlers {
     return SessionCommand.LATER;
   }
 
-  private static final List<String> HELP = List.of(
+  private static final SessionCommand HELP = SessionCommand.help(
       "CLIENT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "CACHING (YES|NO)",
       "    Enable/disable tracking of the keys for next command in OPTIN/OPTOUT modes.",

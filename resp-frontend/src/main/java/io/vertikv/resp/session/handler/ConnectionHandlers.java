@@ -1,9 +1,9 @@
 package io.vertikv.resp.session.handler;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
@@ -24,11 +24,8 @@ public final class ConnectionHandlers {
   private static final CommandError HELLO_NEEDS_AUTH = new CommandError(
       "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO <proto> AUTH <user> <pass> "
           + "option can be used to authenticate the client and select the RESP protocol version at the same time");
-  private static final CommandError NOT_AN_INT = new CommandError(
-      "ERR value is out of range, value must between -2147483648 and 2147483647");
   private static final CommandError NO_MONITOR = new CommandError(
       "ERR MONITOR isn't allowed for DENY BLOCKING client");
-  private static final CommandError NO_SUCH_DATABASE = new CommandError("ERR DB index is out of range");
 
   private ConnectionHandlers() {}
 
@@ -67,23 +64,8 @@ public final class ConnectionHandlers {
   }
 
   private static RespReply select(Session session, Args args) {
-    session.state().select(database(session.frontEnd(), args));
+    session.state().select(session.frontEnd().databases().numberIn(args));
     return RespReply.OK;
-  }
-
-  /** The number that a SELECT names. @throws CommandError there is no such database */
-  public static int database(FrontEnd frontEnd, Args args) {
-    long number = args.integer(1);
-    if (number != (int) number) throw NOT_AN_INT;
-    if (number < 0 || number >= frontEnd.config().databases()) throw NO_SUCH_DATABASE;
-    return (int) number;
-  }
-
-  /** The number that this SELECT will choose, or the one before when it will fail. */
-  public static int selected(Session session, Args args, int before) {
-    int databases = session.frontEnd().config().databases();
-    for (int number = 0; number < databases; number++) if (args.is(1, Integer.toString(number))) return number;
-    return before;
   }
 
   /** In a script it has no effect: the place where the script runs is already chosen. */

@@ -1,15 +1,15 @@
 package io.vertikv.resp.session.handler;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.LoopChannels;
 import io.vertikv.resp.pubsub.Publication;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.Errors;
-import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.client.Subscriptions;
+import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.store.bytes.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,8 @@ public final class PubSubHandlers {
     if (!session.hearsMessages()) throw Errors.noMessages(args);
     long names = args.totalBytes();
     requireShort(session, names + (long) args.count() * NOTICE_BYTES);
-    Subscriptions.requireRoom(session, Subscriptions.bytesOf(kind, args.count() - 1, names));
+    Subscriptions.requireRoom(session.state().subscriptions(), Subscriptions.bytesOf(kind, args.count() - 1, names),
+        session.frontEnd().channels(), session.frontEnd().config().limits().subscribers().totalBytes());
     return confirm(session, subscribed(session, kind, names(args)));
   }
 

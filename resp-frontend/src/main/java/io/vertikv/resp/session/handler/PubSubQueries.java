@@ -1,11 +1,11 @@
 package io.vertikv.resp.session.handler;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.Channels;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.type.Glob;
 import io.vertikv.store.bytes.Bytes;
@@ -18,7 +18,7 @@ import java.util.function.BiFunction;
 
 /** PUBSUB: what the cluster's clients have subscribed to; for a cluster client, which asks every node, what this node's have. */
 public final class PubSubQueries {
-  private static final SessionCommand HELP = SessionCommand.help(List.of(
+  private static final SessionCommand HELP = SessionCommand.help(
       "PUBSUB <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "CHANNELS [<pattern>]",
       "    Return the currently active channels matching a <pattern> (default: '*').",
@@ -32,7 +32,7 @@ public final class PubSubQueries {
       "SHARDNUMSUB [<shardchannel> ...]",
       "    Return the number of subscribers for the specified shard level channel(s)",
       "HELP",
-      "    Print this help."));
+      "    Print this help.");
 
   private PubSubQueries() {}
 
@@ -62,7 +62,9 @@ public final class PubSubQueries {
     return SessionCommand.of(
         (session,
             args) -> query.apply(new View(session.frontEnd().channels(),
-                session.frontEnd().clusterClients().countsAllSubscribers(session)), args),
+                session.frontEnd().clusterClients().countsAllSubscribers(session.isClusterClient())
+                    && session.frontEnd().supports(Feature.SUBSCRIBER_COUNTS)),
+                args),
         (frontEnd, tx, args) -> query.apply(new View(frontEnd.channels(), frontEnd.supports(Feature.SUBSCRIBER_COUNTS)),
             args));
   }

@@ -2,11 +2,11 @@ package io.vertikv.resp.session.handler;
 
 import io.vertikv.resp.replication.ReplicationMarker;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.BlockedCommand;
-import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.client.BlockedCommand;
 import io.vertikv.resp.session.operation.BlockingOperation;
+import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.ReplicationWaitHandle;

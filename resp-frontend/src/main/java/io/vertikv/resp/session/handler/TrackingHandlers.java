@@ -1,16 +1,16 @@
 package io.vertikv.resp.session.handler;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.FrontLoop;
-import io.vertikv.resp.session.ReplyPromise;
+import io.vertikv.resp.session.Invalidations;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
-import io.vertikv.resp.session.client.Invalidations;
-import io.vertikv.resp.session.client.SessionTracking;
-import io.vertikv.resp.session.client.SessionTracking.Choice;
+import io.vertikv.resp.session.SessionTracking;
+import io.vertikv.resp.session.SessionTracking.Choice;
+import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.store.bytes.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

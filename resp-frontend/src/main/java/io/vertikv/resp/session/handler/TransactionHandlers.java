@@ -1,12 +1,11 @@
 package io.vertikv.resp.session.handler;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Errors;
+import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.resp.command.table.MultiBlock;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.BoundCommand;
-import io.vertikv.resp.session.Errors;
-import io.vertikv.resp.session.MultiBlock;
-import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.client.WatchedKey;
@@ -14,6 +13,7 @@ import io.vertikv.resp.session.client.Watches;
 import io.vertikv.resp.session.operation.ExecOperation;
 import io.vertikv.resp.session.operation.LockOperation;
 import io.vertikv.resp.session.operation.WatchOperation;
+import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.type.Key;
 import io.vertikv.txn.region.OpenTransaction;
 import java.time.Duration;
@@ -132,7 +132,7 @@ public final class TransactionHandlers {
     MultiBlock block = session.state().endBlock();
     if (block.spoiled()) throw Errors.EXEC_ABORTED;
     new ExecOperation(session, route, block, watched).start();
-    return ExecOperation.IN_LINE;
+    return SessionCommand.IN_LINE;
   }
 
   private static RespReply discard(Session session, Args args) {

@@ -1,9 +1,11 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.session.MultiBlock.Queued;
+import io.vertikv.resp.command.table.MultiBlock.Queued;
+import io.vertikv.resp.database.NodeDatabases;
+import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.session.client.WatchedKey;
+import io.vertikv.resp.session.output.ReplyMemory;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
@@ -33,13 +35,13 @@ final class BlockRun implements OperationRun {
   private boolean touched;
 
   /** @param clock of whoever asks how long a command took */
-  BlockRun(FrontEnd frontEnd, Loop clock, List<WatchedKey> watched, List<Queued> commands) {
+  BlockRun(ReplyMemory memory, Loop clock, List<WatchedKey> watched, List<Queued> commands) {
     this.clock = clock;
     this.watched = watched;
     this.commands = new ArrayList<>(commands.size());
     Mode strongest = Mode.READ;
     for (Queued queued : commands) {
-      this.commands.add(new CommandRun(queued.route(), queued.args(), frontEnd.replyMemory()));
+      this.commands.add(new CommandRun(queued.route(), queued.args(), memory));
       if (queued.route().mode.compareTo(strongest) > 0) strongest = queued.route().mode;
     }
     mode = strongest;
@@ -94,9 +96,9 @@ final class BlockRun implements OperationRun {
 
   /** @param replyBytesMax of all replies together; a command whose reply has no room any more is refused, and leaves nothing */
   @Override
-  public void run(Tx tx, FrontEnd frontEnd, long replyBytesMax) {
+  public void run(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax) {
     // Another run of this block may have swapped databases before it was thrown away.
-    Databases databases = mode == Mode.EXCLUSIVE ? frontEnd.databasesReloaded(tx) : frontEnd.databasesFor(tx);
+    Databases databases = mode == Mode.EXCLUSIVE ? maps.reloadedAt(tx) : maps.at(tx);
     touched = false;
     for (WatchedKey key : watched) {
       if (key.touched(tx, databases)) {
@@ -107,12 +109,12 @@ final class BlockRun implements OperationRun {
     long room = replyBytesMax;
     for (CommandRun command : commands) {
       long start = clock.nanoTime();
-      command.run(tx, databases, frontEnd.events(), room);
+      command.run(tx, databases, events, room);
       room = left(room, command.replyBytes());
       command.took(clock.nanoTime() - start);
       boolean mayHaveSwapped = command.route().swaps
           || command.route().runsScript && tx.region().settings().number() != 0;
-      if (mayHaveSwapped) databases = frontEnd.databasesReloaded(tx);
+      if (mayHaveSwapped) databases = maps.reloadedAt(tx);
     }
   }
 

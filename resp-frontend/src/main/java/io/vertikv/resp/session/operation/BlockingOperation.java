@@ -2,13 +2,13 @@ package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.command.Wait;
+import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.BlockedCommand;
-import io.vertikv.resp.session.BoundCommand;
-import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.client.BlockedCommand;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.loop.Loop;
@@ -110,12 +110,12 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
   public Mode mode() { return route.mode; }
 
   @Override
-  public void keys(Consumer<byte[]> each) { run.keys(session.frontEnd().databases(), each); }
+  public void keys(Consumer<byte[]> each) { run.keys(session.frontEnd().databases().latest(), each); }
 
   @Override
   public void run(Tx tx) {
     began();
-    Databases databases = session.frontEnd().databasesFor(tx);
+    Databases databases = session.frontEnd().databases().at(tx);
     run.run(tx, databases, session.frontEnd().events(), session.frontEnd().config().limits().outputBytesMax());
     if (wait.isRelative(args)) lastWords = run.lastWords(tx, databases);
     ended();

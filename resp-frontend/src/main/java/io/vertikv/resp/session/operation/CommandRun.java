@@ -3,17 +3,18 @@ package io.vertikv.resp.session.operation;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec.Group;
 import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.command.Scope;
+import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.ReplyCodec;
 import io.vertikv.resp.reply.ReplyMeter;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.BoundCommand;
-import io.vertikv.resp.session.Errors;
-import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.TrackedOperation;
 import io.vertikv.resp.session.client.ScriptReads;
 import io.vertikv.resp.session.output.ReplyMemory;
 import io.vertikv.resp.type.Keyspace;
@@ -139,8 +140,8 @@ final class CommandRun implements OperationRun, ReplyMeter {
   }
 
   @Override
-  public void run(Tx tx, FrontEnd frontEnd, long replyBytesMax) {
-    run(tx, frontEnd.databasesFor(tx), frontEnd.events(), replyBytesMax);
+  public void run(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax) {
+    run(tx, maps.at(tx), events, replyBytesMax);
   }
 
   /** @param replyBytesMax what the reply may take; a command whose reply would take more is refused, and leaves nothing */
@@ -164,7 +165,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
       if (trail != null) trail.clear();
       reply = route.handler.run(tx, args.boundTo(databases).measuredBy(this).heardBy(trail));
       replyBytes = RespEncoder.lengthUpTo(reply, replyBytesMax);
-      if (replyBytes > replyBytesMax) throw Errors.tooLong(replyBytesMax);
+      if (replyBytes > replyBytesMax) throw ReplyMemory.tooLong(replyBytesMax);
       if (trail != null) trail.finish();
     } catch (CommandError error) {
       tx.execution().rollbackTo(savepoint);

@@ -1,13 +1,15 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Errors;
+import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.resp.command.table.MultiBlock.Queued;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.BoundCommand;
-import io.vertikv.resp.session.Errors;
-import io.vertikv.resp.session.MultiBlock.Queued;
+import io.vertikv.resp.session.CachedReads;
+import io.vertikv.resp.session.PendingReply;
+import io.vertikv.resp.session.PostponedReads;
 import io.vertikv.resp.session.Session;
-import io.vertikv.resp.session.client.CachedReads;
-import io.vertikv.resp.session.client.SessionTracking;
+import io.vertikv.resp.session.SessionTracking;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
@@ -17,7 +19,7 @@ import io.vertikv.txn.route.WalkingOperation;
 import java.util.function.Consumer;
 
 /** One data command on its way to the region and back; at the same time its place in the line of replies. */
-public final class DataOperation extends DataReply implements WalkingOperation {
+public final class DataOperation extends DataReply implements PostponedReads.Read, WalkingOperation {
   /** What a command under way takes beside its arguments. */
   public static final int COMMAND_BYTES = 256;
 
@@ -36,27 +38,33 @@ public final class DataOperation extends DataReply implements WalkingOperation {
     inTransaction = session.state().transaction() != null;
   }
 
-  long commandBytes() { return run.args().totalBytes() + COMMAND_BYTES; }
+  @Override
+  public long commandBytes() { return run.args().totalBytes() + COMMAND_BYTES; }
 
-  /** Nobody can tell whether it was run once or twice. */
-  boolean isRepeatable() {
+  @Override
+  public boolean isRepeatable() {
     return route.mode == Mode.READ && !answered() && !inTransaction && tracked == null && !walks()
         && !route.command.runsScript() && !session.frontEnd().events().tellsOfMisses();
   }
 
-  void postpone() {
+  @Override
+  public void postpone() {
     postponed = true;
     lightens();
   }
 
-  /** It is postponed, and no region has it any more. */
-  boolean isBack() { return back; }
+  @Override
+  public boolean isBack() { return back; }
 
-  void repeat() {
+  @Override
+  public void repeat() {
     postponed = false;
     back = false;
     session.frontLoop().submit(this);
   }
+
+  @Override
+  public PendingReply place() { return this; }
 
   private void comeBack() {
     run.says(RespReply.NIL);
@@ -77,11 +85,11 @@ public final class DataOperation extends DataReply implements WalkingOperation {
   void trackScripts() { run.track(); }
 
   @Override
-  public void keys(Consumer<byte[]> each) { run.keys(session.frontEnd().databases(), each); }
+  public void keys(Consumer<byte[]> each) { run.keys(session.frontEnd().databases().latest(), each); }
 
   @Override
   public void routingKeys(Consumer<byte[]> each) {
-    if (!run.routingKeys(session.frontEnd().databases(), each)) each.accept(RedisKeys.first());
+    if (!run.routingKeys(session.frontEnd().databases().latest(), each)) each.accept(RedisKeys.first());
   }
 
   @Override
@@ -92,7 +100,8 @@ public final class DataOperation extends DataReply implements WalkingOperation {
 
   @Override
   public boolean mayCloseRegions() {
-    return (atOnce || route.settles || route.command.runsScript()) && route.mayCloseRegions(session.frontEnd());
+    return (atOnce || route.settles || route.command.runsScript())
+        && route.mayCloseRegions(session.frontEnd().databases().settles());
   }
 
   @Override
@@ -113,7 +122,7 @@ public final class DataOperation extends DataReply implements WalkingOperation {
       return;
     }
     began();
-    run.run(tx, session.frontEnd(), replyBytesMax());
+    run.run(tx, session.frontEnd().databases(), session.frontEnd().events(), replyBytesMax());
     replies(run.outcomeBytes());
     ended();
     run.took(ranNanos());
@@ -154,7 +163,7 @@ public final class DataOperation extends DataReply implements WalkingOperation {
       return;
     }
     RespReply reply = RespReply.error(Errors.text(failure));
-    if (mode() == Mode.EXCLUSIVE) session.frontEnd().reloadDatabases(session.frontLoop(), lane());
+    if (mode() == Mode.EXCLUSIVE) session.reloadDatabases();
     run.countFailure(session, reply);
     answer(reply);
   }

@@ -1,11 +1,11 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.session.BoundCommand;
+import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.resp.session.CachedReads;
+import io.vertikv.resp.session.PendingReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionClock;
-import io.vertikv.resp.session.client.CachedReads;
-import io.vertikv.resp.session.client.SessionTracking;
-import io.vertikv.resp.session.output.PendingReply;
+import io.vertikv.resp.session.SessionTracking;
 import io.vertikv.resp.session.output.ReplyMemory;
 import io.vertikv.resp.session.stats.Stage;
 import io.vertikv.resp.session.stats.StageTimes;
@@ -42,8 +42,8 @@ public abstract class DataReply extends PendingReply implements PortableOperatio
     if (!anyReplica) session.state().leaderAsked();
   }
 
-  /** Its client caches what he reads. */
-  public final void follow(SessionTracking tracking) {
+  @Override
+  protected final void follow(SessionTracking tracking) {
     tracked = tracking.follows(reads(tracking), mode() != Mode.READ);
     if (tracked.reads().ofScripts() && session.frontEnd().supports(Feature.TRACKED_SCRIPTS)) trackScripts();
   }

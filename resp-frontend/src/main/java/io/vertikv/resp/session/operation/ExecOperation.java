@@ -1,19 +1,18 @@
 package io.vertikv.resp.session.operation;
 
+import io.vertikv.resp.command.Errors;
+import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.resp.command.table.MultiBlock;
+import io.vertikv.resp.command.table.MultiBlock.Queued;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.BoundCommand;
-import io.vertikv.resp.session.Errors;
+import io.vertikv.resp.session.CachedReads;
 import io.vertikv.resp.session.FrontLoop;
-import io.vertikv.resp.session.MultiBlock;
-import io.vertikv.resp.session.MultiBlock.Queued;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
-import io.vertikv.resp.session.client.CachedReads;
-import io.vertikv.resp.session.client.SessionTracking;
+import io.vertikv.resp.session.SessionTracking;
 import io.vertikv.resp.session.client.WatchedKey;
-import io.vertikv.resp.session.handler.ConnectionHandlers;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
@@ -31,8 +30,6 @@ import java.util.stream.IntStream;
  * only SELECT matters to the data commands, so it is looked up beforehand which database each command will find selected.
  */
 public final class ExecOperation extends DataReply {
-  /** Not a reply: the command has taken its place in the line of replies. Compared by identity, never sent. */
-  public static final RespReply IN_LINE = new RespReply.Simple("EXEC is under way");
   private static final RespReply NOT_KILLED = RespReply.error("ERR no client was killed, since SLAVEOF was refused");
 
   private final List<Queued> commands;
@@ -53,7 +50,7 @@ public final class ExecOperation extends DataReply {
     outcomes = new RespReply[block.commands().size()];
     commands = prepared(block.commands());
     onData = IntStream.range(0, outcomes.length).filter(this::isOnData).mapToObj(commands::get).toList();
-    run = new BlockRun(session.frontEnd(), session.loop(), watched, onData);
+    run = new BlockRun(session.frontEnd().replyMemory(), session.loop(), watched, onData);
     if (session.frontEnd().monitorsScripts()) run.monitor();
     replyBytesLeft = session.frontEnd().config().limits().outputBytesMax();
   }
@@ -67,7 +64,7 @@ public final class ExecOperation extends DataReply {
       if (refusal != null) outcomes[placed.size()] = RespReply.error(refusal.text());
       placed.add(new Queued(each.route(), session.login().sign(each.route(), each.args().in(db))));
       if (refusal == null && each.route().name.equals("select"))
-        db = ConnectionHandlers.selected(session, each.args(), db);
+        db = session.frontEnd().databases().selectedBy(each.args(), db);
     }
     return placed;
   }
@@ -98,15 +95,15 @@ public final class ExecOperation extends DataReply {
 
   @Override
   public boolean mayCloseRegions() {
-    return onData.stream().allMatch(queued -> queued.route().mayCloseRegions(session.frontEnd()));
+    return onData.stream().allMatch(queued -> queued.route().mayCloseRegions(session.frontEnd().databases().settles()));
   }
 
   @Override
-  public void keys(Consumer<byte[]> each) { run.keys(session.frontEnd().databases(), each); }
+  public void keys(Consumer<byte[]> each) { run.keys(session.frontEnd().databases().latest(), each); }
 
   @Override
   public void routingKeys(Consumer<byte[]> each) {
-    if (!run.routingKeys(session.frontEnd().databases(), each)) each.accept(RedisKeys.first());
+    if (!run.routingKeys(session.frontEnd().databases().latest(), each)) each.accept(RedisKeys.first());
   }
 
   @Override
@@ -118,7 +115,7 @@ public final class ExecOperation extends DataReply {
   @Override
   public void run(Tx tx) {
     began();
-    run.run(tx, session.frontEnd(), replyBytesMax());
+    run.run(tx, session.frontEnd().databases(), session.frontEnd().events(), replyBytesMax());
     replies(run.replyBytes());
     ended();
   }
@@ -199,7 +196,7 @@ public final class ExecOperation extends DataReply {
   @Override
   public void failed(RegionFailure failure) {
     RespReply reply = RespReply.error(Errors.text(failure));
-    if (mode() == Mode.EXCLUSIVE) session.frontEnd().reloadDatabases(session.frontLoop(), lane());
+    if (mode() == Mode.EXCLUSIVE) session.reloadDatabases();
     session.frontLoop().statistics().error(((RespReply.Failure) reply).text());
     end(reply);
   }

@@ -1,10 +1,10 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Errors;
+import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.BoundCommand;
-import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.output.ReplyMemory;
 import io.vertikv.txn.SharedSettings;
@@ -47,10 +47,10 @@ final class KeyspaceWalk extends RegionWalk<ShareRun> {
 
   /** @param over told once, never within this call: the command has its reply */
   static void start(Session session, CommandRun command, Runnable over) {
-    SharedSettings settings = session.frontEnd().settings();
-    int db = session.frontEnd().databasesOf(settings).stored(command.args().db());
+    SharedSettings settings = session.frontEnd().databases().settings();
+    int db = session.frontEnd().databases().of(settings).stored(command.args().db());
     // An older program would not understand it.
-    boolean asStored = session.frontEnd().settles();
+    boolean asStored = session.frontEnd().databases().settles();
     Args args = asStored ? command.args().in(db) : command.args();
     Shares shares;
     try {
@@ -108,7 +108,7 @@ final class KeyspaceWalk extends RegionWalk<ShareRun> {
   @Override
   protected void fail(RegionFailure failure) {
     if (failure instanceof RegionFailure.OtherSettings(SharedSettings current)) {
-      session.frontEnd().learn(current);
+      session.frontEnd().databases().learn(current);
       session.frontEnd().replyMemory().use(-bytes);
       start(session, command, over);
       return;

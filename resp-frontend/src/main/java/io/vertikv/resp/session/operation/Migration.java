@@ -3,19 +3,19 @@ package io.vertikv.resp.session.operation;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Category;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.command.KeySpec;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Tip;
+import io.vertikv.resp.command.table.MultiBlock.Queued;
+import io.vertikv.resp.node.RespDialer;
 import io.vertikv.resp.rdb.RdbPayload;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.Errors;
 import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.session.MultiBlock.Queued;
-import io.vertikv.resp.session.ReplyPromise;
-import io.vertikv.resp.session.RespDialer;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.type.Numbers;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.OpenTransaction;
@@ -189,17 +189,19 @@ public final class Migration {
 
   private void run(List<Args> commands, Mode mode, Consumer<List<RespReply>> then) {
     FrontEnd frontEnd = session.frontEnd();
-    BlockRun block = new BlockRun(frontEnd, session.loop(), List.of(),
+    BlockRun block = new BlockRun(frontEnd.replyMemory(), session.loop(), List.of(),
         commands.stream().map(args -> new Queued(frontEnd.routes().find(args), args)).toList());
     transaction.submit(new RegionOperation() {
       @Override
       public Mode mode() { return mode; }
 
       @Override
-      public void keys(Consumer<byte[]> each) { block.keys(frontEnd.databases(), each); }
+      public void keys(Consumer<byte[]> each) { block.keys(frontEnd.databases().latest(), each); }
 
       @Override
-      public void run(Tx tx) { block.run(tx, frontEnd, frontEnd.config().limits().travellingReplyBytesMax()); }
+      public void run(Tx tx) {
+        block.run(tx, frontEnd.databases(), frontEnd.events(), frontEnd.config().limits().travellingReplyBytesMax());
+      }
 
       @Override
       public void completed() { then.accept(block.commands().stream().map(CommandRun::reply).toList()); }

@@ -2,10 +2,10 @@ package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Caller;
-import io.vertikv.resp.session.BoundCommand;
-import io.vertikv.resp.session.BoundCommands;
-import io.vertikv.resp.session.Errors;
-import io.vertikv.resp.session.MultiBlock.Queued;
+import io.vertikv.resp.command.Errors;
+import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.resp.command.table.BoundCommands;
+import io.vertikv.resp.command.table.MultiBlock.Queued;
 import io.vertikv.resp.session.client.WatchedKey;
 import io.vertikv.resp.type.Key;
 import io.vertikv.store.bytes.ByteReader;

@@ -1,7 +1,8 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.database.NodeDatabases;
+import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation;
@@ -39,7 +40,7 @@ interface OperationRun {
     return false;
   }
 
-  void run(Tx tx, FrontEnd frontEnd, long replyBytesMax);
+  void run(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax);
 
   /** Receives the duration of the last run, for the statistics of commands. */
   default void took(long nanos) {}

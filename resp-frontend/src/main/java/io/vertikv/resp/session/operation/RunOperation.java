@@ -25,11 +25,11 @@ abstract class RunOperation<R extends OperationRun> implements RegionOperation {
   public Mode mode() { return run.mode(); }
 
   @Override
-  public void keys(Consumer<byte[]> each) { run.keys(frontEnd.databases(), each); }
+  public void keys(Consumer<byte[]> each) { run.keys(frontEnd.databases().latest(), each); }
 
   @Override
   public void routingKeys(Consumer<byte[]> each) {
-    if (!run.routingKeys(frontEnd.databases(), each)) each.accept(RedisKeys.first());
+    if (!run.routingKeys(frontEnd.databases().latest(), each)) each.accept(RedisKeys.first());
   }
 
   @Override
@@ -47,7 +47,7 @@ abstract class RunOperation<R extends OperationRun> implements RegionOperation {
   @Override
   public void run(Tx tx) {
     long start = clock.nanoTime();
-    run.run(tx, frontEnd, replyBytesMax());
+    run.run(tx, frontEnd.databases(), frontEnd.events(), replyBytesMax());
     run.took(clock.nanoTime() - start);
   }
 

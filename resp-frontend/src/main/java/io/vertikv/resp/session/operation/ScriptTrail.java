@@ -2,7 +2,7 @@ package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.ScriptListener;
-import io.vertikv.resp.session.client.Monitors;
+import io.vertikv.resp.session.Monitors;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import java.util.ArrayList;

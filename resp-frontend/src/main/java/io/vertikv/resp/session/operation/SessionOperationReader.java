@@ -2,8 +2,10 @@ package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.change.RegionTask;
 import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.command.table.MultiBlock.Queued;
+import io.vertikv.resp.database.NodeDatabases;
+import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.session.MultiBlock.Queued;
 import io.vertikv.resp.session.client.WatchedKey;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
@@ -100,7 +102,7 @@ public final class SessionOperationReader implements OperationReader {
 
   private BlockRun block(ByteReader in) {
     List<WatchedKey> watched = OperationCodec.all(in, OperationCodec::watched);
-    return new BlockRun(frontEnd, loop, watched, OperationCodec.all(in, this::queued));
+    return new BlockRun(frontEnd.replyMemory(), loop, watched, OperationCodec.all(in, this::queued));
   }
 
   /** Any operation of another node. Only its outcome goes back, and it is completed there. */
@@ -112,7 +114,7 @@ public final class SessionOperationReader implements OperationReader {
 
     @Override
     public void run(Tx tx) {
-      if (run.mayRemapDatabases()) frontEnd.doubtDatabases();
+      if (run.mayRemapDatabases()) frontEnd.databases().doubt();
       super.run(tx);
     }
 
@@ -150,9 +152,9 @@ public final class SessionOperationReader implements OperationReader {
     public void keys(Databases databases, Consumer<byte[]> each) { command.keys(databases, each); }
 
     @Override
-    public void run(Tx tx, FrontEnd frontEnd, long replyBytesMax) {
-      command.run(tx, frontEnd, replyBytesMax);
-      lastWords = command.lastWords(tx, frontEnd.databasesFor(tx));
+    public void run(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax) {
+      command.run(tx, maps, events, replyBytesMax);
+      lastWords = command.lastWords(tx, maps.at(tx));
     }
 
     @Override

@@ -1,8 +1,9 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.database.NodeDatabases;
+import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
@@ -45,13 +46,13 @@ final class ShareRun extends RegionVisit {
   public void keys(Databases databases, Consumer<byte[]> each) { each.accept(from()); }
 
   @Override
-  public void run(Tx tx, FrontEnd frontEnd, long replyBytesMax) {
+  public void run(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax) {
     if (database > AS_STORED) tx.region().settings().expect(database - 1);
-    Databases databases = database == AS_SAID ? frontEnd.databasesFor(tx) : frontEnd.storedDatabases();
+    Databases databases = database == AS_SAID ? maps.at(tx) : maps.asStored();
     enter(tx);
     if (command.route().mode == Mode.EXCLUSIVE && tx.region().leases().keep(RetentionLease.Kind.CHANGES))
       command.says(ONLY_AT_ONCE);
-    else command.runShare(tx, databases, frontEnd.events(), replyBytesMax);
+    else command.runShare(tx, databases, events, replyBytesMax);
   }
 
   @Override

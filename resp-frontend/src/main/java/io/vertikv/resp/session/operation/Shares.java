@@ -1,10 +1,10 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.resp.node.RegionFacts;
 import io.vertikv.resp.reply.JoinedItems;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.BoundCommand;
-import io.vertikv.resp.session.RegionFacts;
 import io.vertikv.resp.type.Keyspace;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.KeyRange;

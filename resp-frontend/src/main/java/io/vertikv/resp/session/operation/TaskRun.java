@@ -2,10 +2,11 @@ package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.change.RegionTask;
 import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.database.NodeDatabases;
+import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.ReplyCodec;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
@@ -53,7 +54,7 @@ public final class TaskRun extends RegionVisit {
   }
 
   @Override
-  public void run(Tx tx, FrontEnd frontEnd, long replyBytesMax) {
+  public void run(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax) {
     enter(tx);
     try {
       reply = task.run(tx);

@@ -4,8 +4,9 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.Wait;
+import io.vertikv.resp.database.NodeDatabases;
+import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Waiter;
@@ -59,11 +60,11 @@ final class WaitRun implements OperationRun {
   }
 
   @Override
-  public void run(Tx tx, FrontEnd frontEnd, long replyBytesMax) {
-    Databases databases = frontEnd.databasesFor(tx);
+  public void run(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax) {
+    Databases databases = maps.at(tx);
     Args bound = run.args().boundTo(databases);
     Keys wanted = only == WHOLE ? wait.keys() : Keys.at(only);
-    if (fresh || only == WHOLE && isThere(tx, bound, wanted)) run.run(tx, databases, frontEnd.events(), replyBytesMax);
+    if (fresh || only == WHOLE && isThere(tx, bound, wanted)) run.run(tx, databases, events, replyBytesMax);
     else run.says(only != WHOLE && isThere(tx, bound, wanted) ? RespReply.OK : RespReply.NIL_ARRAY);
     if (!run.foundNothing()) return;
     fresh = false;

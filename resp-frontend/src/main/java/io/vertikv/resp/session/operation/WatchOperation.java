@@ -1,10 +1,10 @@
 package io.vertikv.resp.session.operation;
 
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.Errors;
-import io.vertikv.resp.session.ReplyPromise;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.client.WatchedKey;
+import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.ByteWriter;

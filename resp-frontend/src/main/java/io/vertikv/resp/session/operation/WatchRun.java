@@ -1,7 +1,8 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.database.NodeDatabases;
+import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.session.client.WatchedKey;
 import io.vertikv.resp.type.Key;
 import io.vertikv.store.bytes.ByteReader;
@@ -32,8 +33,8 @@ final class WatchRun implements OperationRun {
   }
 
   @Override
-  public void run(Tx tx, FrontEnd frontEnd, long replyBytesMax) {
-    Databases databases = frontEnd.databasesFor(tx);
+  public void run(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax) {
+    Databases databases = maps.at(tx);
     List<WatchedKey> found = new ArrayList<>(keys.size());
     for (Key key : keys) found.add(WatchedKey.see(tx, databases, key));
     seen = found;

@@ -1,7 +1,7 @@
 package io.vertikv.resp.session.output;
 
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.session.Errors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -55,5 +55,10 @@ public final class ReplyMemory {
   /** More than before, or less. */
   public void use(long more) {
     if (more != 0) bytes.addAndGet(more);
+  }
+
+  /** The error for a reply that is longer than the {@code replyBytesMax} that {@link #room} allowed. */
+  public static CommandError tooLong(long replyBytesMax) {
+    return replyBytesMax == SHORT_BYTES ? Errors.REPLIES_OVERLOAD : Errors.REPLY_TOO_LARGE;
   }
 }

@@ -16,14 +16,14 @@ public final class ReplyMode {
   }
 
   /** True when the present command is not answered. */
-  boolean silent() { return silent; }
+  public boolean silent() { return silent; }
 
   /**
    * What is sent of a reply although replies are off: as in Redis, the confirmations of SUBSCRIBE and its relatives, also from within a block.
    *
    * @return null: nothing
    */
-  static RespReply pushesOf(RespReply reply, boolean ofExec) {
+  public static RespReply pushesOf(RespReply reply, boolean ofExec) {
     if (reply instanceof RespReply.Several) return reply;
     if (!ofExec || !(reply instanceof RespReply.Array(List<RespReply> items))) return null;
     List<RespReply> pushes = items.stream().filter(RespReply.Several.class::isInstance).toList();

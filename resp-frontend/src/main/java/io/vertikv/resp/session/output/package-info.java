@@ -1,5 +1,2 @@
-/**
- * Replies on their way to the socket, in the order of their commands and in bounded memory. Begin with
- * {@code ReplyWriter}.
- */
+/** What bounds and defers replies: their memory, the forecast of their size, CLIENT REPLY, and promises of later replies. */
 package io.vertikv.resp.session.output;

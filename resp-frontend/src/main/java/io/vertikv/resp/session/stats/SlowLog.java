@@ -2,7 +2,6 @@ package io.vertikv.resp.session.stats;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Secrets;
-import io.vertikv.resp.session.Session;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,10 +22,9 @@ public final class SlowLog {
   private final AtomicLong nextId = new AtomicLong();
   private volatile int entriesMax = ENTRIES;
 
-  public void add(Session session, Args args, long micros) {
+  public void add(Args args, long micros, long wallMillis, String peer, String client) {
     if (entriesMax == 0) return;
-    entries.addFirst(new Entry(nextId.getAndIncrement(), session.loop().wallMillis() / 1000, micros, shown(args),
-        session.peerAddress(), session.name()));
+    entries.addFirst(new Entry(nextId.getAndIncrement(), wallMillis / 1000, micros, shown(args), peer, client));
     trim();
   }
 

@@ -1,8 +1,6 @@
 package io.vertikv.resp.session.stats;
 
-import io.vertikv.resp.session.BoundCommands;
-import io.vertikv.resp.session.FrontLoop;
-import io.vertikv.resp.session.client.ClientRegistry;
+import io.vertikv.resp.command.table.BoundCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,12 +30,13 @@ public record Statistics(long connectedClients, long connectionsReceived, long c
     public long micros() { return nanos / 1000; }
   }
 
-  public static Statistics of(BoundCommands routes, ClientRegistry clients, long sweptKeys) {
+  public static Statistics of(BoundCommands routes, List<LoopStatistics> loops, long connected, long refused,
+      long sweptKeys) {
     LoopStatistics sum = new LoopStatistics(routes.count());
     Map<String, Long> codes = new TreeMap<>();
-    for (FrontLoop loop : clients.loops()) {
-      add(loop.statistics(), sum);
-      loop.statistics().errorCodes().forEach((code, count) -> codes.merge(code, count[0], Long::sum));
+    for (LoopStatistics loop : loops) {
+      add(loop, sum);
+      loop.errorCodes().forEach((code, count) -> codes.merge(code, count[0], Long::sum));
     }
     List<CommandStatistics> commands = new ArrayList<>();
     for (int i = 0; i < routes.count(); i++) {
@@ -45,7 +44,7 @@ public record Statistics(long connectedClients, long connectionsReceived, long c
       commands.add(new CommandStatistics(routes.at(i).name, sum.calls[i], sum.nanos[i], sum.rejected[i],
           sum.failed[i]));
     }
-    return new Statistics(clients.connected(), sum.connections, clients.refused(), sum.commands, sum.changes,
+    return new Statistics(connected, sum.connections, refused, sum.commands, sum.changes,
         new Traffic(sum.reads, sum.inputBytes, sum.writes, sum.outputBytes),
         new Lookups(sum.hits, sum.misses, sum.expiredKeys + sweptKeys), sum.errors, sum.protocolErrors,
         sum.outputLimitCloses,

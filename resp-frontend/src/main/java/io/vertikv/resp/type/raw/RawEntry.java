@@ -2,6 +2,7 @@ package io.vertikv.resp.type.raw;
 
 import io.vertikv.resp.type.Encoding;
 import io.vertikv.resp.type.Header;
+import io.vertikv.resp.type.RawKeys;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.txn.Tx;

@@ -1,6 +1,7 @@
 package io.vertikv.resp.type.raw;
 
 import io.vertikv.resp.type.Header;
+import io.vertikv.resp.type.RawKeys;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;

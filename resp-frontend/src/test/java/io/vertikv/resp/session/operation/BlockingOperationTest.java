@@ -6,17 +6,19 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.ConnectionCommands;
-import io.vertikv.resp.command.DataCommands;
 import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.TransactionCommands;
+import io.vertikv.resp.command.table.ConnectionCommands;
+import io.vertikv.resp.command.table.DataCommands;
+import io.vertikv.resp.command.table.TransactionCommands;
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.server.Wire;
-import io.vertikv.resp.session.Connection;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
-import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.TestPorts;
+import io.vertikv.resp.session.client.Connection;
+import io.vertikv.resp.session.dispatch.FrontEnds;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
@@ -107,7 +109,8 @@ class BlockingOperationTest {
     SlowLoop loop = new SlowLoop();
     List<CommandSpec> commands = Stream.of(ConnectionCommands.TABLE, TransactionCommands.TABLE, DataCommands.TABLE)
         .flatMap(List::stream).toList();
-    FrontEnd frontEnd = new FrontEnd(RespConfig.defaults(), new CommandTable(commands), Map.of(), new Databases());
+    FrontEnd frontEnd = FrontEnds.create(RespConfig.defaults(), new CommandTable(commands), Map.of(), new Databases(),
+        TestPorts.alone());
     FrontLoop frontLoop = new FrontLoop(frontEnd, loop, new Region());
     frontLoop.start();
     Client client = new Client();

@@ -6,28 +6,31 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertikv.resp.admin.AdminCommands;
+import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.ConnectionCommands;
-import io.vertikv.resp.command.DataCommands;
 import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.ServerCommands;
-import io.vertikv.resp.command.TransactionCommands;
+import io.vertikv.resp.command.table.ConnectionCommands;
+import io.vertikv.resp.command.table.DataCommands;
+import io.vertikv.resp.command.table.TransactionCommands;
+import io.vertikv.resp.database.SwapMigration;
+import io.vertikv.resp.node.DiskRoom;
+import io.vertikv.resp.node.FrontPorts;
+import io.vertikv.resp.node.RegionFacts;
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.server.TestFacts;
 import io.vertikv.resp.server.Wire;
-import io.vertikv.resp.session.Connection;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
-import io.vertikv.resp.session.RegionFacts;
-import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SplitKeyspace;
-import io.vertikv.resp.session.SwapMigration;
 import io.vertikv.resp.session.TickingLoop;
+import io.vertikv.resp.session.client.Connection;
+import io.vertikv.resp.session.dispatch.FrontEnds;
 import io.vertikv.resp.type.KeyHash;
+import io.vertikv.resp.type.RawKeys;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.resp.type.RedisUnits;
-import io.vertikv.resp.type.raw.RawKeys;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
@@ -55,6 +58,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeyspaceWalkTest {
   private final TickingLoop loop = new TickingLoop();
   private boolean settles;
+  private RouteCache routes;
   private final FrontEnd frontEnd = frontEnd();
   private final SplitKeyspace regions = new SplitKeyspace(new SessionOperationReader(frontEnd, loop));
   private final FrontLoop frontLoop = new FrontLoop(frontEnd, loop, regions,
@@ -63,7 +67,7 @@ class KeyspaceWalkTest {
   private final Session session;
 
   KeyspaceWalkTest() {
-    frontEnd.lookAt(regions.routes());
+    routes = regions.routes();
     frontLoop.start();
     session = frontLoop.open(new Sink());
   }
@@ -75,8 +79,9 @@ class KeyspaceWalkTest {
     commands.addAll(DataCommands.TABLE);
     commands.addAll(ServerCommands.table(databases));
     commands.removeIf(command -> command.name().matches("ACL|MIGRATE"));
-    return new FrontEnd(RespConfig.defaults(), new CommandTable(commands),
-        Map.copyOf(AdminCommands.all(new TestFacts(new CompletableFuture<>()))), databases);
+    return FrontEnds.create(RespConfig.defaults(), new CommandTable(commands),
+        Map.copyOf(AdminCommands.all(new TestFacts(new CompletableFuture<>()))), databases,
+        FrontPorts.of(feature -> true, DiskRoom.ENOUGH, () -> routes));
   }
 
   private final class Sink implements Connection {
@@ -358,9 +363,9 @@ class KeyspaceWalkTest {
       swap(0, 1);
       ask("GET b");
       String right = ask(question);
-      frontEnd.lookAt(deaf);
+      routes = deaf;
       assertEquals(right, ask(question));
-      frontEnd.lookAt(regions.routes());
+      routes = regions.routes();
     }
   }
 
@@ -387,7 +392,7 @@ class KeyspaceWalkTest {
     regions.split(RedisKeys.database(1).start());
     coordinate();
     boolean[] settled = new boolean[1];
-    new SwapMigration(loop, regions, frontEnd.databases()).settle(() -> settled[0] = true);
+    new SwapMigration(loop, regions, frontEnd.databases().latest()).settle(() -> settled[0] = true);
     loop.runAll();
     assertTrue(settled[0]);
     assertEquals(1, regions.settings().size());

@@ -7,27 +7,30 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertikv.resp.admin.AdminCommands;
+import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.change.KeyCounts;
 import io.vertikv.resp.change.RegionTask;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.ConnectionCommands;
-import io.vertikv.resp.command.DataCommands;
 import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.ServerCommands;
-import io.vertikv.resp.command.TransactionCommands;
+import io.vertikv.resp.command.table.ConnectionCommands;
+import io.vertikv.resp.command.table.DataCommands;
+import io.vertikv.resp.command.table.TransactionCommands;
 import io.vertikv.resp.eval.Scripts;
+import io.vertikv.resp.node.DiskRoom;
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.server.TestFacts;
 import io.vertikv.resp.server.Wire;
-import io.vertikv.resp.session.Connection;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
-import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.TestPorts;
 import io.vertikv.resp.session.TickingLoop;
+import io.vertikv.resp.session.client.Connection;
+import io.vertikv.resp.session.dispatch.FrontEnds;
 import io.vertikv.resp.session.stats.Statistics;
 import io.vertikv.resp.type.Key;
 import io.vertikv.store.bytes.ByteReader;
@@ -48,6 +51,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,8 +63,9 @@ class SessionOperationReaderTest {
 
   private final TickingLoop loop = new TickingLoop();
   private final MemoryTx tx = new MemoryTx();
-  private final FrontEnd here = frontEnd();
-  private final FrontEnd there = frontEnd();
+  private Feature unsupportedHere;
+  private final FrontEnd here = frontEnd(feature -> feature != unsupportedHere);
+  private final FrontEnd there = frontEnd(feature -> true);
   private final SessionOperationReader reader = new SessionOperationReader(there, loop);
   private final List<byte[]> sent = new ArrayList<>();
   private final List<Boolean> anywhere = new ArrayList<>();
@@ -74,12 +79,12 @@ class SessionOperationReaderTest {
 
   SessionOperationReaderTest() {
     frontLoop.start();
-    here.regionFollowed();
-    there.regionLed(loop);
+    here.databases().regionFollowed();
+    there.databases().regionLed(loop);
     session = frontLoop.open(new Sink());
   }
 
-  private FrontEnd frontEnd() {
+  private FrontEnd frontEnd(Predicate<Feature> supported) {
     Databases databases = new Databases();
     List<CommandSpec> commands = new ArrayList<>(ConnectionCommands.TABLE);
     commands.addAll(TransactionCommands.TABLE);
@@ -90,7 +95,8 @@ class SessionOperationReaderTest {
     commands.addAll(own.commands());
     Map<String, SessionCommand> code = new HashMap<>(AdminCommands.all(new TestFacts(new CompletableFuture<>())));
     code.putAll(own.sessionCommands());
-    FrontEnd frontEnd = new FrontEnd(RespConfig.defaults(), new CommandTable(commands), code, databases);
+    FrontEnd frontEnd = FrontEnds.create(RespConfig.defaults(), new CommandTable(commands), code, databases,
+        TestPorts.alone(supported, DiskRoom.ENOUGH).withScripts(own));
     own.serve(frontEnd);
     return frontEnd;
   }
@@ -210,7 +216,7 @@ class SessionOperationReaderTest {
 
   @Test
   void anOlderClusterIsNotAskedWhatAScriptHasRead() {
-    here.upgradeWith(feature -> feature != Feature.TRACKED_SCRIPTS);
+    unsupportedHere = Feature.TRACKED_SCRIPTS;
     ask("HELLO 3", "CLIENT TRACKING ON", READ_A);
     assertEquals(OperationCodec.COMMAND, sent.getFirst()[1]);
   }
@@ -225,7 +231,7 @@ class SessionOperationReaderTest {
     assertEquals(("010b 02 00 01" + command).replace(" ", ""), HexFormat.of().formatHex(sent.getLast()));
     for (byte[] each : outcomes)
       assertTrue(HexFormat.of().formatHex(each).endsWith("00 08 00 02 03474554 0161".replace(" ", "")));
-    here.upgradeWith(feature -> feature != Feature.MONITORED_SCRIPTS);
+    unsupportedHere = Feature.MONITORED_SCRIPTS;
     ask(READ_A);
     assertEquals(OperationCodec.COMMAND, sent.getLast()[1]);
   }
@@ -283,10 +289,10 @@ class SessionOperationReaderTest {
   @Test
   void databasesSwappedElsewhereAreFoundInTheData() {
     assertEquals("+OK +OK $-1 +OK $1 1", ask("SET a 1", "SWAPDB 0 1", "GET a", "SELECT 1", "GET a"));
-    assertEquals(0, here.databases().stored(0), "the map of this node is not used");
-    there.regionLed(loop);
+    assertEquals(0, here.databases().latest().stored(0), "the map of this node is not used");
+    there.databases().regionLed(loop);
     assertEquals("$1 1", ask("GET a"));
-    assertEquals(0, there.databases().stored(1));
+    assertEquals(0, there.databases().latest().stored(1));
   }
 
   @Test

@@ -7,18 +7,20 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.ConnectionCommands;
-import io.vertikv.resp.command.DataCommands;
 import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.TransactionCommands;
+import io.vertikv.resp.command.table.ConnectionCommands;
+import io.vertikv.resp.command.table.DataCommands;
+import io.vertikv.resp.command.table.TransactionCommands;
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.server.Wire;
-import io.vertikv.resp.session.Connection;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
-import io.vertikv.resp.session.RespConfig;
 import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.TestPorts;
 import io.vertikv.resp.session.TickingLoop;
+import io.vertikv.resp.session.client.Connection;
+import io.vertikv.resp.session.dispatch.FrontEnds;
 import io.vertikv.txn.region.CommitTimes;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
@@ -40,7 +42,8 @@ class StageTimesTest {
     List<CommandSpec> commands = new ArrayList<>(ConnectionCommands.TABLE);
     commands.addAll(TransactionCommands.TABLE);
     commands.addAll(DataCommands.TABLE);
-    return new FrontEnd(RespConfig.defaults(), new CommandTable(commands), Map.of(), new Databases());
+    return FrontEnds.create(RespConfig.defaults(), new CommandTable(commands), Map.of(), new Databases(),
+        TestPorts.alone());
   }
 
   private record Times(long proposedNanos, long loggedNanos, long committedNanos) implements CommitTimes {}

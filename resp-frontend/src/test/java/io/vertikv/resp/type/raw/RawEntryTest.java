@@ -6,10 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.script.MemoryTx;
-import io.vertikv.resp.type.ExpirySweep;
 import io.vertikv.resp.type.Keyspace;
+import io.vertikv.resp.type.RawKeys;
 import io.vertikv.resp.type.RedisUnits;
 import io.vertikv.resp.type.Slice;
+import io.vertikv.resp.type.generic.ExpirySweep;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;

@@ -14,7 +14,7 @@ import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.StoredParts;
-import io.vertikv.resp.type.ValueCopy;
+import io.vertikv.resp.type.generic.ValueCopy;
 import io.vertikv.resp.type.zset.ZsetRange.Kind;
 import io.vertikv.resp.type.zset.ZsetRange.LexBound;
 import io.vertikv.resp.type.zset.ZsetRange.LexRange;

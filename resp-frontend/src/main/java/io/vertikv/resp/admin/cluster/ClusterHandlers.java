@@ -1,0 +1,126 @@
+package io.vertikv.resp.admin.cluster;
+
+import static io.vertikv.resp.session.SessionCommand.ofNode;
+
+import io.vertikv.resp.cluster.ClusterMap;
+import io.vertikv.resp.cluster.ClusterMap.Node;
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.type.KeyHash;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** ASKING, CLUSTER and those of its subcommands that are not about data. */
+public final class ClusterHandlers {
+  private final Supplier<ClusterMap> map;
+
+  private ClusterHandlers(Supplier<ClusterMap> map) { this.map = map; }
+
+  /** By the names of the table. {@code current}: as of now; asked for with each command, on any thread. */
+  public static Map<String, SessionCommand> all(Supplier<ClusterMap> current) {
+    Supplier<ClusterMap> map = () -> current.get().shown();
+    ClusterHandlers handlers = new ClusterHandlers(map);
+    return Map.ofEntries(
+        Map.entry("ASKING", ofNode((frontEnd, args) -> RespReply.OK)),
+        Map.entry("CLUSTER|COUNT-FAILURE-REPORTS", ofNode((frontEnd, args) -> {
+          node(map.get(), args);
+          return RespReply.integer(0);
+        })),
+        Map.entry("CLUSTER|HELP", HELP),
+        Map.entry("CLUSTER|INFO", ofNode((frontEnd, args) -> text(ClusterText.info(current.get())))),
+        Map.entry("CLUSTER|KEYSLOT", ofNode((frontEnd, args) -> RespReply.integer(KeyHash.slot(args.bytes(2))))),
+        Map.entry("CLUSTER|LINKS", ofNode((frontEnd, args) -> RespReply.EMPTY_ARRAY)),
+        Map.entry("CLUSTER|MYID", ofNode((frontEnd, args) -> RespReply.bulk(map.get().own().id()))),
+        Map.entry("CLUSTER|MYSHARDID", ofNode((frontEnd, args) -> RespReply.bulk(ownShard(map.get()).id()))),
+        Map.entry("CLUSTER|NODES", handlers.forReader(ClusterHandlers::nodes)),
+        Map.entry("CLUSTER|REPLICAS", handlers.forReader(ClusterHandlers::replicas)),
+        Map.entry("CLUSTER|SHARDS", ofNode((frontEnd, args) -> ShardReplies.shards(map.get()))),
+        Map.entry("CLUSTER|SLAVES", handlers.forReader(ClusterHandlers::replicas)),
+        Map.entry("CLUSTER|SLOTS", handlers.forReader(ClusterHandlers::slots)));
+  }
+
+  private static RespReply text(String text) {
+    return new RespReply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** A reply that depends on its reader. */
+  private interface Description {
+    RespReply of(ClusterMap map, boolean overTls, ClientView view, Args args);
+  }
+
+  private SessionCommand forReader(Description description) {
+    return SessionCommand.of((session, args) -> {
+      ClusterMap shown = map.get();
+      return description.of(shown, overTls(session, shown), ClientView.of(session), args);
+    }, (frontEnd, tx, args) -> description.of(map.get(), false, ClientView.ANYBODY, args));
+  }
+
+  private static RespReply nodes(ClusterMap shown, boolean overTls, ClientView view, Args args) {
+    return text(ClusterText.nodes(shown, overTls, view));
+  }
+
+  private static RespReply slots(ClusterMap shown, boolean overTls, ClientView view, Args args) {
+    return ShardReplies.slots(shown, overTls, view);
+  }
+
+  /** In replies with one port for each node, who has come over TLS is told the other one. */
+  private static boolean overTls(Session session, ClusterMap map) {
+    Node own = map.own();
+    int port = session.isClusterClient() ? own.forClusterClients(own.tlsPort()) : own.tlsPort();
+    return session.localAddress().endsWith(":" + port);
+  }
+
+  private static Node node(ClusterMap map, Args args) {
+    String id = args.text(2);
+    return map.node(id)
+        .orElseThrow(() -> new CommandError("ERR Unknown node " + id.replace('\r', ' ').replace('\n', ' ')));
+  }
+
+  private static Shard ownShard(ClusterMap map) {
+    return Shard.of(map).stream().filter(shard -> shard.holds(map.own())).findFirst().orElseThrow();
+  }
+
+  private static RespReply replicas(ClusterMap shown, boolean overTls, ClientView view, Args args) {
+    Node node = node(shown, args);
+    return Shard.of(shown).stream().filter(shard -> shard.master().equals(node)).findFirst()
+        .map(shard -> RespReply.array(shard.replicas().stream()
+            .map(replica -> RespReply.bulk(ClusterText.line(shown, shard, replica, overTls))).toList()))
+        .orElseThrow(() -> new CommandError("ERR The specified node is not a master"));
+  }
+
+  private static final SessionCommand HELP = SessionCommand.help(
+      "CLUSTER <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
+      "COUNT-FAILURE-REPORTS <node-id>",
+      "    Return number of failure reports for <node-id>.",
+      "COUNTKEYSINSLOT <slot>",
+      "    Return the number of keys in <slot>.",
+      "GETKEYSINSLOT <slot> <count>",
+      "    Return key names in a slot.",
+      "INFO",
+      "    Return information about the cluster.",
+      "KEYSLOT <key>",
+      "    Return the hash slot for <key>.",
+      "MYID",
+      "    Return the node id.",
+      "MYSHARDID",
+      "    Return the node's shard id.",
+      "NODES",
+      "    Return cluster configuration seen by node. Output format:",
+      "    <id> <ip:port@bus-port[,hostname]> <flags> <master> <pings> <pongs> <epoch> <link> <slot> ...",
+      "REPLICAS <node-id>",
+      "    Return <node-id> replicas.",
+      "SLOTS",
+      "    Return information about slots range mappings. Each range is made of:",
+      "    start, end, master and replicas IP addresses, ports and ids",
+      "SHARDS",
+      "    Return information about slot range mappings and the nodes associated with them.",
+      "LINKS",
+      "    Return information about all network links between this node and its peers.",
+      "    Output format is an array where each array element is a map containing attributes of a link",
+      "HELP",
+      "    Print this help.");
+}

@@ -1,0 +1,80 @@
+package io.vertikv.resp.admin.cluster;
+
+import io.vertikv.resp.cluster.ClusterMap;
+import io.vertikv.resp.cluster.ClusterMap.Node;
+import io.vertikv.resp.cluster.ClusterMap.Range;
+import io.vertikv.resp.reply.RespReply;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** CLUSTER SLOTS and CLUSTER SHARDS. */
+final class ShardReplies {
+  private ShardReplies() {}
+
+  /**
+   * Replicas that this node does not hear of are left out, as in Redis; the leader never is. redis-py keeps the role in which it
+   * meets a node first, and scans only masters: with ports for cluster clients, a node is a replica only after it was a master.
+   */
+  static RespReply slots(ClusterMap map, boolean overTls, ClientView reader) {
+    Set<Long> leaders = reader == ClientView.NODE_REDIS ? map.leaders() : Set.of();
+    Set<Long> listedAsMaster = new HashSet<>();
+    List<RespReply> ranges = new ArrayList<>();
+    for (Range range : map.ranges()) {
+      Node entry = map.entry(range);
+      listedAsMaster.add(entry.store());
+      List<RespReply> items = new ArrayList<>(List.of(RespReply.integer(range.first()), RespReply.integer(range.last()),
+          endpoint(entry, overTls)));
+      for (Node node : map.nodes())
+        if (node != entry && node.reached() && range.replicas().contains(node.store())
+            && !leaders.contains(node.store())
+            && (!map.hasClusterClientPorts() || listedAsMaster.contains(node.store())))
+          items.add(endpoint(node, overTls));
+      ranges.add(RespReply.array(items));
+    }
+    return RespReply.array(ranges);
+  }
+
+  /** The last item is for what else is known of a node's address: nothing. */
+  private static RespReply endpoint(Node node, boolean overTls) {
+    return RespReply.array(RespReply.bulk(node.host()), RespReply.integer(node.forClusterClients(node.port(overTls))),
+        RespReply.bulk(node.id()),
+        RespReply.map(List.of()));
+  }
+
+  static RespReply shards(ClusterMap map) {
+    return RespReply.array(Shard.of(map).stream().map(ShardReplies::shard).toList());
+  }
+
+  private static RespReply shard(Shard shard) {
+    List<RespReply> slots = new ArrayList<>();
+    for (Range range : shard.ranges()) {
+      slots.add(RespReply.integer(range.first()));
+      slots.add(RespReply.integer(range.last()));
+    }
+    List<RespReply> nodes = new ArrayList<>(List.of(node(shard.master(), "master")));
+    for (Node replica : shard.replicas()) nodes.add(node(replica, "replica"));
+    return RespReply
+        .map(List.of(RespReply.bulk("slots"), RespReply.array(slots), RespReply.bulk("nodes"), RespReply.array(nodes)));
+  }
+
+  private static RespReply node(Node node, String role) {
+    List<RespReply> flat = new ArrayList<>();
+    put(flat, "id", RespReply.bulk(node.id()));
+    if (node.port() != 0) put(flat, "port", RespReply.integer(node.forClusterClients(node.port())));
+    if (node.tlsPort() != 0) put(flat, "tls-port", RespReply.integer(node.forClusterClients(node.tlsPort())));
+    put(flat, "ip", RespReply.bulk(node.host()));
+    put(flat, "endpoint", RespReply.bulk(node.host()));
+    if (node.named()) put(flat, "hostname", RespReply.bulk(node.host()));
+    put(flat, "role", RespReply.bulk(role));
+    put(flat, "replication-offset", RespReply.integer(node.offset()));
+    put(flat, "health", RespReply.bulk(node.reached() ? "online" : "fail"));
+    return RespReply.map(flat);
+  }
+
+  private static void put(List<RespReply> flat, String name, RespReply value) {
+    flat.add(RespReply.bulk(name));
+    flat.add(value);
+  }
+}

@@ -1,0 +1,195 @@
+package io.vertikv.resp.admin.copy;
+
+import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
+
+import io.vertikv.resp.change.RegionTask;
+import io.vertikv.resp.change.SnapshotCursor;
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Category;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Flag;
+import io.vertikv.resp.command.CommandSpec.Subject;
+import io.vertikv.resp.command.KeyUse;
+import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.command.Parse;
+import io.vertikv.resp.rdb.KeyPart;
+import io.vertikv.resp.replay.ReplayCommand;
+import io.vertikv.resp.replay.RestorePartCommand;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.version.Feature;
+import io.vertikv.txn.lease.RetentionLease;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** RETENTION, CHANGES and SNAPSHOT read the data for a copy; RESTORE-PART and REPLAY write one. */
+public final class CopyCommands {
+  private static final String SINCE = "VertiKV";
+  private static final String PER_REGION = "O(N) with N regions";
+  private static final int NAME_BYTES_MAX = 128;
+  private static final long SECONDS_MAX = TimeUnit.DAYS.toSeconds(31);
+  private static final long COMMITS = 1_000;
+  private static final long COMMITS_MAX = 10_000;
+  private static final long BLOCK_MILLIS_MAX = 60_000;
+  private static final CommandError BAD_NAME = new CommandError(
+      "ERR the name of a lease has 1 to " + NAME_BYTES_MAX + " bytes");
+  private static final CommandError BAD_SECONDS = new CommandError(
+      "ERR a lease lasts from 1 to " + SECONDS_MAX + " seconds");
+  private static final CommandError BAD_TIMESTAMP = new CommandError("ERR a timestamp is a positive integer");
+  private static final SessionCommand RETENTION_HELP = SessionCommand.help(
+      "RETENTION <subcommand> [<arg> ...]. Subcommands are:",
+      "CREATE <name> <seconds> <CHANGES | SNAPSHOT | EXPIRED> [...]",
+      "    Keep the changes, the present state or expired keys from now on. Return the timestamp.",
+      "DROP <name>",
+      "    End a lease and free its disk space.",
+      "LIST",
+      "    List the leases.",
+      "RENEW <name> [<timestamp>]",
+      "    Restart the seconds of a lease, and release what is older than <timestamp>.",
+      "HELP",
+      "    Print this help.");
+  private static final SessionCommand SNAPSHOT_HELP = SessionCommand.help(
+      "SNAPSHOT <subcommand> [<arg> ...]. Subcommands are:",
+      "CURSORS",
+      "    Return a cursor for each region, to scan them in parallel.",
+      "SCAN <timestamp> <cursor>",
+      "    Return the next cursor, and commands that restore keys as they were at <timestamp>.",
+      "HELP",
+      "    Print this help.");
+
+  public static final List<CommandSpec> TABLE = CommandSpec.needing(Feature.RETENTION, List.of(List.of(
+      CommandSpec.session("RETENTION", -2).containing(List.of(
+          admin("CREATE", -5).syntax("name seconds <CHANGES | SNAPSHOT | EXPIRED>...").doc(SERVER, SINCE, PER_REGION,
+              "Keeps the changes, the present state or expired keys from here on; returns the timestamp."),
+          admin("DROP", 3).syntax("name").doc(SERVER, SINCE, PER_REGION, "Ends a lease."),
+          help(),
+          admin("LIST", 2).doc(SERVER, SINCE, "O(N) with N leases", "Lists the leases."),
+          admin("RENEW", -3).syntax("name [timestamp]").doc(SERVER, SINCE, PER_REGION,
+              "Renews a lease, and releases what is older than the timestamp.")))
+          .doc(SERVER, SINCE, "Depends on subcommand.", "A container for retention lease commands."),
+      admin("CHANGES", -2).checking(Subject.ALL_KEYS).syntax("timestamp [COUNT count] [BLOCK milliseconds]").doc(SERVER,
+          SINCE,
+          "O(N+M) with N regions and M changes",
+          "Returns the timestamp up to which the reply is complete, and "
+              + "the commits after the given timestamp as commands."),
+      CommandSpec.session("SNAPSHOT", -2).containing(List.of(
+          admin("CURSORS", 2).doc(SERVER, SINCE, PER_REGION,
+              "Returns a cursor for each region, to scan them in parallel."),
+          help(),
+          admin("SCAN", 4).checking(Subject.ALL_KEYS).syntax("timestamp cursor").doc(SERVER, SINCE,
+              "O(N) with N keys and elements returned",
+              "Returns the next cursor, and commands that restore some keys as they were at the timestamp.")))
+          .doc(SERVER, SINCE, "Depends on subcommand.", "A container for commands that read a snapshot of all data."),
+      CommandSpec.write(KeyPart.COMMAND, 5, Keys.at(1), RestorePartCommand::run).uses(KeyUse.OVERWRITE)
+          .in(Category.KEYSPACE).denyOom()
+          .with(Flag.ADMIN, Flag.NOSCRIPT)
+          .syntax("key <NEW | offset> unix-time-milliseconds serialized-value").doc(SERVER, SINCE,
+              "O(N) with N elements",
+              "Creates a key from the first part of a value, or adds the next part."),
+      CommandSpec.write("REPLAY", -2, ReplayCommand.KEYS, ReplayCommand::run).checking(Subject.REPLAYED_COMMANDS)
+          .denyOom()
+          .with(Flag.ADMIN, Flag.NOSCRIPT, Flag.SKIP_SLOWLOG)
+          .syntax("name [from to [argument...]]").doc(SERVER, SINCE, "Depends on the commands.",
+              "Applies another server's writes exactly once, without "
+                  + "expiring keys. With only a name, returns the checkpoint."))));
+
+  private CopyCommands() {}
+
+  private static CommandSpec admin(String name, int arity) {
+    return CommandSpec.session(name, arity).with(Flag.ADMIN, Flag.NOSCRIPT, Flag.NO_MULTI);
+  }
+
+  private static CommandSpec help() {
+    return CommandSpec.session("HELP", 2).with(Flag.LOADING, Flag.STALE).doc(SERVER, SINCE, "O(1)",
+        "Lists the subcommands.");
+  }
+
+  public static Map<String, SessionCommand> code() {
+    return Map.of("RETENTION|CREATE", CopyCommands::create, "RETENTION|RENEW", CopyCommands::renew, "RETENTION|DROP",
+        CopyCommands::drop,
+        "RETENTION|LIST", (session, args) -> RegionTour.begin(session, tour -> tour.first(new RegionTask.ListLeases())),
+        "CHANGES", CopyCommands::changes, "SNAPSHOT|CURSORS", CopyCommands::cursors, "SNAPSHOT|SCAN",
+        CopyCommands::scan, "RETENTION|HELP", RETENTION_HELP, "SNAPSHOT|HELP", SNAPSHOT_HELP);
+  }
+
+  /**
+   * A transaction over several regions gets one timestamp in all of them only where there is a lease. So the moment comes behind a second tour, which
+   * waits for those that were under way during the first.
+   */
+  private static RespReply create(Session session, Args args) {
+    Bytes name = name(args);
+    long seconds = Parse.atLeastOne(args, 3, BAD_SECONDS);
+    if (seconds > SECONDS_MAX) throw BAD_SECONDS;
+    Set<RetentionLease.Kind> kinds = EnumSet.noneOf(RetentionLease.Kind.class);
+    for (int i = 4; i < args.count(); i++) kinds.add(kind(args, i));
+    return RegionTour.begin(session, tour -> tour.now(fromTs -> {
+      RegionTask grant = new RegionTask.Grant(
+          new RetentionLease(name, kinds, fromTs, TimeUnit.SECONDS.toMillis(seconds), 0));
+      tour.all(() -> 0, grant, (_, _) -> {},
+          () -> tour.now(granted -> tour.all(() -> granted, new RegionTask.ListLeases(), (_, _) -> {},
+              () -> tour.now(ts -> tour.reply(RespReply.integer(ts))))));
+    }));
+  }
+
+  private static RetentionLease.Kind kind(Args args, int at) {
+    for (RetentionLease.Kind kind : RetentionLease.Kind.values()) if (args.is(at, kind.name())) return kind;
+    throw CommandError.SYNTAX;
+  }
+
+  private static Bytes name(Args args) {
+    if (args.length(2) == 0 || args.length(2) > NAME_BYTES_MAX) throw BAD_NAME;
+    return Bytes.of(args.bytes(2));
+  }
+
+  private static RespReply renew(Session session, Args args) {
+    if (args.count() > 4) throw CommandError.SYNTAX;
+    RegionTask.Renew renew = new RegionTask.Renew(name(args),
+        args.count() == 3 ? 0 : Parse.atLeastOne(args, 3, BAD_TIMESTAMP));
+    return RegionTour.begin(session,
+        tour -> tour.at(renew.ts(), _ -> tour.all(() -> 0, renew, (_, _) -> {}, () -> tour.reply(RespReply.OK))));
+  }
+
+  private static RespReply drop(Session session, Args args) {
+    RegionTask drop = new RegionTask.Drop(name(args));
+    long[] found = {0};
+    return RegionTour.begin(session,
+        tour -> tour.all(() -> 0, drop, (reply, _) -> found[0] |= ((RespReply.Int) reply).value(),
+            () -> tour.reply(RespReply.integer(found[0]))));
+  }
+
+  private static RespReply changes(Session session, Args args) {
+    long afterTs = Parse.atLeastOne(args, 1, BAD_TIMESTAMP);
+    long count = COMMITS;
+    long blockMillis = 0;
+    for (int i = 2; i < args.count(); i += 2) {
+      if (i + 1 == args.count()) throw CommandError.SYNTAX;
+      if (args.is(i, "COUNT")) count = Parse.atLeastOne(args, i + 1, Parse.MUST_BE_POSITIVE);
+      else if (args.is(i, "BLOCK")) blockMillis = Parse.atLeastOne(args, i + 1, Parse.MUST_BE_POSITIVE);
+      else throw CommandError.SYNTAX;
+    }
+    long commits = Math.min(count, COMMITS_MAX);
+    long millis = Math.min(blockMillis, BLOCK_MILLIS_MAX);
+    return RegionTour.begin(session, tour -> new ChangeRead(tour, afterTs, commits, millis).look());
+  }
+
+  private static RespReply cursors(Session session, Args args) {
+    List<RespReply> cursors = new ArrayList<>();
+    return RegionTour.begin(session, tour -> tour.all(() -> 0, new RegionTask.ListLeases(),
+        (_, range) -> cursors.add(SnapshotCursor.at(range).toReply()), () -> tour.reply(RespReply.array(cursors))));
+  }
+
+  private static RespReply scan(Session session, Args args) {
+    long ts = Parse.atLeastOne(args, 2, BAD_TIMESTAMP);
+    SnapshotCursor cursor = SnapshotCursor.parse(args.text(3));
+    return RegionTour.begin(session,
+        tour -> tour.at(ts,
+            _ -> tour.one(cursor.rest().start(), ts, new RegionTask.Scan(cursor))));
+  }
+}

@@ -1,0 +1,31 @@
+package io.vertikv.resp.command;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The commands of Redis 7.2 that this server does not have, each with the reason. */
+public final class MissingCommands {
+  /** @param names in lower case, as {@code cluster|meet} */
+  public record Group(List<String> names, String reason) {}
+
+  public static final List<Group> ALL = List.of(
+      group("bgrewriteaof", "Every write is in the log, which is truncated automatically. There are no AOF files."),
+      group("failover", "Raft elects the leaders, and a Redis replica cannot become one."),
+      group(
+          "cluster|addslots cluster|addslotsrange cluster|delslots cluster|delslotsrange cluster|flushslots cluster|setslot cluster|bumpepoch "
+              + "cluster|set-config-epoch cluster|saveconfig",
+          "Placement splits and moves regions, and records their locations."),
+      group("cluster|meet cluster|forget cluster|replicate cluster|failover cluster|reset",
+          "Nodes join with `--join`; `vertikv ctl` changes members and leaders."),
+      group("module|load module|loadex module|unload", "Modules are C libraries for Redis' own memory."),
+      group("pfdebug pfselftest", "They test Redis' own code."));
+
+  private MissingCommands() {}
+
+  private static Group group(String names, String reason) { return new Group(List.of(names.split(" ")), reason); }
+
+  public static Set<String> names() {
+    return ALL.stream().flatMap(group -> group.names.stream()).collect(Collectors.toUnmodifiableSet());
+  }
+}

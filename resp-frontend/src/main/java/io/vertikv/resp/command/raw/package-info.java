@@ -1,0 +1,2 @@
+/** The commands on raw keys. */
+package io.vertikv.resp.command.raw;

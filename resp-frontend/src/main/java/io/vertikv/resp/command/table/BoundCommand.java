@@ -1,0 +1,103 @@
+package io.vertikv.resp.command.table;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec.Trait;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Flag;
+import io.vertikv.resp.command.Scope;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.List;
+import java.util.Locale;
+
+/** A command or subcommand with everything that dispatching asks of it, worked out once. */
+public final class BoundCommand {
+  public final CommandSpec command;
+  /** As Redis names it in errors and statistics: {@code client|kill}. */
+  public final String name;
+  /** Its place in statistics; subcommands have their own. */
+  public final int index;
+  /** The name under which its code for sessions is registered; null for a data command. */
+  public final String codeName;
+  /** Null for a session command. */
+  public final CommandSpec.Handler handler;
+  public final Mode mode;
+  public final List<BoundCommand> subcommands;
+  /** May add data: refused while there is no room for it. */
+  public final boolean grows;
+  public final boolean openToStrangers;
+  public final boolean refusedInBlock;
+  public final boolean neverQueued;
+  public final boolean whileListening;
+  public final boolean isExec;
+  public final boolean runsScript;
+  /** Its reply may be as long as data are. */
+  public final boolean repliesWithData;
+  public final boolean wholeKeyspace;
+  /** Commands behind it in a block find other databases. */
+  public final boolean swaps;
+  /** Changes what all regions agree on. */
+  public final boolean settles;
+  public final boolean onSlot;
+  public final boolean onRange;
+  /** May read keys that it does not name, by patterns. */
+  public final boolean sorts;
+  public final boolean skipsSlowLog;
+  /** May wait when it finds nothing. */
+  public final boolean blocks;
+  /** Nobody who watches is shown it. */
+  public final boolean isAdministrative;
+  /** Null for nearly all: they go as they are. */
+  public final CommandSpec.BeforeSend departure;
+
+  BoundCommand(CommandSpec command, String name, int index, String codeName, CommandSpec.Handler handler,
+      List<BoundCommand> subcommands) {
+    this.command = command;
+    this.name = name.toLowerCase(Locale.ROOT);
+    this.index = index;
+    this.codeName = codeName;
+    this.handler = handler;
+    this.subcommands = subcommands;
+    mode = command.exclusive() ? Mode.EXCLUSIVE : command.mayWrite() ? Mode.WRITE : Mode.READ;
+    grows = command.is(Flag.DENYOOM);
+    openToStrangers = command.is(Flag.NO_AUTH);
+    refusedInBlock = command.is(Flag.NO_MULTI);
+    neverQueued = command.is(Trait.NEVER_QUEUED);
+    whileListening = command.is(Trait.WHILE_SUBSCRIBED);
+    isExec = command.is(Trait.EXECUTES_BLOCK);
+    runsScript = command.runsScript();
+    repliesWithData = isExec || handler != null && (mode == Mode.READ || runsScript);
+    wholeKeyspace = command.scope() == Scope.KEYSPACE;
+    swaps = command.is(Trait.SWAPS_DATABASES);
+    settles = command.is(Trait.CHANGES_SETTINGS);
+    onSlot = command.scope() == Scope.SLOT;
+    onRange = command.scope() == Scope.RANGE;
+    sorts = command.is(Trait.READS_BY_PATTERN);
+    blocks = command.waits() != null;
+    departure = command.departure();
+    skipsSlowLog = command.is(Flag.SKIP_SLOWLOG);
+    isAdministrative = command.is(Flag.ADMIN);
+  }
+
+  /** False: it runs alone, and is not known over several regions. @param hasSettings all nodes know shared settings */
+  public boolean mayCloseRegions(boolean hasSettings) {
+    return mode != Mode.EXCLUSIVE || wholeKeyspace && (!settles || hasSettings);
+  }
+
+  /** May change data: what CLIENT PAUSE WRITE holds back. */
+  public boolean mayWrite() {
+    return mode != Mode.READ || command.is(Flag.MAY_REPLICATE);
+  }
+
+  /** The same of one command. */
+  public boolean mayWrite(Args args) {
+    return mayWrite() && (departure == null || departure.mayWrite(args));
+  }
+
+  /** The subcommand that argument 1 names, or null. */
+  public BoundCommand subcommand(Args args) {
+    for (int i = 0, n = subcommands.size(); i < n; i++) {
+      if (args.is(1, subcommands.get(i).command.name())) return subcommands.get(i);
+    }
+    return null;
+  }
+}

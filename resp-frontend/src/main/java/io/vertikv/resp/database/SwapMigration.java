@@ -1,0 +1,125 @@
+package io.vertikv.resp.database;
+
+import io.vertikv.resp.command.DatabaseMap;
+import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.type.DatabaseNumbers;
+import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionGateway;
+import io.vertikv.txn.region.RegionOperation;
+import java.util.function.Consumer;
+
+/**
+ * Databases that a program of cluster version 1 has swapped are told by a record that lies in one region. Once everybody understands it, all regions agree on
+ * what it says, so that the data may be split and swapped as it likes. On the loop of the gateway.
+ */
+public final class SwapMigration {
+  private static final int RETRY_MILLIS = 1_000;
+
+  private final Loop loop;
+  private final RegionGateway regions;
+  private final Databases databases;
+  private Runnable tried;
+  private boolean stopped;
+
+  public SwapMigration(Loop loop, RegionGateway regions, Databases databases) {
+    this.loop = loop;
+    this.regions = regions;
+    this.databases = databases;
+  }
+
+  /**
+   * Goes on until there are none.
+   *
+   * @param tried told once, after the first attempt, whatever came of it
+   */
+  public void settle(Runnable tried) {
+    this.tried = tried;
+    look();
+  }
+
+  public void stop() { stopped = true; }
+
+  private void look() {
+    if (stopped) return;
+    if (!databases.settles()) {
+      later();
+      return;
+    }
+    submit(new Probe());
+  }
+
+  private void submit(RegionOperation operation) {
+    regions.submit(operation);
+    regions.flush();
+  }
+
+  private void later() {
+    haveTried();
+    loop.schedule(RETRY_MILLIS, this::look);
+  }
+
+  private void haveTried() {
+    Runnable told = tried;
+    tried = null;
+    if (told != null) told.run();
+  }
+
+  private void ended(RegionFailure failure) {
+    if (failure == null) haveTried();
+    else later();
+  }
+
+  /** Whether there are any. */
+  private final class Probe implements RegionOperation {
+    private boolean unsettled;
+
+    @Override
+    public Mode mode() { return Mode.READ; }
+
+    @Override
+    public void keys(Consumer<byte[]> each) { each.accept(DatabaseNumbers.place()); }
+
+    @Override
+    public void run(Tx tx) { unsettled = DatabaseMap.isUnsettled(tx); }
+
+    @Override
+    public void completed() {
+      if (unsettled) submit(new Settle());
+      else ended(null);
+    }
+
+    /** Who has no copy of the record leaves it to those who have one. */
+    @Override
+    public void failed(RegionFailure failure) { ended(failure instanceof RegionFailure.NotLeader ? null : failure); }
+  }
+
+  /** Does nothing when somebody else was faster. */
+  private final class Settle implements RegionOperation {
+    @Override
+    public Mode mode() { return Mode.EXCLUSIVE; }
+
+    @Override
+    public boolean mayCloseRegions() { return true; }
+
+    @Override
+    public void keys(Consumer<byte[]> each) {}
+
+    @Override
+    public void routingKeys(Consumer<byte[]> each) {
+      each.accept(RedisKeys.first());
+      each.accept(DatabaseNumbers.place());
+    }
+
+    @Override
+    public void run(Tx tx) { DatabaseMap.settle(tx); }
+
+    @Override
+    public void completed() { ended(null); }
+
+    @Override
+    public void failed(RegionFailure failure) { ended(failure); }
+  }
+}

@@ -1,0 +1,37 @@
+package io.vertikv.resp.node;
+
+import io.vertikv.resp.cluster.ClusterClients;
+import io.vertikv.resp.replication.RedisReplication;
+import io.vertikv.resp.session.stats.MemoryAccount;
+import io.vertikv.resp.session.stats.ScriptReport;
+import io.vertikv.store.version.Feature;
+import io.vertikv.txn.route.cache.RouteCache;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * What the front end asks of its node. All of them are called on any thread and must not block.
+ *
+ * @param supported whether all nodes of the cluster understand a feature
+ * @param routes what the node knows of the regions
+ * @param storeAccounts the memory that is reported beside the front end's own
+ */
+public record FrontPorts(Predicate<Feature> supported, DiskRoom diskRoom, Supplier<RouteCache> routes,
+    ScriptReport scripts, RedisReplication replication, ClusterClients clusterClients,
+    Supplier<List<MemoryAccount>> storeAccounts) {
+  /** The ports of a store. Features add theirs with the methods below. */
+  public static FrontPorts of(Predicate<Feature> supported, DiskRoom diskRoom, Supplier<RouteCache> routes) {
+    return new FrontPorts(supported, diskRoom, routes, ScriptReport.NONE, RedisReplication.NONE, ClusterClients.NONE,
+        List::of);
+  }
+
+  public FrontPorts withScripts(ScriptReport report) {
+    return new FrontPorts(supported, diskRoom, routes, report, replication, clusterClients, storeAccounts);
+  }
+
+  /** Adds the ports that only a server process has. */
+  public FrontPorts withServer(RedisReplication redis, ClusterClients clients, Supplier<List<MemoryAccount>> accounts) {
+    return new FrontPorts(supported, diskRoom, routes, scripts, redis, clients, accounts);
+  }
+}

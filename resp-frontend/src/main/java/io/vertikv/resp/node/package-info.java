@@ -1,0 +1,2 @@
+/** What the front end gets from its node: its settings ({@code RespConfig}) and its ports ({@code FrontPorts}). */
+package io.vertikv.resp.node;

@@ -1,0 +1,55 @@
+package io.vertikv.resp.session;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.table.MultiBlock.Queued;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Keys whose values a client will know, and may cache, once he has the reply: those that reading commands and scripts name.
+ *
+ * @param keys  each once
+ * @param after read behind everything that the same operation changes: what it has changed of them he knows
+ * @param ofScripts the client may also cache what scripts read beyond the keys that they name
+ */
+public record CachedReads(Set<Bytes> keys, Set<Bytes> after, boolean ofScripts) {
+  public static final CachedReads NONE = new CachedReads(Set.of(), Set.of(), false);
+
+  public static CachedReads of(Queued command, SessionTracking tracking) {
+    if (!reads(command) || !tracking.caches(tracking.isCachingGiven())) return NONE;
+    Set<Bytes> keys = new LinkedHashSet<>();
+    add(command, keys);
+    return new CachedReads(keys, Set.of(), command.route().command.runsScript());
+  }
+
+  /** Of a block. */
+  public static CachedReads of(List<Queued> commands, SessionTracking tracking) {
+    boolean caching = tracking.isCachingGivenForBlock();
+    Set<Bytes> keys = new LinkedHashSet<>();
+    Set<Bytes> after = new HashSet<>();
+    boolean ofScripts = false;
+    for (Queued each : commands) {
+      if (each.route().name.equals("client|caching")) caching |= tracking.wouldCache(each.args());
+      if (each.route().handler == null) continue;
+      if (each.route().mode != Mode.READ) after.clear();
+      if (!reads(each) || !tracking.caches(caching)) continue;
+      add(each, keys);
+      ofScripts |= each.route().command.runsScript();
+      if (each.route().mode == Mode.READ) add(each, after);
+    }
+    return new CachedReads(keys, after, ofScripts);
+  }
+
+  private static boolean reads(Queued command) {
+    return command.route().mode == Mode.READ || command.route().command.runsScript();
+  }
+
+  private static void add(Queued command, Set<Bytes> to) {
+    Args args = command.args();
+    command.route().command.keys().each(args, i -> to.add(Bytes.of(args.bytes(i))));
+  }
+}

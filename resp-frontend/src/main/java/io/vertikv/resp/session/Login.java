@@ -1,0 +1,155 @@
+package io.vertikv.resp.session;
+
+import io.vertikv.resp.acl.Access;
+import io.vertikv.resp.acl.Denial;
+import io.vertikv.resp.acl.RuleText;
+import io.vertikv.resp.acl.User;
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Caller;
+import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.resp.pubsub.ChannelKind;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.client.CloseReason;
+import io.vertikv.resp.session.client.Subscriptions;
+import io.vertikv.resp.type.RawKeys;
+import io.vertikv.resp.type.RedisKeys;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Who a connection is. It follows changes of its user before each command; on its session's loop. */
+public final class Login {
+  public static final CommandError LOADING = new CommandError(
+      "LOADING This node has not received the users of the cluster yet");
+  private static final CommandError WRONG_PASSWORD = new CommandError(
+      "WRONGPASS invalid username-password pair or user is disabled.");
+  public static final String PROTECTED = "DENIED VertiKV is running in protected mode because the default user has no password: only clients "
+      + "on its own machine are served. To accept other clients, do one of these: 1) Start it with a "
+      + "password, server.requirepass. 2) From its machine, give the default user a password with 'ACL SETUSER "
+      + "default >PASSWORD'; this applies to all nodes. 3) If only trusted clients can reach it, start it "
+      + "with acl.protected-mode = false, or send 'CONFIG SET protected-mode no' from its machine.";
+
+  private static final String NO_LONGER = "NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC call. "
+      + "This command is no longer allowed for the following reason: ";
+
+  private final Session session;
+  private final Access access;
+  private Access.State seen;
+  private User user;
+  private boolean authenticated;
+
+  public Login(Session session, Access access) {
+    this.session = session;
+    this.access = access;
+    seen = access.state();
+    user = seen.byDefault();
+  }
+
+  /** At the start of the connection, or as soon as the users are known. */
+  public void begin() {
+    if (session.isInternal()) become(User.ofPassword(access.catalog(), ""), true);
+    if (session.isInternal() || !isKnown()) return;
+    reset();
+    if (session.isLocal() || !access.turnsStrangersAway()) return;
+    access.audit("denied", User.DEFAULT, session.peerAddress(), Map.of("reason", "protected-mode"));
+    session.turnAway(RespReply.error(PROTECTED), CloseReason.PROTECTED_MODE);
+  }
+
+  /** As a new connection is. */
+  public void reset() { become(seen.byDefault(), seen.byDefault().isOpen()); }
+
+  private void become(User next, boolean proven) {
+    user = next;
+    authenticated = proven;
+    session.intake().decoder().trust(proven);
+  }
+
+  /** Takes up what has changed. False: the connection ends for it. */
+  public boolean follow() {
+    Access.State now = access.state();
+    if (now == seen || session.isInternal()) return true;
+    boolean wasKnown = isKnown();
+    seen = now;
+    if (!wasKnown) {
+      begin();
+      return !session.isClosing();
+    }
+    User next = now.user(user.name());
+    if (next == null || next.since() != user.since() || !hearsOnlyAllowed(next)) {
+      if (session.isBlocked()) session.close(CloseReason.USER_CHANGED);
+      else session.closeAfterReplies(CloseReason.USER_CHANGED);
+      return false;
+    }
+    user = next;
+    if (session.blocking() != null) session.blocking().checkAgain();
+    return true;
+  }
+
+  private boolean hearsOnlyAllowed(User next) {
+    Subscriptions subscriptions = session.state().subscriptions();
+    if (subscriptions == null || next == user || next.isUnrestricted()) return true;
+    return Stream.of(ChannelKind.values())
+        .allMatch(kind -> subscriptions.all(kind).stream()
+            .allMatch(name -> next.mayHear(name.array(), kind == ChannelKind.PATTERN)));
+  }
+
+  /** False: this node has yet to learn who the users are. */
+  public boolean isKnown() { return seen.table() != null; }
+
+  public boolean isAuthenticated() { return authenticated; }
+
+  public User user() { return user; }
+
+  public boolean isNamed(byte[] name) { return user.name().equals(RuleText.of(name)); }
+
+  /** There is a user of the name. */
+  public boolean knows(byte[] name) { return seen.user(RuleText.of(name)) != null; }
+
+  public boolean defaultHasPassword() { return !seen.byDefault().needsNoPassword(); }
+
+  /**
+   * @param name null: the default user
+   * @throws CommandError WRONGPASS; the connection stays who it was, unless it logs in blindly
+   */
+  public void authenticate(byte[] name, byte[] password) {
+    User proven = access.authenticate(seen, name == null ? User.DEFAULT : RuleText.of(name), password,
+        attempt(session.isInExec()));
+    // What follows would run as the default user, if that is open.
+    if (proven == null && session.logsInBlindly()) authenticated = false;
+    if (proven == null) throw WRONG_PASSWORD;
+    become(proven, true);
+  }
+
+  /** Null: the user may. A refusal is noted. @param inBlock it is being queued, or its block is about to run */
+  public CommandError refusal(BoundCommand command, Args args, boolean inBlock) {
+    if (user.isUnrestricted()) return null;
+    String refusal = access.refusal(user, command, args, () -> attempt(inBlock));
+    return refusal != null ? new CommandError("NOPERM " + refusal) : Access.patternRefusal(user, command, args);
+  }
+
+  /** The same when a command that was queued is about to run. */
+  public CommandError refusalInBlock(BoundCommand command, Args args) {
+    CommandError refusal = refusal(command, args, true);
+    Denial denial = refusal == null ? null : user.check(command, args);
+    return denial == null ? refusal : new CommandError(NO_LONGER + denial.inGeneral());
+  }
+
+  /** Whether a transaction may lock the stored key: only one that the user may write. */
+  public boolean mayLock(byte[] unit) {
+    if (user.isUnrestricted()) return true;
+    if (RawKeys.isRaw(unit)) return user.mayLock(RawKeys.keyOf(unit));
+    return RedisKeys.isOfKey(unit) && user.mayLock(RedisKeys.keyOf(unit).name());
+  }
+
+  /** The arguments, with the user's rules where the command calls others. */
+  public Args sign(BoundCommand command, Args args) {
+    return user.isUnrestricted() || !command.command.runsScript()
+        ? args
+        : args.by(new Caller(ClientInfo.of(session), user.encoded()));
+  }
+
+  private Access.Attempt attempt(boolean inBlock) {
+    return new Access.Attempt(inBlock ? "multi" : "toplevel", session.peerAddress(), () -> ClientInfo.of(session),
+        session.loop().wallMillis());
+  }
+}

@@ -1,0 +1,88 @@
+package io.vertikv.resp.session;
+
+import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.output.ReplyMode;
+import io.vertikv.resp.session.stats.StageTimes;
+import io.vertikv.txn.region.Lane;
+
+/** A place in a session's line of replies; the link is its own, so that waiting costs no further object. */
+public abstract class PendingReply {
+  public final Session session;
+  public final BoundCommand route;
+  /** The protocol version that was spoken when the command came. */
+  private final byte protocol;
+  private boolean silent;
+  /** Later messages stay behind it: see {@link ReplyWriter}. */
+  boolean keepsMessagesBack;
+  public PendingReply next;
+  /** Null: its client does not cache, or has not asked for data. */
+  public TrackedOperation tracked;
+  /** What the command keeps in memory until it is answered. */
+  private long bytes;
+  private RespReply reply;
+
+  public PendingReply(Session session, BoundCommand route) {
+    this.session = session;
+    this.route = route;
+    protocol = session.state().protocol();
+    silent = session.delivery().wish().silent();
+  }
+
+  /** The commands that came with it have been taken from the input. */
+  public void parsed(long nowNanos) {}
+
+  /** It leaves with this turn. */
+  public void leaves(SessionClock pace, StageTimes times) {}
+
+  /** Its client caches what it reads. */
+  protected void follow(SessionTracking tracking) {}
+
+  /** It has its answer. */
+  public void over() {}
+
+  /** On the session's loop. */
+  public final void answer(RespReply reply) {
+    RespReply pushes = silent ? ReplyMode.pushesOf(reply, route != null && route.isExec) : null;
+    if (pushes != null) silent = false;
+    this.reply = pushes == null ? reply : pushes;
+    over();
+    session.intake().postponed().answers(this);
+    session.intake().made(longReplyBytes());
+    if (session.isClosed()) session.taken(longReplyBytes());
+    session.answered(bytes);
+  }
+
+  /** What its reply takes in memory until the client has taken it; 0: it is short. */
+  public long longReplyBytes() {
+    return 0;
+  }
+
+  /** A connection's operations keep their order. */
+  public final Lane lane() { return session.state().lane(); }
+
+  public final void weighs(long bytes) { this.bytes = bytes; }
+
+  /** It waits for others: what it keeps in memory is no load that will pass. */
+  public final void lightens() {
+    session.intake().settled(bytes);
+    bytes = 0;
+  }
+
+  public final RespReply reply() { return reply; }
+
+  public boolean answered() { return reply != null; }
+
+  /** Its turn has come. */
+  void write(OutputBuffer output) {
+    if (longReplyBytes() == 0) output.write(reply, protocol);
+    else output.writeLong(reply, protocol);
+  }
+
+  /** Nobody is there any more to hear it. */
+  void dropped() {}
+
+  final byte protocol() { return protocol; }
+
+  public boolean silent() { return silent; }
+}

@@ -1,9 +1,0 @@
-package io.vertikv.resp.session;
-
-import io.vertikv.resp.reply.RespReply;
-
-/** The promise of a session command to reply later. Give it once, on the session's loop. */
-@FunctionalInterface
-public interface ReplyPromise {
-  void reply(RespReply reply);
-}

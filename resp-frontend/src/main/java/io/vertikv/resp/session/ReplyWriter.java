@@ -1,0 +1,221 @@
+package io.vertikv.resp.session;
+
+import io.vertikv.resp.pubsub.Message;
+import io.vertikv.resp.pubsub.Subscriber;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.output.ReplyMode;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A session's one way out. Replies leave in the order of the commands, however their outcomes come: at once while nothing is
+ * outstanding, else from the {@link ReplyQueue}, as far as it is answered without a gap.
+ */
+public final class ReplyWriter implements Subscriber {
+  private final Session session;
+  private final ReplyQueue replies = new ReplyQueue();
+  private final OutputBuffer output;
+  private final SessionClock pace = new SessionClock();
+  private final ReplyMode wish = new ReplyMode();
+  /** Replies in the line that session commands have given, and messages: later messages stay behind them. */
+  private int inOrder;
+  /** Messages in the line. */
+  private int waiting;
+  private long waitingBytes;
+  /** A message was dropped: no later one may follow, and the end of the turn closes the connection. */
+  private boolean overflowed;
+  /** What the client has published himself in this turn; null: nothing. */
+  private List<Message> own;
+  /** Waits until the command that holds the connection is the first without an answer; null: none does. */
+  private Runnable whenFirst;
+
+  ReplyWriter(Session session, OutputBuffer output) {
+    this.session = session;
+    this.output = output;
+  }
+
+  public SessionClock pace() { return pace; }
+
+  public ReplyMode wish() { return wish; }
+
+  /** For one in the line that is answered in this moment: messages that come later must not pass it. */
+  public void keepMessagesBehind(PendingReply answered) {
+    answered.keepsMessagesBack = true;
+    inOrder++;
+  }
+
+  /** Takes the next place in the line of replies. */
+  public void enqueue(PendingReply pending) {
+    replies.add(pending);
+    pace.enqueued(pending);
+  }
+
+  /** The reply of the command that is being dispatched. */
+  public void reply(RespReply reply) {
+    if (isEmpty() && !SessionReply.isLong(reply)) {
+      if (!wish.silent() || ReplyMode.pushesOf(reply, false) != null) output.write(reply, session.state().protocol());
+      return;
+    }
+    SessionReply given = new SessionReply(session, null);
+    enqueue(given);
+    keepMessagesBehind(given);
+    given.answer(reply);
+  }
+
+  /** In order, as far as there is no gap and the client takes them. */
+  void sendAnswered() {
+    while (output.hasRoom()) {
+      PendingReply first = replies.takeAnswered();
+      if (first == null) break;
+      if (first.keepsMessagesBack) inOrder--;
+      if (first.silent()) {
+        session.taken(first.longReplyBytes());
+      } else {
+        first.write(output);
+        output.owes(first.longReplyBytes());
+        first.leaves(pace, session.frontLoop().stageTimes());
+      }
+      if (first.tracked != null) first.tracked.left();
+    }
+    if (whenFirst != null && outstanding() == 1) {
+      Runnable task = whenFirst;
+      whenFirst = null;
+      task.run();
+    }
+    if (session.isClosing() && replies.isEmpty()) output.toSend();
+  }
+
+  /**
+   * A message, out of band: it passes commands that are under way, but no reply that was given before. When the client does not
+   * take what was sent, it waits.
+   */
+  @Override
+  public void hear(Message message) {
+    if (session.isClosing() || overflowed) return;
+    if (inOrder == 0 && (output.hasRoom() || output.flushEarly())) {
+      output.write(message, session.state().protocol());
+      return;
+    }
+    output.toSend();
+    overflowed = session.frontLoop().backlog().overflows(session);
+    if (overflowed) return;
+    PendingMessage pending = new PendingMessage(session, message);
+    enqueue(pending);
+    keepMessagesBehind(pending);
+    waits(1, message.length());
+  }
+
+  /**
+   * One that must not wait: it passes everything that has not left. A command before it may find no leader for seconds, and a client who does not take it is
+   * cut off by {@link SubscriberBacklog}.
+   */
+  void urge(Message message) {
+    if (!session.isClosing()) output.write(message, session.state().protocol());
+  }
+
+  /** One that the client publishes himself: at the end of the turn, behind the reply. */
+  @Override
+  public void hearOwn(Message message) {
+    if (own == null) own = new ArrayList<>();
+    own.add(message);
+    session.frontLoop().backlog().keep(message);
+    output.toSend();
+  }
+
+  @Override
+  public boolean hearsRemoteNotifications() { return !session.isClusterClient(); }
+
+  private void hearOwn() {
+    List<Message> published = own;
+    own = null;
+    for (Message each : published) {
+      hear(each);
+      session.frontLoop().backlog().drop(each);
+    }
+  }
+
+  /** So many messages more in the line, or less. */
+  void waits(int messages, long bytes) {
+    waiting += messages;
+    waitingBytes += bytes;
+    session.frontLoop().backlog().queued(messages);
+  }
+
+  /** Runs the task once only one reply is outstanding, which is that of who asks. */
+  void whenFirst(Runnable task) {
+    whenFirst = task;
+  }
+
+  /** All before it has left, and the client takes more. */
+  boolean isNext(PendingReply reply) {
+    return replies.isFirst(reply) && output.hasRoom();
+  }
+
+  /** The end of a long reply waits for the client. */
+  boolean isUnfinished() { return output.isUnfinished(); }
+
+  /** See {@link OutputBuffer#isStuck}. */
+  boolean isStuck(long nanosMax, long nowNanos) {
+    return output.isStuck(nanosMax, nowNanos);
+  }
+
+  /** The kernel took bytes. */
+  public void taken() {
+    output.taken();
+    if (!replies.isEmpty()) sendAnswered();
+  }
+
+  /** The session takes part in the end of this turn. */
+  void toSend() { output.toSend(); }
+
+  /** Everything written goes out. */
+  public void flush() {
+    if (own != null) hearOwn();
+    output.flush();
+  }
+
+  /** Commands without a reply that has left, or begun to leave. */
+  public int outstanding() {
+    return replies.size() - waiting;
+  }
+
+  /** Everything is on its way to the socket. */
+  public boolean isEmpty() {
+    return replies.isEmpty() && !output.isUnfinished();
+  }
+
+  /** Encoded and not yet taken by the kernel. */
+  public long unsentBytes() { return output.unsentBytes(); }
+
+  /** What a subscriber has not taken, as far as it is in memory for him alone. */
+  long copiedBytes() {
+    return output.copiedBytes();
+  }
+
+  boolean hasOverflowed() { return overflowed; }
+
+  /** How many bytes may be unsent; see {@link OutputBuffer}. */
+  public int window() { return output.window(); }
+
+  /** A message is being delivered: what the socket says meanwhile must not start the client's next command. The end of the turn does. */
+  boolean isFlushingEarly() {
+    return output.isFlushingEarly();
+  }
+
+  /** Messages in the line. */
+  long waitingBytes() { return waitingBytes; }
+
+  /** Nobody hears the replies any more. */
+  void mute() {
+    output.mute();
+    sendAnswered();
+  }
+
+  /** The connection is over: what is under way has nobody to answer. */
+  public void end() {
+    if (own != null) own.forEach(session.frontLoop().backlog()::drop);
+    own = null;
+    replies.clear();
+    output.mute();
+  }
+}

@@ -1,0 +1,210 @@
+package io.vertikv.resp.session.dispatch;
+
+import static io.vertikv.resp.session.operation.DataOperation.COMMAND_BYTES;
+
+import io.vertikv.resp.cluster.ClusterClients;
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Errors;
+import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.resp.command.table.BoundCommands;
+import io.vertikv.resp.command.table.MultiBlock;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.ClientRegistry;
+import io.vertikv.resp.session.Dispatch;
+import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.session.FrontLoop;
+import io.vertikv.resp.session.Login;
+import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.SessionReply;
+import io.vertikv.resp.session.client.CloseReason;
+import io.vertikv.resp.session.operation.BlockingOperation;
+import io.vertikv.resp.session.operation.DataOperation;
+import io.vertikv.resp.session.stats.LoopStatistics;
+import io.vertikv.store.version.Feature;
+import io.vertikv.txn.region.RegionOperation.Mode;
+
+/**
+ * The door: every check that does not need the data happens here, once, in Redis' order (server.c, processCommand); behind
+ * it a command is queued by MULTI, answered by the session, or submitted.
+ */
+final class Dispatcher implements Dispatch {
+  private final FrontLoop frontLoop;
+  private final FrontEnd frontEnd;
+  private final BoundCommands routes;
+  private final LoopStatistics statistics;
+
+  Dispatcher(FrontLoop frontLoop) {
+    this.frontLoop = frontLoop;
+    frontEnd = frontLoop.frontEnd();
+    routes = frontEnd.routes();
+    statistics = frontLoop.statistics();
+  }
+
+  @Override
+  public void dispatch(Session session, Args args) {
+    Login login = session.login();
+    if (!login.follow()) return;
+    BoundCommand route = routes.find(args);
+    if (route == null) {
+      refuseUnknown(session, args);
+      return;
+    }
+    if (!route.subcommands.isEmpty() && args.count() > 1) {
+      route = route.subcommand(args);
+      if (route == null) {
+        refuse(session, null, Errors.unknownSubcommand(args));
+        return;
+      }
+    }
+    if (session.defers(route, args)) return;
+    session.client().lastCommand(route.name);
+    CommandError refusal = route.command.accepts(args.count())
+        ? refusal(session, login, route, args)
+        : Errors.arity(route.name);
+    if (refusal != null) {
+      refuse(session, route, refusal);
+    } else if (frontEnd.replication().isFollowing() && !session.isInternal() && writes(session, route, args)) {
+      refuse(session, route, Errors.REPLICA);
+    } else if (frontEnd.roomLacking() != null && grows(session, route)) {
+      refuse(session, route, Errors.noRoom(frontEnd.roomLacking()));
+    } else if (route.departure != null && route.departure.obstacle() != null) {
+      refuse(session, route, route.departure.obstacle());
+    } else if (session.state().onlyListens() && !route.whileListening) {
+      refuse(session, route, Errors.onlyListens(route.name));
+    } else if (session.state().monitors() && route.handler != null) {
+      refuse(session, route, Errors.ONLY_MONITORS);
+    } else if (frontEnd.clients().pause() != null && mustWait(session, route, args)) {
+      session.pause(args, route);
+    } else {
+      admitted(session, route, args);
+    }
+  }
+
+  /** Null: the connection's user may. */
+  private static CommandError refusal(Session session, Login login, BoundCommand route, Args args) {
+    if (login.isAuthenticated()) return login.refusal(route, args, session.state().block() != null);
+    return !login.isKnown() ? Login.LOADING : route.openToStrangers ? null : Errors.NO_AUTH;
+  }
+
+  @Override
+  public void admitted(Session session, BoundCommand route, Args args) {
+    MultiBlock block = session.state().block();
+    boolean waits = route.blocks && route.command.waits().isAsked(args);
+    if (waits && !frontEnd.supports(Feature.WAITING_OPERATIONS) || !frontEnd.isUnderstood(route.command, args)) {
+      refuse(session, route, Errors.UNKNOWN_TO_SOME);
+    } else if (block != null && !route.neverQueued) {
+      queue(session, block, route, args);
+    } else if (route.handler == null) {
+      answer(session, route, args);
+    } else if (session.state().transaction() != null) {
+      inTransaction(session, route, args);
+    } else if (waits && !session.intake().mayKeep(BlockingOperation.bytesOf(args))) {
+      refuse(session, route, Errors.OVERLOADED);
+    } else if (waits) {
+      session.enqueue(new BlockingOperation(session, route, args), args.totalBytes() + COMMAND_BYTES).begin();
+    } else if (!route.wholeKeyspace || !answerEmpty(session, route, args)) {
+      frontLoop.submit(session.enqueue(new DataOperation(session, route, session.login().sign(route, args)),
+          args.totalBytes() + COMMAND_BYTES));
+    }
+  }
+
+  /** True: another node answers this cluster client for the keys, and the command has its reply. */
+  private boolean answerEmpty(Session session, BoundCommand route, Args args) {
+    RespReply empty = session.seesNoKeys() ? ClusterClients.emptyShare(route, args) : null;
+    if (empty == null) return false;
+    frontLoop.executed(session, route, args, 0, null);
+    session.reply(empty);
+    return true;
+  }
+
+  private void inTransaction(Session session, BoundCommand route, Args args) {
+    CommandError refusal = refusalInTransaction(session, route);
+    if (refusal != null) refuse(session, route, refusal);
+    else
+      session.submit(session.enqueue(new DataOperation(session, route, session.login().sign(route, args)),
+          args.totalBytes() + COMMAND_BYTES));
+  }
+
+  private CommandError refusalInTransaction(Session session, BoundCommand route) {
+    if (route.wholeKeyspace || route.onSlot || route.onRange) return Errors.IN_TRANSACTION;
+    if (route.mode != Mode.READ && session.state().transaction().onlyReads()) return Errors.ONLY_READS;
+    if (session.state().transaction().bytes() > frontEnd.config().limits().blockBytesMax())
+      return Errors.TRANSACTION_TOO_LARGE;
+    return !session.isInternal() && session.intake().isInputExhausted() ? Errors.OVERLOADED : null;
+  }
+
+  private void queue(Session session, MultiBlock block, BoundCommand route, Args args) {
+    if (route.refusedInBlock) {
+      refuse(session, route, Errors.IN_BLOCK);
+    } else if (session.intake().isInputExhausted()) {
+      refuse(session, route, Errors.OVERLOADED);
+    } else if (!block.add(route, args, frontEnd.config().limits().blockBytesMax())) {
+      refuse(session, route, Errors.BLOCK_TOO_LARGE);
+    } else {
+      session.reply(RespReply.QUEUED);
+    }
+  }
+
+  private void answer(Session session, BoundCommand route, Args args) {
+    RespReply reply = session.run(route, args);
+    if (reply == SessionCommand.IN_LINE) return;
+    if (reply != SessionCommand.LATER) {
+      session.reply(reply);
+      return;
+    }
+    SessionReply later = session.enqueue(new SessionReply(session, route));
+    session.intake().hold();
+    session.takeAnswer().then(answered -> {
+      session.delivery().keepMessagesBehind(later);
+      later.answer(answered);
+      session.intake().release();
+    });
+  }
+
+  @Override
+  public boolean mustWait(Session session, BoundCommand route, Args args) {
+    ClientRegistry.Pause pause = frontEnd.clients().pause();
+    if (pause == null || pause.untilNanos() - frontLoop.loop().nanoTime() <= 0) return false;
+    return !pause.writesOnly() || holdsWrite(session, route, args);
+  }
+
+  /** Publishing is none, as at a replica of Redis. */
+  private static boolean writes(Session session, BoundCommand route, Args args) {
+    return (route.isExec || route.mode != Mode.READ) && holdsWrite(session, route, args);
+  }
+
+  private static boolean holdsWrite(Session session, BoundCommand route, Args args) {
+    return route.isExec ? session.state().block() != null && session.state().block().mayWrite() : route.mayWrite(args);
+  }
+
+  private static boolean grows(Session session, BoundCommand route) {
+    return route.isExec ? session.state().block() != null && session.state().block().mayGrow() : route.grows;
+  }
+
+  private void refuseUnknown(Session session, Args args) {
+    if (args.is(0, "HOST:") || args.is(0, "POST")) {
+      // A browser was made to send a form to this port (cross protocol scripting): nobody reads an answer.
+      session.close(CloseReason.HTTP_REQUEST);
+      return;
+    }
+    refuse(session, null, Errors.unknownCommand(args));
+  }
+
+  /** An error before anything ran; a block that was being queued will not run. */
+  private void refuse(Session session, BoundCommand route, CommandError error) {
+    if (route != null) statistics.rejected[route.index]++;
+    CommandError shown = error;
+    if (route != null && route.isExec) {
+      shown = Errors.execAborted(error);
+      session.state().endBlock();
+    } else if (session.state().block() != null) {
+      session.state().block().spoil();
+    } else if (session.state().transaction() != null) {
+      session.state().spoil();
+    }
+    statistics.error(shown.text());
+    session.reply(RespReply.error(shown.text()));
+  }
+}

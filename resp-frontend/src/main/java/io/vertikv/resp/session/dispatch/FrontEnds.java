@@ -1,0 +1,36 @@
+package io.vertikv.resp.session.dispatch;
+
+import io.vertikv.resp.command.CommandTable;
+import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.node.FrontPorts;
+import io.vertikv.resp.node.RespConfig;
+import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.handler.ClientHandlers;
+import io.vertikv.resp.session.handler.ConnectionHandlers;
+import io.vertikv.resp.session.handler.PubSubHandlers;
+import io.vertikv.resp.session.handler.PubSubQueries;
+import io.vertikv.resp.session.handler.TrackingHandlers;
+import io.vertikv.resp.session.handler.TransactionHandlers;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Builds a front end with its dispatcher and the handlers that every front end has. */
+public final class FrontEnds {
+  private FrontEnds() {}
+
+  /**
+   * @param table must hold {@code ConnectionCommands} and {@code TransactionCommands}, whose code is added here
+   * @param sessionCommands the code of all other commands that a session answers
+   */
+  public static FrontEnd create(RespConfig config, CommandTable table, Map<String, SessionCommand> sessionCommands,
+      Databases databases, FrontPorts ports) {
+    Map<String, SessionCommand> all = new HashMap<>(sessionCommands);
+    all.putAll(ConnectionHandlers.all());
+    all.putAll(TrackingHandlers.with(ClientHandlers.all()));
+    all.putAll(TransactionHandlers.all());
+    all.putAll(PubSubHandlers.all());
+    all.putAll(PubSubQueries.all());
+    return new FrontEnd(config, table, all, Dispatcher::new, databases, ports);
+  }
+}

@@ -1,0 +1,24 @@
+package io.vertikv.resp.session.output;
+
+import io.vertikv.resp.reply.RespReply;
+import java.util.function.Consumer;
+
+/** An {@link ReplyPromise} and the one who waits for it; either may come first. */
+public final class DeferredReply implements ReplyPromise {
+  private RespReply early;
+  private Consumer<RespReply> then;
+  private boolean given;
+
+  @Override
+  public void reply(RespReply reply) {
+    if (given) throw new IllegalStateException("a command was answered twice");
+    given = true;
+    if (then == null) early = reply;
+    else then.accept(reply);
+  }
+
+  public void then(Consumer<RespReply> then) {
+    this.then = then;
+    if (given) then.accept(early);
+  }
+}
