@@ -44,23 +44,25 @@
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <test.jvm>-Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dio.netty.allocator.type=pooled --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.management/sun.management=ALL-UNNAMED --add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED</test.jvm>
 
-    <netty.version>4.2.18.Final</netty.version>
-    <vertx.version>5.0.10</vertx.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <vertx.version>5.2.5</vertx.version>
+    <!-- Only patches of 5.6: open-source Hazelcast refuses a member of another minor version. With 5.7, no node could be added
+         during a rolling upgrade, and programs on the event bus would have to change at the same moment as the nodes. -->
     <hazelcast.version>5.6.0</hazelcast.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <jctools.version>4.0.7</jctools.version>
     <hash4j.version>0.31.0</hash4j.version>
     <awssdk.version>2.59.7</awssdk.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <jackson.version>2.22.4</jackson.version>
-    <config.version>1.4.9</config.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <jackson.version>2.23.1</jackson.version>
+    <config.version>1.4.10</config.version>
     <picocli.version>4.7.7</picocli.version>
     <junit.version>6.1.3</junit.version>
     <jedis.version>8.0.2</jedis.version>
-    <lettuce.version>7.7.0.RELEASE</lettuce.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <lincheck.version>3.7</lincheck.version>
   </properties>
 
@@ -123,6 +125,15 @@
         <version>${project.version}</version>
       </dependency>
 
+      <!-- It brings Jackson 3 too, but only if Maven itself runs on Java 21 or newer, and does not use it beside Jackson 2. -->
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-core</artifactId>
+        <version>${vertx.version}</version>
+        <exclusions>
+          <exclusion><groupId>tools.jackson.core</groupId><artifactId>*</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
       <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>${hazelcast.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>

@@ -22,7 +22,7 @@
         <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId></exclusion>
       </exclusions>
     </dependency>
-    <!-- Our dependency management does not reach the program, which would get the older version of vertx-hazelcast. -->
+    <!-- Our dependency management does not reach the program, whose vertx-hazelcast may bring a version that nodes refuse. -->
     <dependency>
       <groupId>com.hazelcast</groupId>
       <artifactId>hazelcast</artifactId>

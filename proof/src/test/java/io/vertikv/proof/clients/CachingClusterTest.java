@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that cache, each at another node than the one that writes: whichever node leads a key, they learn of each change, also when a leader dies. */
 @Tag("slow")
+@SuppressWarnings("deprecation") // Lettuce 7.9 deprecates its cache and has no other; programs use this one
 class CachingClusterTest {
   private static final int REGIONS = 8;
   private static final int KEYS = 200;

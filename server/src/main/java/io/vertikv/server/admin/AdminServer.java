@@ -131,7 +131,9 @@ public final class AdminServer implements Service {
     Future<Page> page = follow
         ? follow(request, change)
         : placement ? placement(request, change) : change ? changed(request) : page(request.path());
-    page.onComplete(made -> send(request, made), failure -> send(request, failed(request, failure)));
+    // Not onComplete: Vert.x drops the exception of a listener if the future has no context.
+    page.otherwise(failure -> failed(request, failure)).andThen(made -> send(request, made.result()))
+        .onFailure(failure -> log.error("admin request {} could not be answered", request.path(), failure));
   }
 
   /** Null: it may be answered. */

@@ -99,9 +99,10 @@ final class StoreWire implements StoreLinks {
     List<Mailbox> mailboxes = new ArrayList<>(List.of(home));
     while (mailboxes.size() < loops.size()) mailboxes.add(elsewhere);
     return Ports.explain(network.get().start(mailboxes), "node-port", listen.bind(), listen.nodePort())
-        .onSuccess(listening -> {
+        .map(listening -> { // not onSuccess: an exception here must fail the start
           network.get().connectTo(member.addresses().get());
           member.watch().accept(network.get()::connectTo);
+          return null;
         });
   }
 
