@@ -1,22 +1,27 @@
 package io.vertikv.resp.eval;
 
 import io.vertikv.store.bytes.Bytes;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 
 /**
  * The loaded libraries of a node, one machine each, so that their local variables last from call to call. A call that finds its library's machine in use,
- * by a slow call on another thread, gets a spare one instead of waiting. Any thread.
+ * on another loop or a worker, gets a spare one instead of waiting. Any thread.
  */
 final class LibraryMachines {
+  /** Of one library. Each loop of regions may call it at once, and loading it again for a call would be slow. */
+  private static final int SPARES_MAX = 64;
+
   /** The machines of one loading of a library. */
   static final class Slot {
     private final String hash;
     /** The first machine made; null before that. */
     private LibraryMachine main;
     private boolean mainIsTaken;
-    private LibraryMachine spare;
+    /** The one given back last is at the end. */
+    private final ArrayDeque<LibraryMachine> spares = new ArrayDeque<>();
     /** Of the machines when they were given back. */
     private long mainBytes;
     private long spareBytes;
@@ -72,9 +77,8 @@ final class LibraryMachines {
       slot.mainIsTaken = true;
       return slot.main;
     }
-    LibraryMachine spare = slot.spare;
-    slot.spare = null;
-    slot.spareBytes = 0;
+    LibraryMachine spare = slot.spares.pollLast();
+    if (spare != null) slot.spareBytes -= spare.sandbox.lua().bytes();
     return spare;
   }
 
@@ -86,9 +90,9 @@ final class LibraryMachines {
       slot.main = machine;
       slot.mainIsTaken = false;
       slot.mainBytes = bytes;
-    } else {
-      slot.spare = machine;
-      slot.spareBytes = bytes;
+    } else if (slot.spares.isEmpty() || slot.spares.size() < SPARES_MAX && bytes() + bytes <= bytesMax.getAsLong()) {
+      slot.spares.add(machine);
+      slot.spareBytes += bytes;
     }
     if (!hasGrown) return;
     if (slot.mainBytes + slot.spareBytes > bytesMax.getAsLong()) slots.values().remove(slot);

@@ -18,7 +18,7 @@ final class ScriptMachine {
   private final LuaString argumentsName = sandbox.lua().constant("ARGV");
   /** By hash, the least recently used first. */
   private final SequencedMap<String, Closure> compiled = new LinkedHashMap<>(16, 0.75f, true);
-  private final long cacheBytesMax;
+  final long cacheBytesMax;
   private long cacheBytes;
 
   ScriptMachine(long cacheBytesMax) { this.cacheBytesMax = cacheBytesMax; }

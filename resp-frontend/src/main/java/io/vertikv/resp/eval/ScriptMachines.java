@@ -4,8 +4,9 @@ import java.util.ArrayDeque;
 
 /** The idle machines for EVAL of a node. Any thread. */
 final class ScriptMachines {
-  /** More scripts than that seldom run at once; the others make a machine and drop it. */
-  private static final int IDLE_MAX = 4;
+  /** So many are always kept. More are kept while they are small, because each loop of regions may run a script at once. */
+  private static final int IDLE_MIN = 4;
+  private static final int IDLE_MAX = 64;
 
   private final ArrayDeque<ScriptMachine> idle = new ArrayDeque<>();
 
@@ -16,7 +17,8 @@ final class ScriptMachines {
 
   synchronized void giveBack(ScriptMachine machine) {
     idle.add(machine);
-    if (idle.size() > IDLE_MAX) idle.removeFirst();
+    while (idle.size() > IDLE_MAX || idle.size() > IDLE_MIN && idleBytes() > IDLE_MIN * machine.cacheBytesMax)
+      idle.removeFirst();
   }
 
   synchronized long idleBytes() { return idle.stream().mapToLong(ScriptMachine::bytes).sum(); }

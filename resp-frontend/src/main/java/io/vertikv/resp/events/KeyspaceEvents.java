@@ -15,6 +15,7 @@ import io.vertikv.txn.KeyEvents;
 import io.vertikv.txn.Tx;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -22,6 +23,11 @@ import java.util.concurrent.atomic.LongAdder;
  * the order in which regions commit it. They never hold up a region: what cannot be sent as fast as it happens is lost, and counted.
  */
 public final class KeyspaceEvents {
+  /** Of the events that wait for the publishing loop: several loops of regions can make them faster than one publishes. */
+  static final long QUEUED_BYTES_MAX = 32L << 20;
+  /** What a waiting event takes beside its key. */
+  private static final int EVENT_BYTES = 128;
+
   private final Channels channels;
   private final LongAdder lost = new LongAdder();
   private volatile int kinds;
@@ -31,7 +37,7 @@ public final class KeyspaceEvents {
 
   public KeyspaceEvents(Channels channels) { this.channels = channels; }
 
-  /** Before the first command: from here on they are published by this loop, best that of the regions. */
+  /** Before the first command: from here on they are published by this loop. */
   public void leaveFrom(Loop loop) {
     way = new LoopQueue(loop);
   }
@@ -105,6 +111,7 @@ public final class KeyspaceEvents {
   private final class LoopQueue {
     private final Loop loop;
     private final LoopChannels out;
+    private final AtomicLong queuedBytes = new AtomicLong();
     private boolean crowded;
 
     LoopQueue(Loop loop) {
@@ -113,13 +120,30 @@ public final class KeyspaceEvents {
     }
 
     void take(List<KeyEvents.Event> events, Databases databases) {
-      if (loop.inLoop()) publish(events, databases);
-      else loop.execute(() -> publish(events, databases));
+      long bytes = 0;
+      for (KeyEvents.Event event : events) bytes += EVENT_BYTES + event.key().length;
+      if (!offer(bytes, () -> publish(events, databases))) lost.add(events.size());
     }
 
     void take(Publication message) {
-      if (loop.inLoop()) publish(message);
-      else loop.execute(() -> publish(message));
+      if (!offer(EVENT_BYTES + message.channel().length() + message.textLength(), () -> publish(message)))
+        lost.increment();
+    }
+
+    /** False: too much waits for the loop. Regions on this loop queue behind those of others, to keep the order of commits. */
+    private boolean offer(long bytes, Runnable publishing) {
+      long waiting = queuedBytes.get();
+      if (waiting >= QUEUED_BYTES_MAX) return false;
+      if (waiting == 0 && loop.inLoop()) {
+        publishing.run();
+        return true;
+      }
+      queuedBytes.addAndGet(bytes);
+      loop.execute(() -> {
+        queuedBytes.addAndGet(-bytes);
+        publishing.run();
+      });
+      return true;
     }
 
     private void publish(List<KeyEvents.Event> events, Databases databases) {

@@ -32,13 +32,14 @@ public final class ClusterTracking implements RequestDispatcher.RequestHandler {
   private final BooleanSupplier known;
   private final ChangeReceiver heard;
   private final ChangeSender told;
+  private final ChangeQueue changes;
   private Collection<Long> members = List.of();
   private volatile boolean asked;
   /** Nobody tracks before the others are known who are to tell: what he has cached by then would be invalid a moment later. */
   private volatile boolean ready;
 
   /**
-   * @param home      of all regions; takes what other stores say
+   * @param home      takes the requests of other stores
    * @param transport of the same loop
    * @param life      of this store: another one after each start
    * @param reaches   whether there is a connection with a store
@@ -55,6 +56,7 @@ public final class ClusterTracking implements RequestDispatcher.RequestHandler {
     this.known = known;
     heard = new ChangeReceiver(home, transport, life, reaches, () -> node.tellHere(ChangedKeys.PERHAPS));
     told = new ChangeSender(home, transport, self);
+    changes = new ChangeQueue(home, told::tell);
     node.spread(this, () -> ready);
   }
 
@@ -84,9 +86,7 @@ public final class ClusterTracking implements RequestDispatcher.RequestHandler {
   }
 
   void tell(ChangedKeys change) {
-    if (!asked) return;
-    if (home.inLoop()) told.tell(change);
-    else home.execute(() -> told.tell(change));
+    if (asked) changes.add(change);
   }
 
   @Override

@@ -7,13 +7,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** The clients of one event loop that cache what they read. Only for its loop, but for {@link #tell}. */
 public final class TrackingLoop {
-  /** More changes at once are not worth telling one by one: they make everything invalid. */
-  private static final int UNDER_WAY_MAX = 1 << 14;
 
   /** In one message. */
   private static final int KEYS_TOGETHER = 1000;
@@ -26,14 +22,14 @@ public final class TrackingLoop {
   private final Set<Tracker> trackers = new LinkedHashSet<>();
   /** There is anybody to tell. */
   private volatile boolean listens;
-  private final AtomicInteger underWay = new AtomicInteger();
-  private final AtomicBoolean crowded = new AtomicBoolean();
+  private final ChangeQueue changes;
 
   public TrackingLoop(Tracking node, Loop loop) {
     this.node = node;
     this.loop = loop;
     keys = new TrackedKeys(node.figures());
     prefixes = new TrackedPrefixes(node.figures());
+    changes = new ChangeQueue(loop, this::hear);
     node.add(this);
   }
 
@@ -94,24 +90,7 @@ public final class TrackingLoop {
 
   /** Any thread. */
   void tell(ChangedKeys change) {
-    if (!listens) return;
-    if (loop.inLoop()) {
-      hear(change);
-    } else if (underWay.incrementAndGet() <= UNDER_WAY_MAX) {
-      loop.execute(() -> {
-        underWay.decrementAndGet();
-        hear(change);
-      });
-    } else {
-      underWay.decrementAndGet();
-      if (!crowded.getAndSet(true)) loop.execute(this::hearOfTooMuch);
-    }
-  }
-
-  /** What is dropped from here on is told by the next one. */
-  private void hearOfTooMuch() {
-    crowded.set(false);
-    hear(ChangedKeys.PERHAPS);
+    if (listens) changes.add(change);
   }
 
   private void hear(ChangedKeys change) {
