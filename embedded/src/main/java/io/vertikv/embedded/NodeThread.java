@@ -1,8 +1,8 @@
 package io.vertikv.embedded;
 
 import io.vertikv.server.node.Lifetime;
-import io.vertikv.server.node.NodeServices;
-import io.vertikv.server.node.NodeShell;
+import io.vertikv.server.shell.NodeServices;
+import io.vertikv.server.shell.NodeShell;
 import io.vertx.core.Closeable;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;

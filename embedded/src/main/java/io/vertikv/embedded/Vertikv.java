@@ -2,11 +2,11 @@ package io.vertikv.embedded;
 
 import io.vertikv.server.NodeAssembly;
 import io.vertikv.server.config.ConfigRefused;
-import io.vertikv.server.node.NodeServices;
-import io.vertikv.server.node.NodeShell;
 import io.vertikv.server.node.OpenPort;
 import io.vertikv.server.node.Ports;
 import io.vertikv.server.node.StartRefused;
+import io.vertikv.server.shell.NodeServices;
+import io.vertikv.server.shell.NodeShell;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -52,9 +52,9 @@ final class ManyStarts {
   }
 
   private static void use(Optional<Vertx> vertx, List<WeakReference<Object>> parts) {
-    NodeThread thread = NodeThread.start(VertikvOptions.defaults().withEventBus(), context -> {
+    NodeThread thread = NodeThread.start(VertikvOptions.defaults().withEventBus(), (context, admin) -> {
       parts.add(new WeakReference<>(context));
-      return new NodeAssembly().assemble(context);
+      return new NodeAssembly().assemble(context, admin);
     }, vertx);
     try (Vertikv node = thread.started().join(); Jedis redis = new Jedis(node.uri(), 60_000)) {
       redis.eval("return redis.call('SET', KEYS[1], string.rep('x', 100000), 'EX', 1000)", 1, "key");

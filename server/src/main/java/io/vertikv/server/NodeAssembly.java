@@ -5,6 +5,7 @@ import io.vertikv.resp.server.NetDialer;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.type.EventKind;
 import io.vertikv.server.acl.UsersService;
+import io.vertikv.server.admin.AdminBackend;
 import io.vertikv.server.admin.FollowPage;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.server.feature.NodeFeatures;
@@ -14,10 +15,10 @@ import io.vertikv.server.metrics.FollowMetrics;
 import io.vertikv.server.metrics.ServerMetrics;
 import io.vertikv.server.metrics.ServerReadings;
 import io.vertikv.server.node.NodeContext;
-import io.vertikv.server.node.NodeServices;
 import io.vertikv.server.node.Service;
 import io.vertikv.server.node.StartRefused;
 import io.vertikv.server.replication.ReplicationService;
+import io.vertikv.server.shell.NodeServices;
 import io.vertikv.server.store.StoreService;
 import io.vertikv.server.store.StoreVolume;
 import io.vertikv.store.version.Feature;
@@ -35,7 +36,7 @@ public final class NodeAssembly implements NodeServices {
   public NodeAssembly(StoreVolume volume) { this.volume = volume; }
 
   @Override
-  public List<Service> assemble(NodeContext context) {
+  public List<Service> assemble(NodeContext context, AdminBackend admin) {
     List<Service> services = new ArrayList<>();
     ClusterService cluster = ClusterService.wanted(context) ? ClusterService.open(context) : null;
     if (cluster != null) services.add(cluster);
@@ -47,16 +48,18 @@ public final class NodeAssembly implements NodeServices {
     if (cluster != null) FrontEndService.announceStart(context, member);
     UsersService users = new UsersService(context, member.isAlone());
     StoreService store = StoreService.open(context, volume, member);
+    store.serve(admin);
     Scripts scripts = new Scripts(() -> store.supports(Feature.SCRIPTS), () -> store.supports(Feature.FUNCTIONS),
         System::nanoTime);
     // The front end answers REPLICAOF through the replication, which writes through the front end's loops.
     AtomicReference<FrontEndService> served = new AtomicReference<>();
     ReplicationService replication = new ReplicationService(context, member.store(), () -> served.get().loops());
-    AdminFeature admin = new AdminFeature(store.facts(), new NetDialer(context.vertx()), replication,
+    AdminFeature adminCommands = new AdminFeature(store.facts(), new NetDialer(context.vertx()), replication,
         store::memoryAccounts);
     FrontEnd frontEnd = store.core().openFrontEnd(
-        NodeFeatures.all(admin, users.feature(), scripts));
+        NodeFeatures.all(adminCommands, users.feature(), scripts));
     users.serve(frontEnd.access(), store);
+    admin.guardWith(frontEnd.access()::administer);
     if (cluster != null) cluster.admitThrough(store, frontEnd.access());
     scripts.limit(context.config().memory().scriptBytes(), context.config().memory().workBytes());
     scripts.clustered(store.facts().clustered() || frontEnd.config().clusterMode());
@@ -76,7 +79,7 @@ public final class NodeAssembly implements NodeServices {
     served.set(clients);
     services.add(clients);
     context.meters().getPrometheusRegistry().register(new FollowMetrics(replication::masters));
-    context.door().open(new FollowPage(replication, () -> store.supports(Feature.RETENTION)));
+    admin.open(new FollowPage(replication, () -> store.supports(Feature.RETENTION)));
     services.add(replication);
     LeaseLimit leaseLimit = new LeaseLimit(store::leases, replication.ownNode());
     context.meters().getPrometheusRegistry().register(new LeaseMetrics(store::leases, leaseLimit::dropped));

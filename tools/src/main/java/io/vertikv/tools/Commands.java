@@ -1,7 +1,7 @@
 package io.vertikv.tools;
 
-import io.vertikv.server.node.ExitCode;
-import io.vertikv.server.node.NodeServices;
+import io.vertikv.server.shell.ExitCode;
+import io.vertikv.server.shell.NodeServices;
 import io.vertikv.tools.backup.BackupCommand;
 import io.vertikv.tools.backup.RestoreCommand;
 import io.vertikv.tools.bench.BenchCommand;

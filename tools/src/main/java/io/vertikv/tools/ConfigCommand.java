@@ -3,7 +3,7 @@ package io.vertikv.tools;
 import io.vertikv.server.config.EffectiveConfig;
 import io.vertikv.server.config.ReferenceConfig;
 import io.vertikv.server.config.setting.Machine;
-import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.shell.ExitCode;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;

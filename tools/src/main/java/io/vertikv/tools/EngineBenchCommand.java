@@ -1,6 +1,6 @@
 package io.vertikv.tools;
 
-import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.shell.ExitCode;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineStats;
 import io.vertikv.store.engine.Family;

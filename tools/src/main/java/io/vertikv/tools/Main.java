@@ -2,9 +2,9 @@ package io.vertikv.tools;
 
 import io.vertikv.server.NodeAssembly;
 import io.vertikv.server.config.ConfigRefused;
-import io.vertikv.server.node.ExitCode;
-import io.vertikv.server.node.NodeServices;
 import io.vertikv.server.node.StartRefused;
+import io.vertikv.server.shell.ExitCode;
+import io.vertikv.server.shell.NodeServices;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

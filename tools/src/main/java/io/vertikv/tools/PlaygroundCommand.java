@@ -1,6 +1,6 @@
 package io.vertikv.tools;
 
-import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.shell.ExitCode;
 import io.vertikv.tools.folder.Folders;
 import io.vertikv.tools.playground.Playground;
 import io.vertikv.tools.playground.PlaygroundPlan;

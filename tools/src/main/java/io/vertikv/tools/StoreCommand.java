@@ -1,8 +1,8 @@
 package io.vertikv.tools;
 
-import io.vertikv.server.node.ExitCode;
 import io.vertikv.server.repair.StoreReset;
 import io.vertikv.server.repair.UnsafeRecovery;
+import io.vertikv.server.shell.ExitCode;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;

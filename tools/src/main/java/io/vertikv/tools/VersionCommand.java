@@ -1,7 +1,7 @@
 package io.vertikv.tools;
 
-import io.vertikv.server.node.ExitCode;
 import io.vertikv.server.node.ProductVersion;
+import io.vertikv.server.shell.ExitCode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -2,12 +2,12 @@ package io.vertikv.tools;
 
 import io.vertikv.server.config.EffectiveConfig;
 import io.vertikv.server.config.setting.Machine;
-import io.vertikv.server.node.ExitCode;
-import io.vertikv.server.node.NodeServices;
-import io.vertikv.server.node.NodeShell;
 import io.vertikv.server.node.ProductVersion;
-import io.vertikv.server.node.StopSignal;
 import io.vertikv.server.node.WarmUpTraffic;
+import io.vertikv.server.shell.ExitCode;
+import io.vertikv.server.shell.NodeServices;
+import io.vertikv.server.shell.NodeShell;
+import io.vertikv.server.shell.StopSignal;
 import io.vertikv.tools.folder.Folders;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.server.config.ReferenceConfig;
-import io.vertikv.server.node.ExitCode;
-import io.vertikv.server.node.NodeServices;
+import io.vertikv.server.shell.ExitCode;
+import io.vertikv.server.shell.NodeServices;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.server.node.ExitCode;
-import io.vertikv.server.node.NodeServices;
+import io.vertikv.server.shell.ExitCode;
+import io.vertikv.server.shell.NodeServices;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.vertikv.tools;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.server.config.NodeConfig;
-import io.vertikv.server.node.NodeServices;
+import io.vertikv.server.shell.NodeServices;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

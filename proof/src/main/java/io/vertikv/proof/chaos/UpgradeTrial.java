@@ -6,7 +6,7 @@ import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.cluster.NodeState;
 import io.vertikv.proof.run.Program;
-import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.shell.ExitCode;
 import io.vertikv.store.version.Feature;
 import java.io.IOException;
 import java.io.PrintWriter;

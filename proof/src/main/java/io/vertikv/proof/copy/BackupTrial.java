@@ -9,7 +9,7 @@ import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.RedisServer;
 import io.vertikv.server.copy.ReplyParts;
-import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.shell.ExitCode;
 import io.vertikv.store.version.Feature;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.backup.BackupCommand;

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Plays rounds on all servers at the same time. The first one is what the others are compared with. */
-final class Match {
+public final class Match {
   /** Where two servers differ. */
-  record Difference(Server one, Server other, Comparison.Different verdict) {
+  public record Difference(Server one, Server other, Comparison.Different verdict) {
     /** A client waits, perhaps for a lock whose COMMIT was left out: not to be taken for wrong replies. */
-    boolean isSilence() {
+    public boolean isSilence() {
       return verdict.one().isNothing() || verdict.other().isNothing();
     }
 
@@ -24,19 +24,19 @@ final class Match {
   }
 
   /** @param refused with these words, by those that did not play to the end */
-  record Result(Optional<Difference> difference, List<String> refused) {}
+  public record Result(Optional<Difference> difference, List<String> refused) {}
 
   private final List<Server> servers;
   private final CommandLines commands;
 
-  Match(List<Server> servers, CommandLines commands) {
+  public Match(List<Server> servers, CommandLines commands) {
     this.servers = List.copyOf(servers);
     this.commands = commands;
   }
 
-  boolean hasRedis() { return servers.stream().anyMatch(Server::redis); }
+  public boolean hasRedis() { return servers.stream().anyMatch(Server::redis); }
 
-  Result play(Round round, int patienceMillis) {
+  public Result play(Round round, int patienceMillis) {
     List<Server> playing = servers.stream().filter(each -> !round.ours() || !each.redis()).toList();
     List<CompletableFuture<Transcript>> played = playing.stream()
         .map(server -> CompletableFuture.supplyAsync(() -> play(round, server, patienceMillis),

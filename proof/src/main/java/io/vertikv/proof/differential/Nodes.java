@@ -1,12 +1,12 @@
 package io.vertikv.proof.differential;
 
-import io.vertikv.proof.chaos.cluster.ChaosPorts;
+import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.server.NodeAssembly;
 import io.vertikv.server.config.ConfigReader;
 import io.vertikv.server.config.ConfigSources;
 import io.vertikv.server.config.setting.Machine;
-import io.vertikv.server.node.NodeShell;
 import io.vertikv.server.node.ProductVersion;
+import io.vertikv.server.shell.NodeShell;
 import io.vertikv.tools.folder.Folders;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** Whole nodes in this process, as they ship, on throw-away data: a single one, or a cluster. */
-final class Nodes implements AutoCloseable {
+public final class Nodes implements AutoCloseable {
   /** Several share this process. */
   private static final Machine MACHINE = new Machine(2, 1L << 30, 1L << 28);
 
@@ -43,7 +43,7 @@ final class Nodes implements AutoCloseable {
    *
    * @param wanted settings that are not as they ship
    */
-  static Nodes start(int count, Map<String, String> wanted) throws IOException {
+  public static Nodes start(int count, Map<String, String> wanted) throws IOException {
     Path folder = Files.createTempDirectory("vertikv-differential");
     List<ChaosPorts> ports = ChaosPorts.free(count);
     String join = count == 1
@@ -66,11 +66,11 @@ final class Nodes implements AutoCloseable {
         new NodeAssembly(), ProductVersion.number(), new PrintWriter(Writer.nullWriter()));
   }
 
-  List<InetSocketAddress> doors() {
+  public List<InetSocketAddress> doors() {
     return ports.stream().map(each -> new InetSocketAddress(InetAddress.getLoopbackAddress(), each.redis())).toList();
   }
 
-  int adminPort() { return ports.getFirst().admin(); }
+  public int adminPort() { return ports.getFirst().admin(); }
 
   @Override
   public void close() throws IOException {

@@ -11,7 +11,7 @@ import java.util.Map;
  * @param keepsHistory transactions may read the past: without history a write that comes later would make it {@code TOOOLD}
  */
 public record SeedRange(long number, boolean splitsAll, boolean keepsHistory) {
-  static final int SEEDS = 400;
+  public static final int SEEDS = 400;
 
   public static SeedRange of(long seed) {
     long number = Math.floorDiv(seed, SEEDS);
@@ -19,7 +19,7 @@ public record SeedRange(long number, boolean splitsAll, boolean keepsHistory) {
   }
 
   /** Of all nodes; the others are as they ship. */
-  Map<String, String> settings() {
+  public Map<String, String> settings() {
     Map<String, String> settings = new HashMap<>(
         // In a cluster some commands may be said at each node, which a single Redis refuses.
         Map.of("limits.output-buffer", "1MiB", "server.cluster-mode", "false"));

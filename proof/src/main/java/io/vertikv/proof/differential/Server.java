@@ -9,8 +9,8 @@ import java.util.List;
  * @param doors addresses that lead to the same data
  * @param redis it has only the commands of Redis
  */
-record Server(String name, List<InetSocketAddress> doors, boolean redis) {
-  Server {
+public record Server(String name, List<InetSocketAddress> doors, boolean redis) {
+  public Server {
     doors = List.copyOf(doors);
   }
 }

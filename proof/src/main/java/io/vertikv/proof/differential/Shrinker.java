@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** Leaves out what a difference does not need: halves first, single commands last. */
-final class Shrinker {
+public final class Shrinker {
   private static final long NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
   private final Predicate<Round> differs;
@@ -15,7 +15,7 @@ final class Shrinker {
   private Shrinker(Predicate<Round> differs) { this.differs = differs; }
 
   /** The shortest that was found in a minute. */
-  static Round shortest(Round round, Predicate<Round> differs) {
+  public static Round shortest(Round round, Predicate<Round> differs) {
     Shrinker shrinker = new Shrinker(differs);
     Round shorter = shrinker.shrink(round);
     while (shorter.toString().length() < round.toString().length()) {

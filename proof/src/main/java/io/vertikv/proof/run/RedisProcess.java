@@ -1,6 +1,5 @@
 package io.vertikv.proof.run;
 
-import io.vertikv.proof.chaos.cluster.ChaosPorts;
 import io.vertikv.tools.folder.Folders;
 import java.io.IOException;
 import java.net.InetAddress;

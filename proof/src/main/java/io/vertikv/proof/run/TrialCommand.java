@@ -1,6 +1,6 @@
 package io.vertikv.proof.run;
 
-import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.shell.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

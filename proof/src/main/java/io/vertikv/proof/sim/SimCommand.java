@@ -1,7 +1,7 @@
 package io.vertikv.proof.sim;
 
 import io.vertikv.proof.run.TrialCommand;
-import io.vertikv.proof.sim.fault.Mutation;
+import io.vertikv.proof.sim.mutation.Mutation;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.vertikv.proof.sim;
 
-import io.vertikv.proof.sim.fault.Mutation;
+import io.vertikv.proof.sim.mutation.Mutation;
 
 /**
  * What makes a run what it is.

@@ -6,15 +6,20 @@ import io.vertikv.proof.sim.fault.PlacementFaults;
 import io.vertikv.proof.sim.fault.SimNemesis;
 import io.vertikv.proof.sim.invariant.Check;
 import io.vertikv.proof.sim.invariant.Checks;
-import io.vertikv.proof.sim.invariant.Ledger;
+import io.vertikv.proof.sim.invariant.KnownToAll;
 import io.vertikv.proof.sim.invariant.PlacementChecks;
-import io.vertikv.proof.sim.invariant.ReferenceStore;
-import io.vertikv.proof.sim.invariant.RegionLedger;
 import io.vertikv.proof.sim.invariant.ReplicaCount;
-import io.vertikv.proof.sim.invariant.StoredReminder;
+import io.vertikv.proof.sim.kernel.SimRandom;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimTrace;
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.ledger.Ledger;
+import io.vertikv.proof.sim.ledger.ReferenceStore;
+import io.vertikv.proof.sim.ledger.RegionLedger;
+import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
-import io.vertikv.proof.sim.node.SimPrograms;
 import io.vertikv.proof.sim.node.SimReplica;
+import io.vertikv.proof.sim.work.StoredReminder;
 import io.vertikv.proof.sim.workload.Broadcasts;
 import io.vertikv.proof.sim.workload.Caches;
 import io.vertikv.proof.sim.workload.RespClients;
@@ -53,7 +58,7 @@ public final class SimRun {
     trace = new SimTrace(time, plan.text());
     cluster = new SimCluster(random, time, trace, plan.mutation());
     checks = new ArrayList<>(Checks.all(cluster.ledger()));
-    checks.add(new SimPrograms.KnownToAll());
+    checks.add(new KnownToAll());
     checks.addAll(PlacementChecks.all(cluster.profile().placement()));
     clients = cluster.profile().front()
         ? new RespClients(cluster, random.of("clients"))

@@ -3,8 +3,8 @@ package io.vertikv.proof.copy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.proof.chaos.cluster.ChaosPorts;
 import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Installed;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;

@@ -8,7 +8,7 @@ import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.RespLink;
-import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.shell.ExitCode;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.tools.backup.BackupCommand;
 import io.vertikv.tools.backup.RestoreCommand;

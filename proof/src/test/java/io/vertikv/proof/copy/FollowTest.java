@@ -5,8 +5,8 @@ import static io.vertikv.proof.copy.LocalServer.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.proof.chaos.cluster.AdminPort;
-import io.vertikv.proof.chaos.cluster.ChaosPorts;
 import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Installed;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;

@@ -1,6 +1,6 @@
 package io.vertikv.proof.copy;
 
-import io.vertikv.proof.chaos.cluster.ChaosPorts;
+import io.vertikv.proof.run.ChaosPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

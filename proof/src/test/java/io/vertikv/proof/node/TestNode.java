@@ -5,7 +5,7 @@ import io.vertikv.server.config.ConfigReader;
 import io.vertikv.server.config.ConfigSources;
 import io.vertikv.server.config.EffectiveConfig;
 import io.vertikv.server.config.setting.Machine;
-import io.vertikv.server.node.NodeShell;
+import io.vertikv.server.shell.NodeShell;
 import io.vertikv.server.store.StoreVolume;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.ProofMain;
-import io.vertikv.server.node.NodeServices;
+import io.vertikv.server.shell.NodeServices;
 import io.vertikv.tools.Commands;
 import java.io.IOException;
 import java.util.ArrayList;

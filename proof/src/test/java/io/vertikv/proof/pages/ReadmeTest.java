@@ -3,8 +3,8 @@ package io.vertikv.proof.pages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.proof.chaos.cluster.ChaosPorts;
 import io.vertikv.proof.pages.Terminal.Job;
+import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.tools.playground.Playground;
 import io.vertikv.tools.playground.PlaygroundPlan;
 import java.io.IOException;

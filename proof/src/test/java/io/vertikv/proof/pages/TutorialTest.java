@@ -3,9 +3,9 @@ package io.vertikv.proof.pages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.proof.chaos.cluster.ChaosPorts;
 import io.vertikv.proof.pages.Page.Step;
 import io.vertikv.proof.pages.Terminal.Job;
+import io.vertikv.proof.run.ChaosPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.ProofMain;
-import io.vertikv.server.node.ExitCode;
-import io.vertikv.server.node.NodeServices;
+import io.vertikv.server.shell.ExitCode;
+import io.vertikv.server.shell.NodeServices;
 import io.vertikv.tools.Commands;
 import java.io.PrintWriter;
 import java.io.StringWriter;

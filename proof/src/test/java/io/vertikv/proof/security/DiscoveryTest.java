@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.chaos.cluster.AdminPort;
-import io.vertikv.proof.chaos.cluster.ChaosPorts;
+import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
-import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.shell.ExitCode;
 import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.vertikv.proof.sim.fault.Mutation;
+import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.store.rpc.RequestKind;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -74,6 +75,8 @@ final class Sources {
   }
 
   Sources all() { return this; }
+
+  void forEach(BiConsumer<Path, List<String>> fileAndLines) { files.forEach(fileAndLines); }
 
   Sources main() { return keep(path -> path.contains("/src/main/")); }
 

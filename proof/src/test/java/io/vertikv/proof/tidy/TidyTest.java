@@ -77,7 +77,7 @@ class TidyTest {
   void theNodeCoreUsesOnlyItsPorts() {
     for (String folder : new String[]{"/server/core/", "/server/feature/"}) {
       assertEquals(NO_VIOLATIONS, sources.main().only(folder).lines(
-          "^import (io\\.vertx|java\\.nio\\.file|java\\.security|io\\.vertikv\\.server\\.(store|node|admin))\\..*"));
+          "^import (io\\.vertx|java\\.nio\\.file|java\\.security|io\\.vertikv\\.server\\.(store|node|shell|admin))\\..*"));
       assertEquals(NO_VIOLATIONS,
           sources.main().only(folder).code("Thread\\.|Executors\\.|System\\.(currentTimeMillis|nanoTime)"));
     }

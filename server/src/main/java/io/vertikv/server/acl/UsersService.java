@@ -59,7 +59,6 @@ public final class UsersService implements Service {
           .warn("server.requirepass is not used: ACL rules define the default user");
     context.readiness().check("users",
         () -> users.isKnown() ? Readiness.Check.pass("known") : Readiness.Check.fail("not known yet"));
-    context.door().guardWith(access::administer);
   }
 
   private void configure(Access access) {

@@ -19,7 +19,6 @@ import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.version.ClusterUpgrade;
 import io.vertikv.server.core.StoreGroups;
-import io.vertikv.server.store.HistoryRetention;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.EnumMap;

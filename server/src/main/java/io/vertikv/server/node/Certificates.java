@@ -45,7 +45,7 @@ public final class Certificates {
   }
 
   /** Looks at the files until {@link #close}. Empty when nothing is encrypted. Blocks for the disk; throws {@link StartRefused} when the files are of no use. */
-  static Optional<Certificates> open(Vertx vertx, TlsConfig config) {
+  public static Optional<Certificates> open(Vertx vertx, TlsConfig config) {
     if (!config.used()) return Optional.empty();
     Certificates certificates = new Certificates(vertx, config);
     certificates.inForce = vertx.executeBlocking(() -> certificates.files.read(vertx))
@@ -104,7 +104,7 @@ public final class Certificates {
   }
 
   /** Before Vert.x, whose workers would refuse another look. */
-  void close() { vertx.cancelTimer(timer); }
+  public void close() { vertx.cancelTimer(timer); }
 
   private static String reason(Throwable failure) {
     Throwable cause = failure;

@@ -1,6 +1,5 @@
 package io.vertikv.server.node;
 
-import io.vertikv.server.store.DiskReserve;
 import io.vertikv.store.version.Feature;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -55,5 +55,5 @@ public final class Lifetime {
     return service;
   }
 
-  List<Service> openedServices() { return opened; }
+  public List<Service> openedServices() { return opened; }
 }

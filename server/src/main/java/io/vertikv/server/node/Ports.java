@@ -24,7 +24,7 @@ public final class Ports {
    *
    * @param member whether the node takes part in a cluster, and opens the ports for that
    */
-  static void requireFree(NodeConfig config, boolean member) {
+  public static void requireFree(NodeConfig config, boolean member) {
     String host = config.listen().bind();
     Map<String, Integer> ports = new LinkedHashMap<>();
     ports.put("admin-port", config.listen().adminPort());
@@ -49,7 +49,7 @@ public final class Ports {
   }
 
   /** Opens the port and closes it again. Blocks. */
-  static void probe(String host, int port) throws IOException {
+  public static void probe(String host, int port) throws IOException {
     try (ServerSocket socket = new ServerSocket()) {
       socket.setReuseAddress(true);
       InetSocketAddress address = new InetSocketAddress(host, port);

@@ -9,22 +9,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The one deadline that all steps of a stop share. A step that fails or is late is logged and left behind. */
-final class StopDeadline {
+public final class StopDeadline {
   /** Even with the time used up, a step gets this much, unless it says that it needs more. */
-  static final Duration LEAST = Duration.ofSeconds(1);
+  public static final Duration LEAST = Duration.ofSeconds(1);
 
   private final Logger log = LoggerFactory.getLogger(StopDeadline.class);
   private final long endNanos;
 
   private StopDeadline(long endNanos) { this.endNanos = endNanos; }
 
-  static StopDeadline in(Duration time) { return new StopDeadline(System.nanoTime() + time.toNanos()); }
+  public static StopDeadline in(Duration time) { return new StopDeadline(System.nanoTime() + time.toNanos()); }
 
   /** Blocks until the step is done or late. */
-  void await(String what, Future<?> step) { await(what, step, LEAST); }
+  public void await(String what, Future<?> step) {
+    await(what, step, LEAST);
+  }
 
   /** The same for one that is given this much even with the time used up. */
-  void await(String what, Future<?> step, Duration least) {
+  public void await(String what, Future<?> step, Duration least) {
     try {
       long left = Math.max(least.toNanos(), endNanos - System.nanoTime());
       step.toCompletionStage().toCompletableFuture().get(left, TimeUnit.NANOSECONDS);

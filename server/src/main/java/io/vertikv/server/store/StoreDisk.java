@@ -9,6 +9,7 @@ import io.vertikv.resp.node.DiskRoom;
 import io.vertikv.server.config.StorageConfig;
 import io.vertikv.server.core.StoreStorage;
 import io.vertikv.server.node.DataFolder;
+import io.vertikv.server.node.DiskReserve;
 import io.vertikv.server.node.FullDiskStart;
 import io.vertikv.server.node.ModuleConfigs;
 import io.vertikv.server.node.NodeContext;

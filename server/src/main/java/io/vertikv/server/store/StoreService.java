@@ -9,8 +9,9 @@ import io.vertikv.resp.admin.ServerFacts;
 import io.vertikv.resp.change.RedisChanges;
 import io.vertikv.resp.session.stats.MemoryAccount;
 import io.vertikv.resp.type.RedisUnits;
-import io.vertikv.server.ProcessFacts;
+import io.vertikv.server.admin.AdminBackend;
 import io.vertikv.server.admin.ClusterAdmin;
+import io.vertikv.server.admin.HistoryRetention;
 import io.vertikv.server.admin.PlacementAdmin;
 import io.vertikv.server.admin.PlacementPages;
 import io.vertikv.server.cluster.ClientAddress;
@@ -117,8 +118,6 @@ public final class StoreService implements Service {
     departed = new DepartedStores(member, wire::reaches, placement.client());
     placement.answerWith(new PlacementAdmin(placement.host(), member.store(), placement.clusterUpgrade(),
         new HistoryRetention(config.cleaning(), host.safePoint()), loop::wallMillis));
-    context.door().open(ClusterAdmin.serve(core));
-    context.door().open(new PlacementPages(loop, placement.client()));
     core.onRegionsChanged(this::regionsChanged);
     core.routing().onRoutesLearned(this::lookAtSlots);
     context.readiness().check("data",
@@ -138,6 +137,12 @@ public final class StoreService implements Service {
       disk.closeAfter(failure);
       throw failure;
     }
+  }
+
+  /** Lets the admin port ask this store. Before the start. */
+  public void serve(AdminBackend admin) {
+    admin.open(ClusterAdmin.serve(core));
+    admin.open(new PlacementPages(loop, core.placement().client()));
   }
 
   private CoreConfig coreConfig(NodeConfig config) {

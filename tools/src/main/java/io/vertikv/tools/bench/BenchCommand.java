@@ -1,6 +1,6 @@
 package io.vertikv.tools.bench;
 
-import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.shell.ExitCode;
 import io.vertikv.tools.bench.keys.BenchKeys;
 import io.vertikv.tools.bench.keys.KeyGenerator;
 import java.io.Console;

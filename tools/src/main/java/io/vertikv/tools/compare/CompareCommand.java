@@ -2,7 +2,7 @@ package io.vertikv.tools.compare;
 
 import io.vertikv.server.config.Variables;
 import io.vertikv.server.copy.RedisServer;
-import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.shell.ExitCode;
 import io.vertikv.tools.load.KeySelection;
 import io.vertikv.tools.load.Report;
 import java.io.IOException;

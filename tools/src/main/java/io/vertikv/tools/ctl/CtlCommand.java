@@ -1,7 +1,7 @@
 package io.vertikv.tools.ctl;
 
 import io.vertikv.server.config.Variables;
-import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.shell.ExitCode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;

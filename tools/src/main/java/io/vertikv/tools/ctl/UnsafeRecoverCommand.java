@@ -1,7 +1,7 @@
 package io.vertikv.tools.ctl;
 
-import io.vertikv.server.node.ExitCode;
 import io.vertikv.server.repair.UnsafeRecovery;
+import io.vertikv.server.shell.ExitCode;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;

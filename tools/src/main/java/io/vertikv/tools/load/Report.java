@@ -1,6 +1,6 @@
 package io.vertikv.tools.load;
 
-import io.vertikv.server.node.ExitCode;
+import io.vertikv.server.shell.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileSystemException;

@@ -3,6 +3,7 @@ package io.vertikv.proof.chaos.cluster;
 import io.vertikv.proof.chaos.load.Endpoints;
 import io.vertikv.proof.chaos.net.FaultProxy;
 import io.vertikv.proof.chaos.net.Links;
+import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Program;
 import java.io.IOException;
 import java.nio.file.Path;

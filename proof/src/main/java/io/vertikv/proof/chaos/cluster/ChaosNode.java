@@ -1,6 +1,7 @@
 package io.vertikv.proof.chaos.cluster;
 
 import io.vertikv.proof.chaos.net.FaultProxy;
+import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.vertikv.proof.chaos.cluster;
 
+import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
 import java.io.IOException;

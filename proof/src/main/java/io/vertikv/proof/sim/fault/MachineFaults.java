@@ -1,7 +1,7 @@
 package io.vertikv.proof.sim.fault;
 
-import io.vertikv.proof.sim.SimCluster;
-import io.vertikv.proof.sim.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import java.util.random.RandomGenerator;
 

@@ -1,12 +1,13 @@
 package io.vertikv.proof.sim.fault;
 
-import io.vertikv.proof.sim.SimCluster;
-import io.vertikv.proof.sim.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.work.WorkUnits;
 import io.vertikv.proof.sim.workload.FlushedDatabases;
-import io.vertikv.proof.sim.workload.WorkUnits;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.quorum.PeerSet;

@@ -1,2 +1,5 @@
-/** What goes wrong in a run: faults drawn from the seed, and mutations of the code that the checks must notice. */
+/**
+ * Causes the faults of a run: crashes, partitions, slow and full disks, splits and moves. Begin with {@code
+ * SimNemesis}.
+ */
 package io.vertikv.proof.sim.fault;

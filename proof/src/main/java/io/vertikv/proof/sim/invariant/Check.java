@@ -1,6 +1,6 @@
 package io.vertikv.proof.sim.invariant;
 
-import io.vertikv.proof.sim.SimCluster;
+import io.vertikv.proof.sim.node.SimCluster;
 
 /** Something that must hold after every step. */
 public interface Check {

@@ -1,10 +1,13 @@
 package io.vertikv.proof.sim.invariant;
 
-import static io.vertikv.proof.sim.SimViolation.check;
+import static io.vertikv.proof.sim.kernel.SimViolation.check;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
-import io.vertikv.proof.sim.SimCluster;
-import io.vertikv.proof.sim.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.ledger.Ledger;
+import io.vertikv.proof.sim.ledger.RegionDigest;
+import io.vertikv.proof.sim.ledger.RegionLedger;
+import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.raft.RaftStatus;
 import io.vertikv.raft.membership.Membership;
@@ -24,9 +27,18 @@ public final class Checks {
   private Checks() {}
 
   public static List<Check> all(Ledger ledger) {
-    return List.of(ledger, new OneLeaderPerTerm(), new LeaderCompleteness(ledger), new LogMatching(),
+    return List.of(new CommitsAgree(ledger), new OneLeaderPerTerm(), new LeaderCompleteness(ledger), new LogMatching(),
         new AppliedIsAFunctionOfTheLog(ledger), new MembershipFollowsTheLog(ledger), new TermsNeverFall(),
         new LeasesAreExclusive(ledger), new SleepersAreLed(), new ReplicasOfAStoreLieApart());
+  }
+
+  /** No replica commits another entry than the others did, and its commit index never falls. */
+  private record CommitsAgree(Ledger ledger) implements Check {
+    @Override
+    public void look(SimCluster cluster) {
+      for (SimReplica replica : cluster.replicas())
+        ledger.of(replica.region()).look(replica.store().id(), replica.group());
+    }
   }
 
   /** Election safety (§5.2). */
@@ -62,7 +74,8 @@ public final class Checks {
       for (SimReplica replica : cluster.replicas()) {
         if (!replica.group().leads()) continue;
         Reign reign = Reign.of(replica);
-        if (seen.add(reign)) ledger.of(reign.region).mustHoldAll(replica, reign.term);
+        if (seen.add(reign))
+          ledger.of(reign.region).mustHoldAll(replica.store().id(), replica.group(), replica.log(), reign.term);
       }
     }
   }

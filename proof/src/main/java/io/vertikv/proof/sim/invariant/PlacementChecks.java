@@ -1,12 +1,13 @@
 package io.vertikv.proof.sim.invariant;
 
-import static io.vertikv.proof.sim.SimViolation.check;
+import static io.vertikv.proof.sim.kernel.SimViolation.check;
 
 import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.operator.Operator;
-import io.vertikv.proof.sim.SimCluster;
-import io.vertikv.proof.sim.fault.PlacementProfile;
+import io.vertikv.proof.sim.ledger.RegionLedger;
+import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
+import io.vertikv.proof.sim.profile.PlacementProfile;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.store.group.member.GroupRecord;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What placement promises while it works; see also {@link TimestampLedger} and {@link ReplicaCount}. */
+/** What placement promises while it works; see also {@code TimestampLedger} and {@link ReplicaCount}. */
 public final class PlacementChecks {
   private PlacementChecks() {}
 

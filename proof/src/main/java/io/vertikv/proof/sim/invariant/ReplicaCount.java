@@ -1,6 +1,8 @@
 package io.vertikv.proof.sim.invariant;
 
-import io.vertikv.proof.sim.SimCluster;
+import io.vertikv.proof.sim.ledger.ReferenceStore;
+import io.vertikv.proof.sim.ledger.RegionLedger;
+import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.quorum.PeerSet;

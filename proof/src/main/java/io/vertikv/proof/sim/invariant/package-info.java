@@ -1,2 +1,2 @@
-/** What must hold after every step, and the record of what the cluster has agreed on. */
+/** What must hold after every step. Begin with {@code Checks}. */
 package io.vertikv.proof.sim.invariant;

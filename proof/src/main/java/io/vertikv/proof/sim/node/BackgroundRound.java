@@ -1,6 +1,6 @@
 package io.vertikv.proof.sim.node;
 
-import io.vertikv.proof.sim.SimViolation;
+import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;

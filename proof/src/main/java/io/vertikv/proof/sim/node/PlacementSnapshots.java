@@ -1,7 +1,7 @@
 package io.vertikv.proof.sim.node;
 
 import io.vertikv.placement.tso.PlacementSnapshotSource;
-import io.vertikv.proof.sim.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.raft.log.LogMark;
 import io.vertikv.raft.membership.MembershipCodec;
 import io.vertikv.raft.message.InstallSnapshot;

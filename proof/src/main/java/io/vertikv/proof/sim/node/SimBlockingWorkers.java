@@ -1,6 +1,6 @@
 package io.vertikv.proof.sim.node;
 
-import io.vertikv.proof.sim.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.txn.coordinate.BlockingWorkers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.vertikv.proof.sim.node;
 
-import io.vertikv.proof.sim.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimScheduler;
 
 /** A machine's clocks: both run at a rate of their own, and their origins have nothing to do with each other. */
 public final class SimClock {

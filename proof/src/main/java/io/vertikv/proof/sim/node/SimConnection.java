@@ -3,7 +3,7 @@ package io.vertikv.proof.sim.node;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.vertikv.proof.sim.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.client.Connection;

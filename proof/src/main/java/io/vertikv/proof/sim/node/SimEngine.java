@@ -1,7 +1,7 @@
 package io.vertikv.proof.sim.node;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
-import io.vertikv.proof.sim.fault.Mutation;
+import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Engine;

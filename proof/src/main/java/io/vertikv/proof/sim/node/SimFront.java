@@ -1,8 +1,7 @@
 package io.vertikv.proof.sim.node;
 
-import io.vertikv.proof.sim.SimCluster;
-import io.vertikv.proof.sim.SimScheduler;
-import io.vertikv.proof.sim.workload.ServiceOrder;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.ledger.ServiceOrder;
 import io.vertikv.resp.acl.SharedUsers;
 import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.admin.copy.CopyCommands;

@@ -1,6 +1,6 @@
 package io.vertikv.proof.sim.node;
 
-import io.vertikv.proof.sim.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.store.loop.Loop;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;

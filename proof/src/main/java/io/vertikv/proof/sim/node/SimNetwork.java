@@ -1,7 +1,7 @@
 package io.vertikv.proof.sim.node;
 
-import io.vertikv.proof.sim.SimScheduler;
-import io.vertikv.proof.sim.fault.FaultProfile;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.profile.FaultProfile;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;

@@ -2,9 +2,8 @@ package io.vertikv.proof.sim.node;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.doubles.log.SimLogDevice;
-import io.vertikv.proof.sim.SimCluster;
-import io.vertikv.proof.sim.SimScheduler;
-import io.vertikv.proof.sim.SimViolation;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.resp.acl.SharedUsers;
 import java.util.List;
 import java.util.random.RandomGenerator;

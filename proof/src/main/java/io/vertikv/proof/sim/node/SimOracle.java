@@ -2,7 +2,7 @@ package io.vertikv.proof.sim.node;
 
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.placement.tso.TimestampSource;
-import io.vertikv.proof.sim.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.store.loop.Loop;
 import java.util.random.RandomGenerator;
 

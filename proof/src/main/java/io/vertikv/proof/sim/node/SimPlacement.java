@@ -8,7 +8,6 @@ import io.vertikv.placement.host.RegionReplica;
 import io.vertikv.placement.operator.Step;
 import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.topology.RegionEntry;
-import io.vertikv.proof.sim.SimCluster;
 import io.vertikv.server.admin.ClusterAdmin;
 import io.vertikv.server.core.NodeCore;
 import io.vertikv.store.bytes.Bytes;

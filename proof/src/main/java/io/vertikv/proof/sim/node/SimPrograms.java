@@ -2,11 +2,9 @@ package io.vertikv.proof.sim.node;
 
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.version.StoreVersion;
-import io.vertikv.proof.sim.SimCluster;
-import io.vertikv.proof.sim.SimTrace;
-import io.vertikv.proof.sim.SimViolation;
-import io.vertikv.proof.sim.fault.FaultProfile;
-import io.vertikv.proof.sim.invariant.Check;
+import io.vertikv.proof.sim.kernel.SimTrace;
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.group.entry.EntryBytes;
@@ -132,7 +130,7 @@ public final class SimPrograms {
     return cluster.nodes().stream().filter(SimNode::up).allMatch(node -> version(node.id()).supports(feature));
   }
 
-  boolean earlier(long store) { return present && stores.get(store).program.newest() == Feature.OLDEST; }
+  public boolean earlier(long store) { return present && stores.get(store).program.newest() == Feature.OLDEST; }
 
   /** What others have heard of it when they connected. */
   Optional<NodeVersion> told(long store) {
@@ -180,20 +178,5 @@ public final class SimPrograms {
     int kind = command.bytes().array()[0];
     SimViolation.check(kind <= ENTRY_KIND_MAX, "store %s runs an earlier program, and is to apply an entry of kind %s",
         store, kind);
-  }
-
-  /** Whatever an earlier program has applied, or got as a snapshot, it knows. */
-  public static final class KnownToAll implements Check {
-    @Override
-    public void look(SimCluster cluster) {
-      if (!cluster.programs().present()) return;
-      for (SimNode node : cluster.nodes()) {
-        if (!node.up() || !cluster.programs().earlier(node.id())) continue;
-        int version = node.store().replicas().oracle().oracle().cluster().versions().cluster();
-        boolean stores = node.store().replicas().oracle().oracle().cluster().versions().stores().isEmpty();
-        SimViolation.check(version == Feature.OLDEST && stores,
-            "store %s runs an earlier program, and has records of cluster version %s", node.id(), version);
-      }
-    }
   }
 }

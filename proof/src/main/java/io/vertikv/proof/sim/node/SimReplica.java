@@ -1,7 +1,8 @@
 package io.vertikv.proof.sim.node;
 
-import io.vertikv.proof.sim.fault.Mutation;
-import io.vertikv.proof.sim.fault.Sabotage;
+import io.vertikv.proof.sim.mutation.MutatedReplica;
+import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.mutation.Sabotage;
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.log.Payload;
@@ -23,7 +24,7 @@ import java.util.TreeMap;
  * A replica of a region on one incarnation of a store. Stands between its group and its executor: notes what passes, and passes
  * it on as the mutation wants it.
  */
-public final class SimReplica implements RegionMachine {
+public final class SimReplica implements RegionMachine, MutatedReplica {
   private final SimStore store;
   private final RegionExecutor executor;
   private final long region;
@@ -48,8 +49,12 @@ public final class SimReplica implements RegionMachine {
 
   public SimStore store() { return store; }
 
+  @Override
+  public SimLoop loop() { return store.loop(); }
+
   RegionHost.Hosted hosted() { return hosted; }
 
+  @Override
   public RaftGroup group() { return hosted.group(); }
 
   public RegionExecutor executor() { return executor; }
@@ -67,16 +72,17 @@ public final class SimReplica implements RegionMachine {
     leaseSeen = group().leads() && group().leaseValid();
   }
 
-  /** Whether this replica held a lease a while ago. */
+  @Override
   public boolean leaseSeen() {
     return leaseSeen;
   }
 
-  /** A write of the key has come in, or is settled. */
+  @Override
   public void beingWritten(byte[] key, int more) {
     written.merge(Bytes.of(key), more, Integer::sum);
   }
 
+  @Override
   public boolean isBeingWritten(byte[] key) { return written.getOrDefault(Bytes.of(key), 0) > 0; }
 
   // ---- on the loop

@@ -1,8 +1,8 @@
 package io.vertikv.proof.sim.node;
 
 import io.vertikv.placement.tso.PlacementSnapshotSource;
-import io.vertikv.proof.sim.SimScheduler;
-import io.vertikv.proof.sim.fault.Sabotage;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.mutation.Sabotage;
 import io.vertikv.raft.log.LogMark;
 import io.vertikv.raft.membership.MembershipCodec;
 import io.vertikv.raft.membership.MembershipPayload;

@@ -3,12 +3,10 @@ package io.vertikv.proof.sim.node;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
-import io.vertikv.proof.sim.SimCluster;
-import io.vertikv.proof.sim.fault.FaultProfile;
-import io.vertikv.proof.sim.fault.Mutation;
-import io.vertikv.proof.sim.invariant.Ledger;
-import io.vertikv.proof.sim.workload.Pipelines;
-import io.vertikv.proof.sim.workload.WorkUnits;
+import io.vertikv.proof.sim.ledger.Ledger;
+import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.work.WorkUnits;
 import io.vertikv.resp.change.RedisChanges;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.type.RedisUnits;
@@ -96,7 +94,7 @@ public final class SimStore {
   private CoreConfig config() {
     FaultProfile profile = cluster.profile();
     Mutation mutation = cluster.mutation();
-    RespConfig resp = profile.pipelines() ? Pipelines.SHORT_REPLIES : RespConfig.defaults();
+    RespConfig resp = profile.resp();
     return new CoreConfig("simulated", TICK_MILLIS, mutation.raft(profile.raft()), profile.limits(), profile.region(),
         (group, store) -> store, profile.front() ? RedisUnits.INSTANCE : new WorkUnits(),
         mutation.format(RedisChanges.FORMAT),

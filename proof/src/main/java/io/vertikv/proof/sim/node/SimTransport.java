@@ -2,8 +2,8 @@ package io.vertikv.proof.sim.node;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.vertikv.proof.sim.SimScheduler;
-import io.vertikv.proof.sim.invariant.Votes;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.ledger.Votes;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.codec.MessageCodec;

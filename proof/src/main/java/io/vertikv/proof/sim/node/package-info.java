@@ -1,5 +1,5 @@
 /**
- * A simulated machine: clocks, loops, disk and network, and the production classes put together on them. Begin with
- * {@code SimNode}.
+ * The simulated machines: clocks, loops, disks and network, and the production classes put together on them. Begin with
+ * {@code SimCluster} and {@code SimNode}.
  */
 package io.vertikv.proof.sim.node;

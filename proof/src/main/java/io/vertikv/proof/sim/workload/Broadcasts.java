@@ -1,9 +1,9 @@
 package io.vertikv.proof.sim.workload;
 
 import io.vertikv.proof.run.WireReply;
-import io.vertikv.proof.sim.SimCluster;
-import io.vertikv.proof.sim.SimScheduler;
-import io.vertikv.proof.sim.SimViolation;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.store.version.Feature;

@@ -2,10 +2,10 @@ package io.vertikv.proof.sim.workload;
 
 import io.vertikv.proof.check.tally.HiddenWrites;
 import io.vertikv.proof.run.WireReply;
-import io.vertikv.proof.sim.SimCluster;
-import io.vertikv.proof.sim.SimScheduler;
-import io.vertikv.proof.sim.SimViolation;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.PlacementLoop;
+import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.resp.tracking.ClusterTracking;

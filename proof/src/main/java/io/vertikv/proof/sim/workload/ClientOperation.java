@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim.workload;
 
 import io.vertikv.proof.check.ClientAnswer;
+import io.vertikv.proof.sim.work.Work;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;

@@ -9,7 +9,8 @@ import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.check.linear.LinearizabilityChecker;
 import io.vertikv.proof.run.WireReply.Items;
 import io.vertikv.proof.run.WireReply.Text;
-import io.vertikv.proof.sim.SimViolation;
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.profile.FaultProfile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -22,7 +23,7 @@ import java.util.random.RandomGenerator;
 public final class FlushedDatabases implements Workload {
   private static final int KEYS = 8;
   /** Those before it belong to others. */
-  private static final int FIRST = Pipelines.CLIENTS + 1;
+  private static final int FIRST = FaultProfile.PIPELINE_CLIENTS + 1;
   private static final int LAST = 14;
   /** Filled by one block, and swapped in by the same. */
   private static final String SPARE = "15";

@@ -2,8 +2,8 @@ package io.vertikv.proof.sim.workload;
 
 import io.vertikv.proof.chaos.load.RequestOutcome;
 import io.vertikv.proof.run.WireReply;
-import io.vertikv.proof.sim.SimViolation;
-import io.vertikv.proof.sim.fault.FaultProfile;
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.profile.FaultProfile;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,9 +30,7 @@ final class PipelineModel {
   private static final WireReply OK = new WireReply.Text("OK");
   /** Reads a key that it does not name, which may lie in another region, and tells when it is done twice. */
   private static final String SCRIPT = "return redis.call('INCRBY',KEYS[1],(redis.call('GET',ARGV[1]) or 1)%1000)";
-  private static final int LONG_BYTES = 8 << 10;
-  /** Of a reply: five long elements. */
-  static final int REPLY_BYTES_MAX = 5 * LONG_BYTES + LONG_BYTES / 2;
+  private static final int LONG_BYTES = FaultProfile.LONG_ELEMENT_BYTES;
   private static final WireReply TOO_LONG = new WireReply.Failure("ERR the reply would be too long");
   private static final String TOO_LARGE = "ERR the command would write or hold";
   /** Its members together are more than one operation may write. */
@@ -271,7 +269,7 @@ final class PipelineModel {
   /** What cannot be answered is not taken. */
   private WireReply popped(int count) {
     if (queue.isEmpty()) return new WireReply.Nil();
-    if (Math.min(count, queue.size()) * LONG_BYTES > REPLY_BYTES_MAX) return TOO_LONG;
+    if (Math.min(count, queue.size()) * LONG_BYTES > FaultProfile.REPLY_BYTES_MAX) return TOO_LONG;
     List<String> taken = new ArrayList<>();
     while (taken.size() < count && !queue.isEmpty()) taken.add(queue.remove());
     return texts(taken);

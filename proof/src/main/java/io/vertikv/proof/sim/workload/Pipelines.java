@@ -1,12 +1,12 @@
 package io.vertikv.proof.sim.workload;
 
 import io.vertikv.proof.run.WireReply;
-import io.vertikv.proof.sim.SimCluster;
-import io.vertikv.proof.sim.SimScheduler;
-import io.vertikv.proof.sim.SimViolation;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
-import io.vertikv.resp.node.RespConfig;
+import io.vertikv.proof.sim.profile.FaultProfile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -17,9 +17,7 @@ import java.util.random.RandomGenerator;
  * connection breaks.
  */
 public final class Pipelines {
-  public static final int CLIENTS = 2;
-  /** For the servers: {@link PipelineModel} knows by these which replies are too long. */
-  public static final RespConfig SHORT_REPLIES = shortReplies();
+  private static final int CLIENTS = FaultProfile.PIPELINE_CLIENTS;
   /** Each has so many databases, behind that of all others; only the first where {@link FlushedDatabases} needs the rest. */
   private static final int DATABASES = 7;
   /** Garbage is looked for twice a second. */
@@ -41,14 +39,6 @@ public final class Pipelines {
     int sending = cluster.profile().pipelines() ? CLIENTS : 0;
     for (int i = 1; i <= sending; i++) clients.add(new Client(i));
     clients.forEach(Client::later);
-  }
-
-  private static RespConfig shortReplies() {
-    RespConfig usual = RespConfig.defaults();
-    RespConfig.Limits l = usual.limits();
-    return usual.withLimits(new RespConfig.Limits(l.connectionsMax(), l.bulkBytesMax(), l.argumentsMax(),
-        l.inlineBytesMax(), l.requestBytesMax(), l.blockBytesMax(), l.outstandingMax(), l.inputBytesMax(),
-        PipelineModel.REPLY_BYTES_MAX, PipelineModel.REPLY_BYTES_MAX));
   }
 
   void stop() { stopped = true; }

@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBufInputStream;
 import io.netty.buffer.Unpooled;
 import io.vertikv.proof.run.WireReplies;
 import io.vertikv.proof.run.WireReply;
-import io.vertikv.proof.sim.SimViolation;
+import io.vertikv.proof.sim.kernel.SimViolation;
 import java.io.EOFException;
 import java.io.IOException;
 

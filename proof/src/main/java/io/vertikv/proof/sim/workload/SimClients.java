@@ -1,17 +1,19 @@
 package io.vertikv.proof.sim.workload;
 
-import static io.vertikv.proof.sim.SimViolation.check;
+import static io.vertikv.proof.sim.kernel.SimViolation.check;
 
 import io.vertikv.proof.check.ClientAnswer;
 import io.vertikv.proof.check.HistoryRecorder;
 import io.vertikv.proof.check.Verdict;
-import io.vertikv.proof.sim.SimCluster;
-import io.vertikv.proof.sim.SimScheduler;
-import io.vertikv.proof.sim.SimViolation;
-import io.vertikv.proof.sim.fault.FaultProfile;
-import io.vertikv.proof.sim.invariant.RegionLedger;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.ledger.RegionLedger;
+import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.work.SimWorkload;
+import io.vertikv.proof.sim.work.Work;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RequestId;

@@ -1,0 +1,54 @@
+package io.vertikv.proof.differential.trial;
+
+import io.vertikv.proof.run.TrialCommand;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code vertikv trial differential}. */
+@Command(name = "differential", header = "Compare one region, many regions and a real Redis.",
+    description = "Sends random pipelines of all commands to a single node, to three nodes whose regions split and move meanwhile, "
+        + "and to a redis-server where one is installed. Every reply must be the same.")
+public final class DifferentialCommand extends TrialCommand {
+  @Option(names = "--minutes", paramLabel = "M", defaultValue = "1",
+      description = "Begin no round after so many minutes. Default: ${DEFAULT-VALUE}.")
+  private double minutes;
+
+  @Option(names = "--rounds", paramLabel = "N",
+      description = "At most so many rounds. Default: as many as there is time for.")
+  private Long rounds;
+
+  @Option(names = "--seed", paramLabel = "SEED",
+      description = "What the first round is drawn from; the next one has the next seed. Default: a new one.")
+  private Long seed;
+
+  @Option(names = "--redis", paramLabel = "HOST:PORT",
+      description = "Compare with this server, which must be Redis 7.2, AND EMPTY IT. Default: a redis-server 7.2 of the PATH is started, where there is one.")
+  private String redis;
+
+  @Option(names = "--go-on", description = "Go on after a difference, and report each command once.")
+  private boolean goesOn;
+
+  @Option(names = "--newer",
+      description = "Only what Redis has learnt since 7.2; --redis must then be a Redis 8.4 or later.")
+  private boolean newer;
+
+  @Override
+  protected boolean run(PrintWriter out) throws IOException, InterruptedException {
+    check(minutes > 0, "--minutes = " + minutes + ": must be more than 0");
+    checkAtLeast("--rounds", rounds, 1);
+    DifferentialPlan plan = new DifferentialPlan(seedOrNew(seed),
+        rounds == null ? Long.MAX_VALUE : rounds, (long) (minutes * 60), address(), goesOn, newer);
+    return DifferentialTest.run(plan, out);
+  }
+
+  private Optional<InetSocketAddress> address() {
+    if (redis == null) return Optional.empty();
+    check(redis.matches(".+:[0-9]{1,5}"), "--redis = " + redis + ": must be host:port");
+    int colon = redis.lastIndexOf(':');
+    return Optional.of(new InetSocketAddress(redis.substring(0, colon), Integer.parseInt(redis.substring(colon + 1))));
+  }
+}

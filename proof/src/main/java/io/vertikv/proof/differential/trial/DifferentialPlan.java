@@ -1,0 +1,17 @@
+package io.vertikv.proof.differential.trial;
+
+import java.net.InetSocketAddress;
+import java.util.Optional;
+
+/**
+ * What a differential test is to do.
+ *
+ * @param seed of the first round; each next one has the next seed
+ * @param rounds at most
+ * @param seconds after which no round begins
+ * @param redis a server that may be emptied; otherwise an installed one is started
+ * @param goesOn after a difference, too; each command is then reported once
+ * @param newer only what Redis has learnt since 7.2
+ */
+public record DifferentialPlan(long seed, long rounds, long seconds, Optional<InetSocketAddress> redis,
+    boolean goesOn, boolean newer) {}

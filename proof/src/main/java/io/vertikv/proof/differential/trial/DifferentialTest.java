@@ -1,0 +1,161 @@
+package io.vertikv.proof.differential.trial;
+
+import io.vertikv.proof.differential.CommandLines;
+import io.vertikv.proof.differential.Match;
+import io.vertikv.proof.differential.Nodes;
+import io.vertikv.proof.differential.Round;
+import io.vertikv.proof.differential.SeedRange;
+import io.vertikv.proof.differential.Server;
+import io.vertikv.proof.differential.Shrinker;
+import io.vertikv.proof.differential.generate.RoundGenerator;
+import io.vertikv.proof.run.PeerProgram;
+import io.vertikv.proof.run.RedisProcess;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Plays rounds until two servers differ or time is over. */
+public final class DifferentialTest {
+  private static final int NODES = 3;
+  private static final int PATIENCE_MILLIS = 20_000;
+  /** What is silent is silent for ever; what is slow was seen before. */
+  private static final int PATIENCE_AGAIN_MILLIS = 4_000;
+  private static final double OURS = 0.15;
+  private static final double OURS_WITHOUT_REDIS = 0.5;
+  private static final long SHOWN_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final int AGAIN = 5;
+  private static final int REGIONS_MAX = 64;
+  private static final int REFUSED_FEW = 3;
+  private static final double REFUSED_SHARE_MAX = 0.02;
+
+  private final DifferentialPlan plan;
+  private final PrintWriter out;
+  private final CommandLines commands = new CommandLines();
+  private final Map<String, Integer> refused = new TreeMap<>();
+  /** Commands whose replies have differed. */
+  private final Set<String> differing = new TreeSet<>();
+  private final long beganNanos = System.nanoTime();
+  private long playedNanos;
+  private long rounds;
+  private long requests;
+
+  private DifferentialTest(DifferentialPlan plan, PrintWriter out) {
+    this.plan = plan;
+    this.out = out;
+  }
+
+  /** True when all replies were the same. */
+  public static boolean run(DifferentialPlan plan, PrintWriter out) throws IOException, InterruptedException {
+    return new DifferentialTest(plan, out).run();
+  }
+
+  private boolean run() throws IOException, InterruptedException {
+    Optional<Path> installed = plan.redis().isPresent() || plan.newer()
+        ? Optional.empty()
+        : PeerProgram.REDIS_7_2.installed();
+    if (plan.redis().isEmpty() && installed.isEmpty())
+      say("NOT COMPARED WITH REDIS: %s", plan.newer() ? "--newer needs --redis" : PeerProgram.REDIS_7_2.missing());
+    try (RedisProcess redis = installed.isPresent() ? RedisProcess.start(installed.get()) : null) {
+      List<Server> lasting = new ArrayList<>();
+      if (redis != null) lasting.add(new Server("redis", List.of(redis.address()), true));
+      plan.redis().ifPresent(address -> lasting.add(new Server("redis", List.of(address), true)));
+      while (isTime()) play(SeedRange.of(seed()), lasting);
+    }
+    if (!differing.isEmpty()) say("DIFFERENT: %s", differing);
+    return differing.isEmpty() && !refusesOften();
+  }
+
+  private boolean isTime() {
+    boolean ended = !differing.isEmpty() && !plan.goesOn();
+    return !ended && rounds < plan.rounds() && playedNanos < TimeUnit.SECONDS.toNanos(plan.seconds());
+  }
+
+  /** Of the next round. */
+  private long seed() { return plan.seed() + rounds; }
+
+  /** To its end, or until there are so many regions that splits would change little. */
+  private void play(SeedRange stretch, List<Server> others) throws IOException, InterruptedException {
+    try (Nodes one = Nodes.start(1, stretch.settings());
+        Nodes many = Nodes.start(NODES, stretch.settings());
+        RegionChurn _ = stretch.splitsAll() ? RegionChurn.in(one.adminPort(), seed()) : null;
+        RegionChurn unrest = RegionChurn.in(many.adminPort(), seed())) {
+      List<Server> servers = new ArrayList<>(others);
+      servers.add(new Server(stretch.splitsAll() ? "one node" : "one region", one.doors(), false));
+      servers.add(new Server("many regions", many.doors(), false));
+      say("%5.0f s  from seed %d on: %s%s", seconds(), seed(),
+          servers.stream().map(Server::name).collect(Collectors.joining(", ")),
+          stretch.keepsHistory() ? "; with history" : "");
+      Match match = new Match(servers, commands);
+      long shownNanos = System.nanoTime();
+      while (isTime() && SeedRange.of(seed()).equals(stretch) && unrest.regions() < REGIONS_MAX) {
+        long beganNanos = System.nanoTime();
+        play(match);
+        playedNanos += System.nanoTime() - beganNanos;
+        if (System.nanoTime() - shownNanos < SHOWN_NANOS) continue;
+        shownNanos = System.nanoTime();
+        progress(unrest);
+      }
+      progress(unrest);
+    }
+  }
+
+  private void play(Match match) {
+    Round round = plan.newer()
+        ? RoundGenerator.newer(seed(), commands)
+        : RoundGenerator.round(seed(), match.hasRedis() ? OURS : OURS_WITHOUT_REDIS, commands);
+    Match.Result result = match.play(round, PATIENCE_MILLIS);
+    rounds++;
+    requests += round.pipelines().stream().mapToLong(each -> each.requests().size()).sum();
+    result.refused().forEach(word -> refused.merge(word, 1, Integer::sum));
+    if (result.difference().isEmpty()) return;
+    String command = commands.nameOf(result.difference().get().verdict().request());
+    if (differing.add(command)) report(round, result.difference().get(), match);
+    else say("%nDIFFERENT again, seed %d: %s", round.seed(), result.difference().get());
+  }
+
+  /** A client may be asked to come again now and then, while a region is between two leaders. */
+  private boolean refusesOften() {
+    int later = refused.getOrDefault("TRYAGAIN", 0);
+    boolean often = later > REFUSED_FEW && later > rounds * REFUSED_SHARE_MAX;
+    if (often) say("TRYAGAIN ended %d of %d rounds", later, rounds);
+    return often;
+  }
+
+  private void progress(RegionChurn unrest) {
+    String replies = differing.isEmpty() ? "the same replies" : "different replies to " + differing;
+    say("%5.0f s  %,d rounds, %,d commands, %s; %d regions after %d splits and moves; not to the end %s",
+        seconds(), rounds, requests, replies, unrest.regions(), unrest.deeds(), refused);
+  }
+
+  private void report(Round round, Match.Difference seen, Match match) {
+    say("%nDIFFERENT in round %d, seed %d: %s", rounds, round.seed(), seen);
+    boolean again = false;
+    for (int i = 0; i < AGAIN && !again; i++)
+      again = match.play(round, PATIENCE_AGAIN_MILLIS).difference().isPresent();
+    if (again) {
+      Round shortest = Shrinker.shortest(round, each -> match.play(each, PATIENCE_AGAIN_MILLIS).difference()
+          .filter(other -> other.isSilence() == seen.isSilence()).isPresent());
+      say("%nthe shortest that still differs:%n%n%s", shortest);
+      match.play(shortest, PATIENCE_AGAIN_MILLIS).difference().ifPresent(last -> say("%s", last));
+    } else {
+      say("%nnot seen again in %d tries; all of the round:%n%n%s", AGAIN, round);
+    }
+    say("%nonce more: vertikv trial differential --seed %d --rounds 1", round.seed());
+  }
+
+  private double seconds() { return (System.nanoTime() - beganNanos) / 1e9; }
+
+  private void say(String format, Object... arguments) {
+    out.printf(format + "%n", arguments);
+    out.flush();
+  }
+}

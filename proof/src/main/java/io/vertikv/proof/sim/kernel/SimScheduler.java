@@ -1,0 +1,45 @@
+package io.vertikv.proof.sim.kernel;
+
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.random.RandomGenerator;
+
+/** Virtual time: events in the order of their time, those of one instant in an order that the seed decides. */
+public final class SimScheduler {
+  public static final long MICRO = 1_000;
+  public static final long MILLI = 1_000_000;
+
+  private record Event(long atNanos, long tie, boolean acts, Runnable task) {}
+
+  private final PriorityQueue<Event> events = new PriorityQueue<>(
+      Comparator.comparingLong(Event::atNanos).thenComparingLong(Event::tie));
+  private final RandomGenerator ties;
+  private long nowNanos;
+  private long steps;
+
+  public SimScheduler(RandomGenerator ties) { this.ties = ties; }
+
+  public long nowNanos() { return nowNanos; }
+
+  public long steps() { return steps; }
+
+  public void after(long nanos, Runnable task) { add(nanos, true, task); }
+
+  /** The same for a task that changes no replica, since it only queues work for a loop or reaches a client: invariants need no look after it. */
+  public void handOverAfter(long nanos, Runnable task) {
+    add(nanos, false, task);
+  }
+
+  private void add(long nanos, boolean acts, Runnable task) {
+    events.add(new Event(nowNanos + Math.max(0, nanos), ties.nextLong(), acts, task));
+  }
+
+  /** Runs the next event; time jumps to it. False: it has changed no replica. */
+  public boolean step() {
+    Event event = events.remove();
+    nowNanos = event.atNanos;
+    steps++;
+    event.task.run();
+    return event.acts;
+  }
+}

@@ -1,0 +1,105 @@
+package io.vertikv.proof.sim.ledger;
+
+import static io.vertikv.proof.sim.kernel.SimViolation.check;
+
+import io.vertikv.placement.tso.TimestampSource;
+import io.vertikv.placement.tso.TimestampWire;
+import io.vertikv.proof.sim.kernel.SimTrace;
+import io.vertikv.store.rpc.RequestDispatcher;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Every timestamp that the placement group gives out, on whatever store, in the order of true time: each must be greater than
+ * all before it. And every one that a region gets: nobody else has it, and it is greater than all that had been given out
+ * when the need for it arose.
+ */
+public final class TimestampLedger {
+  private final SimTrace trace;
+  private final Set<Long> taken = new HashSet<>();
+  private long highest;
+
+  public TimestampLedger(SimTrace trace) { this.trace = trace; }
+
+  private void given(long store, long first, long last) {
+    check(first > highest, "store %s gives out timestamp %s, but %s was given out before", store, first, highest);
+    highest = last;
+  }
+
+  private void taken(long store, long ts, long floor) {
+    check(taken.add(ts), "store %s takes timestamp %s, which somebody has", store, ts);
+    check(ts > floor, "store %s takes timestamp %s for a need that arose when %s had been given out", store, ts, floor);
+  }
+
+  /** What a store answers others who ask it for timestamps. */
+  public RequestDispatcher.RequestHandler watch(long store, RequestDispatcher.RequestHandler server) {
+    return (from, payload, answer) -> server.asked(from, payload, said -> {
+      if (TimestampWire.answer(said) instanceof TimestampWire.Answer.Given(var run)) {
+        given(store, run.first(), run.last());
+        trace.note(store, "gives timestamps to others", run.count(), 0);
+      }
+      answer.accept(said);
+    });
+  }
+
+  /**
+   * Where the regions of a store get theirs.
+   *
+   * @param here true while the store's own replica of the group is to give them out
+   */
+  public TimestampSource watch(long store, TimestampSource source, BooleanSupplier here) {
+    return new Watched(store, source, here);
+  }
+
+  private final class Watched implements TimestampSource {
+    private final long store;
+    private final TimestampSource source;
+    private final BooleanSupplier here;
+    /** What had been given out when the need arose whose task runs. */
+    private long floor;
+
+    Watched(long store, TimestampSource source, BooleanSupplier here) {
+      this.store = store;
+      this.source = source;
+      this.here = here;
+    }
+
+    @Override
+    public long next() {
+      boolean local = here.getAsBoolean();
+      long ts = source.next();
+      if (ts == 0) return 0;
+      if (local) given(store, ts, ts);
+      taken(store, ts, floor);
+      return ts;
+    }
+
+    @Override
+    public void whenAvailable(Runnable task) { source.whenAvailable(new Need(task, highest)); }
+
+    /** Equal when it is the same task: one that waits already keeps the moment of its first need. */
+    private final class Need implements Runnable {
+      private final Runnable task;
+      private final long before;
+
+      Need(Runnable task, long before) {
+        this.task = task;
+        this.before = before;
+      }
+
+      @Override
+      public void run() {
+        floor = before;
+        task.run();
+        floor = 0;
+      }
+
+      @Override
+      public boolean equals(Object other) { return other instanceof Need need && need.task == task; }
+
+      @Override
+      public int hashCode() { return System.identityHashCode(task); }
+    }
+  }
+}

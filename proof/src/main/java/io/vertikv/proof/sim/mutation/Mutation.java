@@ -1,0 +1,606 @@
+package io.vertikv.proof.sim.mutation;
+
+import io.vertikv.placement.host.RegionReplica;
+import io.vertikv.placement.tso.PlacementReplica;
+import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.raft.RaftConfig;
+import io.vertikv.raft.log.LogEntry;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.store.raftlog.SegmentedLog;
+import io.vertikv.store.raftlog.device.LogDevice;
+import io.vertikv.store.raftlog.writer.LogSink;
+import io.vertikv.store.rpc.Transport;
+import io.vertikv.txn.change.ChangeFormat;
+import io.vertikv.txn.region.CommittedChanges;
+import io.vertikv.txn.region.Freshness;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.route.RouteConfig;
+import io.vertikv.txn.route.wire.OperationReader;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Named ways to break the code, each put in at a port, for the test of the tests: a simulator that does not notice proves
+ * nothing. Production code has no switch for any of them.
+ */
+public enum Mutation {
+  /** The code as it ships. */
+  NONE {
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.ANY; }
+  },
+  /** Term and vote never reach the disk. */
+  HARD_STATE_NOT_WRITTEN {
+    @Override
+    public LogSink sink(LogSink sink, SegmentedLog log) { return Sabotage.withoutHardState(sink); }
+  },
+  /** The term reaches the disk, the vote does not. */
+  VOTE_NOT_WRITTEN {
+    @Override
+    public LogSink sink(LogSink sink, SegmentedLog log) { return Sabotage.withoutVote(sink); }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.ELECTIONS; }
+  },
+  /** Votes and acceptances leave before the log is synced. */
+  ACKNOWLEDGES_BEFORE_SYNC {
+    @Override
+    public LogSink sink(LogSink sink, SegmentedLog log) { return Sabotage.acknowledgingAtOnce(sink); }
+  },
+  /** What a leader has overruled stays behind the entries that replaced it. */
+  OVERRULED_TAIL_KEPT {
+    @Override
+    public LogSink sink(LogSink sink, SegmentedLog log) { return Sabotage.keepingTails(sink, log); }
+  },
+  /** The disk says that it has synced, and has not. */
+  SYNC_DOES_NOTHING {
+    @Override
+    public LogDevice device(LogDevice device) { return new SabotagedDevice(device, SabotagedDevice.Sync.SKIPPED); }
+  },
+  /** A failed sync is taken for a successful one. */
+  SYNC_ERROR_IGNORED {
+    @Override
+    public LogDevice device(LogDevice device) {
+      return new SabotagedDevice(device, SabotagedDevice.Sync.ERRORS_IGNORED);
+    }
+  },
+  /** A leader commits entries of older terms by counting replicas (paper, figure 8). */
+  OLD_TERMS_COMMITTED_BY_COUNTING {
+    @Override
+    public Transport transport(Transport transport, long self, MutatedReplica.Finder cluster) {
+      return new EagerCommits(transport, self, cluster);
+    }
+  },
+  /** Clients hear yes as soon as the leader has run their write. */
+  ANSWERS_BEFORE_COMMIT {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return HastyOperation.of(operation, replica, HastyOperation.Haste.WRITES_WITHOUT_GATE);
+    }
+  },
+  /** A read that saw what is not committed yet does not wait for it (R2). */
+  READS_SKIP_THE_GATE {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return HastyOperation.of(operation, replica, HastyOperation.Haste.READS_WITHOUT_GATE);
+    }
+  },
+  /** A leader answers reads without lease or read index (R9). */
+  READS_WITHOUT_ASKING {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return HastyOperation.of(operation, replica, HastyOperation.Haste.READS_WITHOUT_PROOF);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.PARTITIONS; }
+  },
+  /** The lease is looked at now and then, and so before a read rather than after it (R9). */
+  LEASE_CHECKED_BEFORE_READING {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return HastyOperation.of(operation, replica, HastyOperation.Haste.READS_PROVEN_BEFORE);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.PARTITIONS; }
+  },
+  /** A follower answers reads without asking the leader how far it must be. */
+  FOLLOWER_READS_WITHOUT_ASKING {
+    @Override
+    public Freshness freshness() { return Freshness.STALE; }
+  },
+  /** What was pending when leadership was lost is still read (R3). */
+  PENDING_LAYER_KEPT {
+    @Override
+    public boolean hidesLostLeadership() { return true; }
+  },
+  /** A request that is sent again is done again. */
+  REQUEST_IDS_IGNORED {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return HastyOperation.of(operation, replica, HastyOperation.Haste.WITHOUT_ID);
+    }
+  },
+  /** A restart, or a snapshot, forgets which requests were done. */
+  REQUESTS_FORGOTTEN {
+    @Override
+    public boolean hidesRequests() { return true; }
+  },
+  /** A new leader serves before the opening entry of its term is applied (R4). */
+  SERVES_BEFORE_OPENING_ENTRY {
+    @Override
+    public boolean servesBeforeItsOpeningEntry() { return true; }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.ELECTIONS; }
+  },
+  /** Leases without a margin, on clocks that differ. */
+  LEASE_WITHOUT_DRIFT_MARGIN {
+    @Override
+    public RaftConfig raft(RaftConfig c) {
+      return new RaftConfig(c.electionTimeoutMillis(), c.heartbeatMillis(), 0, c.appendBytesMax(), c.inflightMax(),
+          c.inflightBytesMax(), c.uncommittedEntriesMax(), c.uncommittedBytesMax(), c.waitingReadsMax(),
+          c.promotionLagMax());
+    }
+
+    @Override
+    public double clockError(double within) { return 0.4; }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.PARTITIONS; }
+  },
+  /** Clocks that differ by more than the margin of the leases allows for: no defect of the code, and it must show. */
+  CLOCKS_BEYOND_THE_BOUND {
+    @Override
+    public double clockError(double within) { return 0.4; }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.PARTITIONS; }
+  },
+  /** The applied index is not in the same write as the data. */
+  APPLIED_INDEX_WRITTEN_LATER {
+    @Override
+    public boolean writesAppliedIndexLater() { return true; }
+  },
+  /** The log is cut below what is applied rather than what is flushed. */
+  LOG_CUT_BEFORE_FLUSH {
+    @Override
+    public boolean cutsBeforeFlush() { return true; }
+  },
+  /** The log is reset to a snapshot that a crash can still take away. */
+  LOG_RESET_BEFORE_SNAPSHOT_IS_DURABLE {
+    @Override
+    public boolean resetsLogBeforeFlush() { return true; }
+  },
+  /** Who sleeps is not told that the store of its leader is gone. */
+  SLEEPERS_LEFT_ALONE {
+    @Override
+    public boolean leavesSleepersAlone() { return true; }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.SLEEP; }
+  },
+  /** A restart believes in the founders of the group. */
+  MEMBERSHIP_FORGOTTEN {
+    @Override
+    public boolean forgetsMembership() { return true; }
+  },
+  /** A router sends again what has no name and may have been done. */
+  ROUTER_RETRIES_WITHOUT_NAMES {
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+
+    @Override
+    public RouteConfig route(RouteConfig config) { return config.withRequestIds(false); }
+
+    @Override
+    public Transport requests(Transport transport) { return FrontSabotage.forgettingThatItSent(transport); }
+  },
+  /** The answers of a store are matched to its questions by their order, although some overtake others. */
+  STALE_ANSWER_TAKEN {
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+
+    @Override
+    public Transport requests(Transport transport) { return FrontSabotage.answeringInOrder(transport); }
+  },
+  /** What a client has watched does not travel with its block. */
+  WATCHES_LEFT_BEHIND {
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+
+    @Override
+    public OperationReader reader(OperationReader reader) { return FrontSabotage.withoutWatches(reader); }
+  },
+  /** A session that may read replicas is answered without asking the leader how far this one must be. */
+  REPLICA_SESSIONS_READ_STALE {
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+
+    @Override
+    public Freshness freshness() { return Freshness.STALE; }
+  },
+  /** The region does again what a router has sent again. */
+  ROUTED_IDS_IGNORED {
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return HastyOperation.of(operation, replica, HastyOperation.Haste.WITHOUT_ID);
+    }
+  },
+  /** Sessions hear yes as soon as the leader has run their write. */
+  SESSIONS_ANSWER_BEFORE_COMMIT {
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return HastyOperation.of(operation, replica, HastyOperation.Haste.WRITES_WITHOUT_GATE);
+    }
+  },
+  /** Of clients at other nodes that wait for an element, the last one gets the first. */
+  YOUNGEST_SERVED_FIRST {
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.QUEUES; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+
+    @Override
+    public OperationReader reader(OperationReader reader) { return FrontSabotage.makingTheYoungestTheOldest(reader); }
+  },
+  /** A node runs libraries of functions for a while after they were replaced. */
+  LIBRARIES_KEPT {
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.LIBRARIES; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+
+    @Override
+    public CommandSpec command(CommandSpec command) { return FrontSabotage.answeringAsBefore(command); }
+  },
+  /** A script is run again, and what its first run wrote stays. */
+  SCRIPT_RUN_TWICE {
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.ANY; }
+
+    @Override
+    public CommandSpec command(CommandSpec command) { return FrontSabotage.runningTwice(command); }
+  },
+  /** What happens to keys is told as soon as it has been run. */
+  EVENTS_BEFORE_COMMIT {
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.EVENTS; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return HastyOperation.of(operation, replica, HastyOperation.Haste.EVENTS_AT_ONCE);
+    }
+  },
+  /** Who takes over a region does not say that its last leader may have left out something. */
+  CACHES_NOT_WARNED_OF_NEW_LEADERS {
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.CACHES; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+
+    @Override
+    public CommittedChanges changes(CommittedChanges changes) { return FrontSabotage.withoutDoubts(changes); }
+  },
+  /** A snapshot does not carry which requests were done. */
+  SNAPSHOT_WITHOUT_REQUESTS {
+    @Override
+    public boolean snapshotsLackRequests() { return true; }
+  },
+  /** A log is used as far as it can be read. */
+  DAMAGE_IGNORED {
+    @Override
+    public boolean ignoresDamage() { return true; }
+  },
+  /** A restart forgets the region's clock, and a new leader goes by its own. */
+  REGION_CLOCK_FORGOTTEN {
+    @Override
+    public boolean hidesClock() { return true; }
+  },
+  /** A region that splits off knows nothing of the requests that were done in the one it was part of. */
+  SPLIT_WITHOUT_REQUESTS {
+    @Override
+    public boolean splitsForgetRequests() { return true; }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
+  },
+  /** A split that a crash took out of the engine is left to whatever the parent is sent next. */
+  SPLIT_FORGOTTEN {
+    @Override
+    public boolean forgetsSplits() { return true; }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
+  },
+  /** Nobody tells a replica that it was removed. */
+  DEPARTED_NEVER_TOLD {
+    @Override
+    public boolean tellsNobodyThatHeLeft() { return true; }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
+  },
+  /** A leader does not see to it that its new peers come into being. */
+  NEW_PEERS_NEVER_MADE {
+    @Override
+    public boolean makesNoPeers() { return true; }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
+  },
+  /** A coordinator takes a conflict for consent. */
+  CONFLICTS_IGNORED {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return StepSabotage.of(operation, StepSabotage.Fault.ALWAYS_PREPARED);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+  },
+  /** What a transaction over several regions has prepared can be read and written by all (R6). */
+  UNITS_NOT_HELD {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return StepSabotage.of(operation, StepSabotage.Fault.NOTHING_HELD);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+  },
+  /** Who locks does not wait for those who have locked before. */
+  LOCKS_NOT_AWAITED {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return StepSabotage.of(operation, StepSabotage.Fault.NOT_AWAITED);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+  },
+  /** Who has gone through all keys does not mind whether others have written since. */
+  CLOSURES_IGNORED {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return StepSabotage.of(StepSabotage.of(operation, StepSabotage.Fault.NEVER_CLOSED),
+          StepSabotage.Fault.CLOSURE_BELIEVED);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.PREDICATES; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+  },
+  /** A new leader does not know what transactions over several regions hold (R4). */
+  HOLDS_FORGOTTEN {
+    @Override
+    public boolean hidesTransactions() { return true; }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+  },
+  /** A transaction of which nothing is heard is rolled back where it is found, and nobody else is asked. */
+  SILENT_TRANSACTIONS_ROLLED_BACK {
+    @Override
+    public boolean rollsBackAlone() { return true; }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+  },
+  /** A new leader of the placement group does not know up to where others may have given out timestamps. */
+  ORACLE_WINDOW_IGNORED {
+    @Override
+    public List<LogEntry> oracleEntries(List<LogEntry> entries, boolean leads) {
+      return leads ? entries : PlacementSabotage.withoutLimits(entries);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.PLACEMENT; }
+  },
+  /** Timestamps are given out without a look at the lease. */
+  ORACLE_LEASE_UNCHECKED {
+    @Override
+    public PlacementReplica oracle(PlacementReplica replica) { return new PlacementSabotage.Leased(replica); }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.PLACEMENT; }
+  },
+  /** Placement takes a replica away before the one votes that is to take its place. */
+  REPLICA_REMOVED_FIRST {
+    @Override
+    public RegionReplica region(RegionReplica region) { return new PlacementSabotage.Hasty(region); }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.PLACEMENT; }
+  },
+  /** Placement takes every store for one that runs the newer program. */
+  EARLIER_PROGRAMS_OVERLOOKED {
+    @Override
+    public boolean overlooksEarlierPrograms() { return true; }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.UPGRADES; }
+  },
+  /** What is new is written without asking for the cluster's version. */
+  CLUSTER_VERSION_NOT_ASKED {
+    @Override
+    public boolean asksNoVersion() { return true; }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.UPGRADES; }
+  },
+  /** What a consumer is given does not become pending: it is lost with a lost answer. */
+  DELIVERIES_NOT_PENDING {
+    @Override
+    public CommandSpec command(CommandSpec command) { return FrontSabotage.withoutPendingEntries(command); }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.STREAMS; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+  },
+  /** A write of a single row is missing in the log of changes. */
+  SMALL_CHANGES_NOT_LOGGED {
+    @Override
+    public ChangeFormat format(ChangeFormat format) {
+      return write -> write.rows().size() == 1 ? new byte[0] : format.describe(write);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.COPIES; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+  },
+  /** A node's copy of the users is written once, and never again. */
+  COPY_OF_USERS_KEPT {
+    @Override
+    public boolean keepsFirstUsers() { return true; }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.USERS; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+  },
+  /** A restart forgets up to where requests were forgotten. */
+  FLOORS_FORGOTTEN {
+    @Override
+    public boolean hidesFloors() { return true; }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.FORGETTING; }
+  };
+
+  /** As the command line has it. */
+  public String option() { return name().toLowerCase(Locale.ROOT).replace('_', '-'); }
+
+  public LogSink sink(LogSink sink, SegmentedLog log) { return sink; }
+
+  public LogDevice device(LogDevice device) { return device; }
+
+  public Transport transport(Transport transport, long self, MutatedReplica.Finder cluster) { return transport; }
+
+  public RaftConfig raft(RaftConfig config) { return config; }
+
+  public double clockError(double within) { return within; }
+
+  public FaultProfile.Need needs() { return FaultProfile.Need.NOTHING; }
+
+  public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.REGION; }
+
+  public RouteConfig route(RouteConfig config) { return config; }
+
+  /** A router's way to other stores. */
+  public Transport requests(Transport transport) { return transport; }
+
+  public OperationReader reader(OperationReader reader) { return reader; }
+
+  /** As a front end knows it. */
+  public CommandSpec command(CommandSpec command) {
+    return command;
+  }
+
+  /** What regions tell of their writes. */
+  public CommittedChanges changes(CommittedChanges changes) {
+    return changes;
+  }
+
+  /** As the executor gets it. */
+  public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+    return operation;
+  }
+
+  public Freshness freshness() { return Freshness.LINEARIZABLE; }
+
+  /** What the oracle believes of its replica. */
+  public PlacementReplica oracle(PlacementReplica replica) {
+    return replica;
+  }
+
+  /** @param leads whether the replica that applies them does */
+  public List<LogEntry> oracleEntries(List<LogEntry> entries, boolean leads) {
+    return entries;
+  }
+
+  /** As placement sees it. */
+  public RegionReplica region(RegionReplica region) {
+    return region;
+  }
+
+  public boolean hidesLostLeadership() { return false; }
+
+  public boolean servesBeforeItsOpeningEntry() { return false; }
+
+  public boolean hidesRequests() { return false; }
+
+  public boolean writesAppliedIndexLater() { return false; }
+
+  public boolean resetsLogBeforeFlush() { return false; }
+
+  public boolean cutsBeforeFlush() { return false; }
+
+  public boolean leavesSleepersAlone() { return false; }
+
+  public boolean snapshotsLackRequests() { return false; }
+
+  public boolean forgetsMembership() { return false; }
+
+  public boolean hidesFloors() { return false; }
+
+  public boolean hidesClock() { return false; }
+
+  public boolean hidesTransactions() { return false; }
+
+  public boolean rollsBackAlone() { return false; }
+
+  public boolean splitsForgetRequests() { return false; }
+
+  public boolean forgetsSplits() { return false; }
+
+  public boolean tellsNobodyThatHeLeft() { return false; }
+
+  public boolean makesNoPeers() { return false; }
+
+  public boolean overlooksEarlierPrograms() { return false; }
+
+  public boolean asksNoVersion() { return false; }
+
+  public boolean ignoresDamage() { return false; }
+
+  public boolean keepsFirstUsers() { return false; }
+
+  /** What the log of changes is told. */
+  public ChangeFormat format(ChangeFormat format) { return format; }
+}

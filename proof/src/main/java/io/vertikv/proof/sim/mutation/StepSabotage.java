@@ -1,0 +1,95 @@
+package io.vertikv.proof.sim.mutation;
+
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.action.Lock;
+import io.vertikv.txn.action.Prewrite;
+import io.vertikv.txn.action.RegionScan;
+import io.vertikv.txn.region.CommitTimes;
+import io.vertikv.txn.region.Lane;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RequestId;
+import java.util.function.Consumer;
+
+/** A step of a transaction that does not do what it should at its region; see {@link Mutation}. */
+final class StepSabotage implements RegionOperation {
+  enum Fault {
+    /** Whatever the region says, the coordinator hears that it is prepared. */
+    ALWAYS_PREPARED(Prewrite.class, "", null),
+    /** The region remembers the transaction, and lets everybody pass. */
+    NOTHING_HELD(Prewrite.class, "hold", null),
+    /** What others have locked is locked all the same. */
+    NOT_AWAITED(Lock.class, "awaitUnlocked", null),
+    /** Others may write in a region that is said to be closed. */
+    NEVER_CLOSED(RegionScan.class, "close", 1L),
+    /** What was said to be closed is said to have been so all the time. */
+    CLOSURE_BELIEVED(Prewrite.class, "isClosedSince", true);
+
+    private final String step;
+    /** What the region does not do; empty: it does all. */
+    private final String dropped;
+    /** What it answers instead. */
+    private final Object answer;
+
+    Fault(Class<?> step, String dropped, Object answer) {
+      this.step = step.getSimpleName();
+      this.dropped = dropped;
+      this.answer = answer;
+    }
+  }
+
+  private static final byte[] PREPARED = {0};
+
+  private final RegionOperation step;
+  private final Fault fault;
+
+  private StepSabotage(RegionOperation step, Fault fault) {
+    this.step = step;
+    this.fault = fault;
+  }
+
+  static RegionOperation of(RegionOperation operation, Fault fault) {
+    return operation.toString().equals(fault.step) ? new StepSabotage(operation, fault) : operation;
+  }
+
+  @Override
+  public void run(Tx tx) { step.run(fault.dropped.isEmpty() ? tx : sabotaged(tx)); }
+
+  private Tx sabotaged(Tx tx) { return InterceptedTx.of(tx, fault.dropped, _ -> fault.answer); }
+
+  @Override
+  public void completed() {
+    if (fault == Fault.ALWAYS_PREPARED) step.recall(PREPARED);
+    step.completed();
+  }
+
+  @Override
+  public void failed(RegionFailure failure) { step.failed(failure); }
+
+  @Override
+  public Mode mode() { return step.mode(); }
+
+  @Override
+  public void keys(Consumer<byte[]> each) { step.keys(each); }
+
+  @Override
+  public RequestId request() { return step.request(); }
+
+  @Override
+  public byte[] outcome() { return step.outcome(); }
+
+  @Override
+  public long asOf() { return step.asOf(); }
+
+  @Override
+  public Lane lane() { return step.lane(); }
+
+  @Override
+  public void released(CommitTimes times) { step.released(times); }
+
+  @Override
+  public void recall(byte[] outcome) { step.recall(outcome); }
+
+  @Override
+  public String toString() { return step.toString(); }
+}

@@ -1,0 +1,256 @@
+package io.vertikv.proof.sim.node;
+
+import io.vertikv.proof.sim.kernel.SimRandom;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimTrace;
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.ledger.Ledger;
+import io.vertikv.proof.sim.ledger.NotifiedKeys;
+import io.vertikv.proof.sim.ledger.ReferenceStore;
+import io.vertikv.proof.sim.ledger.ServiceOrder;
+import io.vertikv.proof.sim.ledger.TimestampLedger;
+import io.vertikv.proof.sim.ledger.Votes;
+import io.vertikv.proof.sim.mutation.MutatedReplica;
+import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.profile.PlacementProfile;
+import io.vertikv.raft.membership.Membership;
+import io.vertikv.raft.quorum.PeerSet;
+import io.vertikv.resp.change.RedisChanges;
+import io.vertikv.store.group.member.PeerAddresses;
+import io.vertikv.store.raftlog.LogPoisoned;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+
+/** All machines of a run, what lies between them, and what everybody has agreed on. The first peers are numbered by their stores. */
+public final class SimCluster implements MutatedReplica.Finder {
+  private static final long CLOCK_ORIGIN_MAX = 1L << 45;
+  private static final int NOTICE_MILLIS_MAX = 5;
+  /** Those of the first region and its peers. */
+  private static final long IDS_BEFORE = 100;
+  /** More than placement gives out in a run. */
+  private static final long IDS_OF_PLACEMENT = 1L << 40;
+
+  /** By client that sends pipelines; the first one is that of all others. */
+  private final int[] databases = new int[1 + FaultProfile.PIPELINE_CLIENTS];
+  private final SimScheduler time;
+  private final SimTrace trace;
+  private final FaultProfile profile;
+  private final Mutation mutation;
+  private final SimNetwork network;
+  private final SimOracle oracle;
+  private final TimestampLedger timestamps;
+  private final Ledger ledger;
+  private final Votes votes = new Votes();
+  private final NotifiedKeys toldKeys;
+  private final ServiceOrder serviceOrder;
+  private final List<SimNode> nodes = new ArrayList<>();
+  private final List<SimReplica> replicas = new ArrayList<>();
+  private final RandomGenerator notices;
+  private final SimPrograms programs;
+  private final Membership founders;
+  private final SortedMap<Long, Long> homes = new TreeMap<>();
+  private long lastId;
+  private final boolean broadcasts;
+  private boolean calm;
+
+  public SimCluster(SimRandom random, SimScheduler time, SimTrace trace, Mutation mutation) {
+    this.time = time;
+    this.trace = trace;
+    this.mutation = mutation;
+    toldKeys = new NotifiedKeys(trace);
+    serviceOrder = new ServiceOrder(time);
+    profile = new FaultProfile(random.of("weather"), mutation.needs(), mutation.entrance(),
+        new PlacementProfile(random.of("placement"), mutation.needs(), mutation.entrance()));
+    lastId = profile.placement().present() ? IDS_OF_PLACEMENT : IDS_BEFORE;
+    timestamps = new TimestampLedger(trace);
+    network = new SimNetwork(time, random.of("network"), profile);
+    notices = random.of("notices");
+    oracle = new SimOracle(time, random.of("oracle"), profile.oracleAway);
+    SimLoop idle = new SimLoop(time, new SimClock(time, 1, 0), random.of("reference"), failure -> {});
+    RandomGenerator clocks = random.of("clocks");
+    for (long id = 1; id <= profile.stores; id++) {
+      if (id <= profile.founders()) homes.put(id, id);
+      double rate = 1 + mutation.clockError(profile.clockError) * (2 * clocks.nextDouble() - 1);
+      SimClock clock = new SimClock(time, rate, clocks.nextLong(CLOCK_ORIGIN_MAX));
+      nodes.add(new SimNode(id, clock, random.of("store " + id), random.of("front " + id)));
+    }
+    founders = Membership.of(PeerSet.of(homes.keySet().stream().mapToLong(Long::longValue).toArray()));
+    ledger = new Ledger(
+        new ReferenceStore(idle, oracle.seenFrom(idle), profile.region(), mutation.format(RedisChanges.FORMAT),
+            founders, PeerAddresses.of(homes)));
+    programs = new SimPrograms(this, random.of("programs"));
+    // Drawn by itself: all other seeds do what they did without it.
+    broadcasts = mutation == Mutation.NONE && profile.front() && random.of("broadcasts").nextInt(3) == 0;
+    network.greetWith(programs::greet);
+    nodes.forEach(node -> node.start(this));
+  }
+
+  public SimScheduler time() { return time; }
+
+  public SimTrace trace() { return trace; }
+
+  public FaultProfile profile() { return profile; }
+
+  public Mutation mutation() { return mutation; }
+
+  public SimNetwork network() { return network; }
+
+  /** Of the runs without a placement group. */
+  public SimOracle oracle() {
+    return oracle;
+  }
+
+  public TimestampLedger timestamps() { return timestamps; }
+
+  public Ledger ledger() { return ledger; }
+
+  public Votes votes() { return votes; }
+
+  public NotifiedKeys toldKeys() { return toldKeys; }
+
+  public ServiceOrder serviceOrder() { return serviceOrder; }
+
+  public SimPrograms programs() { return programs; }
+
+  public List<SimNode> nodes() { return nodes; }
+
+  public Membership founders() { return founders; }
+
+  public SortedMap<Long, Long> homes() { return homes; }
+
+  /** Of a region or a peer; nobody gets it again. */
+  public long nextId() {
+    return ++lastId;
+  }
+
+  /** Takes note of who is there now. */
+  public void look() {
+    replicas.clear();
+    for (SimNode node : nodes) if (node.up()) replicas.addAll(node.store().replicas().all());
+  }
+
+  /** Of all stores that ran at the last {@link #look}. */
+  public List<SimReplica> replicas() {
+    return replicas;
+  }
+
+  @Override
+  public SimReplica replica(long store, long region) {
+    SimStore there = store == 0 ? null : store(store);
+    return there == null ? null : there.replicas().find(region);
+  }
+
+  /** Some clients publish, and some listen. */
+  public boolean broadcasts() {
+    return broadcasts;
+  }
+
+  public SimNode node(long id) { return nodes.get((int) id - 1); }
+
+  /** Null: it does not run. */
+  public SimStore store(long id) {
+    return node(id).store();
+  }
+
+  public void crash(SimNode node, boolean power) {
+    trace.note(node.id(), power ? "loses power" : "is killed", node.incarnation(), 0);
+    node.crash(power);
+    // The others' connections break; not all of them notice.
+    for (SimNode other : nodes) {
+      if (!other.up() || notices.nextInt(4) == 0 || !network.connected(node.id(), other.id())) continue;
+      SimStore store = other.store();
+      time.after(notices.nextLong(NOTICE_MILLIS_MAX * SimScheduler.MILLI), () -> store.disconnected(node.id()));
+    }
+  }
+
+  public void restart(SimNode node) {
+    trace.note(node.id(), "starts", node.incarnation() + 1, 0);
+    node.start(this);
+    if (node.up() && profile.front()) connect(node.store());
+  }
+
+  /** Both ends notice a new connection, upon which the features of the front end exchange their state. */
+  private void connect(SimStore started) {
+    for (SimNode other : nodes) {
+      if (!other.up() || other.id() == started.id() || !started.reaches(other.id())) continue;
+      other.store().connected(started.id());
+      started.connected(other.id());
+    }
+  }
+
+  /** A store stops by itself: as it should when its disk fails, and as it must not otherwise. */
+  public void failed(SimNode node, Throwable failure) {
+    boolean disk = failure instanceof LogPoisoned && failure.getCause() instanceof IOException;
+    if (!disk) {
+      if (failure instanceof SimViolation violation) throw violation;
+      throw new SimViolation("store " + node.id() + " stopped: " + failure, failure);
+    }
+    crash(node, true);
+    if (calm) time.after(SimScheduler.MILLI, () -> restart(node));
+  }
+
+  /** Those that are not lost for good. */
+  public List<SimNode> living() {
+    return nodes.stream().filter(node -> !node.lost()).toList();
+  }
+
+  /** One of those that clients write in at present. */
+  public int database(RandomGenerator random) {
+    return profile.pipelines() ? databases[random.nextInt(databases.length)] : 0;
+  }
+
+  /** @param client one that sends pipelines */
+  public void writesIn(int client, int database) {
+    databases[client] = database;
+  }
+
+  /** It is never seen again, unless somebody brings it back. */
+  public void lose(SimNode node) {
+    trace.note(node.id(), "is lost", node.incarnation(), 0);
+    if (node.up()) crash(node, true);
+    node.lost(true);
+  }
+
+  /** A store that was lost, and was thought to be so for good, starts again; true: there is one. */
+  public boolean bringBack() {
+    if (living().size() == nodes.size() || !profile.placement().returnsIt()) return false;
+    for (SimNode node : nodes) {
+      if (!node.lost()) continue;
+      node.lost(false);
+      restart(node);
+    }
+    return true;
+  }
+
+  /** How all stand, as the last lines of the trace. */
+  public void describe() {
+    for (SimNode node : nodes) {
+      String how = node.up() ? node.store().describe() : "is down";
+      String unheard = nodes.stream().map(SimNode::id).filter(other -> !network.connected(other, node.id())).toList()
+          .toString();
+      trace.remark("store " + node.id() + " does not hear " + unheard + ", " + how);
+    }
+  }
+
+  /** From here on everything works: whatever is down starts, and nothing is lost any more. */
+  public void heal() {
+    calm = true;
+    trace.note(0, "all is well from here on", 0, 0);
+    network.calm();
+    oracle.calm();
+    programs.finish();
+    for (SimNode node : nodes) {
+      node.diskSpeed(1_000);
+      node.diskFull(false);
+      node.device().full(false);
+      node.repair();
+      if (node.up()) node.store().pause(0);
+      else if (!node.lost()) restart(node);
+    }
+  }
+}

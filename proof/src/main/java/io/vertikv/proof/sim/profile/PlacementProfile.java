@@ -1,0 +1,127 @@
+package io.vertikv.proof.sim.profile;
+
+import io.vertikv.placement.cluster.ClusterCommand;
+import io.vertikv.placement.cluster.PlacementConfig;
+import io.vertikv.placement.cluster.PlacementSetting;
+import io.vertikv.placement.cluster.SchedulerName;
+import io.vertikv.placement.rule.StoreLabels;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/**
+ * The part of the {@link FaultProfile} that placement has to do with: whether the placement group is in the run at all, how it is set up, and
+ * what troubles it. Drawn apart from the rest, which so stays as it is where there is none. Milliseconds are placement's
+ * ({@code PlacementLoop}).
+ */
+public final class PlacementProfile {
+  /** One run of so many has a placement group. */
+  private static final int RUNS = 3;
+
+  private final boolean present;
+  private final boolean alone;
+  private final boolean losesAStore;
+  private final boolean returnsIt;
+  private final double transfer;
+  private final double joins;
+  private final double commands;
+  private final int zones;
+  private final Map<PlacementSetting, Long> settings = new EnumMap<>(PlacementSetting.class);
+  private final Set<SchedulerName> schedulers = EnumSet.noneOf(SchedulerName.class);
+
+  public PlacementProfile(RandomGenerator random, FaultProfile.Need need, FaultProfile.Entrance entrance) {
+    boolean open = need == FaultProfile.Need.NOTHING && entrance == FaultProfile.Entrance.ANY;
+    boolean wanted = need == FaultProfile.Need.PLACEMENT || need == FaultProfile.Need.UPGRADES;
+    present = wanted || open && random.nextInt(RUNS) == 0;
+    losesAStore = random.nextInt(3) == 0;
+    alone = wanted || losesAStore || random.nextBoolean();
+    returnsIt = random.nextBoolean();
+    transfer = random.nextBoolean() ? 0 : random.nextDouble() * 0.02;
+    joins = random.nextBoolean() ? 0 : random.nextDouble() * 0.02;
+    commands = random.nextBoolean() ? 0 : random.nextDouble() * 0.02;
+    zones = 1 + random.nextInt(4);
+    for (SchedulerName each : SchedulerName.values()) if (random.nextBoolean()) schedulers.add(each);
+    schedulers.remove(SchedulerName.MERGE);
+    if (alone || random.nextBoolean()) schedulers.add(SchedulerName.REPLICA_REPAIR);
+    set(random);
+  }
+
+  private void set(RandomGenerator random) {
+    long disconnected = 12_000 + random.nextInt(20_000);
+    settings.put(PlacementSetting.DISCONNECTED_AFTER_MILLIS, disconnected);
+    settings.put(PlacementSetting.DOWN_AFTER_MILLIS, disconnected + 1 + random.nextInt(40_000));
+    settings.put(PlacementSetting.PREPARING_MILLIS_MAX, (long) random.nextInt(60_000));
+    settings.put(PlacementSetting.COLLECT_MILLIS_MAX, (long) random.nextInt(100_000));
+    settings.put(PlacementSetting.STORE_ADDS_PER_MINUTE, 30L + random.nextInt(1_000));
+    settings.put(PlacementSetting.STORE_REMOVES_PER_MINUTE, 30L + random.nextInt(1_000));
+    settings.put(PlacementSetting.STORE_ADDING_MAX, 1L + random.nextInt(8));
+    settings.put(PlacementSetting.PATROL_MILLIS, 1_000L + random.nextInt(20_000));
+    settings.put(PlacementSetting.MOVE_STEP_MILLIS_MAX, 10_000L + random.nextInt(100_000));
+    settings.put(PlacementSetting.QUICK_STEP_MILLIS_MAX, 5_000L + random.nextInt(30_000));
+    settings.put(PlacementSetting.RESEND_MILLIS, 500L + random.nextInt(10_000));
+    settings.put(PlacementSetting.MERGE_REGION_BYTES, 0L);
+    settings.put(PlacementSetting.MERGE_REGION_KEYS, 0L);
+    settings.put(PlacementSetting.SPLIT_REGION_KEYS, 2L + random.nextInt(40));
+    settings.put(PlacementSetting.SPLIT_REGION_BYTES, 1_024L + random.nextInt(4_000));
+    settings.put(PlacementSetting.SPLIT_LOAD, 2_000L + random.nextInt(100_000));
+    settings.put(PlacementSetting.HOT_LOAD_MIN, 1L + random.nextInt(5_000));
+  }
+
+  /** Timestamps come from the placement group, and its driver runs. */
+  public boolean present() {
+    return present;
+  }
+
+  /** Nobody else splits regions or changes who takes part in them. */
+  public boolean alone() {
+    return present && alone;
+  }
+
+  /** Every region gets back the replicas that it shall have. */
+  public boolean repairs() {
+    return present && schedulers.contains(SchedulerName.REPLICA_REPAIR);
+  }
+
+  /** A store dies for good, and others take its place. */
+  public boolean losesAStore() {
+    return present && losesAStore;
+  }
+
+  /** The one that was lost comes back after others have taken its place. */
+  public boolean returnsIt() {
+    return returnsIt;
+  }
+
+  /** The chance that the placement group gets another leader. */
+  public double transfer() {
+    return transfer;
+  }
+
+  /** The chance that the placement group gets one more replica. */
+  public double joins() {
+    return joins;
+  }
+
+  /** The chance that an operator drains or removes a store, or thinks better of it. */
+  public double commands() {
+    return commands;
+  }
+
+  /** Replicas are to be as far apart as there are zones for. */
+  public StoreLabels labels(long store) {
+    return zones == 1 ? StoreLabels.NONE : StoreLabels.of("zone", "z" + store % zones);
+  }
+
+  /** What is to be said next so that the record becomes what it shall be; empty: it is. */
+  public Optional<ClusterCommand> next(PlacementConfig now) {
+    if (!now.set().equals(settings)) return Optional.of(new ClusterCommand.Configure(0, settings));
+    for (SchedulerName each : SchedulerName.values()) {
+      boolean runs = schedulers.contains(each);
+      if (now.runs(each) != runs) return Optional.of(new ClusterCommand.SwitchScheduler(each, runs));
+    }
+    return Optional.empty();
+  }
+}
