@@ -64,6 +64,11 @@ public final class SmallCluster {
         new StoreReport.Condition(slowScore, 0)), now);
   }
 
+  public void hasLoops(long id, int loops) {
+    stores.heard(new StoreReport(id, new StoreReport.Disk(1000 * GIB, 100 * GIB, 900 * GIB), 0, 0,
+        new StoreReport.Condition(1, 0, loops)), now);
+  }
+
   /** All but these are heard from. */
   public void pass(long millis, long... silent) {
     now += millis;

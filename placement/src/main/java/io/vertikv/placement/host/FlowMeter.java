@@ -11,12 +11,15 @@ public final class FlowMeter {
   /** A region that has something to do is told of so often, others once a minute. */
   static final long BUSY_MILLIS = 10_000;
   private static final long BUSY_PER_SECOND = 100;
+  /** Or this part of its loop's time, for a few slow commands. */
+  private static final long BUSY_PART = 10;
   private static final long MILLIS = 1_000;
 
   private final RegionLoad load;
   private long reads;
   private long writes;
   private long writtenBytes;
+  private long busyMillis;
   private long sinceMillis;
   private long term;
   private long version;
@@ -38,14 +41,16 @@ public final class FlowMeter {
   boolean isBusy(long nowMillis) {
     long millis = nowMillis - sinceMillis;
     long queries = load.reads() - reads + load.writes() - writes;
-    return millis >= BUSY_MILLIS && queries * MILLIS >= BUSY_PER_SECOND * millis;
+    return millis >= BUSY_MILLIS
+        && (queries * MILLIS >= BUSY_PER_SECOND * millis || (load.busyMillis() - busyMillis) * BUSY_PART >= millis);
   }
 
   /** What is lost on its way is not told again: a load is a rate, and the next one is as good. */
   RegionFlow take(long nowMillis) {
     RegionFlow flow = new RegionFlow(new Traffic(load.reads() - reads, 0),
         new Traffic(load.writes() - writes, load.writtenBytes() - writtenBytes), Math.max(0, nowMillis - sinceMillis),
-        load.takeBuckets());
+        load.takeBuckets(), load.busyMillis() - busyMillis);
+    busyMillis = load.busyMillis();
     reads = load.reads();
     writes = load.writes();
     writtenBytes = load.writtenBytes();

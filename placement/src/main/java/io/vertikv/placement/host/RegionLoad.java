@@ -11,6 +11,9 @@ public interface RegionLoad {
 
   long writtenBytes();
 
+  /** The time that its loop has spent on the region. */
+  long busyMillis();
+
   /** How that was spread over the range of late, in the order of keys; starts anew. */
   List<LoadBucket> takeBuckets();
 }

@@ -14,10 +14,11 @@ import java.util.List;
  *
  * <pre>
  * region report   version u8 = 1 | descriptor | leader u64 | term u64 | bytes | keys | traffic read | traffic write | interval ms
- *                   | count u8 (key, load)* | count u8 down u64* | count u8 pending u64*
+ *                   | count u8 (key, load)* | count u8 down u64* | count u8 pending u64* | busy ms, unless 0
  * descriptor      id u64 | start | end | version u64 | conf version u64 | count u8 (peer u64, store u64, role u8)*
  * traffic         queries | bytes
  * store report    version u8 = 1 | store u64 | capacity | used | available | regions | leaders | slow score u8 | busy snapshots
+ *                   | loops, unless 1
  * </pre>
  */
 public final class ReportCodec {
@@ -37,6 +38,7 @@ public final class ReportCodec {
     for (LoadBucket bucket : flow.buckets()) out.sized(bucket.start().array()).varint(bucket.load());
     write(report.health().down(), out);
     write(report.health().pending(), out);
+    if (flow.busyMillis() > 0) out.varint(flow.busyMillis());
     return out.toByteArray();
   }
 
@@ -60,11 +62,17 @@ public final class ReportCodec {
       RegionReport report = new RegionReport(descriptor(in), new Leadership(in.u64(), in.u64()),
           new RegionSize(in.varint(), in.varint()),
           new RegionFlow(traffic(in), traffic(in), in.varint(), buckets(in)), new PeerHealth(peers(in), peers(in)));
+      if (in.remaining() > 0) report = report.with(busy(report.flow(), in.varint()));
       in.expectEnd();
       return report;
     } catch (IllegalArgumentException notAReport) {
       throw new MalformedBytes(notAReport.getMessage());
     }
+  }
+
+  private static RegionFlow busy(RegionFlow flow, long millis) {
+    if (millis == 0) throw new MalformedBytes("a busy time of 0 is left out");
+    return new RegionFlow(flow.read(), flow.write(), flow.intervalMillis(), flow.buckets(), millis);
   }
 
   public static RegionDescriptor descriptor(ByteReader in) {
@@ -120,7 +128,10 @@ public final class ReportCodec {
     ByteWriter out = new ByteWriter().u8(VERSION).u64(report.store());
     out.varint(disk.capacity()).varint(disk.used()).varint(disk.available());
     out.varint(report.regions()).varint(report.leaders());
-    return out.u8(report.condition().slowScore()).varint(report.condition().busySnapshots()).toByteArray();
+    StoreReport.Condition condition = report.condition();
+    out.u8(condition.slowScore()).varint(condition.busySnapshots());
+    if (condition.loops() > 1) out.varint(condition.loops());
+    return out.toByteArray();
   }
 
   public static StoreReport storeReport(byte[] bytes) {
@@ -128,7 +139,7 @@ public final class ReportCodec {
     requireVersion(in, "store");
     try {
       StoreReport report = new StoreReport(in.u64(), new StoreReport.Disk(in.varint(), in.varint(), in.varint()),
-          number(in), number(in), new StoreReport.Condition(in.u8(), number(in)));
+          number(in), number(in), new StoreReport.Condition(in.u8(), number(in), in.remaining() > 0 ? number(in) : 1));
       in.expectEnd();
       return report;
     } catch (IllegalArgumentException notAReport) {

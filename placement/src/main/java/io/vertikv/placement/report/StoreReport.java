@@ -18,11 +18,18 @@ public record StoreReport(long store, Disk disk, int regions, int leaders, Condi
   /**
    * @param slowScore 1 (quick) to 100, by how long the syncs of its log take
    * @param busySnapshots being sent, received or applied
+   * @param loops that run regions; reported as 1 before cluster version 8
    */
-  public record Condition(int slowScore, int busySnapshots) {
+  public record Condition(int slowScore, int busySnapshots, int loops) {
     public static final Condition GOOD = new Condition(1, 0);
 
+    /** Of a store with one loop. */
+    public Condition(int slowScore, int busySnapshots) {
+      this(slowScore, busySnapshots, 1);
+    }
+
     public Condition {
+      if (loops < 1) throw new IllegalArgumentException(loops + " loops");
       if (slowScore < 1 || slowScore > 100) throw new IllegalArgumentException("slow score " + slowScore);
     }
   }

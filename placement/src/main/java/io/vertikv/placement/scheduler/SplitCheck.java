@@ -8,12 +8,16 @@ import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
 import io.vertikv.placement.operator.SplitBy;
 import io.vertikv.placement.report.LoadBucket;
+import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.store.bytes.Bytes;
 import java.util.List;
 
 /** Splits a region where a placement rule begins or ends, or when it is too big, has too many keys or too much to do. */
 public final class SplitCheck implements RegionCheck {
+  /** The share of a loop's time above which a region is split. It rises in proportion if split-load is raised. */
+  private static final int BUSY_PERMILLE = 500;
+
   @Override
   public SchedulerName name() { return SchedulerName.SPLIT; }
 
@@ -23,8 +27,8 @@ public final class SplitCheck implements RegionCheck {
         ? view.record().rules().edgeWithin(region.region().start(), region.region().end())
         : null;
     OperatorGoal wish = edge != null ? OperatorGoal.SplitRegion.at(SplitBy.RULE, List.of(edge)) : bySize(region, view);
-    boolean busy = region.loadKnown() && region.load() >= view.get(PlacementSetting.SPLIT_LOAD);
-    if (wish == null && busy) wish = byLoad(region, view, tally);
+    if (wish == null && region.loadKnown() && (takesMostOfALoop(region, view) || hasMuchTraffic(region, view)))
+      wish = byLoad(region, view, tally);
     if (wish == null) return null;
     if (view.busy(region)) return none(tally, Reason.REGION_BUSY);
     if (!region.health().good() || region.peers().isJoint()) return none(tally, Reason.REGION_UNHEALTHY);
@@ -35,7 +39,23 @@ public final class SplitCheck implements RegionCheck {
     if (edge != null) return "a placement rule begins or ends at " + edge;
     return "it holds " + (region.bytes() >> 20) + " MiB in " + region.keys() + " keys and has a load of "
         + (region.load() >> 10)
-        + " KiB/s";
+        + " KiB/s and " + region.busyPermille() / 10 + " % of a loop";
+  }
+
+  private static boolean hasMuchTraffic(RegionEntry region, ClusterView view) {
+    return region.load() >= view.get(PlacementSetting.SPLIT_LOAD);
+  }
+
+  private static boolean takesMostOfALoop(RegionEntry region, ClusterView view) {
+    double raised = (double) view.get(PlacementSetting.SPLIT_LOAD) / PlacementSetting.SPLIT_LOAD.standard();
+    return region.busyPermille() >= BUSY_PERMILLE * Math.max(1, raised);
+  }
+
+  /** A split makes commands on several keys slower, so it must relieve a loop: another store or another loop must take a part. */
+  private static boolean splitHelps(RegionEntry region, ClusterView view) {
+    if (view.stores().size() > 1) return true;
+    StoreReport only = view.stores().getFirst().report();
+    return only != null && only.condition().loops() > 1 && takesMostOfALoop(region, view);
   }
 
   private static Proposal none(SchedulerCounts tally, Reason reason) {
@@ -59,13 +79,14 @@ public final class SplitCheck implements RegionCheck {
   }
 
   private static OperatorGoal byLoad(RegionEntry region, ClusterView view, SchedulerCounts tally) {
-    // A store does the work of all its regions on one loop: a part helps when another store can lead it, and costs where none can.
-    if (view.stores().size() == 1) {
+    if (!splitHelps(region, view)) {
       none(tally, Reason.NO_GAIN);
       return null;
     }
     List<LoadBucket> buckets = region.buckets();
-    if (buckets.isEmpty()) return new OperatorGoal.SplitRegion(SplitBy.LOAD, List.of(), 2);
+    // Commands without keys can keep a region busy too, and no split divides them.
+    if (buckets.isEmpty() && hasMuchTraffic(region, view))
+      return new OperatorGoal.SplitRegion(SplitBy.LOAD, List.of(), 2);
     long total = buckets.stream().mapToLong(LoadBucket::load).sum();
     long left = 0;
     long bestBigger = Long.MAX_VALUE;

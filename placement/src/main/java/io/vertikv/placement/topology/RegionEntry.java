@@ -27,6 +27,7 @@ public final class RegionEntry {
   long keys;
   long readLoad;
   long writeLoad;
+  int busyPermille;
   /** For how long the load of this range has been watched, up to {@link #LOAD_MEMORY_MILLIS}. */
   int watchedMillis;
   PeerHealth health;
@@ -75,6 +76,7 @@ public final class RegionEntry {
     double weight = (double) millis / (watchedMillis + millis);
     readLoad += (long) ((flow.read().loadPerSecond(queryCostBytes, millis) - readLoad) * weight);
     writeLoad += (long) ((flow.write().loadPerSecond(queryCostBytes, millis) - writeLoad) * weight);
+    busyPermille += (int) ((Math.min(1, (double) flow.busyMillis() / millis) * 1000 - busyPermille) * weight);
     watchedMillis = (int) Math.min(LOAD_MEMORY_MILLIS, watchedMillis + millis);
   }
 
@@ -107,6 +109,11 @@ public final class RegionEntry {
   /** Of reads and writes. */
   public long load() {
     return readLoad + writeLoad;
+  }
+
+  /** The share of one loop's time that the region takes at its leader; smoothed. */
+  public int busyPermille() {
+    return busyPermille;
   }
 
   /** Of this very range, and for more than a moment. */

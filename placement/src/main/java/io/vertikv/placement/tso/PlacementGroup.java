@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 
 /**
@@ -66,8 +67,8 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
   /** What a worker has read for {@link #restored}. */
   private volatile PlacementState reloaded;
   private long leaderTerm = NOT_LEADING;
-  private boolean serving;
-  private long given;
+  private volatile boolean serving;
+  private final LongAdder given = new LongAdder();
   /** Somebody has asked for a timestamp since the limit was last proposed. */
   private boolean wanted;
   private boolean confirming;
@@ -123,8 +124,19 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
       confirm();
       return TimestampRun.NONE;
     }
-    given += run.count();
+    given.add(run.count());
     return run;
+  }
+
+  /** {@link #next} for any thread, only on a single node: no other replica can ever lead, so no lease is needed. */
+  long nextOnSingleNode() {
+    if (!serving) return 0;
+    long wallMillis = loop.wallMillis();
+    long ts = oracle.next(wallMillis);
+    if (ts == 0) return 0;
+    given.increment();
+    if (oracle.isNearLimit(wallMillis)) loop.execute(this::extend);
+    return ts;
   }
 
   /** The task runs when there are timestamps here, or when this replica no longer leads and others must be asked. */
@@ -156,7 +168,7 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
 
   /** How many timestamps this replica has given out. */
   public long given() {
-    return given;
+    return given.sum();
   }
 
   /** Nobody wanted timestamps since: let the limit pass, and the group sleep. */

@@ -6,7 +6,7 @@ import io.vertikv.placement.time.Timestamps;
  * The oracle's state, pure. Timestamps stay below a limit that was made durable before; so a successor that starts at the
  * limit gives out only greater ones, whatever its clock says. When the clock jumps backwards the counter goes on, when the
  * counter is full the milliseconds go on without the clock, and when the limit is reached there are none: it waits
- * rather than lies.
+ * rather than lies. Any thread.
  */
 public final class TimestampOracle {
   /** How far ahead of the clock the durable limit is set. */
@@ -28,7 +28,7 @@ public final class TimestampOracle {
   }
 
   /** Takes over from whoever was bound by this limit. */
-  public void restart(long limitMillis) {
+  public synchronized void restart(long limitMillis) {
     this.lastTs = Timestamps.of(limitMillis, 0);
     this.limitMillis = limitMillis;
     this.requestedMillis = limitMillis;
@@ -40,7 +40,7 @@ public final class TimestampOracle {
   }
 
   /** As many as there are below the limit. */
-  TimestampRun next(long wallMillis, int countMax) {
+  synchronized TimestampRun next(long wallMillis, int countMax) {
     long first = Math.max(lastTs + 1, Timestamps.of(wallMillis, 0));
     long below = Timestamps.of(limitMillis, 0) - first;
     if (below <= 0) return TimestampRun.NONE;
@@ -49,22 +49,27 @@ public final class TimestampOracle {
     return run;
   }
 
+  /** Whether a higher limit should be requested. */
+  synchronized boolean isNearLimit(long wallMillis) {
+    return requestedMillis <= wallMillis + WINDOW_MILLIS / 2
+        || requestedMillis <= Timestamps.millis(lastTs) + WINDOW_AHEAD_MILLIS / 2;
+  }
+
   /** The limit to make durable next, or 0: the present one is far enough, or a request is under way. */
-  public long limitToRequest(long wallMillis) {
-    long lastMillis = Timestamps.millis(lastTs);
-    boolean isFar = requestedMillis > wallMillis + WINDOW_MILLIS / 2
-        && requestedMillis > lastMillis + WINDOW_AHEAD_MILLIS / 2;
-    if (isFar) return 0;
-    long wanted = Math.max(wallMillis + WINDOW_MILLIS, lastMillis + WINDOW_AHEAD_MILLIS);
+  public synchronized long limitToRequest(long wallMillis) {
+    if (!isNearLimit(wallMillis)) return 0;
+    long wanted = Math.max(wallMillis + WINDOW_MILLIS, Timestamps.millis(lastTs) + WINDOW_AHEAD_MILLIS);
     requestedMillis = Math.max(wanted, requestedMillis + 1);
     return requestedMillis;
   }
 
   /** The request failed: it may be made again. */
-  public void requestFailed() { requestedMillis = limitMillis; }
+  public synchronized void requestFailed() {
+    requestedMillis = limitMillis;
+  }
 
   /** The limit is durable. */
-  public void limitDurable(long limitMillis) {
+  public synchronized void limitDurable(long limitMillis) {
     this.limitMillis = Math.max(this.limitMillis, limitMillis);
   }
 }

@@ -148,7 +148,7 @@ final class HostedCluster {
     public String obey(Step step) { throw new AssertionError(step); }
   }
 
-  final class Node implements RegionReplica, Transport, StoreReporter.History {
+  final class Node implements RegionReplica, Transport, StoreReporter.History, RegionReporter.Regions {
     final long store;
     final ScriptedGroup.Store replica;
     final TestLoop loop;
@@ -160,7 +160,8 @@ final class HostedCluster {
     long kept = -1;
     PlacementHost host;
     PlacementClient client;
-    StoreReporter reporter;
+    private StoreReporter reporter;
+    private RegionReporter regionReporter;
     private PlacementHandler handler;
     /** Through the region, while it leads. */
     long reads;
@@ -179,15 +180,22 @@ final class HostedCluster {
     void boot() {
       host = new PlacementHost(loop, replica.oracle.commands(), new SplittableRandom(store));
       replica.oracle.watch(host);
-      handler = new PlacementHandler(host, replica::leaderStore, orders -> reporter.obey(orders),
+      handler = new PlacementHandler(host, replica::leaderStore, orders -> regionReporter.obey(orders),
           (text, answer) -> answer.accept(text + " from store " + store), this);
       client = new PlacementClient(loop, this,
           new PlacementClient.LeaderHints(store, replica::leaderStore, TestTransport.inTurn(1, 2, 3)),
           handler);
       reporter = new StoreReporter(loop, client, new StoreReporter.Facts(
           new ClusterCommand.PutStore(store, address, StoreLabels.NONE),
-          this::storeReport, () -> Stream.concat(Stream.of(this), small.stream()).toList(), this));
+          this::storeReport, this));
+      regionReporter = new RegionReporter(loop, this, reporter::send);
     }
+
+    @Override
+    public List<RegionReplica> all() { return Stream.<RegionReplica>concat(Stream.of(this), small.stream()).toList(); }
+
+    @Override
+    public List<RegionReplica> due() { return all(); }
 
     /** This store leads so many regions more, side by side, which do nothing. */
     void lead(int regions) {
@@ -210,6 +218,7 @@ final class HostedCluster {
       loop.pass(1000);
       host.everySecond(orders -> client.order(orders, 1000));
       reporter.everySecond();
+      regionReporter.everySecond(reporter.heardByTerm());
     }
 
     @Override
@@ -242,6 +251,9 @@ final class HostedCluster {
 
       @Override
       public long writtenBytes() { return 0; }
+
+      @Override
+      public long busyMillis() { return 0; }
 
       @Override
       public List<LoadBucket> takeBuckets() { return List.of(new LoadBucket(Bytes.utf8("m"), 7)); }

@@ -44,6 +44,10 @@ class ReportFormatTest {
         () -> HexFormat.of().formatHex(ReportCodec.encode(report)));
     assertEquals(report, ReportCodec.regionReport(hex(text)));
     refusesOtherLengths(hex(text), ReportCodec::regionReport);
+    RegionFlow flow = report.flow();
+    RegionReport busy = report.with(new RegionFlow(flow.read(), flow.write(), 1000, flow.buckets(), 600));
+    assertArrayEquals(hex(text + "d804"), ReportCodec.encode(busy));
+    assertEquals(busy, ReportCodec.regionReport(hex(text + "d804")));
     assertThrows(MalformedBytes.class,
         () -> ReportCodec
             .regionReport(hex(text.replace("000000000000000b 0000000000000005", "000000000000000c 0000000000000005"))),
@@ -58,6 +62,9 @@ class ReportFormatTest {
     assertArrayEquals(hex(text), ReportCodec.encode(report));
     assertEquals(report, ReportCodec.storeReport(hex(text)));
     refusesOtherLengths(hex(text), ReportCodec::storeReport);
+    StoreReport loops = new StoreReport(3, report.disk(), 4, 2, new StoreReport.Condition(80, 1, 16));
+    assertArrayEquals(hex(text + "10"), ReportCodec.encode(loops));
+    assertEquals(loops, ReportCodec.storeReport(hex(text + "10")));
     assertThrows(MalformedBytes.class, () -> ReportCodec.storeReport(hex(text.replace(" 50 ", " 65 "))));
   }
 

@@ -34,7 +34,10 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.region.RegionEpoch;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SchedulersTest {
   private SmallCluster cluster = new SmallCluster(4);
@@ -260,6 +263,39 @@ class SchedulersTest {
     RegionEntry busy = cluster.load(cluster.region(1, 1), 80 * MIB, 0);
     buckets(busy, 50, 20, 30);
     nothing(Reason.NO_GAIN, new SplitCheck(), busy);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1, 90, 64, false", "1, 2, 90, 64, true", "1, 2, 40, 64, false", "3, 1, 60, 64, true",
+      "1, 2, 60, 100, false", "1, 2, 90, 100, true", "1, 2, 40, 32, false"})
+  void aRegionThatTakesHalfOfALoopIsSplitIfAnotherLoopCanTakeAPart(int stores, int loops, int busyPercent,
+      long splitLoadMib, boolean splits) {
+    cluster = new SmallCluster(stores);
+    cluster.hasLoops(1, loops);
+    cluster.set(PlacementSetting.SPLIT_LOAD, splitLoadMib * MIB);
+    RegionEntry region = cluster.region(1, LongStream.rangeClosed(1, stores).toArray());
+    RegionFlow fewSlowCommands = new RegionFlow(Traffic.NONE, new Traffic(2_000, 0), 10_000,
+        List.of(new LoadBucket(Bytes.utf8("b"), 50), new LoadBucket(Bytes.utf8("bb"), 50)),
+        100L * busyPercent);
+    cluster.admit(new RegionReport(region.region(), new Leadership(region.leader().id(), region.term()),
+        new RegionSize(region.bytes(), region.keys()), fewSlowCommands, PeerHealth.GOOD));
+    assertEquals(splits, new SplitCheck().check(region, cluster.view(), tally) != null);
+  }
+
+  @Test
+  void commandsWithoutKeysSplitNothing() {
+    RegionEntry region = cluster.region(1, 1, 2, 3);
+    cluster.admit(new RegionReport(region.region(), new Leadership(region.leader().id(), region.term()),
+        RegionSize.EMPTY, new RegionFlow(new Traffic(2_000, 0), Traffic.NONE, 10_000, List.of(), 9_000),
+        PeerHealth.GOOD));
+    nothing(Reason.ONE_HOT_KEY, new SplitCheck(), region);
+  }
+
+  @Test
+  void trafficAloneDoesNotSplitTheRegionOfASingleNode() {
+    cluster = new SmallCluster(1);
+    cluster.hasLoops(1, 4);
+    nothing(Reason.NO_GAIN, new SplitCheck(), cluster.load(cluster.region(1, 1), 80 * MIB, 0));
   }
 
   private void buckets(RegionEntry region, long... loads) {

@@ -36,6 +36,10 @@ abstract class ClusterTrialCommand extends TrialCommand {
       description = "always, interval or never. Default: ${DEFAULT-VALUE}.")
   private String sync;
 
+  @Option(names = "--loops", paramLabel = "N", defaultValue = "auto",
+      description = "The event loops of each node. Default: ${DEFAULT-VALUE}.")
+  private String loops;
+
   @Option(names = "--folder", paramLabel = "FOLDER",
       description = "Where to put data, output and histories; must be new. Default: a temporary folder, removed when all is well.")
   private Path folder;
@@ -48,10 +52,11 @@ abstract class ClusterTrialCommand extends TrialCommand {
     checkSync(sync);
     Path place = newFolder(folder, "vertikv-chaos");
     long drawn = seedOrNew(seed);
-    String again = "vertikv trial %s --nodes %d --clients %d --rate %d --seed %d --sync %s".formatted(words, nodes,
+    String again = "vertikv trial %s --nodes %d --clients %d --rate %d --seed %d --sync %s --loops %s".formatted(words,
+        nodes,
         clients,
-        rate, drawn, sync);
-    return new TrialPlan(nodes, Main.class, List.of("--sync", sync),
+        rate, drawn, sync, loops);
+    return new TrialPlan(nodes, Main.class, List.of("--sync", sync, "--server-event-loops", loops),
         new LoadPlan(clients, rate, workloads, ERA_MILLIS, drawn, place), RespSession.within(ANSWER_MILLIS), place,
         again);
   }

@@ -37,7 +37,8 @@ class ChaosTest {
   void nothingThatClientsSeeIsWrongWhateverHappensToAMinority() throws Exception {
     try (ClientSessions sessions = new ClientSessions()) {
       LoadPlan load = new LoadPlan(8, 800, WorkloadKind.ALL, 5_000, SEED, folder);
-      TrialPlan plan = new TrialPlan(NODES, Main.class, List.of("--sync", "always"), load, sessions, folder,
+      TrialPlan plan = new TrialPlan(NODES, Main.class, List.of("--sync", "always", "--server-event-loops", "2"), load,
+          sessions, folder,
           "vertikv trial chaos --seed " + SEED + " --clients 8 --rate 800");
       assertTrue(ChaosTrial.run(plan, SideKind.ALL, FaultKind.USUAL, REGIONS, LAST_MILLIS,
           new PrintWriter(System.out, true, StandardCharsets.UTF_8)));

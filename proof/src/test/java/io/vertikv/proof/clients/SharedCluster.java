@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Gives tests a {@link ChaosCluster} of three processes and eight regions: one for the whole run, emptied before each test. Tests
+ * Gives tests a {@link ChaosCluster} of three processes, with three loops each, and eight regions: one for the whole run, emptied before each test. Tests
  * hold the {@code @ResourceLock} {@link #LOCK}, and leave its nodes, users and settings as they are. Its logs stay in
  * {@link TestFolders}.
  */
@@ -45,7 +45,8 @@ final class SharedCluster extends SharedServer<ChaosCluster> {
   private static Running start() {
     try {
       Running running = new Running(
-          ChaosCluster.of(NODES, Main.class, TestFolders.create("SharedCluster"), List.of("--sync", "never")));
+          ChaosCluster.of(NODES, Main.class, TestFolders.create("SharedCluster"),
+              List.of("--sync", "never", "--server-event-loops", "3")));
       boolean ready = false;
       try {
         running.cluster().start();

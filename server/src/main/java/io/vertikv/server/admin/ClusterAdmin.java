@@ -26,19 +26,25 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What operators see of the cluster and may change, on the loop of the groups. A change is asked for at any store; the step
+ * What operators see of the cluster and may change, on the home loop. A change is asked for at any store; the step
  * is made at the group's leader, over the wire if need be, and the answer says how far it has come: {@link GroupMembers}.
  *
  * <pre>
@@ -66,8 +72,8 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
 
   private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** A group with its name and its members. */
-  public record Member(String name, RaftGroup group, GroupMembers members) {}
+  /** A group with its name and its members, which are used only on its loop. */
+  public record Member(String name, Loop loop, RaftGroup group, GroupMembers members) {}
 
   /** What is known of the stores. */
   public record Stores(String cluster, long clusterId, long self, Supplier<Map<Long, StoreAddress>> addresses,
@@ -103,10 +109,11 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
 
   private static List<Member> groupsOf(NodeCore core) {
     PlacementPeer placement = core.placementPeer();
-    List<Member> all = new ArrayList<>(List.of(new Member("placement", placement.group(), placement.members())));
+    List<Member> all = new ArrayList<>(
+        List.of(new Member("placement", core.loops().home().loop(), placement.group(), placement.members())));
     for (RegionHost.Hosted region : core.store().host().all()) {
       String name = region.id() == StoreGroups.FIRST_REGION ? "data" : "region " + region.id();
-      all.add(new Member(name, region.group(), placement.membersOf(region)));
+      all.add(new Member(name, region.loop(), region.group(), placement.membersOf(region)));
     }
     return all;
   }
@@ -114,7 +121,7 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
   /** Any thread. */
   Future<JsonObject> status() {
     Promise<JsonObject> promise = Promise.promise();
-    loop.execute(() -> promise.complete(look()));
+    loop.execute(() -> inEach(ClusterAdmin::group, all -> promise.complete(look(all))));
     return promise.future();
   }
 
@@ -132,11 +139,30 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
       case REMOVE_PEER -> "stores/expel";
       case TRANSFER_LEADER -> "";
     };
-    boolean isStranger = groups.get().stream().noneMatch(each -> isKnown(each.group, store));
-    if (page.isEmpty() || isStranger) {
+    if (page.isEmpty()) {
       agreed.run();
       return;
     }
+    inEach(member -> isKnown(member.group, store), known -> {
+      if (known.contains(true)) tellPlacement(page, store, promise, agreed);
+      else agreed.run();
+    });
+  }
+
+  /** Asks about every group on its own loop, and delivers the answers in the groups' order on the home loop. */
+  private <T> void inEach(Function<Member, T> question, Consumer<List<T>> then) {
+    List<Member> all = groups.get();
+    List<T> answers = new ArrayList<>(Collections.nCopies(all.size(), null));
+    Map<Loop, List<Integer>> byLoop = IntStream.range(0, all.size()).boxed()
+        .collect(Collectors.groupingBy(i -> all.get(i).loop, LinkedHashMap::new, Collectors.toList()));
+    AtomicInteger missing = new AtomicInteger(byLoop.size());
+    byLoop.forEach((at, positions) -> at.execute(() -> {
+      for (int i : positions) answers.set(i, question.apply(all.get(i)));
+      if (missing.decrementAndGet() == 0) loop.execute(() -> then.accept(answers));
+    }));
+  }
+
+  private void tellPlacement(String page, long store, Promise<JsonObject> promise, Runnable agreed) {
     String question = new PlacementQuestion(true, page, Map.of("store", Long.toString(store))).text();
     placement.ask(new PlacementRequest.Question(question), ANSWER_NANOS / 1_000_000, said -> {
       switch (said) {
@@ -165,15 +191,17 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
 
   /** @param mayAsk the leader, when it is elsewhere; who was asked for it asks nobody else */
   private void step(Member member, Action action, long store, boolean mayAsk, Consumer<JsonObject> then) {
-    String absent = action == Action.ADD_PEER ? absent(member, store) : null;
-    if (absent != null) {
-      then.accept(answer("absent", absent));
-      return;
-    }
-    Progress progress = here(member, action, store);
-    if (progress instanceof Progress.Elsewhere(long leader) && leader != 0 && leader != stores.self && mayAsk)
-      ask(leader, member, action, store, then);
-    else then.accept(told(progress));
+    boolean deaf = store != stores.self && !stores.reaches.test(store);
+    member.loop.execute(() -> {
+      String absent = action == Action.ADD_PEER ? absent(member, store, deaf) : null;
+      Progress progress = absent == null ? here(member, action, store) : null;
+      loop.execute(() -> {
+        if (absent != null) then.accept(answer("absent", absent));
+        else if (progress instanceof Progress.Elsewhere(long leader) && leader != 0 && leader != stores.self && mayAsk)
+          ask(leader, member, action, store, then);
+        else then.accept(told(progress));
+      });
+    });
   }
 
   private Progress here(Member member, Action action, long store) {
@@ -187,9 +215,8 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
   }
 
   /** Why a store cannot get a replica before it has come, or null; a learner that cannot be reached would be one more that is down. */
-  private String absent(Member member, long store) {
+  private String absent(Member member, long store, boolean deaf) {
     if (!isKnown(member.group, store)) return "there is no store " + store + " in this cluster: start it first";
-    boolean deaf = store != stores.self && !stores.reaches.test(store);
     if (member.group.leads() && deaf && !member.members.includes(store) && !member.members.wasRemoved(store))
       return "store " + store + " is not connected to the leader, store " + stores.self
           + ": start it, or check its network";
@@ -274,14 +301,12 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
 
   // ---- looking
 
-  private JsonObject look() {
+  private JsonObject look(List<JsonObject> all) {
     JsonArray known = new JsonArray();
     stores.addresses.get().forEach((store, address) -> known.add(new JsonObject().put("store", store)
         .put("address", address.toString()).put("connected", store == stores.self || stores.reaches.test(store))));
-    JsonArray all = new JsonArray();
-    for (Member member : groups.get()) all.add(group(member));
     return new JsonObject().put("cluster", stores.cluster).put("clusterId", Long.toHexString(stores.clusterId))
-        .put("store", stores.self).put("stores", known).put("groups", all);
+        .put("store", stores.self).put("stores", known).put("groups", new JsonArray(all));
   }
 
   private static JsonObject group(Member member) {

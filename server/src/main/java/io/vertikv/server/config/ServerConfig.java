@@ -18,8 +18,8 @@ public record ServerConfig(String requirepass, int databases, int eventLoops, Tr
       "Number of databases for SELECT.");
   static final Setting<Integer> EVENT_LOOPS = Setting.of("server.event-loops",
       SettingType.autoInteger(1, 256, machine -> Math.max(1, machine.processors() / 2)), "auto",
-      "Threads that serve sockets and regions. auto: one per two processors, which leaves the other processors",
-      "to the log, the engine and clients on the same machine.");
+      "Threads that serve sockets and run regions. Each has a second thread that writes to the engine.",
+      "auto: one per two processors.");
   static final Setting<TransportChoice> TRANSPORT = Setting.of("server.transport",
       SettingType.choice(TransportChoice.class),
       "auto",

@@ -7,6 +7,7 @@ import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
@@ -22,6 +23,7 @@ import io.vertikv.txn.route.RoutedGateway;
 import io.vertikv.txn.route.wire.OperationReader;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The places where the simulator observes a {@link NodeCore} or plants a bug in it. Each method is called when a part is built, and returns
@@ -38,8 +40,8 @@ public interface CoreProbe {
 
   default boolean performs(Duty duty) { return true; }
 
-  /** If present, the node runs without placement and takes its timestamps from here. */
-  default Optional<TimestampSource> timestampsWithoutPlacement() {
+  /** If present, the node runs without placement and takes a loop's timestamps from here. */
+  default Optional<Function<Loop, TimestampSource>> timestampsWithoutPlacement() {
     return Optional.empty();
   }
 
@@ -71,6 +73,8 @@ public interface CoreProbe {
   default PlacementReplica placementReplica(PlacementReplica replica) { return replica; }
 
   default TimestampSource timestamps(TimestampSource source, PlacementGroup oracle) { return source; }
+
+  default TimestampSource relayedTimestamps(TimestampSource source) { return source; }
 
   default RegionReplica placedRegion(RegionReplica region) { return region; }
 

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A leader whose disk is full refuses writes for its whole region. While that is so it asks the stores of the other voters
  * whether they have room, and hands each region that it leads to one that has and that is up to date. When all are full they
- * stay: wherever they went, writes would be refused. Only for the store's loop.
+ * stay: wherever they went, writes would be refused. Each loop has one, for its own regions.
  *
  * <pre>
  * request   kind u8 = ROOM

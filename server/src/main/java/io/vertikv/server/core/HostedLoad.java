@@ -12,9 +12,27 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongUnaryOperator;
 
 /** A region's load as its executor sees it; its buckets begin where the region could be split. */
-public record HostedLoad(RegionHost.Hosted region, KeyUnits units) implements RegionLoad {
+final class HostedLoad implements RegionLoad {
+  /** A transaction over regions costs several commands, so at most one operation in so many may have keys on both sides of a split. */
+  private static final int SPANNING_PART = 16;
+
+  private final RegionHost.Hosted region;
+  private final KeyUnits units;
+  private final LongUnaryOperator busyNanosOfRun;
+  private long runNanos;
+  private long busyNanos;
+
+  /** @param busyNanosOfRun see {@link BusyTime#dueTo} */
+  HostedLoad(RegionHost.Hosted region, KeyUnits units, LongUnaryOperator busyNanosOfRun) {
+    this.region = region;
+    this.units = units;
+    this.busyNanosOfRun = busyNanosOfRun;
+  }
+
   private RegionTraffic traffic() { return region.executor().traffic(); }
 
   @Override
@@ -27,15 +45,22 @@ public record HostedLoad(RegionHost.Hosted region, KeyUnits units) implements Re
   public long writtenBytes() { return traffic().writtenBytes(); }
 
   @Override
+  public long busyMillis() {
+    busyNanos += busyNanosOfRun.applyAsLong(traffic().runNanos() - runNanos);
+    runNanos = traffic().runNanos();
+    return TimeUnit.NANOSECONDS.toMillis(busyNanos);
+  }
+
+  @Override
   public List<LoadBucket> takeBuckets() { return buckets(traffic().takeSample(), region.region().range(), units); }
 
-  /** Each of about as many of the keys, and at most as many as a report holds. */
-  static List<LoadBucket> buckets(List<byte[]> keys, KeyRange range, KeyUnits units) {
+  /** About equally loaded, and at most as many as a report holds. None begins between keys that are often used together. */
+  static List<LoadBucket> buckets(List<RegionTraffic.Sample> samples, KeyRange range, KeyUnits units) {
     TreeMap<byte[], Integer> byUnit = new TreeMap<>(Arrays::compareUnsigned);
     int sampled = 0;
-    for (byte[] key : keys) {
-      if (!range.contains(key)) continue;
-      byUnit.merge(units.startOf(key), 1, Integer::sum);
+    for (RegionTraffic.Sample sample : samples) {
+      if (!range.contains(sample.lowest())) continue;
+      byUnit.merge(units.startOf(sample.lowest()), 1, Integer::sum);
       sampled++;
     }
     List<LoadBucket> buckets = new ArrayList<>();
@@ -44,11 +69,13 @@ public record HostedLoad(RegionHost.Hosted region, KeyUnits units) implements Re
     byte[] before = null;
     int load = 0;
     for (var each : byUnit.entrySet()) {
-      if (load >= enough) {
+      byte[] border = border(before, each.getKey(), units);
+      if (load >= enough
+          && samples.stream().filter(sample -> sample.spans(border)).count() * SPANNING_PART <= sampled) {
         buckets.add(new LoadBucket(Bytes.of(start), load));
         load = 0;
       }
-      if (load == 0) start = border(before, each.getKey(), units);
+      if (load == 0) start = border;
       load += each.getValue();
       before = each.getKey();
     }

@@ -5,9 +5,10 @@ import io.vertikv.placement.ids.IdOutcome;
 import io.vertikv.placement.ids.RequestKey;
 import io.vertikv.store.group.GroupMembers;
 import io.vertikv.store.loop.Loop;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
-/** Ids for peers that operators add by hand, from wherever ids are given out: one is fetched when it is first asked for. */
+/** Ids for peers that operators add by hand, from wherever ids are given out: one is fetched when it is first asked for. Any thread. */
 final class NewPeerIds implements GroupMembers.PeerIds {
   private static final long PATIENCE_NANOS = 5_000_000_000L;
 
@@ -15,7 +16,7 @@ final class NewPeerIds implements GroupMembers.PeerIds {
   private final IdClient ids;
   private final RandomGenerator random;
   /** 0: none is at hand. */
-  private long next;
+  private final AtomicLong next = new AtomicLong();
   private boolean fetching;
 
   NewPeerIds(Loop loop, IdClient ids, RandomGenerator random) {
@@ -26,9 +27,8 @@ final class NewPeerIds implements GroupMembers.PeerIds {
 
   @Override
   public long take(long store) {
-    long taken = next;
-    next = 0;
-    if (taken == 0) fetch();
+    long taken = next.getAndSet(0);
+    if (taken == 0) loop.execute(this::fetch);
     return taken;
   }
 
@@ -37,7 +37,7 @@ final class NewPeerIds implements GroupMembers.PeerIds {
     fetching = true;
     ids.allocate(new RequestKey(random.nextLong(), random.nextLong()), loop.nanoTime() + PATIENCE_NANOS, outcome -> {
       fetching = false;
-      if (outcome instanceof IdOutcome.Allocated(long id)) next = id;
+      if (outcome instanceof IdOutcome.Allocated(long id)) next.set(id);
     });
   }
 }

@@ -3,6 +3,7 @@ package io.vertikv.server.core;
 import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.server.feature.NodeFeature;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Mailbox;
 import io.vertikv.txn.coordinate.ReadTimestamps;
@@ -10,20 +11,21 @@ import io.vertikv.txn.region.replica.RegionHost;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
- * A node, built from ports. It has four parts: the {@link SharedStore}, the {@link StoreLoop}, placement ({@link PlacementPeer},
+ * A node, built from ports. It has four parts: the {@link SharedStore}, the {@link RegionLoops}, placement ({@link PlacementPeer},
  * {@link StorePlacement}) and the front end ({@link StoreRouting}, {@link NodeFrontEnd}). A server has them all. A simulation may
  * leave out placement or the front end, whose accessors then return null.
  *
  * <p>The shell constructs it, opens the front end, and then calls {@link #start}, {@link #everySecond}, {@link #collectGarbage} and
- * {@link #stop} on the home loop. It also passes what other stores send to this {@link Mailbox}, on that loop.
+ * {@link #stop} on the home loop. It passes what other stores send to the {@link #mailbox} of the loop that {@link #loops} names.
  */
-public final class NodeCore implements Mailbox {
+public final class NodeCore {
 
   private final NodePorts ports;
   private final SharedStore store;
-  private final StoreLoop home;
+  private final RegionLoops loops;
   private final PlacementPeer peer;
   private final StorePlacement placement;
   private final StoreRouting routing;
@@ -35,19 +37,20 @@ public final class NodeCore implements Mailbox {
   /** Recovers the store and opens its replicas, but replays nothing yet. Blocks. */
   public NodeCore(NodePorts ports) {
     this.ports = ports;
-    Optional<TimestampSource> external = ports.probe().timestampsWithoutPlacement();
+    Optional<Function<Loop, TimestampSource>> external = ports.probe().timestampsWithoutPlacement();
     ReadTimestamps reads = new ReadTimestamps();
     store = new SharedStore(ports, external.isEmpty());
-    home = new StoreLoop(store, ports.links().home());
-    peer = external.isEmpty() ? new PlacementPeer(store, home) : null;
-    TimestampSource timestamps = external.orElseGet(() -> peer.timestamps());
-    routing = ports.config().frontEnd().map(front -> new StoreRouting(store, front.route(), timestamps, reads))
-        .orElse(null);
-    home.open(timestamps, peer, routing == null ? null : routing.replicas());
-    placement = peer == null ? null : new StorePlacement(store, home, peer, reads);
+    loops = new RegionLoops(store);
+    peer = external.isEmpty() ? new PlacementPeer(store, loops.home()) : null;
+    Function<Loop, TimestampSource> timestamps = external.orElseGet(() -> peer::timestampsFor);
+    for (StoreLoop each : loops.all()) each.takeTimestampsFrom(timestamps.apply(each.loop()));
+    routing = ports.config().frontEnd().map(front -> new StoreRouting(store, loops, front.route(), reads)).orElse(null);
+    for (StoreLoop each : loops.all()) each.bind(peer, routing == null ? null : routing.replicas());
+    loops.openFound();
+    placement = peer == null ? null : new StorePlacement(store, loops, peer, reads);
     if (routing == null) return;
     routing.replicas().onNews(this::changed);
-    routing.replicas().look();
+    routing.replicas().look(store.host().all());
   }
 
   /** Builds the front end from its features. Once, before the start; may block. */
@@ -61,9 +64,10 @@ public final class NodeCore implements Mailbox {
     regionsChanged = listener;
   }
 
+  /** On the loop of these regions. */
   private void changed(List<RegionHost.Hosted> regions) {
-    if (placement != null) placement.changed(regions);
-    regionsChanged.run();
+    if (placement != null) placement.of(loops.of(regions.getFirst())).changed(regions);
+    loops.home().loop().execute(regionsChanged);
   }
 
   /**
@@ -73,26 +77,32 @@ public final class NodeCore implements Mailbox {
    */
   public void start() {
     if (placement != null && routing != null && !ports.member().isAlone()) store.dispatcher().requireAllKinds();
-    home.start();
+    loops.onEach(StoreLoop::start);
   }
 
   /** For a new store in a cluster: waits a few seconds at most for the cluster version to rise; see {@link FirstVersion}. */
   public void awaitFirstVersion(Runnable then) {
-    new FirstVersion(home.loop(), ports.version(), placement::upgrade).await(() -> {
+    new FirstVersion(loops.home().loop(), ports.version(), placement::upgrade).await(() -> {
       frontEnd.tick();
       then.run();
     });
   }
 
   public void everySecond() {
-    if (seconds++ % secondsPerPass() == 0) checkAllRegions();
+    boolean checksAll = seconds++ % secondsPerPass() == 0;
     if (peer != null) peer.followRegion();
     store.quarantine().everySecond();
-    List<RegionHost.Hosted> regions = home.everySecond();
-    if (placement != null) placement.everySecond(regions);
-    if (routing == null) return;
-    frontEnd.tick();
-    routing.everySecond(regions);
+    long placementTerm = placement == null ? 0 : placement.everySecond();
+    if (routing != null) frontEnd.tick();
+    loops.onEach(loop -> everySecond(loop, checksAll, placementTerm));
+    if (routing != null && checksAll) routing.refreshRemoteRoutes();
+  }
+
+  private void everySecond(StoreLoop loop, boolean checksAll, long placementTerm) {
+    if (checksAll) checkAllRegions(loop);
+    List<RegionHost.Hosted> regions = loop.everySecond();
+    if (placement != null) placement.of(loop).everySecond(regions, placementTerm);
+    if (routing != null) routing.everySecond(loop, regions);
   }
 
   /** How long one pass over all regions takes. Work that visits them all at once runs only this often. */
@@ -100,15 +110,15 @@ public final class NodeCore implements Mailbox {
     return 1 + store.host().count() / StoreLoop.GROUPS_PER_SECOND;
   }
 
-  private void checkAllRegions() {
-    if (placement != null) placement.lookAtAll();
-    if (routing != null) routing.refreshRoutes();
-    home.trimCaches();
+  private void checkAllRegions(StoreLoop loop) {
+    if (placement != null) placement.of(loop).checkAll();
+    if (routing != null) routing.replicas().look(loop.regions());
+    loop.trimCaches();
   }
 
   /** Drops old request ids and replaced versions. Call it at the interval of garbage collection. */
   public void collectGarbage() {
-    if (collections++ % secondsPerPass() == 0) home.collectGarbage();
+    if (collections++ % secondsPerPass() == 0) loops.onEach(StoreLoop::collectGarbage);
   }
 
   /** Stops the expiry of keys; the first step of a shutdown. */
@@ -117,7 +127,7 @@ public final class NodeCore implements Mailbox {
   }
 
   public void stop() {
-    home.stop();
+    loops.onEach(StoreLoop::stop);
     if (peer != null) peer.stop();
   }
 
@@ -128,30 +138,40 @@ public final class NodeCore implements Mailbox {
         && store.quarantine().all().isEmpty();
   }
 
-  @Override
-  public void received(long fromStore, List<GroupMessage> messages) { home.groups().received(fromStore, messages); }
-
-  @Override
-  public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
-    home.groups().asked(fromStore, payload, answer);
+  /** What a loop receives from other stores, to be called on that loop. */
+  public Mailbox mailbox(int loop) {
+    return loop == 0 ? new HomeMailbox() : loops.all().get(loop).groups();
   }
-
-  @Override
-  public void connected(long other) {
-    home.groups().connected(other);
-    if (frontEnd != null) frontEnd.connected(other);
-  }
-
-  @Override
-  public void disconnected(long other) { home.groups().disconnected(other); }
 
   public SharedStore store() { return store; }
 
-  public StoreLoop home() { return home; }
+  public RegionLoops loops() { return loops; }
 
   public PlacementPeer placementPeer() { return peer; }
 
   public StorePlacement placement() { return placement; }
 
   public StoreRouting routing() { return routing; }
+
+  /** Also tells the features of new connections. */
+  private final class HomeMailbox implements Mailbox {
+    private final Mailbox groups = loops.home().groups();
+
+    @Override
+    public void received(long fromStore, List<GroupMessage> messages) { groups.received(fromStore, messages); }
+
+    @Override
+    public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
+      groups.asked(fromStore, payload, answer);
+    }
+
+    @Override
+    public void connected(long other) {
+      groups.connected(other);
+      if (frontEnd != null) frontEnd.connected(other);
+    }
+
+    @Override
+    public void disconnected(long other) { groups.disconnected(other); }
+  }
 }

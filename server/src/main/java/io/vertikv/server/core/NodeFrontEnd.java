@@ -39,14 +39,14 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
     for (NodeFeature feature : features) frontPorts = feature.addPorts(frontPorts);
     frontEnd = FrontEnds.create(config.resp(), new CommandTable(commands), handlers, databases, frontPorts);
     frontEnd.databases().regionFollowed();
-    housekeeping = new StoreHousekeeping(region -> probe.housekeeping(routing.home().whereLed(region)),
+    housekeeping = new StoreHousekeeping(region -> probe.housekeeping(routing.whereLed(region)),
         config.cleaning(), frontEnd.expired());
     routing.replicas().tell(this);
     routing.serve(loop -> probe.reader(new SessionOperationReader(frontEnd, loop)));
     StoreLinks links = ports.links();
     FeatureHost host = new FeatureHost(ports.member().identity(), ports.member().isAlone(), ports.version(),
         links.home(),
-        links.background(), links::transport, routing.home(), routing::others, links::reaches,
+        links.background(links.home()), links::transport, routing.home(), routing::others, links::reaches,
         probe.changes(store.host().changes()),
         ports.storage().scriptWorkers());
     for (NodeFeature feature : features) {

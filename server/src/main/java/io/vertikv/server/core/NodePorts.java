@@ -1,8 +1,10 @@
 package io.vertikv.server.core;
 
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.region.RegionTimings;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -13,10 +15,11 @@ import java.util.random.RandomGenerator;
  * @param secureRandom gives a generator for ids that must not repeat
  * @param fastRandom gives a generator for one Raft group; called from any thread
  * @param fatal stops the node
+ * @param timings of the regions of each loop
  */
 public record NodePorts(StoreMembership member, ClusterVersion version, StoreStorage storage, StoreLinks links,
     SnapshotTransfer.Factory snapshots, Supplier<RandomGenerator> secureRandom, Supplier<RandomGenerator> fastRandom,
-    Consumer<RuntimeException> fatal, RegionTimings timings, CoreConfig config, CoreProbe probe) {
+    Consumer<RuntimeException> fatal, Function<Loop, RegionTimings> timings, CoreConfig config, CoreProbe probe) {
 
   long store() { return member.store(); }
 }

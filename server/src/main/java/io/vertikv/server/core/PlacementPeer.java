@@ -6,6 +6,7 @@ import io.vertikv.placement.tso.OracleFollowsRegion;
 import io.vertikv.placement.tso.PlacementGroup;
 import io.vertikv.placement.tso.PlacementRaft;
 import io.vertikv.placement.tso.PlacementState;
+import io.vertikv.placement.tso.RelayedTimestamps;
 import io.vertikv.placement.tso.TimestampClient;
 import io.vertikv.placement.tso.TimestampServer;
 import io.vertikv.placement.tso.TimestampSource;
@@ -57,8 +58,8 @@ public final class PlacementPeer {
     Transport transport = ports.links().transport(loop);
     PlacementState found = PlacementState.read(storage.engine(), ReadTier.DISK);
     oracle = new PlacementGroup(loop, found,
-        (target, entries) -> storage.apply().submit(target, loop, probe.placementEntries(entries, group())));
-    GroupHost host = new GroupHost(loop, storage.writer(), storage.apply(), storage.engine(), home.newWire(),
+        (target, entries) -> storage.apply(loop).submit(target, loop, probe.placementEntries(entries, group())));
+    GroupHost host = new GroupHost(loop, storage.writer(), storage.apply(loop), storage.engine(), home.newWire(),
         storage.workers(),
         ports.config().raft(), ports.config().limits());
     SnapshotPort snapshots = home.snapshots().port(store.groups().placementSource(), new Restore());
@@ -123,7 +124,7 @@ public final class PlacementPeer {
         group::transferLeader);
   }
 
-  /** Changes a region's members. */
+  /** Changes a region's members, on the region's loop. Any thread. */
   public GroupMembers membersOf(RegionHost.Hosted region) {
     return new GroupMembers(region.group(), peerIds, region.executor()::transferLeader);
   }
@@ -134,7 +135,13 @@ public final class PlacementPeer {
 
   public IdClient ids() { return ids; }
 
-  TimestampSource timestamps() { return timestamps; }
+  /** Creates the source of timestamps for a loop. */
+  TimestampSource timestampsFor(Loop at) {
+    if (at.equals(loop)) return timestamps;
+    return store.ports().probe().relayedTimestamps(store.ports().member().isAlone()
+        ? RelayedTimestamps.onSingleNode(at, loop, timestamps, oracle)
+        : RelayedTimestamps.inCluster(at, loop, timestamps));
+  }
 
   private final class Ticks implements GroupClock.Ticked {
     @Override

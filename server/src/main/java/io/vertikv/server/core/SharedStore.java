@@ -40,8 +40,9 @@ public final class SharedStore {
     groups.found(withPlacement);
     adoptLogs(engine);
     storage.startWriting();
+    ports.links().loops().forEach(storage::apply);
     host = new RegionHost(
-        new RegionHost.Shared(engine, storage.log(), storage.writer(), storage.apply(), storage.workers(),
+        new RegionHost.Shared(engine, storage.log(), storage.writer(), storage::apply, storage.workers(),
             storage.scriptWorkers(), config.raft(), config.limits(), config.region(), ports.probe()::machine,
             ports.probe().breakdown(quarantine), ports.version()),
         config.changeFormat());

@@ -17,12 +17,11 @@ import io.vertikv.txn.split.CutSearch;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,19 +44,21 @@ public final class SplitRunner {
   private final Executor workers;
   private final EngineReader engine;
   private final KeyUnits units;
-  /** Regions of which a worker looks for the places. */
-  private final Set<Long> searching = new HashSet<>();
+  private final AtomicBoolean searching;
   private final Map<Long, Whole> whole = new HashMap<>();
 
   /**
    * @param workers read all of a region
    * @param units   what stays together
+   * @param searching set while a worker searches split keys for any loop of the store
    */
-  public SplitRunner(Loop loop, Executor workers, EngineReader engine, KeyUnits units) {
+  public SplitRunner(Loop loop, Executor workers, EngineReader engine, KeyUnits units,
+      AtomicBoolean searching) {
     this.loop = loop;
     this.workers = workers;
     this.engine = engine;
     this.units = units;
+    this.searching = searching;
   }
 
   public RegionSplitter of(RegionHost.Hosted region) {
@@ -72,8 +73,7 @@ public final class SplitRunner {
       return "it is split";
     }
     if (isWhole(region)) return "not now: it was found to be one piece, or damaged";
-    if (!searching.isEmpty()) return "not now: the split keys of region " + searching + " are being searched";
-    searching.add(region.id());
+    if (!searching.compareAndSet(false, true)) return "not now: another search for split keys is running";
     KeyRange range = region.region().range();
     CutSearch.Weight weight = order.by() == SplitBy.KEYS ? CutSearch.Weight.UNITS : CutSearch.Weight.BYTES;
     workers.execute(() -> {
@@ -89,7 +89,7 @@ public final class SplitRunner {
 
   /** Other copies can replace one that is damaged; the only one goes on with what can be read of it. */
   private void notFound(RegionHost.Hosted region, RuntimeException failed) {
-    searching.remove(region.id());
+    searching.set(false);
     LOG.warn("region {} is not split: its keys can not be read", region.id(), failed);
     leave(region);
     boolean damaged = !(failed instanceof EngineFailure engine) || engine.kind() == EngineFailure.Kind.CORRUPTION;
@@ -102,7 +102,7 @@ public final class SplitRunner {
   }
 
   private void found(RegionHost.Hosted region, Wanted wanted, List<byte[]> keys) {
-    searching.remove(region.id());
+    searching.set(false);
     if (!keys.isEmpty()) {
       cut(region, wanted, keys);
       return;

@@ -3,40 +3,43 @@ package io.vertikv.server.core;
 import io.vertikv.resp.events.ExpiredKeys;
 import io.vertikv.resp.server.Housekeeping;
 import io.vertikv.server.config.CleaningConfig;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.replica.RegionHost;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.function.LongFunction;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
-/** Housekeeping for each region that is served here, for as long as it is. On the store's loop. */
+/** Housekeeping for each region that is served here, for as long as it is. Called on the region's loop. */
 final class StoreHousekeeping {
   private static final long IDLE_MILLIS = 1_000;
   private static final int REGIONS_PER_IDLE = 250;
 
-  private final LongFunction<RegionGateway> gateways;
+  private record Running(Loop loop, Housekeeping housekeeping) {}
+
+  private final Function<RegionHost.Hosted, RegionGateway> gateways;
   private final CleaningConfig config;
   private final ExpiredKeys expired;
   /** By region. */
-  private final Map<Long, Housekeeping> regions = new HashMap<>();
-  private boolean stopped;
+  private final Map<Long, Running> regions = new ConcurrentHashMap<>();
+  private volatile boolean stopped;
 
   /** @param gateways to a region, where it is led here only */
-  StoreHousekeeping(LongFunction<RegionGateway> gateways, CleaningConfig config, ExpiredKeys expired) {
+  StoreHousekeeping(Function<RegionHost.Hosted, RegionGateway> gateways, CleaningConfig config, ExpiredKeys expired) {
     this.gateways = gateways;
     this.config = config;
     this.expired = expired;
   }
 
   void begins(RegionHost.Hosted region) {
-    if (stopped) return;
+    ends(region);
     Housekeeping.Pace pace = new Housekeeping.Pace(config.expiryIntervalMillis(), config.expiryBatchKeys(),
         this::idleMillis);
-    Housekeeping housekeeping = new Housekeeping(region.loop(), gateways.apply(region.id()),
+    Housekeeping housekeeping = new Housekeeping(region.loop(), gateways.apply(region),
         region.executor()::writesApplied, pace, expired);
-    Housekeeping before = regions.put(region.id(), housekeeping);
-    if (before != null) before.stop();
-    housekeeping.start();
+    regions.put(region.id(), new Running(region.loop(), housekeeping));
+    // Checked afterwards, so that a concurrent stop cannot miss it.
+    if (!stopped) housekeeping.start();
   }
 
   /** Of thousands of regions each is looked at the more seldom. */
@@ -45,13 +48,13 @@ final class StoreHousekeeping {
   }
 
   void ends(RegionHost.Hosted region) {
-    Housekeeping housekeeping = regions.remove(region.id());
-    if (housekeeping != null) housekeeping.stop();
+    Running running = regions.remove(region.id());
+    if (running != null) running.housekeeping.stop();
   }
 
+  /** Any thread. */
   void stop() {
     stopped = true;
-    regions.values().forEach(Housekeeping::stop);
-    regions.clear();
+    regions.values().forEach(each -> each.loop.execute(each.housekeeping::stop));
   }
 }

@@ -10,10 +10,12 @@ import io.vertikv.store.group.NewPeers;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.RemovalNotices;
 import io.vertikv.store.group.SnapshotPort;
+import io.vertikv.store.group.member.CreatePeer;
 import io.vertikv.store.group.member.CreatePeerAnswer;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.rpc.GroupMessage;
+import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.region.replica.EmptyReplicas;
@@ -22,15 +24,19 @@ import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.RegionSnapshotSource;
 import io.vertikv.txn.region.replica.ReplicaDestroyer;
 import io.vertikv.txn.region.replica.ReplicaFactory;
-import io.vertikv.txn.region.replica.ReplicaQuarantine;
 import io.vertikv.txn.region.replica.ReplicaRestore;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
 /**
  * What belongs to one event loop: its Raft groups, its replicas of regions, and their clock. Replicas are found at the start, split off
- * another region, or are created and removed at the request of a leader. Used only on that loop, except by {@link NodeCore}'s constructor.
+ * another region, or are created and removed at the request of a leader. Used only on that loop, except by {@link NodeCore}'s constructor
+ * and where a method says otherwise.
  */
 public final class StoreLoop {
 
@@ -40,62 +46,89 @@ public final class StoreLoop {
   private final SharedStore store;
   private final NodePorts ports;
   private final RegionHost host;
+  private final int index;
   private final Loop loop;
+  private final ReplicaDestroyer destroyer;
+  private final RequestDispatcher dispatcher;
   private final Transport raftTransport;
   private final GroupWire wire;
   private final LoopGroups groups;
   private final SnapshotTransfer snapshots;
   private final GroupClock clock;
-  private final Lifecycle lifecycle = new Lifecycle();
-  private final ReplicaDestroyer destroyer;
-  private final EmptyReplicas emptyReplicas;
   private final RemovalNotices notices;
   private final NewPeers newPeers;
   private final GarbagePasses garbage;
+  private final BusyTime busyTime;
+  private final Map<Long, RegionHost.Hosted> regions = new LinkedHashMap<>();
   private TimestampSource timestamps;
-  /** Null if the placement group is not on this loop. */
+  /** Only the home loop has it. */
+  private EmptyReplicas emptyReplicas;
+  /** Null if the node has no placement. Its group is on the home loop. */
   private PlacementPeer placement;
   /** Null if the node has no front end. */
   private StoreReplicas replicas;
 
-  StoreLoop(SharedStore store, Loop loop) {
+  StoreLoop(SharedStore store, int index, Loop loop, ReplicaDestroyer destroyer) {
     this.store = store;
+    this.index = index;
     this.loop = loop;
+    this.destroyer = destroyer;
     ports = store.ports();
     host = store.host();
+    dispatcher = index == 0 ? store.dispatcher() : new RequestDispatcher();
     Transport transport = ports.links().transport(loop);
     raftTransport = ports.probe().raftTransport(transport);
     wire = newWire();
-    groups = new LoopGroups(store.dispatcher(), this::unknownGroup);
+    groups = new LoopGroups(dispatcher, this::unknownGroup);
     groups.onBreakdown(this::broke);
     snapshots = ports.snapshots().open(loop, groups, this::range);
     clock = new GroupClock(loop, ports.config().tickMillis());
-    destroyer = new ReplicaDestroyer(host, store.tombstones(), lifecycle, loop);
-    emptyReplicas = new EmptyReplicas(host, lifecycle, store.tombstones(), loop);
-    notices = new RemovalNotices(loop, transport, groups, lifecycle);
+    notices = new RemovalNotices(loop, transport, groups, new Removal());
     groups.tellDeparted(notices);
-    newPeers = new NewPeers(new NewPeers.Environment(loop, transport, groups), host::known, (request, answer) -> {
-      String lacking = ports.storage().room().lacking();
-      if (lacking == null) emptyReplicas.create(request, answer);
-      else answer.accept(new CreatePeerAnswer.Refused(lacking));
-    });
+    newPeers = new NewPeers(new NewPeers.Environment(loop, transport, groups), host::known, this::createPeer);
     garbage = new GarbagePasses(loop, host);
-    store.quarantine()
-        .serve(new ReplicaQuarantine.Store(host, destroyer, store.tombstones(), lifecycle, notices::broken));
-    store.handle(RequestKind.SNAPSHOT, snapshots);
-    store.handle(RequestKind.DEPARTURE, notices);
-    store.handle(RequestKind.CREATE_PEER, newPeers);
+    busyTime = new BusyTime(loop, () -> ports.links().busyNanos(loop), ports.timings().apply(loop));
+    handle(RequestKind.SNAPSHOT, snapshots);
+    handle(RequestKind.DEPARTURE, notices);
   }
 
-  /** Opens the replicas that the engine holds. Blocks. */
-  void open(TimestampSource timestamps, PlacementPeer placement, StoreReplicas replicas) {
-    this.timestamps = timestamps;
+  /** Registers this loop's handler of a kind of request that is for one region. Before the start. */
+  void handle(RequestKind kind, RequestDispatcher.RequestHandler handler) {
+    dispatcher.place(kind, ports.probe().handler(kind, handler));
+  }
+
+  /** One loop creates all replicas, so that no two of them overlap. */
+  void createPeersWith(EmptyReplicas creator) {
+    emptyReplicas = creator;
+    handle(RequestKind.CREATE_PEER, newPeers);
+  }
+
+  private void createPeer(CreatePeer request, Consumer<CreatePeerAnswer> answer) {
+    String lacking = ports.storage().room().lacking();
+    if (lacking == null) emptyReplicas.create(request, answer);
+    else answer.accept(new CreatePeerAnswer.Refused(lacking));
+  }
+
+  /** Before replicas are opened. */
+  void bind(PlacementPeer placement, StoreReplicas replicas) {
     this.placement = placement;
     this.replicas = replicas;
-    host.openFound(lifecycle, store.quarantine()).forEach(this::add);
   }
 
-  private void add(RegionHost.Hosted hosted) {
+  /** Before replicas are opened. */
+  void takeTimestampsFrom(TimestampSource source) { timestamps = source; }
+
+  /** Any thread. */
+  ReplicaFactory.Assignment assign(Region region, RaftGroup.Identity identity) {
+    SnapshotPort port = snapshots.port(new RegionSnapshotSource(region, identity.addresses()),
+        new ReplicaRestore(ports.storage().engine(), host, region.id()));
+    return new ReplicaFactory.Assignment(
+        new RegionHost.Environment(ports.probe().identity(identity), loop, wire, port, timestamps), busyTime,
+        ports.fastRandom().get());
+  }
+
+  void add(RegionHost.Hosted hosted) {
+    regions.put(hosted.id(), hosted);
     if (replicas != null) replicas.add(hosted);
     GroupClock.Ticked ticked = hosted.guard().ticked(hosted.executor());
     hosted.group().onStir(() -> clock.wake(ticked));
@@ -104,8 +137,33 @@ public final class StoreLoop {
         engine -> RegionHost.flushedIndex(engine, hosted.id()), () -> snapshots.cutLimit(hosted.id())));
   }
 
+  /** Adds and starts a replica while the store runs. */
+  void opened(RegionHost.Hosted replica) {
+    add(replica);
+    ports.probe().starting(replica);
+    if (store.tombstones().has(replica.id(), replica.group().peer())) {
+      destroyer.bury(replica, () -> {});
+      return;
+    }
+    ports.storage().newRegions();
+    if (replicas != null) replicas.opened(replica.id());
+    start(replica.group());
+  }
+
+  void silenced(RaftGroup group) {
+    groups.remove(group.id());
+    if (replicas != null) replicas.remove(group.id());
+    ports.probe().silenced(group.id());
+  }
+
+  void gone(RegionHost.Hosted replica) {
+    regions.remove(replica.id());
+    ports.storage().forget(replica.group());
+    ports.probe().destroyed(replica.id());
+  }
+
   private KeyRange range(long region) {
-    RegionHost.Hosted hosted = host.region(region);
+    RegionHost.Hosted hosted = regions.get(region);
     return hosted == null ? null : hosted.region().range();
   }
 
@@ -120,13 +178,13 @@ public final class StoreLoop {
 
   /** A region's replica is quarantined, but a store cannot run with a broken replica of the placement group. */
   private void broke(RaftGroup group, RuntimeException evidence) {
-    RegionHost.Hosted region = host.region(group.id());
+    RegionHost.Hosted region = regions.get(group.id());
     if (group.id() == StoreGroups.PLACEMENT_GROUP) ports.fatal().accept(evidence);
     else if (region != null) region.guard().broke(evidence);
   }
 
   void start() {
-    host.all().forEach(ports.probe()::starting);
+    regions.values().forEach(ports.probe()::starting);
     groups.all().forEach(StoreLoop::start);
   }
 
@@ -137,24 +195,24 @@ public final class StoreLoop {
 
   /** Checks the next groups in turn, and returns the regions among them. */
   List<RegionHost.Hosted> everySecond() {
+    busyTime.everySecond();
     List<RaftGroup> some = groups.next(GROUPS_PER_SECOND);
-    List<RegionHost.Hosted> regions = some.stream().map(group -> host.region(group.id())).filter(Objects::nonNull)
-        .toList();
-    LongPredicate reaches = ports.links()::reaches;
+    List<RegionHost.Hosted> due = some.stream().map(group -> regions.get(group.id())).filter(Objects::nonNull).toList();
+    LongPredicate reaches = other -> ports.links().reaches(loop, other);
     snapshots.tick();
     if (ports.probe().performs(CoreProbe.Duty.CHECK_LIVENESS)) groups.look(some, reaches);
     if (ports.probe().performs(CoreProbe.Duty.NOTIFY_REMOVED_PEERS)) notices.tick(some);
     if (ports.probe().performs(CoreProbe.Duty.CREATE_PEERS)) newPeers.tick(some, reaches);
-    garbage.look(regions);
-    return regions;
+    garbage.look(due, regions.size());
+    return due;
   }
 
   void trimCaches() {
-    if (host.cache().isTight()) host.all().forEach(region -> region.guard().run(region.executor()::trim));
+    if (host.cache().isTight()) regions.values().forEach(region -> region.guard().run(region.executor()::trim));
   }
 
   void collectGarbage() {
-    for (RegionHost.Hosted region : host.all()) {
+    for (RegionHost.Hosted region : regions.values()) {
       region.guard().run(region.executor()::forgetOldRequests);
       region.guard().run(region.executor()::collectGarbage);
     }
@@ -165,67 +223,40 @@ public final class StoreLoop {
     snapshots.stop();
   }
 
-  /** Whether no replica is being destroyed. */
-  public boolean isIdle() { return destroyer.isIdle(); }
+  /** The position among the store's loops; 0 for the home loop. Any thread. */
+  public int index() { return index; }
 
-  Loop loop() { return loop; }
+  /** Any thread. */
+  public Loop loop() { return loop; }
+
+  /** The replicas on this loop, including those that are being destroyed. */
+  public Collection<RegionHost.Hosted> regions() {
+    return regions.values();
+  }
+
+  boolean holds(long region) { return regions.containsKey(region); }
 
   LoopGroups groups() { return groups; }
 
   SnapshotTransfer snapshots() { return snapshots; }
 
+  RemovalNotices notices() { return notices; }
+
+  BusyTime busyTime() { return busyTime; }
+
+  TimestampSource timestamps() { return timestamps; }
+
   GroupWire newWire() { return new GroupWire(loop, raftTransport); }
 
-  /** The steps of a replica's creation and removal. */
-  private final class Lifecycle implements ReplicaFactory, ReplicaDestroyer.Listener, RemovalNotices.Retirement {
-
-    @Override
-    public long store() { return ports.store(); }
-
-    @Override
-    public Assignment assign(Region region, RaftGroup.Identity identity) {
-      SnapshotPort port = snapshots.port(new RegionSnapshotSource(region, identity.addresses()),
-          new ReplicaRestore(ports.storage().engine(), host, region.id()));
-      return new Assignment(new RegionHost.Environment(ports.probe().identity(identity), loop, wire, port, timestamps),
-          ports.timings(), ports.fastRandom().get());
-    }
-
-    @Override
-    public void opened(RegionHost.Hosted child) {
-      add(child);
-      ports.probe().starting(child);
-      if (store.tombstones().has(child.id(), child.group().peer())) {
-        destroyer.bury(child, () -> {});
-        return;
-      }
-      ports.storage().newRegions();
-      if (replicas != null) replicas.opened(child.id());
-      start(child.group());
-    }
+  private final class Removal implements RemovalNotices.Retirement {
 
     @Override
     public void retire(RaftGroup group, Runnable buried) {
       if (group.id() == StoreGroups.PLACEMENT_GROUP) placement.retire(buried);
-      else destroyer.bury(host.region(group.id()), buried);
+      else destroyer.bury(regions.get(group.id()), buried);
     }
 
     @Override
-    public void exclude(long group, long peer, Runnable noted) { destroyer.exclude(group, peer, noted); }
-
-    @Override
-    public void silenced(RaftGroup group) {
-      groups.remove(group.id());
-      if (replicas != null) replicas.remove(group.id());
-      ports.probe().silenced(group.id());
-    }
-
-    @Override
-    public void still(RaftGroup group) { snapshots.forget(group.id()); }
-
-    @Override
-    public void gone(RegionHost.Hosted replica) {
-      ports.storage().forget(replica.group());
-      ports.probe().destroyed(replica.id());
-    }
+    public void exclude(long group, long peer, Runnable noted) { destroyer.exclude(group, peer, loop, noted); }
   }
 }

@@ -13,14 +13,14 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 
 /**
  * The replicas of regions on this store, as the front ends reach them, and what they tell of where the regions are. They come and
- * go on the store's loop; any thread may look.
+ * go on their own loops; any thread may look.
  */
 public final class StoreReplicas implements Replicas {
   /** Hears, on the region's loop, which regions are served here. */
@@ -51,9 +51,9 @@ public final class StoreReplicas implements Replicas {
   private final Map<Long, Held> held = new ConcurrentHashMap<>();
   private Listener listener = NOBODY;
   private Consumer<List<RegionHost.Hosted>> heard = changed -> {};
-  private LongConsumer leaves = region -> {};
-  /** What is not as it was told: told together, since a store that dies takes the leaders of thousands with it. */
-  private final Set<Held> news = new LinkedHashSet<>();
+  private Consumer<RegionHost.Hosted> leaves = region -> {};
+  /** By loop: the replicas that have changed. They are announced together, since a store that dies takes thousands of leaders with it. */
+  private final Map<Loop, Set<Held>> newsByLoop = new ConcurrentHashMap<>();
 
   StoreReplicas(long store, RouteCache routes, Access entrance) {
     this.store = store;
@@ -66,13 +66,13 @@ public final class StoreReplicas implements Replicas {
     listener = served;
   }
 
-  /** Before anything starts; told on the store's loop which regions have another leader, range, epoch or membership. */
+  /** Before anything starts; told on their loop which regions have another leader, range, epoch or membership. */
   void onNews(Consumer<List<RegionHost.Hosted>> told) {
     heard = told;
   }
 
-  /** Before anything starts; told on the store's loop which region's replica is no longer here. */
-  void onLeaving(LongConsumer told) {
+  /** Before anything starts; told on its loop which replica has left. */
+  void onLeaving(Consumer<RegionHost.Hosted> told) {
     leaves = told;
   }
 
@@ -84,8 +84,8 @@ public final class StoreReplicas implements Replicas {
   }
 
   void remove(long region) {
-    held.remove(region);
-    leaves.accept(region);
+    Held replica = held.remove(region);
+    if (replica != null) leaves.accept(replica.hosted);
   }
 
   @Override
@@ -126,31 +126,31 @@ public final class StoreReplicas implements Replicas {
     return held.values().stream().allMatch(each -> each.hosted.group().isEmpty());
   }
 
-  /** One that was added while others are served already; on the store's loop. */
+  /** One that was added while others are served already; on its loop. */
   void opened(long region) {
     held.get(region).changed();
   }
 
-  /** Tells of what has changed since the last look; on the store's loop. */
-  void look() {
-    look(held.values());
+  /** Tells of what has changed in these replicas since the last look; on their loop. */
+  void look(Collection<RegionHost.Hosted> some) {
+    putRoutes(some.stream().map(each -> held.get(each.id())).filter(Objects::nonNull).toList());
   }
 
-  private void tellNews() {
+  private void tellNews(Set<Held> news) {
     List<Held> all = List.copyOf(news);
     news.clear();
-    look(all);
+    putRoutes(all);
     heard.accept(all.stream().map(each -> each.hosted).toList());
   }
 
   /** To tell costs a look at all routes: the more there are, the more news is waited for. */
-  private void tellSoon(Loop loop) {
+  private void tellSoon(Loop loop, Set<Held> news) {
     int millis = held.size() / REGIONS_PER_MILLI;
-    if (millis == 0) loop.execute(this::tellNews);
-    else loop.schedule(millis, this::tellNews);
+    if (millis == 0) loop.execute(() -> tellNews(news));
+    else loop.schedule(millis, () -> tellNews(news));
   }
 
-  private void look(Collection<Held> some) {
+  private void putRoutes(Collection<Held> some) {
     List<RegionRoute> changed = new ArrayList<>();
     for (Held each : some) {
       // It knows no members, and who sent it there knows more.
@@ -166,10 +166,12 @@ public final class StoreReplicas implements Replicas {
     private final RegionHost.Hosted hosted;
     private final RegionLeader leader = new RegionLeader();
     private final RoutedGateway.Replica replica;
+    private final Set<Held> news;
     private RegionRoute told;
 
     Held(RegionHost.Hosted hosted) {
       this.hosted = hosted;
+      news = newsByLoop.computeIfAbsent(hosted.loop(), loop -> new LinkedHashSet<>());
       replica = entrance.of(hosted, leader);
     }
 
@@ -182,7 +184,7 @@ public final class StoreReplicas implements Replicas {
 
     @Override
     public void changed() {
-      if (news.isEmpty()) tellSoon(hosted.loop());
+      if (news.isEmpty()) tellSoon(hosted.loop(), news);
       news.add(this);
     }
 

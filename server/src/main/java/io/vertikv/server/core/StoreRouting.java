@@ -1,7 +1,6 @@
 package io.vertikv.server.core;
 
 import io.vertikv.placement.tso.TimestampRequest;
-import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.resp.node.DiskRoom;
 import io.vertikv.resp.type.RedisUnits;
 import io.vertikv.store.loop.Loop;
@@ -11,6 +10,7 @@ import io.vertikv.txn.coordinate.Coordinator;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.coordinate.TransactionCleaner;
 import io.vertikv.txn.coordinate.TransactionCounters;
+import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.route.RegionRouter;
 import io.vertikv.txn.route.RouteConfig;
@@ -20,6 +20,7 @@ import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteLookup;
 import io.vertikv.txn.route.remote.OperationDispatcher;
 import io.vertikv.txn.route.wire.OperationReader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -27,42 +28,47 @@ import java.util.function.LongConsumer;
 /** How a node's commands reach regions, here or on other stores: routes, routers and coordinators of transactions. */
 public final class StoreRouting {
 
+  /** What a loop does for the regions that it leads. */
+  private record OfLoop(RegionRouter router, TransactionCleaner cleaner, FullDisk fullDisk) {}
+
   private final SharedStore store;
   private final NodePorts ports;
   private final RouteConfig config;
-  private final Loop loop;
-  private final TimestampSource timestamps;
+  private final RegionLoops loops;
   private final ReadTimestamps reads;
   private final RouteCache routes = new RouteCache();
   private final TransactionCounters counters = new TransactionCounters();
   private final StoreReplicas replicas;
-  private final RegionRouter home;
-  private final TransactionCleaner cleaner;
+  /** By loop. */
+  private final List<OfLoop> ofLoops = new ArrayList<>();
   private final RemoteRoutes remote;
-  private final FullDisk fullDisk;
   private Runnable learned = () -> {};
 
-  /** @param timestamps of the home loop */
-  StoreRouting(SharedStore store, RouteConfig config, TimestampSource timestamps, ReadTimestamps reads) {
+  StoreRouting(SharedStore store, RegionLoops loops, RouteConfig config, ReadTimestamps reads) {
     this.store = store;
     this.config = config;
-    this.timestamps = timestamps;
+    this.loops = loops;
     this.reads = reads;
     ports = store.ports();
-    loop = ports.links().home();
+    Loop loop = ports.links().home();
     Transport transport = ports.links().transport(loop);
     replicas = new StoreReplicas(ports.store(), routes, (hosted, leader) -> ports.probe().localReplica(hosted,
         new RoutedGateway.Replica(hosted.id(), ports.store(), hosted.loop(), hosted.executor(),
             hosted.executor()::readHere, leader),
         leader));
-    home = router(loop);
-    cleaner = new TransactionCleaner(coordinator(loop, home));
+    for (StoreLoop each : loops.all()) ofLoops.add(ofLoop(each));
     remote = new RemoteRoutes(routes, replicas, new RouteLookup(loop, transport, this::others), ports.links()::reaches,
         () -> learned.run());
-    fullDisk = new FullDisk(loop, transport, ports.storage().room(), this::led);
-    store.handle(RequestKind.ROOM, fullDisk);
+    store.handle(RequestKind.ROOM, ofLoops.getFirst().fullDisk);
     store.handle(RequestKind.ROUTES, RouteLookup.dispatcher(routes, transport));
     store.handle(RequestKind.SYNCED, StoreSyncs.handler(loop, transport, ports.storage()::whenSynced));
+  }
+
+  private OfLoop ofLoop(StoreLoop owner) {
+    Loop at = owner.loop();
+    RegionRouter router = router(at);
+    return new OfLoop(router, new TransactionCleaner(coordinator(at, router)),
+        new FullDisk(at, ports.links().transport(at), ports.storage().room(), () -> led(owner)));
   }
 
   /** Creates the router of a front-end loop. Call it on that loop. */
@@ -85,22 +91,28 @@ public final class StoreRouting {
   }
 
   private void timestamp(Loop at, LongConsumer told) {
-    loop.execute(() -> TimestampRequest.of(timestamps, ts -> at.execute(() -> told.accept(ts))));
+    StoreLoop source = loops.of(at);
+    source.loop().execute(() -> TimestampRequest.of(source.timestamps(), ts -> at.execute(() -> told.accept(ts))));
   }
 
   /** Runs the operations that other stores send, as decoded by these readers. Before the start. */
   void serve(Function<Loop, OperationReader> readers) {
-    OperationDispatcher operations = new OperationDispatcher(replicas, readers, RedisUnits.INSTANCE, config.limits());
-    replicas.onLeaving(operations::forget);
-    store.handle(RequestKind.OPERATIONS, operations.handler(loop, ports.links().transport(loop)));
+    List<OperationDispatcher> dispatchers = new ArrayList<>();
+    for (StoreLoop each : loops.all()) {
+      Loop at = each.loop();
+      dispatchers.add(new OperationDispatcher(at, ports.links().transport(at), replicas, () -> readers.apply(at),
+          RedisUnits.INSTANCE, config.limits()));
+      each.handle(RequestKind.OPERATIONS, dispatchers.getLast());
+    }
+    replicas.onLeaving(replica -> dispatchers.get(loops.of(replica).index()).forget(replica.id()));
   }
 
   List<Long> others() {
     return ports.member().addresses().get().keySet().stream().filter(id -> id != ports.store()).toList();
   }
 
-  private List<FullDisk.Led> led() {
-    return store.host().all().stream().filter(region -> region.group().leads())
+  private static List<FullDisk.Led> led(StoreLoop loop) {
+    return loop.regions().stream().filter(region -> region.group().leads())
         .map(region -> new FullDisk.Led(region.group(), region.executor()::transferLeader)).toList();
   }
 
@@ -113,17 +125,17 @@ public final class StoreRouting {
   }
 
   /** @param regions those whose turn it is */
-  void everySecond(List<RegionHost.Hosted> regions) {
-    fullDisk.everySecond();
+  void everySecond(StoreLoop loop, List<RegionHost.Hosted> regions) {
+    OfLoop own = ofLoops.get(loop.index());
+    own.fullDisk.everySecond();
     for (RegionHost.Hosted region : regions) {
       if (!region.executor().serving()) continue;
-      cleaner.settle(region.executor().silentTransactions(TransactionCleaner.SILENCE_NANOS_MAX));
-      cleaner.clean(region.id(), region.executor().steps(), home.whereLed(region.id()));
+      own.cleaner.settle(region.executor().silentTransactions(TransactionCleaner.SILENCE_NANOS_MAX));
+      own.cleaner.clean(region.id(), region.executor().steps(), own.router.whereLed(region.id()));
     }
   }
 
-  void refreshRoutes() {
-    replicas.look();
+  void refreshRemoteRoutes() {
     if (!ports.member().isAlone()) remote.look();
   }
 
@@ -138,7 +150,12 @@ public final class StoreRouting {
   }
 
   /** The router of the home loop. */
-  public RegionRouter home() { return home; }
+  public RegionRouter home() { return ofLoops.getFirst().router; }
+
+  /** The way to a local replica while it leads, to be used on its loop. */
+  RegionGateway whereLed(RegionHost.Hosted region) {
+    return ofLoops.get(loops.of(region).index()).router.whereLed(region.id());
+  }
 
   public RouteCache routes() { return routes; }
 

@@ -27,7 +27,7 @@ public interface StoreStorage {
   /** Makes a group's log continue from what the engine has applied. Only before {@link #startWriting}; blocks. */
   void adopt(long group, long appliedIndex, long appliedTerm);
 
-  /** Starts the log writer and the apply thread. */
+  /** Starts the log writer. */
   void startWriting();
 
   /** Available after {@link #startWriting}. */
@@ -36,7 +36,8 @@ public interface StoreStorage {
   /** @see StoreSyncs.Disk */
   void whenSynced(Loop loop, Consumer<Boolean> told);
 
-  ApplyWorker apply();
+  /** The apply thread of a loop, which the first call starts. Any thread. */
+  ApplyWorker apply(Loop loop);
 
   /** For cold reads and other short blocking work. */
   Executor workers();

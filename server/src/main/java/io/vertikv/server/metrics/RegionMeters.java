@@ -2,8 +2,9 @@ package io.vertikv.server.metrics;
 
 import io.vertikv.store.loop.Durations;
 import io.vertikv.txn.region.RegionTimings;
+import java.util.Collection;
 
-/** Counts a region's runs and batches. Only its loop writes; others may see figures that lag. */
+/** Counts the runs and batches of one loop's regions. Only that loop writes; others may see figures that lag. */
 public final class RegionMeters implements RegionTimings {
   private final Durations queued = new Durations();
   private final Durations runs = new Durations();
@@ -24,6 +25,20 @@ public final class RegionMeters implements RegionTimings {
     released += operations;
     proposed.record(proposeNanos);
     committed.record(commitNanos);
+  }
+
+  /** A moment's view of several loops. */
+  public static RegionMeters sum(Collection<RegionMeters> all) {
+    RegionMeters sum = new RegionMeters();
+    for (RegionMeters each : all) {
+      sum.queued.add(each.queued);
+      sum.runs.add(each.runs);
+      sum.proposed.add(each.proposed);
+      sum.committed.add(each.committed);
+      sum.operations += each.operations;
+      sum.released += each.released;
+    }
+    return sum;
   }
 
   /** How long a run's first operation had been in the inbox. */

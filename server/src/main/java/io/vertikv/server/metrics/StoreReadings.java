@@ -17,7 +17,7 @@ public record StoreReadings(OfLoop loop, RegionMeters region, EngineStats engine
     TransactionCounters transactions, long safePointLagMillis, ClusterVersion version) {
 
   /**
-   * What only the loop of the regions may look at; figures of several are added up.
+   * What only the loops of the regions may look at; figures of several are added up.
    *
    * @param applyLag   entries that are committed and not yet applied
    * @param timestamps given out so far
@@ -38,5 +38,12 @@ public record StoreReadings(OfLoop loop, RegionMeters region, EngineStats engine
    */
   public record OfGroup(String name, int leads, long term, long commitIndex, long appliedIndex, long answering,
       long lag,
-      GroupSnapshots.Tally snapshots) {}
+      GroupSnapshots.Tally snapshots) {
+    /** Of the replicas of two loops together. */
+    public OfGroup plus(OfGroup more) {
+      return new OfGroup(name, leads + more.leads, Math.max(term, more.term), commitIndex + more.commitIndex,
+          appliedIndex + more.appliedIndex, Math.max(answering, more.answering), Math.max(lag, more.lag),
+          snapshots.plus(more.snapshots));
+    }
+  }
 }

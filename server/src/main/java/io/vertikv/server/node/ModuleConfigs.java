@@ -47,9 +47,11 @@ public final class ModuleConfigs {
     RocksConfig defaults = RocksConfig.defaults(Math.max(RocksConfig.MEMORY_BYTES_MIN,
         node.memory().blockCacheBytes() + node.memory().memtableBytes()));
     long memtables = node.memory().memtableBytes();
+    int loops = node.server().eventLoops();
+    int jobs = Math.min(loops * defaults.backgroundJobs(), RocksConfig.BACKGROUND_JOBS_MAX);
     return new RocksConfig(defaults.cacheBytes(), memtables, memtables / 2, defaults.blockBytes(),
-        defaults.bloomBitsPerKey(), defaults.tableFileBytes(), defaults.backgroundJobs(), defaults.openFilesMax(),
-        defaults.writeBytesPerSecondMax(), defaults.statistics());
+        defaults.bloomBitsPerKey(), defaults.tableFileBytes(), jobs, defaults.openFilesMax(),
+        defaults.writeBytesPerSecondMax(), defaults.statistics(), loops);
   }
 
   public static RaftLogConfig log(NodeConfig node) {

@@ -19,6 +19,9 @@ final class FileSnapshots implements SnapshotTransfer {
   }
 
   @Override
+  public long groupOf(byte[] payload) { return snapshots.groupOf(payload); }
+
+  @Override
   public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
     snapshots.asked(fromStore, payload, answer);
   }

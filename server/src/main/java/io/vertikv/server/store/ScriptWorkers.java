@@ -13,18 +13,17 @@ import java.util.function.Consumer;
  * whose own script still waits for a thread. The queues are bounded by the limits on operations in flight.
  */
 final class ScriptWorkers implements BlockingWorkers {
-  private static final int THREADS = 4;
-
   private final ExecutorService oneRegion;
   private final ExecutorService severalRegions;
 
-  ScriptWorkers(Consumer<Throwable> fatal) {
-    oneRegion = pool("script-", fatal);
-    severalRegions = pool("wide-script-", fatal);
+  /** @param threads of each pool */
+  ScriptWorkers(int threads, Consumer<Throwable> fatal) {
+    oneRegion = pool("script-", threads, fatal);
+    severalRegions = pool("wide-script-", threads, fatal);
   }
 
-  private static ExecutorService pool(String name, Consumer<Throwable> fatal) {
-    return Executors.newFixedThreadPool(THREADS, Thread.ofPlatform().daemon().name(name, 0)
+  private static ExecutorService pool(String name, int threads, Consumer<Throwable> fatal) {
+    return Executors.newFixedThreadPool(threads, Thread.ofPlatform().daemon().name(name, 0)
         .uncaughtExceptionHandler((thread, failure) -> fatal.accept(failure)).factory());
   }
 

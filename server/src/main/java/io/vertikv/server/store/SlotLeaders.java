@@ -5,6 +5,7 @@ import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.cluster.ClusterMap.Range;
 import io.vertikv.server.cluster.ClientAddress;
+import io.vertikv.server.core.StoreLoop;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.store.bytes.Digest;
 import io.vertikv.store.group.RaftGroup;
@@ -13,19 +14,23 @@ import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
 
 /**
- * Who leads which slots, as cluster-aware clients are told by this node. Looked at on the store's loop, once a second and with
+ * Who leads which slots, as cluster-aware clients are told by this node. Looked at on the home loop, once a second and with
  * every change of a leader; read by all loops.
  */
 final class SlotLeaders {
+  /** Of one loop's replicas: the sum of their terms, and the highest index of each store. */
+  private record Positions(long terms, Map<Long, Long> offsets) {}
+
   private final StoreMembership member;
+  private final Map<StoreLoop, Positions> positions = new ConcurrentHashMap<>();
   private volatile ClientAddress own;
   private volatile ClusterMap map;
   private volatile boolean stopping;
@@ -55,19 +60,27 @@ final class SlotLeaders {
 
   ClusterMap map() { return map; }
 
-  /**
-   * @param known  the routes of all regions; the same list as long as they are the same
-   * @param held   of which this store has a replica
-   */
-  void look(List<RegionRoute> known, Collection<RegionHost.Hosted> held, LongPredicate reaches) {
+  /** On that loop: takes a reading for the next {@link #look}. */
+  void read(StoreLoop loop) {
+    Map<Long, Long> offsets = new HashMap<>();
+    long terms = 0;
+    for (RegionHost.Hosted region : loop.regions()) {
+      offsets(region.group(), region.group().leaderStore(), offsets);
+      terms += region.group().term();
+    }
+    positions.put(loop, new Positions(terms, offsets));
+  }
+
+  /** @param known the routes of all regions; the same list as long as they are the same */
+  void look(List<RegionRoute> known, LongPredicate reaches) {
     if (known != routes) ranges = ranges(known);
     routes = known;
     Map<Long, Long> offsets = new HashMap<>();
     long epoch = 0;
     for (RegionRoute route : routes) epoch += route.epoch().version();
-    for (RegionHost.Hosted region : held) {
-      offsets(region.group(), region.group().leaderStore(), offsets);
-      epoch += region.group().term();
+    for (Positions each : positions.values()) {
+      each.offsets.forEach((store, index) -> offsets.merge(store, index, Long::max));
+      epoch += each.terms;
     }
     map = new ClusterMap(epoch, member.store(), nodes(offsets, reaches), ranges);
     ranges = map.ranges();

@@ -51,6 +51,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -63,7 +65,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a store has on disk, and the threads that touch it: the Raft log with its writer, the engine with its apply thread,
+ * What a store has on disk, and the threads that touch it: the Raft log with its writer, the engine with an apply thread for each loop,
  * workers for cold reads.
  *
  * <pre>
@@ -78,7 +80,7 @@ public final class StoreDisk implements StoreStorage {
   public static final String ENGINE_FOLDER = "engine";
   public static final String SNAPSHOT_FOLDER = "snapshots";
   private static final Logger LOG = LoggerFactory.getLogger(StoreDisk.class);
-  private static final int WORKERS = 4;
+  private static final int WORKERS_MIN = 4;
   private static final int WORKERS_END_SECONDS = 5;
   /** The log may go so far below the free space at which data is refused: a node must start on a disk that is full. */
   private static final int LOG_FREE_PART = 2;
@@ -87,7 +89,7 @@ public final class StoreDisk implements StoreStorage {
   private final RocksEngine engine;
   private final SegmentedLog log;
   private final SnapshotStore snapshots;
-  private final ApplyWorker apply;
+  private final Map<Loop, ApplyWorker> applies = new ConcurrentHashMap<>();
   private final ExecutorService workers;
   private final ScriptWorkers scriptWorkers;
   private final LogCompactor keeper;
@@ -118,10 +120,10 @@ public final class StoreDisk implements StoreStorage {
     this.context = context;
     this.engine = engine;
     this.log = log;
-    this.apply = new ApplyWorker(engine, context.fatal()::accept);
-    this.workers = Executors.newFixedThreadPool(WORKERS, Thread.ofPlatform().daemon().name("worker-", 0)
+    int threads = Math.max(WORKERS_MIN, context.config().server().eventLoops());
+    this.workers = Executors.newFixedThreadPool(threads, Thread.ofPlatform().daemon().name("worker-", 0)
         .uncaughtExceptionHandler((thread, failure) -> context.fatal().accept(failure)).factory());
-    this.scriptWorkers = new ScriptWorkers(context.fatal());
+    this.scriptWorkers = new ScriptWorkers(threads, context.fatal());
     this.keeper = new LogCompactor(engine, workers, log::liveBytes, this::logBytesMax, () -> roomToFlush);
   }
 
@@ -263,7 +265,6 @@ public final class StoreDisk implements StoreStorage {
   public void startWriting() {
     writer = LogWriter.start(log, ModuleConfigs.writer(context.config()), System::nanoTime, this::synced,
         context.fatal());
-    apply.start();
     look();
     saveSpace();
   }
@@ -291,7 +292,13 @@ public final class StoreDisk implements StoreStorage {
   public LogWriter writer() { return writer; }
 
   @Override
-  public ApplyWorker apply() { return apply; }
+  public synchronized ApplyWorker apply(Loop loop) {
+    return applies.computeIfAbsent(loop, absent -> {
+      ApplyWorker apply = new ApplyWorker(engine, context.fatal()::accept);
+      apply.start("apply-" + applies.size());
+      return apply;
+    });
+  }
 
   @Override
   public ExecutorService workers() { return workers; }
@@ -439,13 +446,13 @@ public final class StoreDisk implements StoreStorage {
   }
 
   /** Everything accepted is written and applied; blocks. */
-  void close(Executor loop) throws InterruptedException {
+  void close(List<Executor> loops) throws InterruptedException {
     if (writer != null) {
       writer.close();
-      CountDownLatch acknowledged = new CountDownLatch(1);
-      loop.execute(acknowledged::countDown);
+      CountDownLatch acknowledged = new CountDownLatch(loops.size());
+      loops.forEach(loop -> loop.execute(acknowledged::countDown));
       acknowledged.await();
-      apply.close();
+      applies.values().forEach(ApplyWorker::close);
     }
     engine.endCompactions();
     if (!scriptWorkers.close(WORKERS_END_SECONDS))
@@ -464,7 +471,7 @@ public final class StoreDisk implements StoreStorage {
   /** The store could not be opened; the process may go on. Blocks. */
   void closeAfter(RuntimeException failure) {
     try {
-      close(Runnable::run);
+      close(List.of());
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException also) {

@@ -5,6 +5,7 @@ import io.vertikv.raft.membership.Membership;
 import io.vertikv.resp.admin.ServerFacts;
 import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.core.NodePorts;
+import io.vertikv.server.core.StoreLoop;
 import io.vertikv.server.core.StoreReplicas;
 import io.vertikv.server.metrics.StoreReadings;
 import io.vertikv.store.group.GroupSnapshots;
@@ -14,61 +15,87 @@ import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 
 /**
- * What a store's groups look like, read on their loop once a second for those who ask on other threads. With several regions
- * their figures are added up: INFO and the metrics tell of the data as a whole.
+ * The state of a store's groups for INFO and the metrics. Each loop reads its own groups once a second, and any thread may add up the latest
+ * readings.
  */
 final class StoreGauges {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
+  /**
+   * One loop's reading.
+   *
+   * @param quorum of the store's first region; 0 if another loop has it
+   */
+  private record Part(RegionExecutor.Stats stats, StoreReadings.OfGroup data, int snapshots, int regions, int quorum) {
+    Part plus(Part more) {
+      return new Part(stats.plus(more.stats), data.plus(more.data), snapshots + more.snapshots, regions + more.regions,
+          Math.max(quorum, more.quorum));
+    }
+  }
+
+  /** What only the home loop reads. The leader is that of the store's first region, which stands for all of them. */
+  private record OfHome(StoreReadings.OfGroup placement, int leaderless, long leader, long leaderAgeMillis) {}
+
   private final long store;
   private final Loop loop;
   private final NodeCore core;
-  private final GroupSnapshots snapshots;
+  private final Function<Loop, GroupSnapshots> snapshotsOf;
   private final StoreReplicas replicas;
   private final LongPredicate reaches;
-  private volatile StoreReadings.OfLoop ofLoop;
-  private volatile ServerFacts.Replication replication;
+  private final Map<Loop, Part> parts = new ConcurrentHashMap<>();
+  private volatile OfHome ofHome;
   private long leaderHeardNanos;
   private boolean leaderHeard;
 
-  StoreGauges(NodeCore core, GroupSnapshots snapshots) {
+  /** Before anything starts. */
+  StoreGauges(NodeCore core, Function<Loop, GroupSnapshots> snapshotsOf) {
     NodePorts ports = core.store().ports();
     this.core = core;
-    this.snapshots = snapshots;
+    this.snapshotsOf = snapshotsOf;
     store = ports.member().store();
     loop = ports.links().home();
     replicas = core.routing().replicas();
     reaches = ports.links()::reaches;
-    read();
+    core.loops().all().forEach(this::read);
   }
 
-  StoreReadings.OfLoop ofLoop() { return ofLoop; }
+  StoreReadings.OfLoop ofLoop() {
+    Part all = sum();
+    OfHome home = ofHome;
+    return new StoreReadings.OfLoop(all.stats, all.data.commitIndex() - all.data.appliedIndex(),
+        core.placementPeer().oracle().given(), all.snapshots, all.regions, home.leaderless,
+        core.store().quarantine().all().size(), List.of(home.placement, all.data));
+  }
 
-  ServerFacts.Replication replication() { return replication; }
+  ServerFacts.Replication replication() {
+    Part all = sum();
+    if (all.regions == 0) return new ServerFacts.Replication(store, 0, 0, 0, 0, 0, 0, -1);
+    OfHome home = ofHome;
+    return new ServerFacts.Replication(store, home.leader, (int) all.data.answering(), all.data.term(),
+        all.data.commitIndex(), all.data.appliedIndex(), all.quorum, home.leaderAgeMillis);
+  }
 
-  /** On the loop, or before anything starts. */
-  void read() {
-    Collection<RegionHost.Hosted> regions = core.store().host().all();
-    StoreReadings.OfGroup data = ofAll(regions);
+  private Part sum() { return parts.values().stream().reduce(Part::plus).orElseThrow(); }
+
+  /** On that loop. */
+  void read(StoreLoop owner) {
+    Collection<RegionHost.Hosted> regions = owner.regions();
+    GroupSnapshots snapshots = snapshotsOf.apply(owner.loop());
+    RegionHost.Hosted first = core.store().host().all().stream().findFirst().orElse(null);
     RegionExecutor.Stats stats = regions.stream().map(each -> each.executor().stats())
         .reduce(RegionExecutor.Stats.NONE, RegionExecutor.Stats::plus);
-    ofLoop = new StoreReadings.OfLoop(stats, data.commitIndex() - data.appliedIndex(),
-        core.placementPeer().oracle().given(),
-        snapshots.underWay(), regions.size(), replicas.leaderlessCount(), core.store().quarantine().all().size(),
-        List.of(ofGroup("placement", core.placementPeer().group()), data));
-    replication = replication(regions, data);
-  }
-
-  /** Who leads the first region that is here stands for all of them. */
-  private ServerFacts.Replication replication(Collection<RegionHost.Hosted> regions, StoreReadings.OfGroup data) {
-    if (regions.isEmpty()) return new ServerFacts.Replication(store, 0, 0, 0, 0, 0, 0, -1);
-    RegionHost.Hosted first = regions.iterator().next();
-    long leads = replicas.leaderOf(first.id());
-    return new ServerFacts.Replication(store, leads, (int) data.answering(), data.term(), data.commitIndex(),
-        data.appliedIndex(), quorum(first.group().membership()), leaderAge(leads));
+    int quorum = first != null && first.loop().equals(owner.loop()) ? quorum(first.group().membership()) : 0;
+    parts.put(owner.loop(), new Part(stats, ofAll(regions, snapshots), snapshots.underWay(), regions.size(), quorum));
+    if (owner.index() != 0) return;
+    long leader = first == null ? 0 : replicas.leaderOf(first.id());
+    ofHome = new OfHome(ofGroup("placement", core.placementPeer().group(), snapshots), replicas.leaderlessCount(),
+        leader, leaderAge(leader));
   }
 
   /** How many stores a write is on at least when it is acknowledged. */
@@ -85,14 +112,14 @@ final class StoreGauges {
     return leaderHeard ? (nowNanos - leaderHeardNanos) / NANOS_PER_MILLI : -1;
   }
 
-  private StoreReadings.OfGroup ofGroup(String name, RaftGroup group) {
+  private static StoreReadings.OfGroup ofGroup(String name, RaftGroup group, GroupSnapshots snapshots) {
     RaftStatus status = group.status();
     return new StoreReadings.OfGroup(name, group.leads() ? 1 : 0, group.term(), status.commitIndex(),
         status.appliedIndex(), answering(status), lag(status), snapshots.tally(group.id()));
   }
 
   /** Indexes are added up; of how many followers answer, the best; of how far they lag, the worst. Of groups that sleep one stands for the others. */
-  private StoreReadings.OfGroup ofAll(Collection<RegionHost.Hosted> regions) {
+  private static StoreReadings.OfGroup ofAll(Collection<RegionHost.Hosted> regions, GroupSnapshots snapshots) {
     int leads = 0;
     long term = 0;
     long committed = 0;

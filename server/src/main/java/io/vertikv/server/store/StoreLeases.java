@@ -36,7 +36,7 @@ final class StoreLeases {
   /** Any thread. */
   LeaseReadings readings() { return readings; }
 
-  /** On the store's loop; a worker measures. Nothing is judged before the free space is known. */
+  /** On the home loop; a worker measures. Nothing is judged before the free space is known. */
   void look(Collection<RegionHost.Hosted> regions, long nowMillis) {
     if (disk.space().capacity() == 0 || !measuring.compareAndSet(false, true)) return;
     List<LeaseSizes.Replica> leased = new ArrayList<>();

@@ -39,8 +39,8 @@ import io.vertikv.store.group.GroupLimits;
 import io.vertikv.store.group.GroupSnapshots;
 import io.vertikv.store.group.LoopGroups;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.StoreAddress;
+import io.vertikv.store.snapshot.SnapshotBudget;
 import io.vertikv.store.snapshot.SnapshotConfig;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
@@ -56,9 +56,12 @@ import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -84,14 +87,16 @@ public final class StoreService implements Service {
   private final ClusterVersion version;
   private final StoreWire wire;
   private final Loop loop;
-  private final RegionMeters regionMeters = new RegionMeters();
+  /** By loop; both are filled while the core is built. */
+  private final Map<Loop, RegionMeters> regionMeters = new HashMap<>();
+  private final Map<Loop, GroupSnapshots> snapshots = new HashMap<>();
+  private final SnapshotBudget snapshotBudget = new SnapshotBudget(SnapshotConfig.defaults());
   private final NodeCore core;
   private final RegionHost host;
   private final StoreLeases leases;
   private final StoreGauges gauges;
   private final SlotLeaders slots;
   private final DepartedStores departed;
-  private GroupSnapshots snapshots;
   private long secondTimer = -1;
   private long garbageTimer = -1;
   private boolean slotsMoved;
@@ -108,11 +113,12 @@ public final class StoreService implements Service {
     wire = StoreWire.open(context, member, version, random.nextLong());
     loop = wire.home();
     core = new NodeCore(new NodePorts(member, version, disk, wire, this::openSnapshots, SecureRandom::new,
-        () -> new SplittableRandom(random.nextLong()), context.fatal()::accept, regionMeters, coreConfig(config),
+        () -> new SplittableRandom(random.nextLong()), context.fatal()::accept,
+        at -> regionMeters.computeIfAbsent(at, absent -> new RegionMeters()), coreConfig(config),
         CoreProbe.NONE));
     host = core.store().host();
     leases = new StoreLeases(disk, config.storage());
-    gauges = new StoreGauges(core, snapshots);
+    gauges = new StoreGauges(core, snapshots::get);
     slots = new SlotLeaders(member, new ClientAddress(config.listen().bind(), config.listen().port(), 0));
     StorePlacement placement = core.placement();
     departed = new DepartedStores(member, wire::reaches, placement.client());
@@ -124,7 +130,8 @@ public final class StoreService implements Service {
         new DataCheck(member.store(), routes(), core.routing().replicas(), core::isRemoved,
             core.routing()::remoteLeadersReached, wire::troubles));
     context.readiness().check("replicas", this::whole);
-    lookAtSlots();
+    core.loops().all().forEach(slots::read);
+    slots.look(routes().routes(), wire::reaches);
   }
 
   /** Opens log and engine: blocks. */
@@ -171,11 +178,12 @@ public final class StoreService implements Service {
   private static String at(String host, int port) { return port == 0 ? "" : new StoreAddress(host, port).toString(); }
 
   private SnapshotTransfer openSnapshots(Loop at, LoopGroups groups, GroupSnapshots.Bounds bounds) {
-    snapshots = new GroupSnapshots(
+    GroupSnapshots own = new GroupSnapshots(
         new GroupSnapshots.Environment(at, disk.workers(), wire.transport(at), disk.engine(), disk.snapshots()),
-        SnapshotConfig.defaults(), groups, context.fatal()::accept);
-    snapshots.confine(bounds);
-    return new FileSnapshots(snapshots);
+        snapshotBudget, groups, context.fatal()::accept);
+    own.confine(bounds);
+    snapshots.put(at, own);
+    return new FileSnapshots(own);
   }
 
   @Override
@@ -235,13 +243,13 @@ public final class StoreService implements Service {
 
   private void lookAtSlots() {
     slotsMoved = false;
-    slots.look(routes().routes(), host.all(), wire::reaches);
+    core.loops().onEach(slots::read);
+    slots.look(routes().routes(), wire::reaches);
   }
 
   @Override
   public Future<?> start() {
-    LoopGroups none = new LoopGroups(new RequestDispatcher(), (fromStore, message) -> null);
-    return wire.start(core, none).compose(listening -> run());
+    return wire.start(core).compose(listening -> run());
   }
 
   private Future<Void> run() {
@@ -262,9 +270,9 @@ public final class StoreService implements Service {
   private void whenAllServe(Runnable then) {
     Collection<RegionHost.Hosted> regions = List.copyOf(host.all());
     AtomicInteger missing = new AtomicInteger(regions.size());
-    for (RegionHost.Hosted region : regions) region.executor().whenServing(() -> {
-      if (missing.decrementAndGet() == 0) then.run();
-    });
+    for (RegionHost.Hosted region : regions) region.loop().execute(() -> region.executor().whenServing(() -> {
+      if (missing.decrementAndGet() == 0) loop.execute(then);
+    }));
   }
 
   private void everySecond() {
@@ -272,7 +280,7 @@ public final class StoreService implements Service {
     departed.everySecond();
     disk.check();
     if (seconds++ % core.secondsPerPass() != 0) return;
-    gauges.read();
+    core.loops().onEach(gauges::read);
     leases.look(host.all(), loop.wallMillis());
     lookAtSlots();
   }
@@ -280,7 +288,8 @@ public final class StoreService implements Service {
   /** For metrics; any thread. */
   public StoreReadings readings() {
     long forgotten = host.all().stream().mapToLong(region -> region.executor().garbageForgotten()).sum();
-    return new StoreReadings(gauges.ofLoop(), regionMeters, disk.engineStats(), disk.writer().counters(),
+    return new StoreReadings(gauges.ofLoop(), RegionMeters.sum(regionMeters.values()), disk.engineStats(),
+        disk.writer().counters(),
         disk.writer().queueBytes(), disk.logBytes(), disk.syncs(), forgotten, wire.counters(),
         core.routing().counters(), host.safePoint().lagMillis(loop.wallMillis()), version);
   }
@@ -307,7 +316,7 @@ public final class StoreService implements Service {
     core.store().quarantine().stop();
     loop.execute(core::stop);
     return wire.stop().eventually(() -> vertx.executeBlocking(() -> {
-      disk.close(loop::execute);
+      disk.close(wire.loops().stream().<Executor>map(each -> each::execute).toList());
       return null;
     }));
   }

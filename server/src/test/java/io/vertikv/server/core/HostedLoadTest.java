@@ -10,17 +10,33 @@ import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.resp.type.RedisUnits;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.region.RegionTraffic;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class HostedLoadTest {
   private static byte[] key(String name) { return RedisKeys.header(0, name.getBytes(StandardCharsets.UTF_8)); }
 
   private static List<LoadBucket> buckets(List<byte[]> keys) {
-    return HostedLoad.buckets(keys, KeyRange.ALL, RedisUnits.INSTANCE);
+    return HostedLoad.buckets(single(keys), KeyRange.ALL, RedisUnits.INSTANCE);
+  }
+
+  private static List<RegionTraffic.Sample> single(List<byte[]> keys) {
+    return keys.stream().map(key -> new RegionTraffic.Sample(key, key)).toList();
+  }
+
+  @Test
+  void noBucketBeginsBetweenKeysThatAreUsedTogether() {
+    List<byte[]> keys = IntStream.range(0, 200).mapToObj(i -> key("key:" + i)).sorted(Arrays::compareUnsigned).toList();
+    List<RegionTraffic.Sample> samples = new ArrayList<>(single(keys.subList(0, 100)));
+    for (int i = 0; i < 5; i++) samples.add(new RegionTraffic.Sample(keys.getFirst(), keys.getLast()));
+    assertTrue(HostedLoad.buckets(samples, KeyRange.ALL, RedisUnits.INSTANCE).size() > 1, "few span a border");
+    for (int i = 0; i < 5; i++) samples.add(new RegionTraffic.Sample(keys.getFirst(), keys.getLast()));
+    assertEquals(1, HostedLoad.buckets(samples, KeyRange.ALL, RedisUnits.INSTANCE).size());
   }
 
   @Test
@@ -52,6 +68,6 @@ class HostedLoadTest {
     keys.add(key("{hot}:2"));
     assertEquals(List.of(100L, 1L), buckets(keys).stream().map(LoadBucket::load).toList());
     KeyRange other = RedisKeys.slot(0, slotOf(key("hot")) + 1);
-    assertEquals(List.of(), HostedLoad.buckets(keys, other, RedisUnits.INSTANCE));
+    assertEquals(List.of(), HostedLoad.buckets(single(keys), other, RedisUnits.INSTANCE));
   }
 }

@@ -40,7 +40,7 @@ class SeniorityTest {
     List<Long> seniors = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {
       long self = i + 1;
-      nodes.get(i).look(ROUTES, List.of(), other -> self != cutOff && other != cutOff);
+      nodes.get(i).look(ROUTES, other -> self != cutOff && other != cutOff);
       seniors.add(nodes.get(i).map().senior().store());
     }
     return seniors;

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes committed entries of all groups into the engine, in the order in which they came, on a lane of its own:
+ * Writes committed entries of one loop's groups into the engine, in the order in which they came, on a lane of its own:
  * everything that waits goes into one engine batch, and every loop gets one task that says so.
  *
  * <p>Producers are event loops and must not wait, so the queue takes whatever comes. What bounds it is that every group
@@ -82,8 +82,11 @@ public final class ApplyWorker {
   }
 
   /** Before the first entry is submitted. */
-  public void start() {
-    lane = lanes.start("apply", new Work(), this::fail);
+  public void start() { start("apply"); }
+
+  /** The same with a name for the thread. */
+  public void start(String name) {
+    lane = lanes.start(name, new Work(), this::fail);
   }
 
   /** Applies the entries; the target hears of it on the loop. No entries: only a chance to collect garbage. */

@@ -16,7 +16,7 @@ import io.vertikv.store.snapshot.RegionSource;
 import io.vertikv.store.snapshot.RestoreOutcome;
 import io.vertikv.store.snapshot.SendOutcome;
 import io.vertikv.store.snapshot.SnapshotArrival;
-import io.vertikv.store.snapshot.SnapshotConfig;
+import io.vertikv.store.snapshot.SnapshotBudget;
 import io.vertikv.store.snapshot.SnapshotHost;
 import io.vertikv.store.snapshot.SnapshotId;
 import io.vertikv.store.snapshot.SnapshotReceiver;
@@ -112,15 +112,15 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
    *
    * @param fatal told when the engine failed halfway through a restore: only the next start can mend that
    */
-  public GroupSnapshots(Environment place, SnapshotConfig config, LoopGroups groups, Consumer<RuntimeException> fatal) {
+  public GroupSnapshots(Environment place, SnapshotBudget budget, LoopGroups groups, Consumer<RuntimeException> fatal) {
     this.place = place;
     this.groups = groups;
     this.fatal = fatal;
     sender = new SnapshotSender(
         new SnapshotSender.Environment(place.loop(), place.workers(), place.transport(), place.engine(), place.store()),
-        config);
+        budget);
     receiver = new SnapshotReceiver(
-        new SnapshotReceiver.Environment(place.loop(), place.workers(), place.engine(), place.store(), this), config);
+        new SnapshotReceiver.Environment(place.loop(), place.workers(), place.engine(), place.store(), this), budget);
   }
 
   /**
@@ -174,6 +174,9 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
   }
 
   private void count(long group, Tally one) { tallies.merge(group, one, Tally::plus); }
+
+  @Override
+  public long groupOf(byte[] payload) { return SnapshotReceiver.regionOf(payload); }
 
   @Override
   public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {

@@ -128,6 +128,13 @@ public final class RemovalNotices implements RequestDispatcher.RequestHandler {
   }
 
   @Override
+  public long groupOf(byte[] payload) {
+    ByteReader in = new ByteReader(payload, 1, payload.length - 1);
+    in.u8();
+    return in.u64();
+  }
+
+  @Override
   public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
     int what;
     long id;

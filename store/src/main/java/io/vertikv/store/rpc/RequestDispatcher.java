@@ -1,5 +1,6 @@
 package io.vertikv.store.rpc;
 
+import io.vertikv.store.bytes.MalformedBytes;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
@@ -16,6 +17,13 @@ public final class RequestDispatcher {
      */
     void asked(long fromStore, byte[] payload, Consumer<byte[]> answer);
 
+    /**
+     * The group on whose loop the request must be handled; 0: the home loop. Called from any thread.
+     *
+     * @throws MalformedBytes if the payload is too short
+     */
+    default long groupOf(byte[] payload) { return 0; }
+
     /** The connection to the store broke: answers that it still waits for may be for nobody. */
     default void disconnected(long store) {}
   }
@@ -31,6 +39,17 @@ public final class RequestDispatcher {
     Set<RequestKind> missing = EnumSet.allOf(RequestKind.class);
     missing.removeAll(handlers.keySet());
     if (!missing.isEmpty()) throw new IllegalStateException("no handler for requests of " + missing);
+  }
+
+  /** The group on whose loop the request must be handled; 0: the home loop. Any thread, once all handlers are registered. */
+  public long groupOf(byte[] payload) {
+    RequestHandler handler = handlers.get(RequestKind.of(payload));
+    try {
+      return handler == null ? 0 : handler.groupOf(payload);
+    } catch (MalformedBytes tooShort) {
+      // The home loop's handler reports the error.
+      return 0;
+    }
   }
 
   public void disconnected(long store) {

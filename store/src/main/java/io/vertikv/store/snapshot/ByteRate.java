@@ -17,7 +17,7 @@ final class ByteRate {
   ByteRate(long bytesPerSecond) { this.bytesPerSecond = bytesPerSecond; }
 
   /** Takes the bytes; returns how long to wait before moving them. */
-  long takeNanos(long bytes, long nowNanos) {
+  synchronized long takeNanos(long bytes, long nowNanos) {
     if (bytesPerSecond == 0) return 0;
     if (!used || paidUntilNanos - nowNanos < -BURST_NANOS) paidUntilNanos = nowNanos - BURST_NANOS;
     used = true;

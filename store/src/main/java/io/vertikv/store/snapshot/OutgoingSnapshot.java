@@ -87,7 +87,8 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
   }
 
   private void export() {
-    later(owner.exportRate.takeNanos(owner.config.sliceBytes(), now()), () -> work(outgoing::advance, this::advanced));
+    later(owner.budget.exportRate.takeNanos(owner.config.sliceBytes(), now()),
+        () -> work(outgoing::advance, this::advanced));
   }
 
   private void advanced(boolean more) {
@@ -165,7 +166,7 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
   private void send(int number, long offset) {
     DataFile file = manifest.files().get(number);
     long bytes = Math.min(owner.config.chunkBytes(), file.length() - offset);
-    later(owner.sendRate.takeNanos(bytes, now()),
+    later(owner.budget.sendRate.takeNanos(bytes, now()),
         () -> work(() -> chunk(number, file, offset), this::ask));
   }
 

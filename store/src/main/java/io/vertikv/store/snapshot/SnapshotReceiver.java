@@ -29,15 +29,22 @@ public final class SnapshotReceiver {
   final Environment place;
   final SnapshotConfig config;
   final OffLoop offLoop;
+  private final SnapshotBudget budget;
   private final Map<Long, IncomingSnapshot> byRegion = new LinkedHashMap<>();
   /** The last one that each region was restored from: its sender may not have heard of it. */
   private final Map<Long, TransferId> finished = new LinkedHashMap<>();
 
   /** After {@link SnapshotRecovery}: nothing of earlier transfers is left. */
-  public SnapshotReceiver(Environment place, SnapshotConfig config) {
+  public SnapshotReceiver(Environment place, SnapshotBudget budget) {
     this.place = place;
-    this.config = config;
+    this.budget = budget;
+    config = budget.config;
     offLoop = new OffLoop(place.loop(), place.workers());
+  }
+
+  /** @throws MalformedBytes if the request names no region */
+  public static long regionOf(byte[] request) {
+    return SnapshotWire.regionOf(request);
   }
 
   /** A request of {@link SnapshotSender}; {@code answer} takes the reply, now or later, once. */
@@ -109,7 +116,7 @@ public final class SnapshotReceiver {
       reply.accept(new SnapshotAnswer.Refused(refusal.get()));
     } else if (known != null && known.raftTerm() > offer.raftTerm()) {
       reply.accept(new SnapshotAnswer.Refused("a leader of term " + known.raftTerm() + " is sending"));
-    } else if (known != null || byRegion.size() >= config.receivesMax()) {
+    } else if (known != null || !budget.tryAcquireReceive()) {
       if (known != null) known.drop();
       reply.accept(new SnapshotAnswer.Busy());
     } else {
@@ -136,7 +143,9 @@ public final class SnapshotReceiver {
     if (finished.size() > FINISHED_MAX) finished.remove(finished.keySet().iterator().next());
   }
 
-  void gone(IncomingSnapshot receiving) { byRegion.remove(receiving.transfer().snapshot().region(), receiving); }
+  void gone(IncomingSnapshot receiving) {
+    if (byRegion.remove(receiving.transfer().snapshot().region(), receiving)) budget.releaseReceive();
+  }
 
   long nowNanos() { return place.loop().nanoTime(); }
 

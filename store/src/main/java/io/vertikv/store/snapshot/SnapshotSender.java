@@ -22,17 +22,15 @@ public final class SnapshotSender {
   final Environment place;
   final SnapshotConfig config;
   final OffLoop offLoop;
-  final ByteRate exportRate;
-  final ByteRate sendRate;
+  final SnapshotBudget budget;
   private final Set<OutgoingSnapshot> running = new LinkedHashSet<>();
   private final ArrayDeque<OutgoingSnapshot> waiting = new ArrayDeque<>();
 
-  public SnapshotSender(Environment place, SnapshotConfig config) {
+  public SnapshotSender(Environment place, SnapshotBudget budget) {
     this.place = place;
-    this.config = config;
+    this.budget = budget;
+    config = budget.config;
     offLoop = new OffLoop(place.loop(), place.workers());
-    exportRate = new ByteRate(config.exportBytesPerSecond());
-    sendRate = new ByteRate(config.sendBytesPerSecond());
   }
 
   /** A snapshot that was asked for. */
@@ -45,7 +43,7 @@ public final class SnapshotSender {
   public Handle send(SnapshotTask task, Consumer<SendOutcome> done) {
     OutgoingSnapshot sending = new OutgoingSnapshot(this, task, done);
     waiting.add(sending);
-    place.loop().execute(this::startNext);
+    budget.acquireSend(() -> place.loop().execute(this::startNext));
     return sending;
   }
 
@@ -83,15 +81,17 @@ public final class SnapshotSender {
   void leftWaiting(OutgoingSnapshot sending) { waiting.remove(sending); }
 
   void ended(OutgoingSnapshot sending) {
-    running.remove(sending);
-    startNext();
+    if (running.remove(sending)) budget.releaseSend();
   }
 
   private void startNext() {
-    while (running.size() < config.sendsMax() && !waiting.isEmpty()) {
-      OutgoingSnapshot next = waiting.remove();
-      running.add(next);
-      next.start();
+    OutgoingSnapshot next = waiting.poll();
+    if (next == null) {
+      // It was cancelled while it waited.
+      budget.releaseSend();
+      return;
     }
+    running.add(next);
+    next.start();
   }
 }

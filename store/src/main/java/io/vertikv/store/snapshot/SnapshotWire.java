@@ -55,6 +55,14 @@ final class SnapshotWire {
     };
   }
 
+  static long regionOf(byte[] request) {
+    ByteReader in = new ByteReader(request);
+    in.u8();
+    requireVersion(in);
+    in.u8();
+    return in.u64();
+  }
+
   static SnapshotRequest request(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     if (in.u8() != RequestKind.SNAPSHOT.code()) throw new MalformedBytes("not a snapshot's request");

@@ -56,7 +56,9 @@ public enum Feature {
   /** Leaders list the commands that a script has called, for MONITOR at another node. */
   MONITORED_SCRIPTS(7),
   /** A slow script over several regions tells them to answer BUSY to those that wait for it. */
-  BUSY_TRANSACTIONS(7);
+  BUSY_TRANSACTIONS(7),
+  /** Reports to placement contain a region's busy time and a store's number of loops. */
+  BUSY_TIME(8);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

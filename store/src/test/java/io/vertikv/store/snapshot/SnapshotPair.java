@@ -41,9 +41,11 @@ final class SnapshotPair implements SnapshotHost, Transport {
     this.config = config;
     var workers = loop.workers(JOB_MILLIS);
     sender = new SnapshotSender(
-        new SnapshotSender.Environment(loop, workers, this, from, new SnapshotStore(fromDisk)), config);
+        new SnapshotSender.Environment(loop, workers, this, from, new SnapshotStore(fromDisk)),
+        new SnapshotBudget(config));
     receiver = new SnapshotReceiver(
-        new SnapshotReceiver.Environment(loop, workers, to, new SnapshotStore(toDisk), this), config);
+        new SnapshotReceiver.Environment(loop, workers, to, new SnapshotStore(toDisk), this),
+        new SnapshotBudget(config));
   }
 
   static SnapshotConfig small() {

@@ -1,8 +1,10 @@
 package io.vertikv.txn.region;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 
 /**
@@ -10,20 +12,27 @@ import java.util.random.RandomGenerator;
  * sample of where. Only for the region's loop. Reads that followers answer, and those that leave the loop, are not in it.
  */
 public final class RegionTraffic {
+  /** The lowest and the highest key of one operation. */
+  public record Sample(byte[] lowest, byte[] highest) {
+    /** Whether a split at this key would make the operation a transaction over two regions. */
+    public boolean spans(byte[] border) {
+      return Arrays.compareUnsigned(lowest, border) < 0 && Arrays.compareUnsigned(highest, border) >= 0;
+    }
+  }
+
   private static final int SAMPLE_MAX = 128;
   /** One of half as many operations, on average, is taken into the sample. */
   private static final int GAP_MAX = 64;
 
   private final RandomGenerator random;
   /** The latest; a ring. Null entries, or no array at all: not so many yet. */
-  private byte[][] sample;
+  private Sample[] sample;
   private int next;
   private int untilSampled;
   private long reads;
   private long writes;
   private long writtenBytes;
-  private boolean taken;
-  private final Consumer<byte[]> first = this::takeFirst;
+  private long runNanos;
 
   public RegionTraffic(RandomGenerator random) { this.random = random; }
 
@@ -33,31 +42,32 @@ public final class RegionTraffic {
 
   public long writtenBytes() { return writtenBytes; }
 
+  /** How long its operations have run on the loop. */
+  public long runNanos() { return runNanos; }
+
+  public void ranFor(long nanos) { runNanos += nanos; }
+
   public void ran(RegionOperation operation, long written) {
     if (operation.mode() == RegionOperation.Mode.READ) reads++;
     else writes++;
     writtenBytes += written;
     if (--untilSampled > 0) return;
     untilSampled = 1 + random.nextInt(GAP_MAX);
-    taken = false;
-    operation.routingKeys(first);
-  }
-
-  private void takeFirst(byte[] key) {
-    if (taken) return;
-    taken = true;
-    if (sample == null) sample = new byte[SAMPLE_MAX][];
-    sample[next] = key;
+    List<byte[]> keys = new ArrayList<>();
+    operation.routingKeys(keys::add);
+    if (keys.isEmpty()) return;
+    if (sample == null) sample = new Sample[SAMPLE_MAX];
+    sample[next] = new Sample(Collections.min(keys, Arrays::compareUnsigned),
+        Collections.max(keys, Arrays::compareUnsigned));
     next = (next + 1) % SAMPLE_MAX;
   }
 
-  /** Keys of operations that were run of late, in no order; they are not kept. */
-  public List<byte[]> takeSample() {
+  /** Some recent operations, in no order; they are not kept. */
+  public List<Sample> takeSample() {
     if (sample == null) return List.of();
-    List<byte[]> keys = new ArrayList<>(SAMPLE_MAX);
-    for (byte[] key : sample) if (key != null) keys.add(key);
+    List<Sample> taken = Arrays.stream(sample).filter(Objects::nonNull).toList();
     sample = null;
     next = 0;
-    return keys;
+    return taken;
   }
 }

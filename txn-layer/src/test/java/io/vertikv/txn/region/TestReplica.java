@@ -24,6 +24,7 @@ import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.snapshot.RestoreOutcome;
 import io.vertikv.store.snapshot.SendOutcome;
 import io.vertikv.store.snapshot.SnapshotArrival;
+import io.vertikv.store.snapshot.SnapshotBudget;
 import io.vertikv.store.snapshot.SnapshotConfig;
 import io.vertikv.store.snapshot.SnapshotHost;
 import io.vertikv.store.snapshot.SnapshotId;
@@ -97,9 +98,11 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
     apply.start();
     SnapshotStore snapshots = new SnapshotStore(DiskSnapshots.open(folder.resolve("life" + life)));
     sender = new SnapshotSender(
-        new SnapshotSender.Environment(all.loop, all.loop.workers(), this, engine, snapshots), SNAPSHOTS);
+        new SnapshotSender.Environment(all.loop, all.loop.workers(), this, engine, snapshots),
+        new SnapshotBudget(SNAPSHOTS));
     receiver = new SnapshotReceiver(
-        new SnapshotReceiver.Environment(all.loop, all.loop.workers(), engine, snapshots, this), SNAPSHOTS);
+        new SnapshotReceiver.Environment(all.loop, all.loop.workers(), engine, snapshots, this),
+        new SnapshotBudget(SNAPSHOTS));
     host = new RegionHost(new RegionHost.Shared(engine, log, writer, apply, this::work,
         TestReplicas.raft(), LIMITS, all.config, ClusterVersion.newest()).withScriptWorkers(scriptJobs::add),
         ChangeFormat.NOTHING);

@@ -41,6 +41,7 @@ final class RegionsCluster implements Replicas, RouteSource {
   private final Map<Long, RequestDispatcher.RequestHandler> handlers = new HashMap<>();
   final Map<Long, OperationDispatcher> dispatchers = new HashMap<>();
   private final Loop home = time.loop();
+  private final Loop regionLoop = time.loop();
   private long lastRegion = RouteCluster.REGION;
 
   RegionsCluster() { this(RouteConfig.defaults()); }
@@ -49,10 +50,10 @@ final class RegionsCluster implements Replicas, RouteSource {
     wire = new RouteNetwork(time, handlers::get);
     for (long store = 1; store <= 3; store++) {
       long here = store;
-      OperationDispatcher dispatcher = new OperationDispatcher(region -> replicas.get(new Place(region, here)),
-          loop -> Note::decode, new SingleKeys(), config.limits());
+      OperationDispatcher dispatcher = new OperationDispatcher(regionLoop, wire,
+          region -> replicas.get(new Place(region, here)), () -> Note::decode, new SingleKeys(), config.limits());
       dispatchers.put(store, dispatcher);
-      handlers.put(store, dispatcher.handler(time.loop(), wire));
+      handlers.put(store, dispatcher);
     }
     router = new RegionRouter(home, wire, this, cache, this, config, new Random(7));
     Notebook first = new Notebook();
@@ -69,7 +70,7 @@ final class RegionsCluster implements Replicas, RouteSource {
       books.put(place, book);
       RegionLeader view = new RegionLeader();
       view.is(notebook.leader);
-      replicas.put(place, new RoutedGateway.Replica(notebook.region, store, time.loop(), book, book, view));
+      replicas.put(place, new RoutedGateway.Replica(notebook.region, store, regionLoop, book, book, view));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.vertikv.proof.sim.kernel;
 
+import io.vertikv.store.loop.Loop;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.random.RandomGenerator;
@@ -15,6 +16,7 @@ public final class SimScheduler {
       Comparator.comparingLong(Event::atNanos).thenComparingLong(Event::tie));
   private final RandomGenerator ties;
   private long nowNanos;
+  private Loop running;
   private long steps;
 
   public SimScheduler(RandomGenerator ties) { this.ties = ties; }
@@ -41,5 +43,19 @@ public final class SimScheduler {
     steps++;
     event.task.run();
     return event.acts;
+  }
+
+  /** The loop whose turn runs at the moment; null between turns, where checks, faults and workers run. */
+  public Loop running() {
+    return running;
+  }
+
+  public void runAs(Loop loop, Runnable turn) {
+    running = loop;
+    try {
+      turn.run();
+    } finally {
+      running = null;
+    }
   }
 }

@@ -18,6 +18,7 @@ import java.util.function.BooleanSupplier;
 public final class TimestampLedger {
   private final SimTrace trace;
   private final Set<Long> taken = new HashSet<>();
+  private final Set<Long> relayed = new HashSet<>();
   private long highest;
 
   public TimestampLedger(SimTrace trace) { this.trace = trace; }
@@ -27,7 +28,7 @@ public final class TimestampLedger {
     highest = last;
   }
 
-  private void taken(long store, long ts, long floor) {
+  private static void taken(long store, long ts, long floor, Set<Long> taken) {
     check(taken.add(ts), "store %s takes timestamp %s, which somebody has", store, ts);
     check(ts > floor, "store %s takes timestamp %s for a need that arose when %s had been given out", store, ts, floor);
   }
@@ -49,17 +50,24 @@ public final class TimestampLedger {
    * @param here true while the store's own replica of the group is to give them out
    */
   public TimestampSource watch(long store, TimestampSource source, BooleanSupplier here) {
-    return new Watched(store, source, here);
+    return new Watched(store, source, here, taken);
+  }
+
+  /** Where a further loop gets the timestamps that the home loop has taken for it. */
+  public TimestampSource watchRelay(long store, TimestampSource source) {
+    return new Watched(store, source, () -> false, relayed);
   }
 
   private final class Watched implements TimestampSource {
     private final long store;
     private final TimestampSource source;
     private final BooleanSupplier here;
+    private final Set<Long> seen;
     /** What had been given out when the need arose whose task runs. */
     private long floor;
 
-    Watched(long store, TimestampSource source, BooleanSupplier here) {
+    Watched(long store, TimestampSource source, BooleanSupplier here, Set<Long> seen) {
+      this.seen = seen;
       this.store = store;
       this.source = source;
       this.here = here;
@@ -71,7 +79,7 @@ public final class TimestampLedger {
       long ts = source.next();
       if (ts == 0) return 0;
       if (local) given(store, ts, ts);
-      taken(store, ts, floor);
+      taken(store, ts, floor, seen);
       return ts;
     }
 

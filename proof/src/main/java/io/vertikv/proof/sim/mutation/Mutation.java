@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.mutation;
 
 import io.vertikv.placement.host.RegionReplica;
 import io.vertikv.placement.tso.PlacementReplica;
+import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.raft.RaftConfig;
 import io.vertikv.raft.log.LogEntry;
@@ -435,6 +436,14 @@ public enum Mutation {
     @Override
     public FaultProfile.Need needs() { return FaultProfile.Need.PLACEMENT; }
   },
+  /** A loop keeps a timestamp that the home loop has fetched for it, and uses it for a later need. */
+  RELAYED_TIMESTAMP_KEPT {
+    @Override
+    public TimestampSource relay(TimestampSource source) { return new PlacementSabotage.Prefetching(source); }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.PLACEMENT; }
+  },
   /** Placement takes a replica away before the one votes that is to take its place. */
   REPLICA_REMOVED_FIRST {
     @Override
@@ -543,6 +552,11 @@ public enum Mutation {
   }
 
   public Freshness freshness() { return Freshness.LINEARIZABLE; }
+
+  /** The timestamps of a loop other than the home loop. */
+  public TimestampSource relay(TimestampSource source) {
+    return source;
+  }
 
   /** What the oracle believes of its replica. */
   public PlacementReplica oracle(PlacementReplica replica) {

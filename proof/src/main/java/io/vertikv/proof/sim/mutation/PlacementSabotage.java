@@ -5,6 +5,7 @@ import io.vertikv.placement.host.RegionReplica;
 import io.vertikv.placement.operator.Step;
 import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.tso.PlacementReplica;
+import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.log.Payload;
@@ -36,6 +37,32 @@ final class PlacementSabotage {
     if (in.u8() != VERSION || in.u8() != LIMIT) return entry;
     byte[] none = new ByteWriter().u8(VERSION).u8(LIMIT).u64(0).toByteArray();
     return new LogEntry(entry.index(), entry.term(), entry.kind(), new EntryBytes(Bytes.of(none)));
+  }
+
+  /** Fetches a second timestamp with each one that is needed, and keeps it. */
+  static final class Prefetching implements TimestampSource {
+    private final TimestampSource source;
+    private final Runnable keep = this::keep;
+    private long kept;
+
+    Prefetching(TimestampSource source) { this.source = source; }
+
+    private void keep() { kept = source.next(); }
+
+    @Override
+    public long next() {
+      long ts = source.next();
+      if (ts != 0) return ts;
+      ts = kept;
+      kept = 0;
+      return ts;
+    }
+
+    @Override
+    public void whenAvailable(Runnable task) {
+      source.whenAvailable(task);
+      source.whenAvailable(keep);
+    }
   }
 
   /** It takes its lease for valid whenever it is asked. */

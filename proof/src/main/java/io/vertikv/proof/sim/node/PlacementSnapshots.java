@@ -53,7 +53,7 @@ final class PlacementSnapshots implements SnapshotPort {
   public void send(RaftGroup group, SnapshotNeed need, long toStore) {
     store.trace("sends a snapshot of placement to", toStore, need.atLeast());
     long deadline = store.loop().nanoTime() + DEADLINE_NANOS;
-    store.transport().request(toStore, encode(group, need), deadline, new Transport.ReplyTarget() {
+    store.transport(store.loop()).request(toStore, encode(group, need), deadline, new Transport.ReplyTarget() {
       @Override
       public void answered(byte[] payload) { group.snapshotSent(need.peer(), true); }
 

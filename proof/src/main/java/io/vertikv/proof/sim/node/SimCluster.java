@@ -29,6 +29,7 @@ import java.util.random.RandomGenerator;
 /** All machines of a run, what lies between them, and what everybody has agreed on. The first peers are numbered by their stores. */
 public final class SimCluster implements MutatedReplica.Finder {
   private static final long CLOCK_ORIGIN_MAX = 1L << 45;
+  private static final int LOOPS_MAX = 4;
   private static final int NOTICE_MILLIS_MAX = 5;
   /** Those of the first region and its peers. */
   private static final long IDS_BEFORE = 100;
@@ -51,6 +52,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   private final List<SimNode> nodes = new ArrayList<>();
   private final List<SimReplica> replicas = new ArrayList<>();
   private final RandomGenerator notices;
+  private final RandomGenerator loops;
   private final SimPrograms programs;
   private final Membership founders;
   private final SortedMap<Long, Long> homes = new TreeMap<>();
@@ -70,6 +72,7 @@ public final class SimCluster implements MutatedReplica.Finder {
     timestamps = new TimestampLedger(trace);
     network = new SimNetwork(time, random.of("network"), profile);
     notices = random.of("notices");
+    loops = random.of("loops");
     oracle = new SimOracle(time, random.of("oracle"), profile.oracleAway);
     SimLoop idle = new SimLoop(time, new SimClock(time, 1, 0), random.of("reference"), failure -> {});
     RandomGenerator clocks = random.of("clocks");
@@ -122,6 +125,11 @@ public final class SimCluster implements MutatedReplica.Finder {
   public Membership founders() { return founders; }
 
   public SortedMap<Long, Long> homes() { return homes; }
+
+  /** The number of loops for a store that starts; it may differ after each restart. */
+  public int drawLoops() {
+    return 1 + loops.nextInt(LOOPS_MAX);
+  }
 
   /** Of a region or a peer; nobody gets it again. */
   public long nextId() {

@@ -9,12 +9,15 @@ import java.util.random.RandomGenerator;
 /** A loop of one incarnation of a node: a turn is an event in which all that waits runs. After {@link #die} nothing does. */
 public final class SimLoop implements Loop {
   private static final int TURN_MICROS_MAX = 30;
+  /** Tasks take no virtual time, but count as so much work. */
+  private static final long TASK_NANOS = 100 * SimScheduler.MICRO;
 
   private final SimScheduler time;
   private final SimClock clock;
   private final RandomGenerator random;
   private final Consumer<Throwable> failed;
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+  private long busyNanos;
   private boolean scheduled;
   private boolean dead;
   private long pausedUntil;
@@ -51,6 +54,7 @@ public final class SimLoop implements Loop {
 
   @Override
   public Cancellable schedule(long delayMillis, Runnable task) {
+    expectInLoop();
     boolean[] cancelled = new boolean[1];
     time.handOverAfter(clock.trueNanos(delayMillis * SimScheduler.MILLI), () -> {
       if (!cancelled[0]) execute(task);
@@ -65,7 +69,14 @@ public final class SimLoop implements Loop {
   public long wallMillis() { return clock.wallMillis(); }
 
   @Override
-  public boolean inLoop() { return true; }
+  public boolean inLoop() { return time.running() == null || time.running() == this; }
+
+  /** Fails the run if another loop's task uses what belongs to this one, which would be a data race on a server. */
+  void expectInLoop() {
+    if (!inLoop()) throw new IllegalStateException("a task of one loop uses the state of another");
+  }
+
+  long busyNanos() { return busyNanos; }
 
   private void scheduleTurn() {
     if (scheduled) return;
@@ -81,8 +92,11 @@ public final class SimLoop implements Loop {
       scheduleTurn();
       return;
     }
+    busyNanos += tasks.size() * TASK_NANOS;
     try {
-      for (int count = tasks.size(); count > 0 && !dead; count--) tasks.poll().run();
+      time.runAs(this, () -> {
+        for (int count = tasks.size(); count > 0 && !dead; count--) tasks.poll().run();
+      });
     } catch (RuntimeException broken) {
       die();
       failed.accept(broken);

@@ -13,6 +13,7 @@ import io.vertikv.resp.reply.CommandError;
 import io.vertikv.server.core.CoreProbe;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.PeerAddresses;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
@@ -34,6 +35,7 @@ import io.vertikv.txn.route.wire.OperationReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Connects the checks and the run's mutation to the node core of one incarnation of a store. */
 final class SimProbe implements CoreProbe {
@@ -71,10 +73,10 @@ final class SimProbe implements CoreProbe {
   }
 
   @Override
-  public Optional<TimestampSource> timestampsWithoutPlacement() {
+  public Optional<Function<Loop, TimestampSource>> timestampsWithoutPlacement() {
     return cluster.profile().placement().present()
         ? Optional.empty()
-        : Optional.of(cluster.oracle().seenFrom(store.loop()));
+        : Optional.of(cluster.oracle()::seenFrom);
   }
 
   @Override
@@ -124,6 +126,11 @@ final class SimProbe implements CoreProbe {
   @Override
   public TimestampSource timestamps(TimestampSource source, PlacementGroup oracle) {
     return cluster.timestamps().watch(store.id(), source, oracle::leads);
+  }
+
+  @Override
+  public TimestampSource relayedTimestamps(TimestampSource source) {
+    return cluster.timestamps().watchRelay(store.id(), mutation.relay(source));
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.vertikv.raft.ready.SoftState;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.GroupLog;
 import io.vertikv.txn.region.apply.RegionMachine;
 import io.vertikv.txn.region.execute.RegionExecutor;
@@ -50,7 +51,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   public SimStore store() { return store; }
 
   @Override
-  public SimLoop loop() { return store.loop(); }
+  public Loop loop() { return hosted.loop(); }
 
   RegionHost.Hosted hosted() { return hosted; }
 

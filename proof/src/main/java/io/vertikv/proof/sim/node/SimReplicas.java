@@ -4,10 +4,12 @@ import io.vertikv.placement.tso.PlacementState;
 import io.vertikv.server.core.PlacementPeer;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.Collection;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -49,24 +51,26 @@ public final class SimReplicas {
 
   public Collection<SimReplica> all() { return held.values(); }
 
+  List<SimReplica> on(Loop loop) { return held.values().stream().filter(each -> each.loop() == loop).toList(); }
+
   /** Whether no replica is being destroyed. */
   public boolean isSettled() {
-    return store.core().home().isIdle() && store.core().store().host().count() == held.size();
+    return store.core().loops().isIdle() && store.core().store().host().count() == held.size();
   }
 
   /** One step of what the server's {@code LogCompactor} does. */
   void compact(boolean pressed) {
     if (oracle() != null)
-      compact(oracle().group(), PlacementState.read(store.engine(), ReadTier.FLUSHED).index(), pressed);
+      compact(store.loop(), oracle().group(), PlacementState.read(store.engine(), ReadTier.FLUSHED).index(), pressed);
     for (SimReplica each : held.values()) {
       long flushed = store.mutation().cutsBeforeFlush()
           ? RegionHost.appliedIndex(store.engine(), each.region())
           : RegionHost.flushedIndex(store.engine(), each.region());
-      compact(each.group(), flushed, pressed);
+      compact(each.loop(), each.group(), flushed, pressed);
     }
   }
 
-  private void compact(RaftGroup group, long flushed, boolean pressed) {
-    store.loop().execute(() -> group.compact(flushed, Long.MAX_VALUE, pressed));
+  private static void compact(Loop loop, RaftGroup group, long flushed, boolean pressed) {
+    loop.execute(() -> group.compact(flushed, Long.MAX_VALUE, pressed));
   }
 }

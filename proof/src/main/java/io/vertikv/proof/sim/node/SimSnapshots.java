@@ -25,6 +25,7 @@ import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.SnapshotPort;
 import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.PeerAddresses;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
@@ -52,11 +53,13 @@ final class SimSnapshots implements SnapshotTransfer, SnapshotPort {
   private record Arrived(SnapshotMark mark, KeyRange range, MembershipPayload membership, byte[] rows) {}
 
   private final SimStore store;
+  private final Loop loop;
   private final SimReplicas replicas;
   private final Map<Long, Arrived> arrived = new HashMap<>();
   private PlacementSnapshots placement;
 
-  SimSnapshots(SimStore store, SimReplicas replicas) {
+  SimSnapshots(SimStore store, Loop loop, SimReplicas replicas) {
+    this.loop = loop;
     this.store = store;
     this.replicas = replicas;
   }
@@ -86,8 +89,8 @@ final class SimSnapshots implements SnapshotTransfer, SnapshotPort {
   public void send(RaftGroup group, SnapshotNeed need, long toStore) {
     byte[] bytes = encode(group, need);
     store.trace("sends a snapshot to", toStore, need.atLeast());
-    long deadline = store.loop().nanoTime() + DEADLINE_NANOS;
-    store.transport().request(toStore, bytes, deadline, new Transport.ReplyTarget() {
+    long deadline = loop.nanoTime() + DEADLINE_NANOS;
+    store.transport(loop).request(toStore, bytes, deadline, new Transport.ReplyTarget() {
       @Override
       public void answered(byte[] payload) { group.snapshotSent(need.peer(), true); }
 
@@ -118,6 +121,9 @@ final class SimSnapshots implements SnapshotTransfer, SnapshotPort {
     return out.toByteArray();
   }
 
+  @Override
+  public long groupOf(byte[] payload) { return new ByteReader(payload, 1, Long.BYTES).u64(); }
+
   /** What no replica here can take has no answer. */
   @Override
   public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
@@ -129,7 +135,7 @@ final class SimSnapshots implements SnapshotTransfer, SnapshotPort {
       return;
     }
     SimReplica replica = replicas.find(id);
-    if (replica == null || replica.group().peer() != in.u64()) return;
+    if (replica == null || replica.loop() != loop || replica.group().peer() != in.u64()) return;
     RaftGroup group = replica.group();
     long peer = in.u64();
     long term = in.u64();
@@ -161,14 +167,14 @@ final class SimSnapshots implements SnapshotTransfer, SnapshotPort {
     SimReplica replica = replicas.find(group.id());
     boolean fits = snapshot != null && snapshot.mark.equals(mark) && replica != null && fits(replica, snapshot.range);
     if (!fits) {
-      store.loop().execute(() -> done.restored(false));
+      loop.execute(() -> done.restored(false));
       return;
     }
     KeyRange before = replica.executor().region().range();
     replica.executor().suspend(() -> store.workers().execute(() -> {
       put(group.id(), before, snapshot);
       LoadedRegion memory = replica.executor().reread();
-      store.loop().execute(() -> {
+      loop.execute(() -> {
         replica.executor().replaced(memory);
         done.restored(true);
       });

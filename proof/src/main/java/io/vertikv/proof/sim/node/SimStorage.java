@@ -28,7 +28,9 @@ import io.vertikv.txn.coordinate.BlockingWorkers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -47,7 +49,7 @@ final class SimStorage implements StoreStorage {
   private final List<SimWorker> lanes = new ArrayList<>();
   private LogWriter writer;
   private LogSink sink;
-  private ApplyWorker apply;
+  private final Map<Loop, ApplyWorker> applies = new HashMap<>();
   private boolean dead;
 
   /** @throws SimRefusal if the log cannot be opened */
@@ -92,8 +94,6 @@ final class SimStorage implements StoreStorage {
   public void startWriting() {
     writer = LogWriter.start(this::startLane, log, cluster.profile().writer(), loop::nanoTime, nanos -> {}, failed);
     sink = cluster.mutation().sink(writer, log);
-    apply = new ApplyWorker(this::startLane, engine, failed::accept);
-    apply.start();
   }
 
   private SerialWorker startLane(String name, SerialWork work, Consumer<Throwable> laneFailed) {
@@ -109,7 +109,13 @@ final class SimStorage implements StoreStorage {
   public void whenSynced(Loop at, Consumer<Boolean> told) { writer.whenSynced(at, told); }
 
   @Override
-  public ApplyWorker apply() { return apply; }
+  public ApplyWorker apply(Loop at) {
+    return applies.computeIfAbsent(at, absent -> {
+      ApplyWorker apply = new ApplyWorker(this::startLane, engine, failed::accept);
+      apply.start();
+      return apply;
+    });
+  }
 
   @Override
   public Executor workers() {

@@ -19,6 +19,7 @@ import io.vertikv.server.core.StoreMembership;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.rpc.GroupMessage;
+import io.vertikv.store.rpc.Mailbox;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.store.rpc.StoreIdentity;
@@ -28,6 +29,8 @@ import io.vertikv.store.version.NodeVersion;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionTimings;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +39,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /**
  * One incarnation of a store, from its start to its death: a {@link NodeCore} on simulated ports. The constructor throws
@@ -50,9 +54,11 @@ public final class SimStore {
   private final SimNode node;
   private final SimCluster cluster;
   private final SimEngine engine;
+  private final List<SimLoop> loops = new ArrayList<>();
+  /** The home loop. */
   private final SimLoop loop;
   private final PlacementLoop background;
-  private final SimTransport transport;
+  private final Map<Loop, SimTransport> transports = new HashMap<>();
   private final SimStorage storage;
   private final SimReplicas replicas = new SimReplicas(this);
   private final NodeCore core;
@@ -67,15 +73,20 @@ public final class SimStore {
     this.node = node;
     this.cluster = cluster;
     engine = new SimEngine(node.engine(), random, cluster.profile().cold, cluster.mutation());
-    loop = new SimLoop(cluster.time(), node.clock(), random, this::fail);
+    for (int i = cluster.drawLoops(); i > 0; i--) {
+      SimLoop each = new SimLoop(cluster.time(), node.clock(), random, this::fail);
+      loops.add(each);
+      transports.put(each, new SimTransport(node.id(), each, cluster.network(), cluster::store, cluster.votes()));
+    }
+    trace("has " + loops.size() + " loops", 0, 0);
+    loop = loops.getFirst();
     background = new PlacementLoop(loop);
-    transport = new SimTransport(node.id(), loop, cluster.network(), cluster::store, cluster.votes());
     storage = new SimStorage(node, cluster, engine, loop, this::fail);
     front = cluster.profile().front() ? new SimFront(this, cluster, this::fail) : null;
     SimProbe probe = new SimProbe(this, cluster);
     core = new NodeCore(new NodePorts(membership(), cluster.programs().version(id()), storage, new Links(),
-        (at, groups, bounds) -> new SimSnapshots(this, replicas), node::frontRandom, () -> random, SimStore::stop,
-        RegionTimings.NONE, config(), probe));
+        (at, groups, bounds) -> new SimSnapshots(this, at, replicas), node::frontRandom, () -> random, SimStore::stop,
+        at -> RegionTimings.NONE, config(), probe));
     placement = core.placement() == null ? null : new SimPlacement(this, cluster, core);
     if (front != null) front.open(core, probe.waits());
     if (placement != null || core.store().host().count() > 0) loop.execute(core::start);
@@ -138,7 +149,7 @@ public final class SimStore {
     return node.engine();
   }
 
-  SimTransport transport() { return transport; }
+  SimTransport transport(Loop at) { return transports.get(at); }
 
   SegmentedLog log() { return storage.log(); }
 
@@ -156,18 +167,34 @@ public final class SimStore {
   Executor workers() { return storage.workers(); }
 
   void received(long fromStore, List<GroupMessage> messages) {
-    loop.execute(() -> core.received(fromStore, messages));
+    Map<Integer, List<GroupMessage>> byLoop = messages.stream().collect(
+        Collectors.groupingBy(message -> core.loops().loopOfGroup(message.group()), TreeMap::new, Collectors.toList()));
+    byLoop.forEach((index, its) -> deliver(index, mailbox -> mailbox.received(fromStore, its)));
   }
 
   void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
     trace("gets a request of kind " + RequestKind.of(payload), fromStore, 0);
-    loop.execute(() -> core.asked(fromStore, payload, answer));
+    deliver(core.loops().loopOfRequest(payload), mailbox -> mailbox.asked(fromStore, payload, answer));
   }
 
-  /** Of a client, on the loop. @param here as this replica has it, leader or not */
+  private void deliver(int index, Consumer<Mailbox> delivery) {
+    loops.get(index).execute(() -> delivery.accept(core.mailbox(index)));
+  }
+
+  private void deliverToAll(Consumer<Mailbox> delivery) {
+    for (int i = 0; i < loops.size(); i++) deliver(i, delivery);
+  }
+
+  /** Of a client. @param here as this replica has it, leader or not */
   public void asked(RegionOperation operation, byte[] key, boolean here) {
+    SimReplica found = replicas.at(key);
+    Loop at = found == null ? loop : found.loop();
+    at.execute(() -> run(at, operation, key, here));
+  }
+
+  private void run(Loop at, RegionOperation operation, byte[] key, boolean here) {
     SimReplica replica = replicas.at(key);
-    if (replica == null) {
+    if (replica == null || replica.loop() != at) {
       operation.failed(new RegionFailure.NotLeader(0));
     } else if (here) {
       replica.executor().readHere(operation, cluster.mutation().freshness());
@@ -177,17 +204,17 @@ public final class SimStore {
     }
   }
 
-  public void connected(long store) { loop.execute(() -> core.connected(store)); }
+  public void connected(long store) { deliverToAll(mailbox -> mailbox.connected(store)); }
 
   public void disconnected(long store) {
-    if (!cluster.mutation().leavesSleepersAlone()) loop.execute(() -> core.disconnected(store));
+    if (!cluster.mutation().leavesSleepersAlone()) deliverToAll(mailbox -> mailbox.disconnected(store));
     if (front != null) front.disconnected(store);
   }
 
   /** Nothing of it runs for a while: a collector, SIGSTOP. */
   public void pause(long nanos) {
     runsSinceNanos = cluster.time().nowNanos() + nanos;
-    loop.pause(nanos);
+    loops.forEach(each -> each.pause(nanos));
     if (front != null) front.loop().pause(nanos);
   }
 
@@ -206,7 +233,7 @@ public final class SimStore {
   /** Nothing of this incarnation happens any more. */
   void die() {
     dead = true;
-    loop.die();
+    loops.forEach(SimLoop::die);
     if (front != null) front.die();
     storage.die();
   }
@@ -225,7 +252,7 @@ public final class SimStore {
   }
 
   private void everySecond() {
-    replicas.all().forEach(SimReplica::look);
+    core.loops().onEach(each -> replicas.on(each.loop()).forEach(SimReplica::look));
     if (placement != null) placement.configure();
     if (front != null && cluster.mutation().rollsBackAlone()) front.rollBackAll(core.routing().home());
     core.everySecond();
@@ -234,19 +261,25 @@ public final class SimStore {
 
   private final class Links implements StoreLinks {
     @Override
-    public Loop home() { return loop; }
+    public List<Loop> loops() { return List.copyOf(loops); }
 
     @Override
-    public Loop background() { return background; }
+    public long busyNanos(Loop at) { return ((SimLoop) at).busyNanos(); }
+
+    @Override
+    public Loop background(Loop at) { return new PlacementLoop((SimLoop) at); }
 
     @Override
     public Transport transport(Loop at) {
-      if (at instanceof PlacementLoop paced) return paced.over(transport);
-      return at == loop ? transport : front.transport();
+      if (at instanceof PlacementLoop paced) return paced.over(transport(paced.loop()));
+      return transports.containsKey(at) ? transports.get(at) : front.transport();
     }
 
     @Override
-    public boolean reaches(long store) { return SimStore.this.reaches(store); }
+    public boolean reaches(Loop at, long store) {
+      ((SimLoop) at).expectInLoop();
+      return SimStore.this.reaches(store);
+    }
 
     @Override
     public Optional<NodeVersion> versionOf(long store) { return cluster.programs().told(store); }

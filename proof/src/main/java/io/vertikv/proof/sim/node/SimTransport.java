@@ -41,6 +41,7 @@ final class SimTransport implements Transport {
 
   @Override
   public void send(long store, GroupMessage message) {
+    loop.expectInLoop();
     votes.sent(message);
     List<GroupMessage> frame = queued.computeIfAbsent(store, absent -> new ArrayList<>());
     if (frame.size() < FRAME_MESSAGES_MAX) frame.add(message);
@@ -48,6 +49,7 @@ final class SimTransport implements Transport {
 
   @Override
   public void flush() {
+    loop.expectInLoop();
     queued.forEach((store, messages) -> {
       ByteBuf frame = encode(messages);
       network.send(self, store, () -> {
@@ -60,6 +62,7 @@ final class SimTransport implements Transport {
 
   @Override
   public void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply) {
+    loop.expectInLoop();
     // Who is still down will stay so, and every link has noticed: it takes nothing.
     if (network.isCalm() && stores.apply(store) == null) {
       loop.execute(() -> reply.failed(RequestFailure.NOT_SENT));
@@ -113,10 +116,11 @@ final class SimTransport implements Transport {
     private void lost() {
       if (broken || !network.losesConnections()) return;
       broken = true;
-      loop.schedule(BREAK_MILLIS, () -> {
+      // An answer is lost on the loop of the other store.
+      loop.execute(() -> loop.schedule(BREAK_MILLIS, () -> {
         connections.remove(other, this);
         for (Pending each : List.copyOf(carried)) each.fail(RequestFailure.LOST);
-      });
+      }));
     }
   }
 

@@ -137,7 +137,7 @@ public final class SimClients implements SimTraffic {
           return;
         }
         ClientOperation operation = new ClientOperation(sent, id, new Ending(store, mine, key, floor));
-        store.loop().execute(() -> store.asked(operation, key, here));
+        store.asked(operation, key, here);
       });
     }
 

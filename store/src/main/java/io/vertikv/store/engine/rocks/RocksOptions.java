@@ -135,8 +135,8 @@ final class RocksOptions implements AutoCloseable {
     options.setAtomicFlush(true);
     // A clean stop calls flush(); close alone must be quick and must not pretend.
     options.setAvoidFlushDuringShutdown(true);
-    // One writer: the plain insert into the memtable is cheaper than the concurrent one.
-    options.setAllowConcurrentMemtableWrite(false).setEnableWriteThreadAdaptiveYield(false);
+    // For one writer, the plain insert into the memtable is cheaper than the concurrent one.
+    options.setAllowConcurrentMemtableWrite(config.writers() > 1).setEnableWriteThreadAdaptiveYield(false);
     // Event loops close cursors: files are removed by background threads.
     options.setAvoidUnnecessaryBlockingIO(true);
     options.setMaxBackgroundJobs(config.backgroundJobs()).setMaxOpenFiles(config.openFilesMax());

@@ -4,20 +4,21 @@ import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.loop.Loop;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /**
  * The peers that this store must never be again. A stone is written, and flushed, before anything of a replica is destroyed
  * and before anybody is told that it will be; so a store that dies in the middle goes on at its next start, and a late request
- * to create that peer finds it dead. For one loop, but for {@link #read}.
+ * to create that peer finds it dead. Any thread.
  */
 public final class Tombstones {
   private final Engine engine;
-  private final Set<Tombstone> stones;
+  private final Set<Tombstone> stones = ConcurrentHashMap.newKeySet();
 
   private Tombstones(Engine engine, Set<Tombstone> stones) {
     this.engine = engine;
-    this.stones = stones;
+    this.stones.addAll(stones);
   }
 
   /** Blocks. */

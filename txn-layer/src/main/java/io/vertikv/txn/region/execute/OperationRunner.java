@@ -311,7 +311,10 @@ public final class OperationRunner {
         beginRun(startedNanos);
       }
     }
-    if (ran > 0) timings.ran(ran, queuedNanos, loop.nanoTime() - startedNanos);
+    if (ran == 0) return;
+    long runNanos = loop.nanoTime() - startedNanos;
+    traffic.ranFor(runNanos);
+    timings.ran(ran, queuedNanos, runNanos);
   }
 
   void beginRun() { beginRun(loop.nanoTime()); }

@@ -51,7 +51,7 @@ final class ChildOpener implements SplitHandler {
           child.homes());
       LOG.info("region {} has split off here as peer {}: {}", region.id(), identity.peer(), region.range());
       ReplicaFactory.Assignment assignment = replicaFactory.assign(region, identity);
-      prepareLog(region, assignment, change.index(), led);
+      assignment.place().loop().execute(() -> prepareLog(region, assignment, change.index(), led));
       List<Long> stores = List.copyOf(child.homes().storeOfPeer().values());
       routes
           .add(new RegionRoute(region.id(), region.range(), region.epoch(), led ? replicaFactory.store() : 0, stores));

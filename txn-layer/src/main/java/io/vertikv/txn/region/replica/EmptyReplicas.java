@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * the same time must not touch each other; so what was found free by both stays free.
  *
  * <p><b>Crashes.</b> The range is erased first, whatever an older build may have left there. Descriptor and peer are one write,
- * and flushed before the answer: a start finds them and opens the replica, as empty as it was. For the assignment loop.
+ * and flushed before the answer: a start finds them and opens the replica, as empty as it was. Used on the home loop.
  */
 public final class EmptyReplicas implements NewPeers.PeerFactory {
   private static final Logger LOG = LoggerFactory.getLogger(EmptyReplicas.class);
@@ -55,6 +55,14 @@ public final class EmptyReplicas implements NewPeers.PeerFactory {
 
   @Override
   public void create(CreatePeer request, Consumer<CreatePeerAnswer> answer) {
+    RegionHost.Hosted here = host.region(request.region());
+    if (here != null) {
+      here.loop().execute(() -> {
+        CreatePeerAnswer standing = standing(here.group(), request.peer());
+        loop.execute(() -> answer.accept(standing));
+      });
+      return;
+    }
     CreatePeerAnswer known = known(request);
     if (known == null) known = besideOthers(request);
     if (known != null) {
@@ -62,32 +70,26 @@ public final class EmptyReplicas implements NewPeers.PeerFactory {
       return;
     }
     underWay.add(request);
-    Region region = new Region(request.region(), request.record().range(), request.record().epoch(),
-        Membership.UNINITIALISED);
-    RaftGroup.Identity identity = new RaftGroup.Identity(region.id(), request.peer(), region.membership(),
-        PeerAddresses.NONE);
-    ReplicaFactory.Assignment assignment = replicaFactory.assign(region, identity);
     shared.workers().execute(() -> {
       String obstacle = obstacle(request);
       loop.execute(() -> {
         CreatePeerAnswer refusal = obstacle == null ? known(request) : refused(obstacle);
-        if (refusal == null) shared.workers().execute(() -> make(request, region, assignment, answer));
-        else refuse(request, refusal, answer);
+        if (refusal == null) shared.workers().execute(() -> make(request, answer));
+        else finish(request, refusal, answer);
       });
     });
   }
 
-  private void refuse(CreatePeer request, CreatePeerAnswer refusal, Consumer<CreatePeerAnswer> answer) {
+  private void finish(CreatePeer request, CreatePeerAnswer outcome, Consumer<CreatePeerAnswer> answer) {
     underWay.remove(request);
-    answer.accept(refusal);
+    answer.accept(outcome);
   }
 
   /** What can be said without looking at the disk; null: look. */
   private CreatePeerAnswer known(CreatePeer request) {
     long id = request.region();
-    if (tombstones.has(id, request.peer())) return refused("peer " + request.peer() + " was removed from this store");
-    RegionHost.Hosted here = host.region(id);
-    if (here != null) return standing(here.group(), request.peer());
+    if (tombstones.has(id, request.peer())) return removed(request.peer());
+    if (host.region(id) != null) return refused("a replica of the region has just been opened");
     for (RegionHost.Hosted other : host.overlapping(request.record().range()))
       return refused("region " + other.id() + " has " + other.region().range() + " here");
     return null;
@@ -102,7 +104,13 @@ public final class EmptyReplicas implements NewPeers.PeerFactory {
     return null;
   }
 
-  private static CreatePeerAnswer standing(RaftGroup group, long peer) {
+  private static CreatePeerAnswer removed(long peer) {
+    return refused("peer " + peer + " was removed from this store");
+  }
+
+  /** On the group's loop. */
+  private CreatePeerAnswer standing(RaftGroup group, long peer) {
+    if (tombstones.has(group.id(), peer)) return removed(peer);
     if (group.peer() != peer) return refused("peer " + group.peer() + " of the region is here");
     if (group.isRetired()) return refused("the peer is being removed");
     if (group.restoring()) return new CreatePeerAnswer.Restoring();
@@ -112,8 +120,12 @@ public final class EmptyReplicas implements NewPeers.PeerFactory {
   private static CreatePeerAnswer refused(String why) { return new CreatePeerAnswer.Refused(why); }
 
   /** On a worker. */
-  private void make(CreatePeer request, Region region, ReplicaFactory.Assignment assignment,
-      Consumer<CreatePeerAnswer> answer) {
+  private void make(CreatePeer request, Consumer<CreatePeerAnswer> answer) {
+    Region region = new Region(request.region(), request.record().range(), request.record().epoch(),
+        Membership.UNINITIALISED);
+    RaftGroup.Identity identity = new RaftGroup.Identity(region.id(), request.peer(), region.membership(),
+        PeerAddresses.NONE);
+    ReplicaFactory.Assignment assignment = replicaFactory.assign(region, identity);
     ReplicaData.erase(shared.engine(), region.id(), region.range());
     EngineBatch batch = new EngineBatch();
     request.record().put(region.id(), batch);
@@ -121,12 +133,12 @@ public final class EmptyReplicas implements NewPeers.PeerFactory {
     shared.engine().write(batch);
     shared.engine().flush();
     RegionHost.Hosted hosted = host.build(region, assignment, replicaFactory);
-    loop.execute(() -> {
+    hosted.loop().execute(() -> {
       LOG.info("region {} gets a replica here, peer {}: {}", region.id(), request.peer(), region.range());
-      underWay.remove(request);
       host.add(hosted);
       replicaFactory.opened(hosted);
-      answer.accept(hosted.group().isRetired() ? known(request) : new CreatePeerAnswer.Empty());
+      CreatePeerAnswer standing = standing(hosted.group(), request.peer());
+      loop.execute(() -> finish(request, standing, answer));
     });
   }
 

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets each replica of a store, leader or not, go through what it has forgotten of replaced versions: once, as soon as all of that
- * may go. One replica at a time, and none again at once. On the store's loop.
+ * Lets each replica of a loop, leader or not, go through what it has forgotten of replaced versions: once, as soon as all of that
+ * may go. One replica at a time, and none again at once. Used only on that loop.
  */
 public final class GarbagePasses {
   private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -42,9 +42,9 @@ public final class GarbagePasses {
     this.host = host;
   }
 
-  /** Now and then for every replica. */
-  public void look(Collection<RegionHost.Hosted> some) {
-    if (replicas.size() > host.count()) replicas.keySet().removeIf(replica -> !isHere(replica));
+  /** Now and then for every replica. @param held how many replicas the loop has */
+  public void look(Collection<RegionHost.Hosted> some, int held) {
+    if (replicas.size() > held) replicas.keySet().removeIf(replica -> !isHere(replica));
     for (RegionHost.Hosted replica : some) {
       if (isDue(replica)) due.add(replica);
     }

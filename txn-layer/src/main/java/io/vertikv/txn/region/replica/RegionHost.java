@@ -45,23 +45,24 @@ import java.util.random.RandomGenerator;
 
 /**
  * The regions of which this store has a replica: opens them, also those that split off one here, and finds the one that a key
- * belongs to. Changed on the store's assignment loop only; whoever looks sees one moment, from any thread.
+ * belongs to. A replica is added and removed on its own loop; any thread may look.
  */
 public final class RegionHost {
   /**
    * What all regions of a store share.
    *
+   * @param apply the apply thread of each loop
    * @param machine what a group drives that has this executor: the executor, or who watches what passes between them
    * @param breakdown takes replicas out of service that are broken
    * @param version   to be asked before anything is written that older programs do not know
    */
-  public record Shared(Engine engine, SegmentedLog log, LogSink writer, ApplyWorker apply, Executor workers,
-      Executor scriptWorkers, RaftConfig raft, GroupLimits limits, RegionConfig config,
+  public record Shared(Engine engine, SegmentedLog log, LogSink writer, Function<Loop, ApplyWorker> apply,
+      Executor workers, Executor scriptWorkers, RaftConfig raft, GroupLimits limits, RegionConfig config,
       Function<RegionExecutor, RegionMachine> machine,
       ReplicaGuard.Breakdown breakdown, ClusterVersion version) {
     public Shared(Engine engine, SegmentedLog log, LogSink writer, ApplyWorker apply, Executor workers, RaftConfig raft,
         GroupLimits limits, RegionConfig config, ClusterVersion version) {
-      this(engine, log, writer, apply, workers, workers, raft, limits, config, executor -> executor,
+      this(engine, log, writer, loop -> apply, workers, workers, raft, limits, config, executor -> executor,
           ReplicaGuard.Breakdown.NOBODY, version);
     }
 
@@ -204,7 +205,7 @@ public final class RegionHost {
   Hosted build(Region founded, Environment place, RegionTimings timings, RandomGenerator random,
       SplitHandler splitHandler) {
     if (RegionRecord.read(shared.engine(), founded.id()).isEmpty()) record(founded);
-    ApplyWorker apply = shared.apply();
+    ApplyWorker apply = shared.apply().apply(place.loop());
     ReplicaGuard guard = new ReplicaGuard(founded.id(), place.loop(), shared.breakdown());
     Loop loop = guard.loop();
     Executor workers = guard.workers(shared.workers());

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * A store's regions by key and by id. Regions come and go on one thread at a time; any may look. A region's end may move meanwhile, its
+ * A store's regions by key and by id. Any thread. A region's end may move meanwhile, its
  * start does not: the parent of a split keeps the left part. There may be ten thousand, so one more must not cost a look at all.
  */
 final class RegionIndex {

@@ -9,10 +9,10 @@ import io.vertikv.store.raftlog.LogOperation;
 import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.writer.LogAdmission;
 import io.vertikv.store.region.RegionRecord;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,10 +26,11 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Crashes.</b> Before 1 nothing has happened, and the store is told again. From 1 to 4 the next start finds a replica
  * whose peer is dead, and destroys it by its own descriptor ({@link #resume}); after 4 there is no descriptor, so
- * that whatever lies in its range by then is another's and stays. A log that is left over goes then too. For the home loop.
+ * that whatever lies in its range by then is another's and stays. A log that is left over goes then too. One for the store; it works
+ * on the loop of the replica.
  */
 public final class ReplicaDestroyer {
-  /** What a store does besides; on the loop. */
+  /** What a store does besides; on the replica's loop. */
   public interface Listener {
     /** It takes no messages from now on. */
     void silenced(RaftGroup group);
@@ -48,16 +49,14 @@ public final class ReplicaDestroyer {
   private final RegionHost host;
   private final Tombstones tombstones;
   private final Listener listener;
-  private final Loop loop;
   /** Replicas whose tombstone is being written or that are being destroyed. */
-  private final Set<RaftGroup> underWay = new HashSet<>();
+  private final Set<RaftGroup> underWay = ConcurrentHashMap.newKeySet();
 
-  public ReplicaDestroyer(RegionHost host, Tombstones tombstones, Listener listener, Loop loop) {
+  public ReplicaDestroyer(RegionHost host, Tombstones tombstones, Listener listener) {
     this.shared = host.shared;
     this.host = host;
     this.tombstones = tombstones;
     this.listener = listener;
-    this.loop = loop;
   }
 
   /** Goes on with what a crash broke off, before anything is opened and before the log's writer starts. Blocks. */
@@ -78,7 +77,7 @@ public final class ReplicaDestroyer {
     }
   }
 
-  /** @param noted runs once it is certain that the peer never takes part again */
+  /** On the replica's loop. @param noted runs once it is certain that the peer never takes part again */
   public void bury(RegionHost.Hosted replica, Runnable noted) {
     RaftGroup group = replica.group();
     if (tombstones.has(group.id(), group.peer())) {
@@ -89,14 +88,14 @@ public final class ReplicaDestroyer {
     // Asked again before the stone is there: the first one answers.
     if (!underWay.add(group)) return;
     LOG.warn("this store was removed from region {}: its replica, peer {}, is being deleted", group.id(), group.peer());
-    tombstones.put(new Tombstone(group.id(), group.peer()), shared.workers(), loop, () -> {
+    tombstones.put(new Tombstone(group.id(), group.peer()), shared.workers(), replica.loop(), () -> {
       noted.run();
       silence(replica);
     });
   }
 
-  /** A peer that is not here was removed; if it comes into being meanwhile, it is buried. */
-  public void exclude(long region, long peer, Runnable noted) {
+  /** A peer that is not here was removed; if it comes into being meanwhile, it is buried. Called on the given loop. */
+  public void exclude(long region, long peer, Loop loop, Runnable noted) {
     if (tombstones.has(region, peer)) {
       noted.run();
       return;
@@ -104,9 +103,11 @@ public final class ReplicaDestroyer {
     tombstones.put(new Tombstone(region, peer), shared.workers(), loop, () -> {
       noted.run();
       RegionHost.Hosted here = host.region(region);
-      // One that is retired is being destroyed, or will be: it is broken.
-      boolean lives = here != null && here.group().peer() == peer && !here.group().isRetired();
-      if (lives) bury(here, () -> {});
+      if (here == null || here.group().peer() != peer) return;
+      here.loop().execute(() -> {
+        // One that is retired is being destroyed, or will be: it is broken.
+        if (!here.group().isRetired()) bury(here, () -> {});
+      });
     });
   }
 
@@ -118,7 +119,7 @@ public final class ReplicaDestroyer {
     replica.executor().end();
     group.retire(() -> replica.executor().suspend(() -> {
       listener.still(group);
-      destroy(replica.id(), false, () -> {
+      destroy(replica.id(), false, replica.loop(), () -> {
         underWay.remove(group);
         host.remove(replica.id());
         listener.gone(replica);
@@ -128,18 +129,18 @@ public final class ReplicaDestroyer {
   }
 
   /** What a replica has that nobody uses any more, and whose peer has its tombstone. */
-  void destroy(long region, boolean damaged, Runnable gone) {
+  void destroy(long region, boolean damaged, Loop loop, Runnable gone) {
     shared.workers().execute(() -> {
       RegionRecord.read(shared.engine(), region).ifPresent(record -> {
         if (damaged) ReplicaData.dropTables(shared.engine(), region, record.range());
         ReplicaData.erase(shared.engine(), region, record.range());
       });
-      loop.execute(() -> removeLog(region, gone));
+      loop.execute(() -> removeLog(region, loop, gone));
     });
   }
 
-  private void removeLog(long region, Runnable gone) {
+  private void removeLog(long region, Loop loop, Runnable gone) {
     LogAdmission admission = shared.writer().append(new LogOperation.Remove(region), loop, removed -> gone.run());
-    if (admission != LogAdmission.ACCEPTED) loop.schedule(RETRY_MILLIS, () -> removeLog(region, gone));
+    if (admission != LogAdmission.ACCEPTED) loop.schedule(RETRY_MILLIS, () -> removeLog(region, loop, gone));
   }
 }

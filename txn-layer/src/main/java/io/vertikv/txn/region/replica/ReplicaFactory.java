@@ -5,7 +5,7 @@ import io.vertikv.store.region.Region;
 import io.vertikv.txn.region.RegionTimings;
 import java.util.random.RandomGenerator;
 
-/** Gives regions that have split off another one a place on this store. All calls are made on the parent's loop. */
+/** Gives new replicas a place on this store. */
 public interface ReplicaFactory {
   /** Where a region lives, and whom it tells what its stages took. */
   record Assignment(RegionHost.Environment place, RegionTimings timings, RandomGenerator random) {}
@@ -13,8 +13,9 @@ public interface ReplicaFactory {
   /** The store that this is. */
   long store();
 
+  /** Chooses the replica's loop. Any thread. */
   Assignment assign(Region region, RaftGroup.Identity identity);
 
-  /** It is open: messages for its group and ticks may come to it, and it is to be started. */
+  /** Called on the replica's loop. It is open: messages for its group and ticks may come to it, and it is to be started. */
   void opened(RegionHost.Hosted child);
 }

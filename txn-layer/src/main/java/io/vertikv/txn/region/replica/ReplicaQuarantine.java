@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * was of a later build than the program. No promise is broken by that: log and state are as when the process ended. So a defect that
  * breaks all replicas of a region at once costs time and no data.
  *
- * <p>For the home loop, but for what says otherwise.
+ * <p>A replica is isolated on its own loop. The rest runs on the home loop, unless it says otherwise.
  */
 public final class ReplicaQuarantine implements ReplicaGuard.Breakdown {
   /**
@@ -70,7 +70,7 @@ public final class ReplicaQuarantine implements ReplicaGuard.Breakdown {
   private static final class Case {
     final QuarantineRecord found;
     final Set<Long> others;
-    boolean closed;
+    volatile boolean closed;
     boolean durable;
     boolean buried;
 
@@ -203,7 +203,7 @@ public final class ReplicaQuarantine implements ReplicaGuard.Breakdown {
         group.id(), group.peer(), evidence);
     cases.put(group.id(), opened);
     silence(replica, opened);
-    tell(opened);
+    place.loop.execute(() -> tell(opened));
     place.workers.execute(() -> record(opened));
   }
 
@@ -260,7 +260,7 @@ public final class ReplicaQuarantine implements ReplicaGuard.Breakdown {
 
   private void bury(Case dead) {
     dead.buried = true;
-    store.destroyer.destroy(dead.found.region(), true, () -> {
+    store.destroyer.destroy(dead.found.region(), true, place.loop, () -> {
       cases.remove(dead.found.region());
       LOG.info("peer {} of region {}, which was broken, is deleted here", dead.found.peer(), dead.found.region());
     });

@@ -156,7 +156,7 @@ class RegionExecutorTest {
       }
       assertEquals(List.of(3750L, 1250L), List.of(traffic.reads(), traffic.writes()));
       assertTrue(traffic.writtenBytes() >= 1250 * "hotx".length(), traffic.writtenBytes() + " bytes");
-      List<byte[]> sample = traffic.takeSample();
+      List<byte[]> sample = traffic.takeSample().stream().map(RegionTraffic.Sample::lowest).toList();
       assertEquals(128, sample.size());
       for (byte[] key : sample) assertEquals("hot", text(key));
       assertEquals(List.of(), traffic.takeSample());

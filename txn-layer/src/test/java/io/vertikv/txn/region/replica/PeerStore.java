@@ -35,6 +35,7 @@ import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.snapshot.SnapshotBudget;
 import io.vertikv.store.snapshot.SnapshotConfig;
 import io.vertikv.store.snapshot.SnapshotRecovery;
 import io.vertikv.store.snapshot.SnapshotStore;
@@ -209,17 +210,18 @@ final class PeerStore {
           notices().broken(from, message.group(), message.toPeer());
         return null;
       });
-      snapshots = new GroupSnapshots(new GroupSnapshots.Environment(this, workers(), this, engine, files), SNAPSHOTS,
+      snapshots = new GroupSnapshots(new GroupSnapshots.Environment(this, workers(), this, engine, files),
+          new SnapshotBudget(SNAPSHOTS),
           groups,
           Life::fail);
       dispatcher.place(RequestKind.SNAPSHOT, snapshots);
       host = new RegionHost(
-          new RegionHost.Shared(engine, log, writer, apply, workers(), workers(), RaftConfig.defaults(), LIMITS,
+          new RegionHost.Shared(engine, log, writer, loop -> apply, workers(), workers(), RaftConfig.defaults(), LIMITS,
               RegionConfig.defaults(), executor -> new FailingMachine(executor, failing), quarantine,
               ClusterVersion.newest()),
           ChangeFormat.NOTHING);
       groups.onBreakdown((group, evidence) -> host.region(group.id()).guard().broke(evidence));
-      destroyer = new ReplicaDestroyer(host, tombstones, this, this);
+      destroyer = new ReplicaDestroyer(host, tombstones, this);
       peerFactory = new EmptyReplicas(host, this, tombstones, this);
       snapshots.confine(region -> host.region(region) == null ? null : host.region(region).region().range());
       notices = new RemovalNotices(this, this, groups, this);
@@ -300,7 +302,7 @@ final class PeerStore {
     public void retire(RaftGroup group, Runnable buried) { destroyer.bury(host.region(group.id()), buried); }
 
     @Override
-    public void exclude(long group, long peer, Runnable noted) { destroyer.exclude(group, peer, noted); }
+    public void exclude(long group, long peer, Runnable noted) { destroyer.exclude(group, peer, this, noted); }
 
     // ---- the wire
 

@@ -1,0 +1,123 @@
+package io.vertikv.server.core;
+
+import io.vertikv.placement.host.FlowMeter;
+import io.vertikv.placement.host.RaftRegion;
+import io.vertikv.placement.host.RegionReplica;
+import io.vertikv.placement.host.RegionReporter;
+import io.vertikv.placement.operator.Order;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.version.Feature;
+import io.vertikv.txn.region.replica.RegionHost;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** What placement learns of one loop's regions, and what it orders them to do. Used only on that loop, except for {@link #counts}. */
+final class LoopReports implements RegionReporter.Regions {
+
+  /** Replicas that are members of their group, those that lead, and snapshots in transfer. */
+  record Counts(int held, int led, int snapshots) {
+    Counts plus(Counts more) { return new Counts(held + more.held, led + more.led, snapshots + more.snapshots); }
+  }
+
+  private record Replica(RegionHost.Hosted hosted, RegionReplica region) {}
+
+  private final NodePorts ports;
+  private final StoreLoop owner;
+  private final PlacementPeer peer;
+  private final Loop loop;
+  private final RegionSizes sizes;
+  private final SplitRunner splits;
+  private final RegionReporter reporter;
+  private final Map<Long, Replica> regions = new HashMap<>();
+  /** The regions that have changed, and those whose turn it is. */
+  private final Set<RegionHost.Hosted> due = new LinkedHashSet<>();
+  private volatile Counts counts;
+
+  /** @param searching shared by the store's loops; see {@link SplitRunner} */
+  LoopReports(NodePorts ports, StoreLoop owner, PlacementPeer peer, RegionReporter.Sender sender,
+      AtomicBoolean searching) {
+    this.ports = ports;
+    this.owner = owner;
+    this.peer = peer;
+    loop = ports.links().background(owner.loop());
+    StoreStorage storage = ports.storage();
+    sizes = new RegionSizes(loop, storage.workers(), storage::sizes);
+    splits = new SplitRunner(loop, storage.workers(), storage.engine(), ports.config().units(), searching);
+    reporter = new RegionReporter(loop, this, sender);
+    count();
+  }
+
+  /** As of a second ago. Any thread. */
+  Counts counts() { return counts; }
+
+  /** These differ from what placement was told. */
+  void changed(Collection<RegionHost.Hosted> some) {
+    due.addAll(some);
+  }
+
+  /** @param some the regions whose turn it is, changed or not */
+  void everySecond(Collection<RegionHost.Hosted> some, long placementTerm) {
+    if (!due.isEmpty()) count();
+    due.addAll(some);
+    reporter.everySecond(placementTerm);
+  }
+
+  /** Once a second, or less often if there are thousands of regions. */
+  void checkAll() {
+    count();
+    sizes.look(owner.regions());
+    regions.keySet().removeIf(id -> !owner.holds(id));
+  }
+
+  void obey(List<Order> orders) { reporter.obey(orders); }
+
+  private void count() {
+    int held = 0;
+    int led = 0;
+    for (RegionHost.Hosted each : owner.regions()) {
+      if (each.group().membership().contains(each.group().peer())) held++;
+      if (each.group().leads()) led++;
+    }
+    counts = new Counts(held, led, owner.snapshots().underWay());
+  }
+
+  @Override
+  public List<RegionReplica> all() { return replicas(owner.regions()); }
+
+  @Override
+  public List<RegionReplica> due() {
+    List<RegionReplica> found = replicas(due);
+    due.clear();
+    return found;
+  }
+
+  private List<RegionReplica> replicas(Collection<RegionHost.Hosted> some) {
+    List<RegionReplica> found = new ArrayList<>();
+    for (RegionHost.Hosted hosted : some) {
+      if (hosted.group().isRetired()) continue;
+      Replica known = regions.get(hosted.id());
+      if (known == null || known.hosted != hosted) regions.put(hosted.id(), new Replica(hosted, replica(hosted)));
+      found.add(regions.get(hosted.id()).region);
+    }
+    return found;
+  }
+
+  private RegionReplica replica(RegionHost.Hosted hosted) {
+    FlowMeter flow = new FlowMeter(new HostedLoad(hosted, ports.config().units(), this::busyNanosDueTo),
+        TimeUnit.NANOSECONDS.toMillis(loop.nanoTime()));
+    return ports.probe().placedRegion(new RaftRegion(hosted::region, hosted.group(), peer.membersOf(hosted),
+        hosted.executor()::transferLeader, () -> sizes.of(hosted.id()), flow, splits.of(hosted)));
+  }
+
+  /** An older placement leader refuses a report that has a busy time. */
+  private long busyNanosDueTo(long runNanos) {
+    return ports.version().supports(Feature.BUSY_TIME) ? owner.busyTime().dueTo(runNanos) : 0;
+  }
+}

@@ -1,0 +1,134 @@
+package io.vertikv.server.core;
+
+import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.region.Region;
+import io.vertikv.store.rpc.LoopPlacement;
+import io.vertikv.txn.region.replica.EmptyReplicas;
+import io.vertikv.txn.region.replica.RegionHost;
+import io.vertikv.txn.region.replica.ReplicaDestroyer;
+import io.vertikv.txn.region.replica.ReplicaFactory;
+import io.vertikv.txn.region.replica.ReplicaQuarantine;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * The loops of a store, and which of them runs each replica. A replica stays on its loop until it is destroyed or the node stops. What
+ * arrives for an unknown group goes to the home loop. Any thread.
+ */
+public final class RegionLoops implements LoopPlacement {
+
+  private final SharedStore store;
+  private final RegionHost host;
+  private final List<StoreLoop> loops = new ArrayList<>();
+  private final Map<Loop, StoreLoop> byLoop = new HashMap<>();
+  private final Lifecycle lifecycle = new Lifecycle();
+  private final ReplicaDestroyer destroyer;
+  /** By loop: its replicas, including those that are being opened. */
+  private final int[] assigned;
+
+  RegionLoops(SharedStore store) {
+    this.store = store;
+    host = store.host();
+    destroyer = new ReplicaDestroyer(host, store.tombstones(), lifecycle);
+    for (Loop loop : store.ports().links().loops()) {
+      loops.add(new StoreLoop(store, loops.size(), loop, destroyer));
+      byLoop.put(loop, loops.getLast());
+    }
+    assigned = new int[loops.size()];
+    home().createPeersWith(new EmptyReplicas(host, lifecycle, store.tombstones(), home().loop()));
+    store.quarantine()
+        .serve(new ReplicaQuarantine.Store(host, destroyer, store.tombstones(), lifecycle, home().notices()::broken));
+  }
+
+  /** Opens the replicas that the engine holds. Blocks. */
+  void openFound() {
+    for (RegionHost.Hosted hosted : host.openFound(lifecycle, store.quarantine())) of(hosted).add(hosted);
+  }
+
+  public List<StoreLoop> all() { return loops; }
+
+  public StoreLoop home() { return loops.getFirst(); }
+
+  /** The home loop for one that runs no regions. */
+  StoreLoop of(Loop loop) {
+    return byLoop.getOrDefault(loop, home());
+  }
+
+  StoreLoop of(RegionHost.Hosted replica) { return byLoop.get(replica.loop()); }
+
+  /** Runs the task on each loop. Call it on the home loop, where it runs at once. */
+  public void onEach(Consumer<StoreLoop> task) {
+    for (StoreLoop each : loops.subList(1, loops.size())) each.loop().execute(() -> task.accept(each));
+    task.accept(home());
+  }
+
+  /** Whether no replica is being destroyed. */
+  public boolean isIdle() { return destroyer.isIdle(); }
+
+  @Override
+  public int loopOfGroup(long group) {
+    RegionHost.Hosted replica = loops.size() == 1 ? null : host.region(group);
+    return replica == null ? 0 : of(replica).index();
+  }
+
+  @Override
+  public int loopOfRequest(byte[] payload) {
+    return loops.size() == 1 ? 0 : loopOfGroup(store.dispatcher().groupOf(payload));
+  }
+
+  /** The first region shares the home loop with the placement group, which saves a node with one region a hop for each timestamp. */
+  private synchronized StoreLoop choose(long region) {
+    int index = region == StoreGroups.FIRST_REGION
+        ? 0
+        : leastLoaded(loops.stream().mapToDouble(each -> each.busyTime().share()).toArray(), assigned);
+    assigned[index]++;
+    return loops.get(index);
+  }
+
+  private synchronized void release(StoreLoop loop) { assigned[loop.index()]--; }
+
+  /**
+   * A loop's load is its busy share plus its share of the replicas. The second term spreads idle replicas, and those that are opened
+   * together, before their work shows. Of equal loops the last wins, since the home loop has other duties.
+   */
+  static int leastLoaded(double[] busyShares, int[] replicas) {
+    double all = 1 + Arrays.stream(replicas).sum();
+    int best = 0;
+    for (int i = 1; i < replicas.length; i++) {
+      if (busyShares[i] + replicas[i] / all <= busyShares[best] + replicas[best] / all) best = i;
+    }
+    return best;
+  }
+
+  /** Passes each step of a replica's creation and removal to its loop. */
+  private final class Lifecycle implements ReplicaFactory, ReplicaDestroyer.Listener {
+
+    @Override
+    public long store() { return store.ports().store(); }
+
+    @Override
+    public Assignment assign(Region region, RaftGroup.Identity identity) {
+      return choose(region.id()).assign(region, identity);
+    }
+
+    @Override
+    public void opened(RegionHost.Hosted replica) { of(replica).opened(replica); }
+
+    @Override
+    public void silenced(RaftGroup group) { of(host.region(group.id())).silenced(group); }
+
+    @Override
+    public void still(RaftGroup group) { of(host.region(group.id())).snapshots().forget(group.id()); }
+
+    @Override
+    public void gone(RegionHost.Hosted replica) {
+      of(replica).gone(replica);
+      release(of(replica));
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.vertikv.store.snapshot;
+
+import java.util.ArrayDeque;
+
+/** The limits on snapshots that all loops of a store share: how many are in transfer, and how fast. Any thread. */
+public final class SnapshotBudget {
+  final SnapshotConfig config;
+  final ByteRate exportRate;
+  final ByteRate sendRate;
+  /** One entry for each snapshot that waits to be sent. */
+  private final ArrayDeque<Runnable> waitingSends = new ArrayDeque<>();
+  private int sends;
+  private int receives;
+
+  public SnapshotBudget(SnapshotConfig config) {
+    this.config = config;
+    exportRate = new ByteRate(config.exportBytesPerSecond());
+    sendRate = new ByteRate(config.sendBytesPerSecond());
+  }
+
+  /** @param granted runs on any thread, in the order of the requests, and must not block; {@link #releaseSend} must follow */
+  synchronized void acquireSend(Runnable granted) {
+    if (sends == config.sendsMax()) {
+      waitingSends.add(granted);
+      return;
+    }
+    sends++;
+    granted.run();
+  }
+
+  synchronized void releaseSend() {
+    if (waitingSends.isEmpty()) sends--;
+    else waitingSends.remove().run();
+  }
+
+  synchronized boolean tryAcquireReceive() {
+    if (receives == config.receivesMax()) return false;
+    receives++;
+    return true;
+  }
+
+  synchronized void releaseReceive() { receives--; }
+}
