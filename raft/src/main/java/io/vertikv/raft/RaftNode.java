@@ -145,6 +145,14 @@ public final class RaftNode {
    */
   public void campaign() { transitions.role().campaign(); }
 
+  /**
+   * For a new node whose predecessor led in that term and was retired by the same process. Voters need not keep their promise to it, since
+   * its lease has ended with it, so this is the election of a transfer. It does nothing in a later term.
+   */
+  public void resumeLeadership(long term) {
+    if (replica.ballot.term() == term && replica.isElectable()) transitions.becomeCandidate(true);
+  }
+
   /** Sleep until something happens; false when this node does not lead or something is under way. */
   public boolean quiesce() {
     return transitions.role() instanceof Leader leader && leader.quiesce();

@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Gives tests a {@link RunningNode}: one for each thread of the run, emptied before each test. */
+/**
+ * Gives tests a {@link RunningNode}: one for each thread of the run, emptied before each test. It has one loop,
+ * because with several a client may get extra invalidations, which transcripts do not expect.
+ */
 public final class NodeExtension extends SharedServer<RunningNode> {
   private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(NodeExtension.class);
 
@@ -17,7 +20,7 @@ public final class NodeExtension extends SharedServer<RunningNode> {
   /** Closed by JUnit with the root, at the end of the run. */
   static RunningNode node(ExtensionContext context) {
     return context.getRoot().getStore(NAMESPACE).computeIfAbsent(Thread.currentThread(),
-        _ -> RunningNode.start(Map.of()),
+        _ -> RunningNode.start(Map.of("server.event-loops", "1")),
         RunningNode.class);
   }
 }

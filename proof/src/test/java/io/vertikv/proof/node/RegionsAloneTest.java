@@ -156,7 +156,12 @@ class RegionsAloneTest {
     try (TestNode node = start(); Jedis client = client(node)) {
       ctl(node, "config", "set", "merge-region-keys", "1");
       ctl(node, "config", "set", "split-region-keys", "1000");
-      await("the damage is found", () -> !said.list.isEmpty());
+      // Nodes of other tests in this process use the same logger.
+      await("the damage is found", () -> {
+        synchronized (said) {
+          return said.list.stream().anyMatch(event -> event.getMessage().contains("its keys can not be read"));
+        }
+      });
       for (int i = 0; i < 100; i++) client.set("new" + i, "v");
       assertEquals(1, regions(node));
       assertEquals("v", client.get("new1"));

@@ -5,12 +5,16 @@ import io.vertikv.server.config.ConfigReader;
 import io.vertikv.server.config.ConfigSources;
 import io.vertikv.server.config.EffectiveConfig;
 import io.vertikv.server.config.setting.Machine;
+import io.vertikv.server.core.NodeCore;
+import io.vertikv.server.node.Service;
 import io.vertikv.server.shell.NodeShell;
+import io.vertikv.server.store.StoreService;
 import io.vertikv.server.store.StoreVolume;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -20,11 +24,18 @@ final class TestNode implements AutoCloseable {
 
   private final NodeShell shell;
   private final EffectiveConfig config;
+  private volatile NodeCore core;
 
   private TestNode(EffectiveConfig config, StoreVolume volume) {
     this.config = config;
-    shell = NodeShell.start(config, new NodeAssembly(volume), "test", new PrintWriter(Writer.nullWriter()));
+    shell = NodeShell.start(config, (context, admin) -> {
+      List<Service> services = new NodeAssembly(volume).assemble(context, admin);
+      for (Service each : services) if (each instanceof StoreService store) core = store.core();
+      return services;
+    }, "test", new PrintWriter(Writer.nullWriter()));
   }
+
+  NodeCore core() { return core; }
 
   /** The settings are by name as in the configuration file. */
   static TestNode start(Path folder, StoreVolume volume, Map<String, String> settings) {

@@ -95,7 +95,7 @@ public final class Tracking {
     @Override
     public void renamed() { tell(ChangedKeys.PERHAPS); }
 
-    /** A store that is alone has led all of its regions for as long as it has had clients. */
+    /** A single node misses nothing: a region that moves to another loop has told all its changes before. */
     @Override
     public void unsure() { if (cluster != null) tell(ChangedKeys.PERHAPS); }
   }

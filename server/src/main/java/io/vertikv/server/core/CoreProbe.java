@@ -64,7 +64,8 @@ public interface CoreProbe {
 
   default void silenced(long region) {}
 
-  default void destroyed(long region) {}
+  /** The replica is closed for good, or in order to move. */
+  default void closed(long region) {}
 
   // ---- placement
 

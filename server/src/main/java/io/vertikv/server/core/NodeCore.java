@@ -101,6 +101,7 @@ public final class NodeCore {
   private void everySecond(StoreLoop loop, boolean checksAll, long placementTerm) {
     if (checksAll) checkAllRegions(loop);
     List<RegionHost.Hosted> regions = loop.everySecond();
+    loops.balancer().everySecond(loop);
     if (placement != null) placement.of(loop).everySecond(regions, placementTerm);
     if (routing != null) routing.everySecond(loop, regions);
   }
@@ -135,7 +136,7 @@ public final class NodeCore {
   public boolean isRemoved() {
     boolean placing = !peer.group().isRetired() && peer.group().membership().isInitialised();
     return !store.tombstones().isEmpty() && !placing && store.host().all().isEmpty()
-        && store.quarantine().all().isEmpty();
+        && store.quarantine().all().isEmpty() && loops.isIdle();
   }
 
   /** What a loop receives from other stores, to be called on that loop. */

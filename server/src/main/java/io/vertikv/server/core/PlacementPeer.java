@@ -88,7 +88,7 @@ public final class PlacementPeer {
   /** With a single region, moves the leadership to that region's leader, which then gets its timestamps by a plain call. */
   void followRegion() {
     RegionHost.Hosted region = store.host().count() == 1 ? store.host().region(StoreGroups.FIRST_REGION) : null;
-    if (!group.leads() || region == null || region.group().leads()) return;
+    if (!group.leads() || region == null || !region.loop().equals(loop) || region.group().leads()) return;
     long nowNanos = loop.nanoTime();
     long sinceNanos = followedNanos == 0 ? Long.MAX_VALUE : nowNanos - followedNanos;
     long peer = OracleFollowsRegion

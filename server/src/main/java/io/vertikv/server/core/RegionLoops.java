@@ -8,6 +8,7 @@ import io.vertikv.txn.region.replica.EmptyReplicas;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.ReplicaDestroyer;
 import io.vertikv.txn.region.replica.ReplicaFactory;
+import io.vertikv.txn.region.replica.ReplicaMover;
 import io.vertikv.txn.region.replica.ReplicaQuarantine;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,7 +18,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The loops of a store, and which of them runs each replica. A replica stays on its loop until it is destroyed or the node stops. What
+ * The loops of a store, and which of them runs each replica. A replica changes its loop only by being closed and opened again. What
  * arrives for an unknown group goes to the home loop. Any thread.
  */
 public final class RegionLoops implements LoopPlacement {
@@ -28,6 +29,8 @@ public final class RegionLoops implements LoopPlacement {
   private final Map<Loop, StoreLoop> byLoop = new HashMap<>();
   private final Lifecycle lifecycle = new Lifecycle();
   private final ReplicaDestroyer destroyer;
+  private final ReplicaMover mover;
+  private final LoopBalancer balancer;
   /** By loop: its replicas, including those that are being opened. */
   private final int[] assigned;
 
@@ -40,6 +43,8 @@ public final class RegionLoops implements LoopPlacement {
       byLoop.put(loop, loops.getLast());
     }
     assigned = new int[loops.size()];
+    mover = new ReplicaMover(host, destroyer, lifecycle, lifecycle);
+    balancer = new LoopBalancer(this);
     home().createPeersWith(new EmptyReplicas(host, lifecycle, store.tombstones(), home().loop()));
     store.quarantine()
         .serve(new ReplicaQuarantine.Store(host, destroyer, store.tombstones(), lifecycle, home().notices()::broken));
@@ -67,8 +72,22 @@ public final class RegionLoops implements LoopPlacement {
     task.accept(home());
   }
 
-  /** Whether no replica is being destroyed. */
-  public boolean isIdle() { return destroyer.isIdle(); }
+  /** Whether no replica is being destroyed or moved. */
+  public boolean isIdle() {
+    return destroyer.isIdle() && mover.isIdle();
+  }
+
+  /** Tries to move a leader to the loop with that index. Call it on the replica's loop. */
+  public void move(RegionHost.Hosted replica, int index) {
+    mover.move(replica, (region, identity) -> take(index).assign(region, identity));
+  }
+
+  LoopBalancer balancer() { return balancer; }
+
+  /** For each loop, the share of the last few seconds in which it was busy. */
+  public double[] busyShares() {
+    return loops.stream().mapToDouble(each -> each.busyTime().share()).toArray();
+  }
 
   @Override
   public int loopOfGroup(long group) {
@@ -83,9 +102,10 @@ public final class RegionLoops implements LoopPlacement {
 
   /** The first region shares the home loop with the placement group, which saves a node with one region a hop for each timestamp. */
   private synchronized StoreLoop choose(long region) {
-    int index = region == StoreGroups.FIRST_REGION
-        ? 0
-        : leastLoaded(loops.stream().mapToDouble(each -> each.busyTime().share()).toArray(), assigned);
+    return take(region == StoreGroups.FIRST_REGION ? 0 : leastLoaded(busyShares(), assigned));
+  }
+
+  private synchronized StoreLoop take(int index) {
     assigned[index]++;
     return loops.get(index);
   }

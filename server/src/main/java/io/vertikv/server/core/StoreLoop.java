@@ -159,7 +159,7 @@ public final class StoreLoop {
   void gone(RegionHost.Hosted replica) {
     regions.remove(replica.id());
     ports.storage().forget(replica.group());
-    ports.probe().destroyed(replica.id());
+    ports.probe().closed(replica.id());
   }
 
   private KeyRange range(long region) {
@@ -208,7 +208,7 @@ public final class StoreLoop {
   }
 
   void trimCaches() {
-    if (host.cache().isTight()) regions.values().forEach(region -> region.guard().run(region.executor()::trim));
+    if (host.cache(loop).isTight()) regions.values().forEach(region -> region.guard().run(region.executor()::trim));
   }
 
   void collectGarbage() {

@@ -106,6 +106,9 @@ public final class ServerMetrics implements MultiCollector {
           now -> now.stages().whole()));
 
   private static final List<MetricFamily<?>> REGION = List.of(
+      gauges("vertikv_loop_busy_ratio",
+          "Share of the last few seconds that each event loop spent on a processor, from 0 to 1.", "loop",
+          ServerMetrics::busyByLoop),
       gauge("vertikv_region_rows", "Keys in the leader's memory: cached or not yet applied.",
           now -> now.store().loop().region().rows()),
       gauge("vertikv_region_row_bytes", "Memory used by the keys in the leader's memory and their values.",
@@ -268,6 +271,12 @@ public final class ServerMetrics implements MultiCollector {
   private static Map<String, Double> byCommand(ServerReadings now, ToDoubleFunction<CommandStatistics> figure) {
     Map<String, Double> all = new LinkedHashMap<>();
     for (CommandStatistics command : now.front().byCommand()) all.put(command.name(), figure.applyAsDouble(command));
+    return all;
+  }
+
+  private static Map<String, Double> busyByLoop(ServerReadings now) {
+    Map<String, Double> all = new LinkedHashMap<>();
+    for (double share : now.store().loop().busyShares()) all.put(Integer.toString(all.size()), share);
     return all;
   }
 

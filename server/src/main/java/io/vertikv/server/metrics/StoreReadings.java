@@ -25,9 +25,10 @@ public record StoreReadings(OfLoop loop, RegionMeters region, EngineStats engine
    * @param regions    of which this store has a replica
    * @param leaderless regions among them of which no leader is known
    * @param broken     replicas that are out of service
+   * @param busyShares of each loop, from 0 to 1
    */
   public record OfLoop(RegionExecutor.Stats region, long applyLag, long timestamps, long snapshots, int regions,
-      int leaderless, int broken, List<OfGroup> groups) {}
+      int leaderless, int broken, List<OfGroup> groups, List<Double> busyShares) {}
 
   /**
    * The replica of a group, or those of the groups of all regions: highest terms, added indexes.

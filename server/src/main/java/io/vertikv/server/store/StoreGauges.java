@@ -13,6 +13,7 @@ import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.replica.RegionHost;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,8 @@ final class StoreGauges {
     OfHome home = ofHome;
     return new StoreReadings.OfLoop(all.stats, all.data.commitIndex() - all.data.appliedIndex(),
         core.placementPeer().oracle().given(), all.snapshots, all.regions, home.leaderless,
-        core.store().quarantine().all().size(), List.of(home.placement, all.data));
+        core.store().quarantine().all().size(), List.of(home.placement, all.data),
+        Arrays.stream(core.loops().busyShares()).boxed().toList());
   }
 
   ServerFacts.Replication replication() {

@@ -1,6 +1,7 @@
 package io.vertikv.server.core;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +20,13 @@ class RegionLoopsTest {
   @Test
   void aBusyLoopGetsNoneAlthoughItHasFewest() {
     assertArrayEquals(new int[]{1, 7, 7}, spread(4, new double[]{0.9, 0.1, 0.1}, 1, 5, 5));
+  }
+
+  @Test
+  void theRegionMovesThatEvensTwoLoopsOutBest() {
+    assertEquals(1, LoopBalancer.bestMove(0.8, new double[]{0.15, 0.3, 0.55}));
+    assertEquals(-1, LoopBalancer.bestMove(0.8, new double[]{0.85, 0.05}),
+        "one would only move the load, the other too little");
   }
 
   @Test

@@ -36,6 +36,8 @@ final class LogFeed {
   /** As of the newest append, durable or not. */
   private StoredState state;
   private boolean diskFull;
+  /** Operations that the log has accepted and not yet acknowledged. */
+  private int unacknowledged;
 
   LogFeed(long group, GroupHost host, HostedLog log, HeldEntries held, StoredState state, AckTarget target) {
     this.group = group;
@@ -49,7 +51,12 @@ final class LogFeed {
   boolean diskFull() { return diskFull; }
 
   /** Everything that was handed out is durable. */
-  boolean settled() { return promises.isEmpty() && refused.isEmpty(); }
+  boolean settled() {
+    return unacknowledged == 0 && refused.isEmpty();
+  }
+
+  /** The oldest operation, of any kind, is durable. */
+  void acknowledged() { unacknowledged--; }
 
   void append(LogAppend append) {
     if (append.truncateFrom() > 0) {
@@ -91,6 +98,7 @@ final class LogFeed {
       LogAdmission admission = host.log().append(refused.peek(), host.loop(), target);
       diskFull = admission == LogAdmission.DISK_FULL;
       if (admission != LogAdmission.ACCEPTED) return;
+      unacknowledged++;
       refused.poll();
     }
   }

@@ -156,6 +156,12 @@ public final class RaftGroup implements AckTarget {
     pump();
   }
 
+  /** Right after the start; see {@link RaftNode#resumeLeadership}. */
+  public void resumeLeadership(long term) {
+    node.resumeLeadership(term);
+    pump();
+  }
+
   /**
    * A few times per heartbeat interval, for as long as it {@link #wantsTicks}. Whoever stops then listens to
    * {@link #onStir}.
@@ -520,14 +526,12 @@ public final class RaftGroup implements AckTarget {
 
   @Override
   public void onDurable(LogOperation operation) {
+    logFeed.acknowledged();
     switch (operation) {
       case LogOperation.Append append -> {
         loggedNanos = host.loop().nanoTime();
         LogFeed.Promise promise = logFeed.durable();
-        if (retired) {
-          stillIfSettled();
-          return;
-        }
+        if (retired) break;
         send(promise.messages());
         node.onAppended(promise.ack());
         if (held.sizeBytes() > host.limits().heldBytesMax() && !node.isLeader()) dropDurable(append);
@@ -539,6 +543,7 @@ public final class RaftGroup implements AckTarget {
       case LogOperation.Truncate _, LogOperation.Compact _ -> restore.advance();
       case LogOperation.Remove remove -> {}
     }
+    if (retired) stillIfSettled();
   }
 
   /**

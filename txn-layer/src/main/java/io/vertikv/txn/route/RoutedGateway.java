@@ -504,6 +504,8 @@ public final class RoutedGateway implements RegionGateway {
     flushSender();
     unlisten.run();
     replica = now;
+    // A refusal by the former replica says nothing about this one.
+    if (now != null) tracker.forget();
     sender = now == null ? null : new LocalSender(loop, now, this::cameBack);
     unlisten = now == null ? () -> {} : now.leader().listen(loop, this::leaderChanged);
     for (PendingOperation each = line.first(); each != null; each = each.after) each.enters(sender);

@@ -36,16 +36,19 @@ public final class SimNemesis {
   private static final long USUAL_DISK_MICROS = 300;
   private static final int CALLS_TO_CUT_MAX = 12;
   private static final int CHILDREN_MAX = 3;
+  private static final double LOOP_MOVE = 0.02;
 
   private final SimCluster cluster;
   private final RandomGenerator random;
   private final FaultProfile profile;
+  private final double loopMove;
   private boolean gone;
 
   public SimNemesis(SimCluster cluster, RandomGenerator random) {
     this.cluster = cluster;
     this.random = random;
     profile = cluster.profile();
+    loopMove = chance(0.5) ? LOOP_MOVE : 0;
     later();
   }
 
@@ -126,6 +129,7 @@ public final class SimNemesis {
     if (chance(profile.transfer) && transfer(leader, up.get(random.nextInt(up.size())).id())) {
       cluster.trace().note(store, "gives leadership away", group.term(), 0);
     }
+    if (chance(loopMove)) leader.store().moveToAnotherLoop(leader, random);
     if (chance(profile.change)) change(group);
     if (chance(profile.split())) split(leader);
     if (chance(profile.move())) move(leader);

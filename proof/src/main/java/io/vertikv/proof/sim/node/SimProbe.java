@@ -14,6 +14,7 @@ import io.vertikv.server.core.CoreProbe;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
@@ -111,7 +112,10 @@ final class SimProbe implements CoreProbe {
   public void silenced(long region) { store.replicas().remove(region); }
 
   @Override
-  public void destroyed(long region) { store.trace("has destroyed its replica of", region, 0); }
+  public void closed(long region) {
+    boolean stays = RegionRecord.read(store.held(), region).isPresent();
+    store.trace(stays ? "moves to another loop its replica of" : "has destroyed its replica of", region, 0);
+  }
 
   // ---- placement
 

@@ -211,6 +211,13 @@ public final class SimStore {
     if (front != null) front.disconnected(store);
   }
 
+  /** As the balancer of loops does. */
+  public void moveToAnotherLoop(SimReplica leader, RandomGenerator random) {
+    if (loops.size() == 1) return;
+    int target = (loops.indexOf(leader.loop()) + 1 + random.nextInt(loops.size() - 1)) % loops.size();
+    leader.loop().execute(() -> core.loops().move(leader.hosted(), target));
+  }
+
   /** Nothing of it runs for a while: a collector, SIGSTOP. */
   public void pause(long nanos) {
     runsSinceNanos = cluster.time().nowNanos() + nanos;

@@ -47,6 +47,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
   private CommandRun run;
   /** It counts as one that waits. */
   private boolean blocked;
+  private boolean counted;
   /** It was run, and found nothing. From there on what is in its way is waited for. */
   private boolean waits;
   private long timeoutMillis;
@@ -204,7 +205,6 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
     timeoutMillis = wait.timeoutMillis(args);
     blocked = true;
     lightens();
-    session.frontEnd().clients().blocked(1);
     session.frontEnd().clients().waitedKeys().add(args, wait.keys(), timeoutMillis > 0);
     if (timeoutMillis > 0) tick();
   }
@@ -223,6 +223,9 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
   private void stay(int only, long waitedNanos) {
     stays.add(WaitOperation.begin(session,
         new WaitRun(new CommandRun(route, args, session.frontEnd().replyMemory()), only, waitedNanos), this));
+    // Only after it is sent: a client on another loop that sees it in blocked_clients must queue behind it.
+    if (!counted) session.frontEnd().clients().blocked(1);
+    counted = true;
   }
 
   private void tick() {
@@ -356,8 +359,8 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
     over = true;
     session.intake().waits(0);
     if (timer != null) timer.cancel();
+    if (counted) session.frontEnd().clients().blocked(-1);
     if (blocked) {
-      session.frontEnd().clients().blocked(-1);
       session.frontEnd().clients().waitedKeys().remove(args, wait.keys(), timeoutMillis > 0);
     }
     if (unblocker != null) unblocker.accept(release != null);

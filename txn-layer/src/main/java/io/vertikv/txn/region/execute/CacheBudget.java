@@ -3,29 +3,46 @@ package io.vertikv.txn.region.execute;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The memory that the version caches of all regions on a store share: a busy region has what the others do not use. Any
- * thread.
+ * The memory that the version caches of all regions on a store share: a busy region has what the others do not use. An object
+ * is changed by one thread only; each loop has its own ({@link #forAnotherLoop}).
  */
 public final class CacheBudget {
   /** Above this part of the whole, regions that sleep give back what they hold. */
   private static final double TIGHT = 0.75;
   private static final double FAR = 1.1;
+  /** A loop publishes its changes when they reach this part of the whole. */
+  private static final int PENDING_PART = 4096;
 
   private final long bytesMax;
-  private final AtomicLong used = new AtomicLong();
+  private final AtomicLong used;
+  /** Not yet added to {@link #used}: loops that updated it for every row would contend for it. */
+  private long pending;
 
-  public CacheBudget(long bytesMax) { this.bytesMax = bytesMax; }
+  public CacheBudget(long bytesMax) { this(bytesMax, new AtomicLong()); }
 
-  void use(long deltaBytes) { used.addAndGet(deltaBytes); }
+  private CacheBudget(long bytesMax, AtomicLong used) {
+    this.bytesMax = bytesMax;
+    this.used = used;
+  }
 
-  boolean isOver() { return used.get() > bytesMax; }
+  /** The same budget. Any thread. */
+  public CacheBudget forAnotherLoop() { return new CacheBudget(bytesMax, used); }
+
+  void use(long deltaBytes) {
+    pending += deltaBytes;
+    if (Math.abs(pending) < bytesMax / PENDING_PART) return;
+    used.addAndGet(pending);
+    pending = 0;
+  }
+
+  boolean isOver() { return usedBytes() > bytesMax; }
 
   /** Large rows come faster than small steps take them away. */
   boolean isFarOver() {
-    return used.get() > FAR * bytesMax;
+    return usedBytes() > FAR * bytesMax;
   }
 
-  public boolean isTight() { return used.get() > TIGHT * bytesMax; }
+  public boolean isTight() { return usedBytes() > TIGHT * bytesMax; }
 
-  long usedBytes() { return used.get(); }
+  long usedBytes() { return used.get() + pending; }
 }

@@ -251,6 +251,16 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   }
 
   /**
+   * Stops the intake, so that the replica can be closed without leaving any outcome unknown. Nothing happens if this replica does not serve,
+   * is being split or transferred, or is not quiet soon.
+   *
+   * @param close runs on the loop once it is quiet, and calls {@link #end}
+   */
+  public void closeWhenQuiet(Runnable close) {
+    if (serving && !splitting.busy() && !handover.busy()) handover.beginMove(close);
+  }
+
+  /**
    * Splits these off at the right. Where many keys expire that takes seconds; the intake stops at its end only, for no longer than
    * a transfer may take.
    *

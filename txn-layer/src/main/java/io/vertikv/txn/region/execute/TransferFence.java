@@ -12,13 +12,19 @@ import io.vertikv.txn.region.RegionConfig;
  *   begin ─► fenced ── nothing pending ─► asked ─┬─ leadership lost ─► over
  *      └──────────── too late, or refused ───────┴───────────────────► fence open again
  * </pre>
+ *
+ * A move to another loop is a transfer to the same peer. It also waits for transactions to end, because the move is not worth aborting them.
  */
 final class TransferFence {
+  private static final long MOVE_NANOS_MAX = 200_000_000;
+
   private final Loop loop;
   private final OperationRunner runner;
   private RaftGroup group;
   /** The peer that shall lead; 0: nobody else. */
   private long target;
+  /** Of a move; null for a transfer. */
+  private Runnable close;
   private boolean asked;
   private long sinceNanos;
 
@@ -35,28 +41,49 @@ final class TransferFence {
   boolean begin(long peer) {
     boolean eligible = peer != group.peer() && group.membership().voters().contains(peer);
     if (target != 0 || !eligible) return false;
+    start(peer, null);
+    return true;
+  }
+
+  /** @param whenQuiet ends the leadership; it does not run if the region is not quiet in time */
+  void beginMove(Runnable whenQuiet) {
+    group.stir();
+    start(group.peer(), whenQuiet);
+  }
+
+  private void start(long peer, Runnable whenQuiet) {
     target = peer;
+    close = whenQuiet;
     asked = false;
     sinceNanos = loop.nanoTime();
-    runner.fence(true);
     advance();
-    return true;
   }
 
   void advance() {
     if (target == 0) return;
-    boolean late = loop.nanoTime() - sinceNanos >= RegionConfig.HANDOVER_NANOS_MAX;
-    if (late) {
+    if (loop.nanoTime() - sinceNanos >= (close == null ? RegionConfig.HANDOVER_NANOS_MAX : MOVE_NANOS_MAX)) {
       giveUp();
-    } else if (!asked && runner.quiet()) {
-      asked = true;
-      if (!group.transferLeader(target)) giveUp();
+      return;
     }
+    if (asked || close != null && !runner.admitTransactions(false)) return;
+    runner.fence(true);
+    if (!runner.quiet()) return;
+    asked = true;
+    // The group may be calling, and must not be retired meanwhile.
+    if (close != null) loop.execute(this::closeIfQuiet);
+    else if (!group.transferLeader(target)) giveUp();
+  }
+
+  private void closeIfQuiet() {
+    if (target == 0 || close == null || !asked) return;
+    asked = false;
+    if (runner.quiet()) close.run();
   }
 
   private void giveUp() {
     target = 0;
     runner.fence(false);
+    if (close != null) runner.admitTransactions(true);
     runner.flush();
   }
 

@@ -39,7 +39,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
@@ -97,6 +99,7 @@ public final class RegionHost {
 
   final Shared shared;
   private final CacheBudget cache;
+  private final Map<Loop, CacheBudget> cacheByLoop = new ConcurrentHashMap<>();
   private final WorkBudget work;
   private final SafePoint safePoint;
   private final ChangeFormat format;
@@ -111,9 +114,9 @@ public final class RegionHost {
     this.safePoint = new SafePoint(shared.config().retentionMillis());
   }
 
-  /** Of all regions here. */
-  public CacheBudget cache() {
-    return cache;
+  /** Of all regions here, to be used on that loop. */
+  public CacheBudget cache(Loop loop) {
+    return cacheByLoop.computeIfAbsent(loop, absent -> cache.forAnotherLoop());
   }
 
   /** Of all regions here. */
@@ -134,17 +137,20 @@ public final class RegionHost {
   /** Opens every replica that was {@link #found}, except those that are quarantined or turn out to be broken. Blocks. */
   public List<Hosted> openFound(ReplicaFactory replicaFactory, ReplicaQuarantine quarantine) {
     List<Hosted> opened = new ArrayList<>();
-    found(shared.engine())
-        .forEach((id, record) -> quarantine.admits(id, () -> opened.add(open(id, record, replicaFactory))));
+    for (long id : found(shared.engine()).keySet())
+      quarantine.admits(id, () -> opened.add(build(id, replicaFactory::assign, replicaFactory)));
+    opened.forEach(index::add);
     return opened;
   }
 
-  private Hosted open(long id, RegionRecord record, ReplicaFactory replicaFactory) {
+  /** Builds a replica that the engine holds, without adding it. Blocks. */
+  Hosted build(long id, BiFunction<Region, RaftGroup.Identity, ReplicaFactory.Assignment> assign,
+      ReplicaFactory replicaFactory) {
+    RegionRecord record = RegionRecord.read(shared.engine(), id).orElseThrow();
     RaftGroup.Identity identity = identity(shared.engine(), id, replicaFactory.store());
     Region region = new Region(id, record.range(), record.epoch(), identity.founders());
     DueIndexMigration.move(shared.engine(), region);
-    ReplicaFactory.Assignment assignment = replicaFactory.assign(region, identity);
-    return open(region, assignment.place(), assignment.timings(), assignment.random(), replicaFactory);
+    return build(region, assign.apply(region, identity), replicaFactory);
   }
 
   /** The regions of which the engine holds a replica, as far as they were ever written down. Blocks. */
@@ -210,8 +216,8 @@ public final class RegionHost {
     Loop loop = guard.loop();
     Executor workers = guard.workers(shared.workers());
     RegionExecutor executor = new RegionExecutor(new RegionExecutor.Parts(founded, loop, shared.engine(),
-        place.timestamps(), workers, guard.workers(shared.scriptWorkers()), timings, random, cache, work, safePoint,
-        shared.version(), changes, format),
+        place.timestamps(), workers, guard.workers(shared.scriptWorkers()), timings, random, cache(place.loop()),
+        work, safePoint, shared.version(), changes, format),
         shared.config(), (target, entries) -> apply.submit(target, place.loop(), entries));
     GuardedMachine machine = new GuardedMachine(shared.machine().apply(executor), guard);
     executor.through(machine);

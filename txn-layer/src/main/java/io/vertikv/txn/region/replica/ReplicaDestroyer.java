@@ -113,6 +113,8 @@ public final class ReplicaDestroyer {
 
   public boolean isIdle() { return underWay.isEmpty(); }
 
+  boolean isDestroying(RaftGroup group) { return underWay.contains(group); }
+
   private void silence(RegionHost.Hosted replica) {
     RaftGroup group = replica.group();
     listener.silenced(group);

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.batch.KeyState;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CacheBudgetTest {
@@ -23,6 +24,16 @@ class CacheBudgetTest {
       byte[] key = TestOperation.bytes("key " + i);
       table.insert(key, table.hash(key));
     }
+  }
+
+  @Test
+  void aLoopSeesWhatOthersUseExceptForALittle() {
+    CacheBudget one = new CacheBudget(4096 * 1_000);
+    CacheBudget other = one.forAnotherLoop();
+    for (int i = 0; i < 25; i++) one.use(100);
+    assertEquals(List.of(2_500L, 2_000L), List.of(one.usedBytes(), other.usedBytes()));
+    one.use(-2_500);
+    assertEquals(List.of(0L, 0L), List.of(one.usedBytes(), other.usedBytes()));
   }
 
   @Test

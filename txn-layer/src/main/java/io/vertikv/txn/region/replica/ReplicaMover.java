@@ -1,0 +1,80 @@
+package io.vertikv.txn.region.replica;
+
+import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.region.Region;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves a leader's replica to another loop of its store. It is closed once nothing is pending, and opened there as after a restart, so no
+ * object changes its thread. It is re-elected at once. For clients this is a leader transfer: commands wait, and cached rows are dropped.
+ *
+ * <pre>
+ *   fence ─► quiet ─► silence ─► nothing under way ─► built on a worker ─► opened on the other loop ─► elected
+ * </pre>
+ *
+ * Nothing is written for a move, so a crash needs no recovery. If the peer is removed meanwhile, its tombstone is found when it is opened.
+ */
+public final class ReplicaMover {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaMover.class);
+
+  private final RegionHost host;
+  private final ReplicaDestroyer destroyer;
+  private final ReplicaDestroyer.Listener listener;
+  private final ReplicaFactory replicaFactory;
+  /** Replicas that are closed and not yet open again. */
+  private final AtomicInteger underWay = new AtomicInteger();
+
+  public ReplicaMover(RegionHost host, ReplicaDestroyer destroyer, ReplicaDestroyer.Listener listener,
+      ReplicaFactory replicaFactory) {
+    this.host = host;
+    this.destroyer = destroyer;
+    this.listener = listener;
+    this.replicaFactory = replicaFactory;
+  }
+
+  /**
+   * Call it on the replica's loop. The move may not happen: see {@code RegionExecutor.closeWhenQuiet}.
+   *
+   * @param target gives the new place; called on a worker
+   */
+  public void move(RegionHost.Hosted replica,
+      BiFunction<Region, RaftGroup.Identity, ReplicaFactory.Assignment> target) {
+    replica.guard().run(() -> replica.executor().closeWhenQuiet(() -> close(replica, target)));
+  }
+
+  /** Any thread. */
+  public boolean isIdle() { return underWay.get() == 0; }
+
+  private void close(RegionHost.Hosted replica,
+      BiFunction<Region, RaftGroup.Identity, ReplicaFactory.Assignment> target) {
+    RaftGroup group = replica.group();
+    if (destroyer.isDestroying(group) || !group.leads()) return;
+    long term = group.term();
+    underWay.incrementAndGet();
+    listener.silenced(group);
+    replica.executor().end();
+    group.retire(() -> replica.executor().suspend(() -> {
+      listener.still(group);
+      host.remove(replica.id());
+      listener.gone(replica);
+      host.shared.workers().execute(() -> {
+        boolean whole = host.shared.breakdown().admits(replica.id(),
+            () -> open(host.build(replica.id(), target, replicaFactory), term));
+        if (!whole) underWay.decrementAndGet();
+      });
+    }));
+  }
+
+  private void open(RegionHost.Hosted moved, long term) {
+    moved.loop().execute(() -> {
+      host.add(moved);
+      replicaFactory.opened(moved);
+      underWay.decrementAndGet();
+      if (!moved.group().isRetired()) moved.guard().run(() -> moved.group().resumeLeadership(term));
+      LOG.info("region {} has moved to another event loop", moved.id());
+    });
+  }
+}
