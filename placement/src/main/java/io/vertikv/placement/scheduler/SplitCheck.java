@@ -15,8 +15,8 @@ import java.util.List;
 
 /** Splits a region where a placement rule begins or ends, or when it is too big, has too many keys or too much to do. */
 public final class SplitCheck implements RegionCheck {
-  /** The share of a loop's time above which a region is split. It rises in proportion if split-load is raised. */
-  private static final int BUSY_PERMILLE = 500;
+  /** The share of a loop's time above which a region is split; its apply thread needs about as much again. It rises in proportion if split-load is raised. */
+  private static final int BUSY_PERMILLE = 333;
 
   @Override
   public SchedulerName name() { return SchedulerName.SPLIT; }
@@ -27,7 +27,7 @@ public final class SplitCheck implements RegionCheck {
         ? view.record().rules().edgeWithin(region.region().start(), region.region().end())
         : null;
     OperatorGoal wish = edge != null ? OperatorGoal.SplitRegion.at(SplitBy.RULE, List.of(edge)) : bySize(region, view);
-    if (wish == null && region.loadKnown() && (takesMostOfALoop(region, view) || hasMuchTraffic(region, view)))
+    if (wish == null && region.loadKnown() && (keepsALoopBusy(region, view) || hasMuchTraffic(region, view)))
       wish = byLoad(region, view, tally);
     if (wish == null) return null;
     if (view.busy(region)) return none(tally, Reason.REGION_BUSY);
@@ -46,7 +46,7 @@ public final class SplitCheck implements RegionCheck {
     return region.load() >= view.get(PlacementSetting.SPLIT_LOAD);
   }
 
-  private static boolean takesMostOfALoop(RegionEntry region, ClusterView view) {
+  private static boolean keepsALoopBusy(RegionEntry region, ClusterView view) {
     double raised = (double) view.get(PlacementSetting.SPLIT_LOAD) / PlacementSetting.SPLIT_LOAD.standard();
     return region.busyPermille() >= BUSY_PERMILLE * Math.max(1, raised);
   }
@@ -55,7 +55,7 @@ public final class SplitCheck implements RegionCheck {
   private static boolean splitHelps(RegionEntry region, ClusterView view) {
     if (view.stores().size() > 1) return true;
     StoreReport only = view.stores().getFirst().report();
-    return only != null && only.condition().loops() > 1 && takesMostOfALoop(region, view);
+    return only != null && only.condition().loops() > 1 && keepsALoopBusy(region, view);
   }
 
   private static Proposal none(SchedulerCounts tally, Reason reason) {

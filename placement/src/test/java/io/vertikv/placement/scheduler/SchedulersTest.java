@@ -266,9 +266,9 @@ class SchedulersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 1, 90, 64, false", "1, 2, 90, 64, true", "1, 2, 40, 64, false", "3, 1, 60, 64, true",
-      "1, 2, 60, 100, false", "1, 2, 90, 100, true", "1, 2, 40, 32, false"})
-  void aRegionThatTakesHalfOfALoopIsSplitIfAnotherLoopCanTakeAPart(int stores, int loops, int busyPercent,
+  @CsvSource({"1, 1, 90, 64, false", "1, 2, 90, 64, true", "1, 2, 30, 64, false", "3, 1, 40, 64, true",
+      "1, 2, 40, 100, false", "1, 2, 90, 100, true", "1, 2, 30, 32, false"})
+  void aRegionThatTakesAThirdOfALoopIsSplitIfAnotherLoopCanTakeAPart(int stores, int loops, int busyPercent,
       long splitLoadMib, boolean splits) {
     cluster = new SmallCluster(stores);
     cluster.hasLoops(1, loops);
