@@ -16,6 +16,8 @@ import java.util.function.BooleanSupplier;
  * when the need for it arose.
  */
 public final class TimestampLedger {
+  private static final long NO_TASK = -1;
+
   private final SimTrace trace;
   private final Set<Long> taken = new HashSet<>();
   private final Set<Long> relayed = new HashSet<>();
@@ -63,8 +65,8 @@ public final class TimestampLedger {
     private final TimestampSource source;
     private final BooleanSupplier here;
     private final Set<Long> seen;
-    /** What had been given out when the need arose whose task runs. */
-    private long floor;
+    /** What had been given out when the need arose whose task runs; outside a task, a need arises with the call. */
+    private long floor = NO_TASK;
 
     Watched(long store, TimestampSource source, BooleanSupplier here, Set<Long> seen) {
       this.seen = seen;
@@ -76,10 +78,11 @@ public final class TimestampLedger {
     @Override
     public long next() {
       boolean local = here.getAsBoolean();
+      long before = floor == NO_TASK ? highest : floor;
       long ts = source.next();
       if (ts == 0) return 0;
       if (local) given(store, ts, ts);
-      taken(store, ts, floor, seen);
+      taken(store, ts, before, seen);
       return ts;
     }
 
@@ -100,7 +103,7 @@ public final class TimestampLedger {
       public void run() {
         floor = before;
         task.run();
-        floor = 0;
+        floor = NO_TASK;
       }
 
       @Override

@@ -325,7 +325,7 @@ public enum Mutation {
     public boolean forgetsSplits() { return true; }
 
     @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
+    public FaultProfile.Need needs() { return FaultProfile.Need.CRASHED_SPLITS; }
   },
   /** Nobody tells a replica that it was removed. */
   DEPARTED_NEVER_TOLD {

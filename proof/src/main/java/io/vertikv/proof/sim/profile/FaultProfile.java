@@ -116,6 +116,8 @@ public final class FaultProfile {
     REGIONS,
     /** The same, and transactions that go through all keys. */
     PREDICATES,
+    /** Many splits, and stores that crash and stay down until the others have cut their logs. */
+    CRASHED_SPLITS,
     /** Libraries of functions that somebody loads. */
     LIBRARIES,
     /** Keyspace events that somebody hears. */
@@ -152,13 +154,14 @@ public final class FaultProfile {
     boolean cuts = need == Need.PARTITIONS;
     boolean sleep = need == Need.SLEEP;
     boolean restless = need == Need.CACHES;
+    boolean splits = need == Need.CRASHED_SPLITS;
     deposes = restless;
     electionMillis = 60 + (storm || cuts ? 0 : random.nextInt(140));
     clockError = DRIFT_PERMILLE / 1000.0 * 0.45;
-    crash = storm ? 0.06 : cuts || restless ? 0 : sleep ? 0.01 : sometimes(random, 0.02);
+    crash = storm || splits ? 0.06 : cuts || restless ? 0 : sleep ? 0.01 : sometimes(random, 0.02);
     restart = storm ? 0.5 : sleep ? 0.002 : 0.02 + random.nextDouble() * 0.1;
     powerCut = random.nextDouble();
-    blackout = restless ? 0 : sometimes(random, 0.3);
+    blackout = restless || splits ? 0 : sometimes(random, 0.3);
     partition = cuts ? 0.02 : restless ? 0 : sometimes(random, 0.02);
     heal = cuts ? 0.01 : 0.02 + random.nextDouble() * 0.08;
     oneWay = cuts ? 0.7 : random.nextDouble() * 0.6;
@@ -171,7 +174,7 @@ public final class FaultProfile {
     slowDisk = sometimes(random, 0.02);
     flush = 0.02 + random.nextDouble() * 0.2;
     compact = 0.02 + random.nextDouble() * 0.2;
-    pressed = random.nextDouble() * 0.5;
+    pressed = splits ? 1 : random.nextDouble() * 0.5;
     cold = sometimes(random, 0.8);
     chill = random.nextDouble() * 0.05;
     oracleAway = sometimes(random, 0.1);
@@ -212,17 +215,17 @@ public final class FaultProfile {
     reset = sometimes(random, 0.1);
     fullDisk = sometimes(random, 0.02);
     clientPatienceMillis = 500 + random.nextInt(6_000);
-    boolean several = need == Need.REGIONS || need == Need.PREDICATES || placement.present()
+    boolean several = need == Need.REGIONS || splits || need == Need.PREDICATES || placement.present()
         || need == Need.NOTHING && entrance == Entrance.ANY && random.nextBoolean();
     boolean meddles = several && !placement.alone();
     stores = (placement.losesAStore() ? 1 : 0)
         + (several ? 3 + random.nextInt(3) : random.nextInt(3) == 0 ? 5 : 3);
     founders = several ? 3 : stores;
     // Transactions over several regions want them from the beginning.
-    boolean early = need == Need.NOTHING && random.nextBoolean();
+    boolean early = splits || need == Need.NOTHING && random.nextBoolean();
     split = !meddles ? 0 : early ? 0.2 : 0.002 + random.nextDouble() * 0.02;
     move = meddles && random.nextInt(3) != 0 ? random.nextDouble() * 0.05 : 0;
-    regionsMax = 2 + random.nextInt(8);
+    regionsMax = splits ? 9 : 2 + random.nextInt(8);
     route = new RouteConfig(requestIds, (100 + random.nextInt(2_000)) * SimScheduler.MILLI,
         (100 + random.nextInt(2_000)) * SimScheduler.MILLI, 1 + random.nextInt(20),
         new RouteConfig.Limits(2 + random.nextInt(100), 1 << 20, 1 + random.nextInt(2_000), 1 << 16, 1 << 16,
