@@ -81,10 +81,7 @@ public final class ApplyWorker {
     this.failed = failed;
   }
 
-  /** Before the first entry is submitted. */
-  public void start() { start("apply"); }
-
-  /** The same with a name for the thread. */
+  /** Before the first entry is submitted. @param name of the thread */
   public void start(String name) {
     lane = lanes.start(name, new Work(), this::fail);
   }

@@ -70,7 +70,7 @@ class ApplyWorkerTest {
 
   @Test
   void whatTheDiskHasNoRoomForIsAppliedWhenThereIsSomeInItsOrder() {
-    worker.start();
+    worker.start("apply");
     full = true;
     submit(1);
     lanes.step("apply");
@@ -91,7 +91,7 @@ class ApplyWorkerTest {
   /** A write and a rest for each of thousands took ten seconds after a start. */
   @Test
   void whatManyGroupsHaveToReplayIsOneWrite() throws IOException {
-    worker.start();
+    worker.start("apply");
     SegmentedLog log = SegmentedLog.open(new SimLogDevice(new SplittableRandom(1)), RaftLogConfig.defaults());
     for (int group = 1; group <= 3; group++) {
       StoredEntry entry = new StoredEntry(1, 1, (byte) 1, Bytes.utf8("entry"));
@@ -106,7 +106,7 @@ class ApplyWorkerTest {
 
   @Test
   void aStopDoesNotWaitForRoom() {
-    worker.start();
+    worker.start("apply");
     full = true;
     submit(1);
     assertTrue(lanes.step("apply") > 0, "it comes back by itself");

@@ -74,7 +74,7 @@ class RaftGroupTest {
     LogWriter writer = LogWriter.start(lanes, log, LogWriterConfig.defaults(SyncMode.ALWAYS), loop::nanoTime,
         nanos -> {}, RaftGroupTest::fail);
     ApplyWorker apply = new ApplyWorker(lanes, engine, RaftGroupTest::fail);
-    apply.start();
+    apply.start("apply");
     Recorded machine = new Recorded(apply);
     LogSink sink = (operation, asker, target) -> refusesAll || diskFull && operation.payloadBytes() > 0
         ? LogAdmission.DISK_FULL

@@ -95,7 +95,7 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
     LogWriter writer = LogWriter.start(lanes, log, LogWriterConfig.defaults(SyncMode.ALWAYS), all.loop::nanoTime,
         nanos -> {}, TestReplica::fail);
     ApplyWorker apply = new ApplyWorker(lanes, engine, TestReplica::fail);
-    apply.start();
+    apply.start("apply");
     SnapshotStore snapshots = new SnapshotStore(DiskSnapshots.open(folder.resolve("life" + life)));
     sender = new SnapshotSender(
         new SnapshotSender.Environment(all.loop, all.loop.workers(), this, engine, snapshots),

@@ -70,7 +70,7 @@ public final class TestStore implements AutoCloseable {
     writer = LogWriter.start(log, LogWriterConfig.defaults(SyncMode.NEVER), loop::nanoTime, nanos -> {},
         TestStore::fail);
     apply = new ApplyWorker(engine, TestStore::fail);
-    apply.start();
+    apply.start("apply");
     Membership alone = Membership.of(PeerSet.of(PEER));
     PlacementState found = PlacementState.read(engine, ReadTier.DISK);
     oracle = new PlacementGroup(loop, found, (target, entries) -> apply.submit(target, loop, entries));

@@ -112,7 +112,7 @@ final class SimStorage implements StoreStorage {
   public ApplyWorker apply(Loop at) {
     return applies.computeIfAbsent(at, absent -> {
       ApplyWorker apply = new ApplyWorker(this::startLane, engine, failed::accept);
-      apply.start();
+      apply.start("apply");
       return apply;
     });
   }

@@ -22,6 +22,9 @@ final class Queues {
   private static final List<String> NAMES = List.of("q1", "q2", "q3");
   private static final int COUNT_MAX = 3;
   private static final int DRAINED = 100;
+  /** From all queues at once: the BLMOVE of a client that has hung up may still refill one that was emptied before the others. */
+  private static final List<String> DRAIN = List.of(
+      "LMPOP %d %s LEFT COUNT %d".formatted(NAMES.size(), String.join(" ", NAMES), DRAINED).split(" "));
   private static final int SECONDS_MAX = 3;
   private static final String TOO_EARLY = "ERR some nodes of the cluster run an older program";
 
@@ -66,7 +69,6 @@ final class Queues {
     private List<String> asked;
     private List<String> pushes = List.of();
     private long askedNanos;
-    private int drained;
 
     Client(int number) { this.number = number; }
 
@@ -84,7 +86,7 @@ final class Queues {
         return;
       }
       if (number < CONSUMERS) ask(take());
-      else if (drains) ask(List.of("LPOP", NAMES.get(drained), String.valueOf(DRAINED)));
+      else if (drains) ask(DRAIN);
       else ask(push());
     }
 
@@ -169,7 +171,7 @@ final class Queues {
 
     private static int most(String command) {
       return switch (command) {
-        case "LPOP" -> DRAINED;
+        case "LMPOP" -> DRAINED;
         case "BLMPOP" -> COUNT_MAX;
         case "BLMOVE" -> 0;
         default -> 1;
@@ -185,16 +187,16 @@ final class Queues {
     }
 
     private void takes(List<String> command, WireReply reply) {
-      boolean drains = command.getFirst().equals("LPOP");
-      if (drains && reply instanceof WireReply.Nil && ++drained == NAMES.size()) {
+      boolean drains = command.getFirst().equals("LMPOP");
+      if (drains && reply instanceof WireReply.Nil) {
         ledger.close();
         cluster.serviceOrder().judge();
         over = true;
       }
       if (reply instanceof WireReply.Nil || command.getFirst().equals("BLMOVE")) return;
       List<WireReply> items = ((WireReply.Items) reply).values();
-      if (!drains && items.getLast() instanceof WireReply.Items(List<WireReply> several)) items = several;
-      else if (!drains) items = items.subList(1, 2);
+      if (items.getLast() instanceof WireReply.Items(List<WireReply> several)) items = several;
+      else items = items.subList(1, 2);
       for (WireReply each : items) {
         String element = ((WireReply.Text) each).value();
         ledger.given(element, toString());

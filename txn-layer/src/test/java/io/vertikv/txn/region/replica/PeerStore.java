@@ -201,7 +201,7 @@ final class PeerStore {
       LogWriter writer = LogWriter.start(lanes, log, LogWriterConfig.defaults(SyncMode.ALWAYS), all.loop::nanoTime,
           nanos -> {}, Life::fail);
       ApplyWorker apply = new ApplyWorker(lanes, engine, Life::fail);
-      apply.start();
+      apply.start("apply");
       RequestDispatcher dispatcher = new RequestDispatcher();
       groups = new LoopGroups(dispatcher, (from, message) -> {
         if (tombstones.has(message.group(), message.toPeer()))
