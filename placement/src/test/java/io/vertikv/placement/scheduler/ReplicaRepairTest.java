@@ -148,7 +148,7 @@ class ReplicaRepairTest {
   void withoutAStoreThatMayHaveItNothingHappens() {
     cluster = new SmallCluster(3);
     RegionEntry region = cluster.region(1, 1, 2);
-    cluster.hear(3, 1000 * SmallCluster.GIB, 100 * SmallCluster.GIB, 1);
+    cluster.hear(3, 1000 * SmallCluster.GIB, 7 * SmallCluster.GIB, 1);
     nothing(Reason.NO_TARGET, region);
     cluster.hear(3, 1000 * SmallCluster.GIB, 300 * SmallCluster.GIB, 1);
     assertEquals(new OperatorGoal.AddReplica(3, true), wish(region));
