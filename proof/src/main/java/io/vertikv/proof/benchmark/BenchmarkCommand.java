@@ -3,6 +3,7 @@ package io.vertikv.proof.benchmark;
 import io.vertikv.proof.benchmark.BenchmarkParts.Part;
 import io.vertikv.proof.benchmark.BenchmarkTable.Row;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
+import io.vertikv.proof.run.Executables;
 import io.vertikv.proof.run.ScratchFolder;
 import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.proof.run.TrialFailed;
@@ -178,7 +179,7 @@ public final class BenchmarkCommand extends TrialCommand {
     List<Competitor> all = new ArrayList<>(List.of(Competitor.thisBuild()));
     try {
       if (other != null) all.add(Competitor.otherBuild(other));
-      else if (peers.isEmpty()) all.addAll(Competitor.peersIn(Competitor.searchPath()));
+      else if (peers.isEmpty()) all.addAll(Competitor.peersIn(Executables.searchPath()));
       for (Path peer : peers) all.add(Competitor.peer(peer));
     } catch (TrialFailed | IOException unusable) {
       check(false, unusable.getMessage());
@@ -191,8 +192,8 @@ public final class BenchmarkCommand extends TrialCommand {
     List<Path> folders = new ArrayList<>();
     for (Competitor each : competitors)
       if (each.isPeer()) folders.add(Path.of(each.program().getFirst()).resolveSibling(""));
-    folders.addAll(Competitor.searchPath());
-    return Competitor.programs(folders, "redis-benchmark", "valkey-benchmark").stream().findFirst()
+    folders.addAll(Executables.searchPath());
+    return Executables.find(folders, "redis-benchmark", "valkey-benchmark").stream().findFirst()
         .map(Path::toAbsolutePath);
   }
 
@@ -214,7 +215,7 @@ public final class BenchmarkCommand extends TrialCommand {
         others.isEmpty() ? "nothing (no redis-server or valkey-server is on the PATH)" : others,
         Runtime.getRuntime().availableProcessors(), client.isEmpty()
             ? "vertikv bench (no redis-benchmark is on the PATH)"
-            : Competitor.output(List.of(client.get().toString(), "--version")).replaceFirst(" \\(.*", ""),
+            : Executables.output(List.of(client.get().toString(), "--version")).replaceFirst(" \\(.*", ""),
         settings.keys(), settings.rounds(), settings.turnSeconds());
   }
 

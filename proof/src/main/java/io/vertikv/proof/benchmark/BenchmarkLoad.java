@@ -1,5 +1,6 @@
 package io.vertikv.proof.benchmark;
 
+import io.vertikv.proof.run.Executables;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.tools.bench.BenchCommand;
 import io.vertx.core.json.JsonObject;
@@ -91,7 +92,7 @@ final class BenchmarkLoad {
         "-c", "" + clients, "-P", "" + pipeline, "-r", "" + keys, "-n", "" + requests));
     command.addAll(List.of(request.replace("{key}", "key:{n}").replace("{n}", "__rand_int__").replace("{value}", VALUE)
         .split(" ")));
-    String[] columns = Competitor.output(command).replace("\"inf\"", "Infinity").replace("\"", "").split(",");
+    String[] columns = Executables.output(command).replace("\"inf\"", "Infinity").replace("\"", "").split(",");
     return new Speed(Double.parseDouble(columns[columns.length - RATE_FROM_END]),
         Double.parseDouble(columns[columns.length - P99_FROM_END]));
   }

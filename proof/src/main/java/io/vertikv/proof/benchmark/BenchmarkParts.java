@@ -2,6 +2,7 @@ package io.vertikv.proof.benchmark;
 
 import io.vertikv.proof.benchmark.BenchmarkTable.Unit;
 import io.vertikv.proof.benchmark.BenchmarkTurns.Side;
+import io.vertikv.proof.run.Executables;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.tools.bench.ProcessUsage;
@@ -248,7 +249,7 @@ final class BenchmarkParts {
       long cpuNanos = server == null ? 0 : server.cpuNanos();
       long startNanos = System.nanoTime();
       if (server == null) server = servers.single(each, "never", "--dir", file.getParent().toString());
-      else Competitor.output(each.command(List.of("import", "--port=" + server.port(), file.toString())));
+      else Executables.output(each.command(List.of("import", "--port=" + server.port(), file.toString())));
       double seconds = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) / 1e3;
       server.awaitIdle(LOADED_SECONDS_MAX);
       figures.add(new Figure(each.name(), seconds, (server.cpuNanos() - cpuNanos) / 1e3 / keys));
@@ -280,7 +281,7 @@ final class BenchmarkParts {
     List<Figure> figures = new ArrayList<>(turns.throughput(title, sides(running, _ -> reads)));
     stopServers();
     if (figures.size() == 1) {
-      String printed = Competitor.output(competitors.getFirst().command(List.of("bench-engine", "--keys=" + keys,
+      String printed = Executables.output(competitors.getFirst().command(List.of("bench-engine", "--keys=" + keys,
           "--value-size=" + BenchmarkSettings.VALUE_BYTES, "--cache=" + (cacheMib + ROW_CACHE_MIB),
           "--memtables=" + MEMTABLES_MIB,
           "--seconds=" + (long) Math.ceil(settings.rounds() * settings.turnSeconds()),

@@ -1,6 +1,7 @@
 package io.vertikv.proof.benchmark;
 
 import io.vertikv.proof.benchmark.BenchmarkLoad.Speed;
+import io.vertikv.proof.run.Median;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.DoubleStream;
 
 /** Measures one case: warms the contenders up, lets them take turns, and returns the median of each. */
 final class BenchmarkTurns {
@@ -110,7 +110,8 @@ final class BenchmarkTurns {
     List<Figure> figures = new ArrayList<>();
     for (List<Turn> own : turns)
       figures.add(new Figure(runners.get(figures.size()).side().contender().name(),
-          median(own.stream().map(Turn::speed).mapToDouble(value)), median(own.stream().mapToDouble(Turn::cpuMicros))));
+          Median.of(own.stream().map(Turn::speed).mapToDouble(value)),
+          Median.of(own.stream().mapToDouble(Turn::cpuMicros))));
     return figures;
   }
 
@@ -128,10 +129,5 @@ final class BenchmarkTurns {
   private static void cleanUp(Side side) throws IOException, InterruptedException {
     if (side.load().growingKey().isPresent()) side.contender().ask("UNLINK", side.load().growingKey().get());
     side.contender().awaitIdle(IDLE_SECONDS_MAX);
-  }
-
-  static double median(DoubleStream values) {
-    double[] sorted = values.sorted().toArray();
-    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
   }
 }

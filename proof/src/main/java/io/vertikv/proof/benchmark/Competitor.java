@@ -1,12 +1,10 @@
 package io.vertikv.proof.benchmark;
 
+import io.vertikv.proof.run.Executables;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.tools.Main;
-import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,13 +30,13 @@ record Competitor(String name, List<String> program, boolean isPeer) {
   /** @param launcher its bin/vertikv, which builds it here if it is a checkout */
   static Competitor otherBuild(Path launcher) throws IOException, InterruptedException {
     Competitor other = new Competitor("other build", List.of(launcher.toAbsolutePath().toString()), false);
-    output(other.command(List.of("version")));
+    Executables.output(other.command(List.of("version")));
     return other;
   }
 
   /** Named by what it prints, because Valkey also installs itself as redis-server. */
   static Competitor peer(Path program) throws IOException, InterruptedException {
-    Matcher version = VERSION.matcher(output(List.of(program.toString(), "--version")));
+    Matcher version = VERSION.matcher(Executables.output(List.of(program.toString(), "--version")));
     if (!version.find()) throw new TrialFailed(program + " is not a Redis or Valkey server");
     return new Competitor(version.group(1) + " " + version.group(2), List.of(program.toString()), true);
   }
@@ -46,7 +44,7 @@ record Competitor(String name, List<String> program, boolean isPeer) {
   /** The newest Redis and the newest Valkey in these folders. */
   static List<Competitor> peersIn(List<Path> folders) throws IOException, InterruptedException {
     Map<String, Competitor> newest = new TreeMap<>();
-    for (Path program : programs(folders, "redis-server", "valkey-server")) {
+    for (Path program : Executables.find(folders, "redis-server", "valkey-server")) {
       Competitor peer = peer(program);
       newest.merge(peer.name.split(" ")[0], peer, (a, b) -> Arrays.compare(a.version(), b.version()) < 0 ? b : a);
     }
@@ -55,27 +53,9 @@ record Competitor(String name, List<String> program, boolean isPeer) {
 
   private int[] version() { return Stream.of(name.split("[ .]")).skip(1).mapToInt(Integer::parseInt).toArray(); }
 
-  static List<Path> searchPath() {
-    return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)).map(Path::of).toList();
-  }
-
-  /** The programs of these names, in the order of the folders. */
-  static List<Path> programs(List<Path> folders, String... names) {
-    return folders.stream().flatMap(folder -> Stream.of(names).map(folder::resolve)).filter(Files::isExecutable)
-        .toList();
-  }
-
   List<String> command(List<String> arguments) {
     List<String> command = new ArrayList<>(program);
     command.addAll(arguments);
     return command;
-  }
-
-  /** Runs a command to its end and returns all that it printed. Fails unless its exit code is 0. */
-  static String output(List<String> command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-    if (process.waitFor() != 0) throw new TrialFailed(command.getFirst() + " failed: " + output);
-    return output;
   }
 }

@@ -1,10 +1,10 @@
 package io.vertikv.proof.chaos;
 
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
+import io.vertikv.proof.run.Executables;
 import io.vertikv.tools.folder.Folders;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,10 +50,7 @@ final class OlderBuild {
   }
 
   private static String answer(List<String> command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-    if (process.waitFor() != 0) throw new ChaosFailed(String.join(" ", command) + " failed: " + said);
-    return said;
+    return Executables.output(command, said -> new ChaosFailed(String.join(" ", command) + " failed: " + said));
   }
 
   private static void run(ProcessBuilder command) throws IOException, InterruptedException {

@@ -1,9 +1,7 @@
 package io.vertikv.proof.run;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -32,10 +30,8 @@ public enum PeerProgram {
 
   /** The first on the PATH that has the right version. */
   public Optional<Path> installed() throws IOException {
-    for (String folder : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)) {
-      Path program = Path.of(folder, file);
-      if (Files.isExecutable(program) && version.matcher(versionOf(program)).find()) return Optional.of(program);
-    }
+    for (Path program : Executables.find(Executables.searchPath(), file))
+      if (version.matcher(versionOf(program)).find()) return Optional.of(program);
     return Optional.empty();
   }
 

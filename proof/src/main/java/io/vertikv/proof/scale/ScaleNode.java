@@ -1,6 +1,7 @@
 package io.vertikv.proof.scale;
 
 import io.vertikv.proof.chaos.cluster.AdminPort;
+import io.vertikv.proof.run.Executables;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.TrialFailed;
@@ -11,7 +12,6 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -131,10 +131,7 @@ final class ScaleNode implements AutoCloseable {
     List<String> command = new ArrayList<>(
         List.of(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), Long.toString(pid())));
     command.addAll(List.of(words));
-    Process jcmd = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (jcmd.waitFor() != 0) throw new TrialFailed("jcmd " + words[0] + " failed: " + output);
-    return output;
+    return Executables.output(command, printed -> new TrialFailed("jcmd " + words[0] + " failed: " + printed));
   }
 
   /** Returns when the process has ended, so that its folder can be deleted. */

@@ -1,6 +1,7 @@
 package io.vertikv.proof.scale;
 
 import io.vertikv.proof.run.HeavyClient;
+import io.vertikv.proof.run.Median;
 import io.vertikv.proof.run.RespWire;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -150,8 +151,7 @@ final class ScaleTrial {
   }
 
   static double median(List<JsonObject> turns, String figure) {
-    double[] sorted = turns.stream().mapToDouble(turn -> turn.getDouble(figure)).sorted().toArray();
-    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+    return Median.of(turns.stream().mapToDouble(turn -> turn.getDouble(figure)));
   }
 
   /** The numbers of the processors that a process may use, from its file {@code status} in /proc. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.benchmark.BenchmarkTable.Unit;
+import io.vertikv.proof.run.Median;
 import io.vertikv.resp.type.KeyHash;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -64,8 +65,8 @@ class BenchmarkTableTest {
 
   @Test
   void theMedianIgnoresAnOutlier() {
-    assertEquals(2, BenchmarkTurns.median(DoubleStream.of(90, 1, 2)));
-    assertEquals(2.5, BenchmarkTurns.median(DoubleStream.of(3, 90, 1, 2)));
+    assertEquals(2, Median.of(DoubleStream.of(90, 1, 2)));
+    assertEquals(2.5, Median.of(DoubleStream.of(3, 90, 1, 2)));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.benchmark.CommandCosts.Cost;
+import io.vertikv.proof.run.Executables;
 import io.vertikv.proof.run.Program;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ class CommandCostTest {
 
   @Test
   void getSetAndHsetStayWithinTheirLimits(@TempDir Path data) throws IOException, InterruptedException {
-    String printed = Competitor.output(Program.own(CommandCosts.class).command(JAVA_FLAGS, List.of(data.toString())));
+    String printed = Executables.output(Program.own(CommandCosts.class).command(JAVA_FLAGS, List.of(data.toString())));
     Map<String, Cost> costs = new TreeMap<>();
     printed.lines().map(line -> line.split(" ")).filter(words -> words[0].equals(CommandCosts.MARK))
         .forEach(words -> costs.put(words[1],
