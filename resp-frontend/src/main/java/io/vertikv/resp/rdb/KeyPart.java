@@ -20,6 +20,11 @@ public record KeyPart(int db, byte[] key, long offset, long expireAtMillis, byte
   private static final byte[] NAME = COMMAND.getBytes(StandardCharsets.US_ASCII);
   private static final byte[] NEW_WORD = "NEW".getBytes(StandardCharsets.US_ASCII);
 
+  /** A string that is one part. */
+  public static KeyPart ofString(int db, byte[] key, byte[] value, long expireAtMillis) {
+    return new KeyPart(db, key, NEW, expireAtMillis, RdbPayload.encode(new RdbValue.Text(value)));
+  }
+
   public WriteCommand toCommand() {
     return new WriteCommand(db,
         List.of(NAME, key, offset == NEW ? NEW_WORD : Numbers.text(offset), Numbers.text(expireAtMillis), payload));

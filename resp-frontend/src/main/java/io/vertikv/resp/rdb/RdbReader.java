@@ -23,8 +23,7 @@ public final class RdbReader {
 
     /** A string that is one part. A listener that needs no {@link RdbPayload} saves most of the work for a short key. */
     default void string(int db, byte[] key, byte[] value, long expireAtMillis) {
-      command(
-          new KeyPart(db, key, KeyPart.NEW, expireAtMillis, RdbPayload.encode(new RdbValue.Text(value))).toCommand());
+      command(KeyPart.ofString(db, key, value, expireAtMillis).toCommand());
     }
 
     /** What is in the file and cannot be stored here. */

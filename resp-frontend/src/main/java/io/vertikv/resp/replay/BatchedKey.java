@@ -29,8 +29,8 @@ public record BatchedKey(byte[] key, long expireAtMillis, boolean isPayload, byt
 
   /** The same key for RESTORE-PART. */
   public KeyPart toPart(int db) {
-    return new KeyPart(db, key, KeyPart.NEW, expireAtMillis,
-        isPayload ? value : RdbPayload.encode(new RdbValue.Text(value)));
+    if (!isPayload) return KeyPart.ofString(db, key, value, expireAtMillis);
+    return new KeyPart(db, key, KeyPart.NEW, expireAtMillis, value);
   }
 
   public boolean isString() { return !isPayload || value.length > 0 && RdbPayload.isString(value[0]); }

@@ -114,7 +114,7 @@ public final class ByteWriter {
     return all;
   }
 
-  /** As {@link #toByteArray}, without a copy if the capacity was exact. Nothing may be written afterwards. */
+  /** As {@link #toByteArray}, without a copy if the capacity was exact: the result is valid until the writer is used again. */
   public byte[] finish() {
     return length == buffer.length ? buffer : Arrays.copyOf(buffer, length);
   }

@@ -159,7 +159,7 @@ public final class EngineBatch {
   /** RocksDB's serialized form; valid until the batch changes. */
   public byte[] toByteArray() {
     U32_LE.set(records.buffer(), COUNT_AT, count);
-    return records.length() == records.buffer().length ? records.buffer() : records.toByteArray();
+    return records.finish();
   }
 
   /**
@@ -176,7 +176,7 @@ public final class EngineBatch {
       int start = in.position();
       int code = in.u8();
       Tag tag = Tag.of(code);
-      int family = (code == tag.inDefault ? Family.META : family(in.varint())).ordinal();
+      int family = readFamily(tag, code, in).ordinal();
       in.sized(key);
       if (tag == Tag.PUT || tag == Tag.DELETE_RANGE) in.skip((int) in.varint());
       if (families[family] == null) families[family] = new FamilyChanges(bytes);
@@ -195,7 +195,7 @@ public final class EngineBatch {
     while (in.remaining() > 0) {
       int code = in.u8();
       Tag tag = Tag.of(code);
-      Family family = code == tag.inDefault ? Family.META : family(in.varint());
+      Family family = readFamily(tag, code, in);
       byte[] key = in.sized();
       switch (tag) {
         case PUT -> visitor.put(family, key, in.sized());
@@ -211,7 +211,9 @@ public final class EngineBatch {
     return family == Family.META ? records.u8(tag.inDefault) : records.u8(tag.inFamily).varint(family.id());
   }
 
-  private static Family family(long id) {
+  private static Family readFamily(Tag tag, int code, ByteReader in) {
+    if (code == tag.inDefault) return Family.META;
+    long id = in.varint();
     Family family = Family.of(id);
     if (family == null) throw new MalformedBytes("write batch: unknown family " + id);
     return family;

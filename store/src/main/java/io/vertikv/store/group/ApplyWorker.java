@@ -154,7 +154,8 @@ public final class ApplyWorker {
     private long rest() {
       if (!held && (writtenBytes >= SMALL_BATCH_BYTES || replaying != null)) return 0;
       pause = Pause.RESTING;
-      return !held ? REST_NANOS : closing ? ENDED : FULL_DISK_RETRY_NANOS;
+      if (!held) return REST_NANOS;
+      return closing ? ENDED : FULL_DISK_RETRY_NANOS;
     }
 
     @Override

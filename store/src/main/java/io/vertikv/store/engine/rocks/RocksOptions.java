@@ -68,8 +68,8 @@ final class RocksOptions implements AutoCloseable {
     files = own(files());
     database = databaseOptions();
     // No write-ahead log: the Raft log is the log, and replay starts at the applied index of the last flush.
-    write = own(new WriteOptions().setDisableWAL(true));
     // Not setMemtableInsertHintPerBatch: RocksDB then shares one hint between rows and deleted ranges, which corrupts the memtable.
+    write = own(new WriteOptions().setDisableWAL(true));
     for (Family family : Family.values()) {
       ColumnFamilyOptions settings = settings(family).setDisableAutoCompactions(!compacting);
       families.add(new ColumnFamilyDescriptor(family.label().getBytes(StandardCharsets.UTF_8), settings));

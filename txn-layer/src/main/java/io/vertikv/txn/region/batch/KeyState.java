@@ -71,10 +71,16 @@ public final class KeyState extends LockableKey {
     return () -> known;
   }
 
+  /** The commit timestamp of {@link #value}; only once its batch is proposed. */
+  public long valueTs() {
+    if (batch == null) return commitTs;
+    return asOf == 0 ? batch.commitTs : asOf;
+  }
+
   /** The engine has what {@link #batch} has made of it. */
   public void settle() {
     knowledge = Knowledge.NEWEST;
-    commitTs = asOf == 0 ? batch.commitTs : asOf;
+    commitTs = valueTs();
     batch = null;
   }
 

@@ -143,10 +143,15 @@ public final class KeyTable {
       state.batch = unapplied.find(cache.batch(address));
     }
     if (address != RowCache.NONE || isAbsent(hash)) state.knowledge = KeyState.Knowledge.NEWEST;
-    objects.add(state);
-    resized(state.heapBytes());
+    add(state);
     if (objectBytes >= cacheBytes) evictObjects();
     use(state);
+    return state;
+  }
+
+  private KeyState add(KeyState state) {
+    objects.add(state);
+    resized(state.heapBytes());
     return state;
   }
 
@@ -167,11 +172,7 @@ public final class KeyTable {
       cache.put(key, hash, newest.value(), newest.commitTs(), 0);
       return;
     }
-    if (state == null) {
-      state = new KeyState(key, hash);
-      objects.add(state);
-      resized(state.heapBytes());
-    }
+    if (state == null) state = add(new KeyState(key, hash));
     if (!state.known()) fill(state, newest);
   }
 
@@ -209,11 +210,13 @@ public final class KeyTable {
       retainedBytes += bytes;
       budget.use(bytes);
     }
-    long commitTs = state.batch == null ? state.commitTs : state.asOf == 0 ? state.batch.commitTs : state.asOf;
+    long commitTs = state.valueTs();
     boolean implied = state.value == null && commitTs == 0 && isAbsent(state.hash);
-    if (state.cachedAt != RowCache.NONE ? !state.written : !state.known() || implied) return;
+    boolean cached = state.cachedAt != RowCache.NONE;
+    if (cached && !state.written) return;
+    if (!cached && (!state.known() || implied)) return;
     long batch = state.batch == null ? 0 : state.batch.sequence;
-    boolean inPlace = state.cachedAt != RowCache.NONE && state.cacheMoves == cache.moves()
+    boolean inPlace = cached && state.cacheMoves == cache.moves()
         && cache.overwrite(state.cachedAt, state.value, commitTs, batch);
     if (!inPlace) cache.put(state.key, state.hash, state.value, commitTs, batch);
   }

@@ -108,11 +108,11 @@ public final class RowCache {
   public byte[] value(int address) {
     byte[] page = page(address);
     int row = offset(address);
-    int length = (short) I16.get(page, row + VALUE_LENGTH_AT);
+    int length = valueBytes(page, row);
     return length < 0 ? null : Arrays.copyOfRange(page, valueAt(page, row), valueAt(page, row) + length);
   }
 
-  int valueBytes(int address) { return (short) I16.get(page(address), offset(address) + VALUE_LENGTH_AT); }
+  int valueBytes(int address) { return valueBytes(page(address), offset(address)); }
 
   long commitTs(int address) { return (long) I64.get(page(address), offset(address)); }
 
@@ -262,7 +262,7 @@ public final class RowCache {
       slots.remove(hash, at);
       count--;
       evictions++;
-      if ((short) I16.get(page, row + VALUE_LENGTH_AT) >= 0) evicted.accept(hash);
+      if (valueBytes(page, row) >= 0) evicted.accept(hash);
     } else {
       int moved = allocate(size);
       System.arraycopy(page, row, page(moved), offset(moved), size);
@@ -293,6 +293,8 @@ public final class RowCache {
   private static int room(byte[] page, int row) {
     return (int) (long) I64.get(page, row + BATCH_AT) & (1 << ROOM_BITS) - 1;
   }
+
+  private static int valueBytes(byte[] page, int row) { return (short) I16.get(page, row + VALUE_LENGTH_AT); }
 
   private static int valueAt(byte[] page, int row) { return row + KEY_AT + (short) I16.get(page, row + KEY_LENGTH_AT); }
 

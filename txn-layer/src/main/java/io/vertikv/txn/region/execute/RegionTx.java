@@ -422,7 +422,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     if (locks.isAboutToBeCleared()) locks.passClearer();
     if (state.isLocked()) locks.pass(state, false);
     if (!state.known()) fetch(state);
-    if (state.batch != null && !state.batch.committed) raiseGate(state.batch);
+    gateOnWriter(state);
     return state;
   }
 
@@ -448,6 +448,10 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     preload.missed();
   }
 
+  private void gateOnWriter(KeyState state) {
+    if (state.batch != null && !state.batch.committed) raiseGate(state.batch);
+  }
+
   private void raiseGate(Batch by) {
     if (gate == null || by.sequence > gate.sequence) gate = by;
   }
@@ -464,7 +468,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     if (locks.isClosed()) locks.passClosed();
     if (state.isLocked()) locks.pass(state, true);
     if (value == null && state.knowledge == Knowledge.NEWEST && state.value == null) {
-      if (state.batch != null && !state.batch.committed) raiseGate(state.batch);
+      gateOnWriter(state);
       return;
     }
     remember(state, value);
