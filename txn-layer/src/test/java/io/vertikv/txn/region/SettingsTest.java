@@ -23,6 +23,8 @@ import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What two regions agree on changes in both at once, for everybody. The keys a and c always say the same as the settings. */
 class SettingsTest {
@@ -187,6 +189,40 @@ class SettingsTest {
     fresh.commit(failure -> end.set(failure == null ? "committed" : failure));
     replicas.loop.until(() -> end.get() != null);
     assertEquals("committed", end.get());
+  }
+
+  /** A node keeps the highest number that it has heard of, and this leader's change may still be lost. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRefusalNamesOnlyCommittedSettings(boolean meetsKeyOutside) {
+    Function<Tx, Object> outdated = tx -> {
+      if (meetsKeyOutside) throw KeyOutsideRegion.INSTANCE;
+      tx.region().settings().expect(0);
+      return "";
+    };
+    replicas.holds = message -> true;
+    Step change = settle("1");
+    regions.submitTo(bytes("a"), change);
+    replicas.loop.until(() -> change.result != null);
+    replicas.loop.elapse(5);
+    assertEquals(new RegionFailure.NotLeader(0), refusalOf(outdated));
+
+    replicas.holds = message -> false;
+    replicas.release();
+    await(change);
+    SharedSettings named = switch (refusalOf(outdated)) {
+      case RegionFailure.OtherSettings other -> other.current();
+      case RegionFailure.EpochNotMatch(List<RegionRoute> _, SharedSettings settings) -> settings;
+      default -> null;
+    };
+    assertEquals(new SharedSettings(1, Bytes.utf8("1")), named);
+  }
+
+  private RegionFailure refusalOf(Function<Tx, Object> body) {
+    Step step = new Step(Mode.READ, body, "a");
+    regions.submitTo(bytes("a"), step);
+    replicas.loop.until(step::isDone);
+    return step.failure;
   }
 
   @Test

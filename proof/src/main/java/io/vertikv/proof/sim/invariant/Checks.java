@@ -29,7 +29,8 @@ public final class Checks {
   public static List<Check> all(Ledger ledger) {
     return List.of(new CommitsAgree(ledger), new OneLeaderPerTerm(), new LeaderCompleteness(ledger), new LogMatching(),
         new AppliedIsAFunctionOfTheLog(ledger), new MembershipFollowsTheLog(ledger), new TermsNeverFall(),
-        new LeasesAreExclusive(ledger), new SleepersAreLed(), new ReplicasOfAStoreLieApart());
+        new LeasesAreExclusive(ledger), new SleepersAreLed(), new ReplicasOfAStoreLieApart(),
+        new KnownSettingsAreCommitted(ledger));
   }
 
   /** No replica commits another entry than the others did, and its commit index never falls. */

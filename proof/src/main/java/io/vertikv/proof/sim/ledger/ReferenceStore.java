@@ -11,6 +11,7 @@ import io.vertikv.server.core.StoreGroups;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineReader;
+import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.loop.Loop;
@@ -18,10 +19,12 @@ import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionTimings;
+import io.vertikv.txn.region.apply.AppliedState;
 import io.vertikv.txn.region.apply.SafePoint;
 import io.vertikv.txn.region.cache.CacheBudget;
 import io.vertikv.txn.region.execute.RegionExecutor;
@@ -29,8 +32,10 @@ import io.vertikv.txn.region.execute.WorkBudget;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
@@ -45,6 +50,7 @@ public final class ReferenceStore {
   private final RegionConfig config;
   private final ChangeFormat format;
   private final Map<Long, Copy> copies = new TreeMap<>();
+  private final Set<SharedSettings> settings = new HashSet<>(Set.of(SharedSettings.NONE));
 
   private final class Copy {
     final long region;
@@ -98,6 +104,7 @@ public final class ReferenceStore {
     RegionRecord before = copy.record;
     copy.record = RegionRecord.read(engine, region).orElseThrow();
     copy.look();
+    settings.add(AppliedState.read(engine, region, ReadTier.DISK).settings);
     return before.range().equals(copy.record.range()) ? List.of() : born();
   }
 
@@ -135,6 +142,11 @@ public final class ReferenceStore {
   public long digestAt(long region, long index) {
     Copy copy = copies.get(region);
     return copy.digests.get((int) (index - copy.base));
+  }
+
+  /** True if some region has had these settings. */
+  public boolean hasHad(SharedSettings shared) {
+    return settings.contains(shared);
   }
 
   /** The one that has the key now. */

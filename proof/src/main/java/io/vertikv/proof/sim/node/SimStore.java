@@ -26,6 +26,7 @@ import io.vertikv.store.rpc.StoreIdentity;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.link.PeerAuthentication;
 import io.vertikv.store.version.NodeVersion;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionTimings;
@@ -139,6 +140,11 @@ public final class SimStore {
   public SimPlacement placement() { return placement; }
 
   NodeCore core() { return core; }
+
+  /** Those by which this store routes commands, if it has a front end. */
+  public SharedSettings knownSettings() {
+    return core.routing() == null ? SharedSettings.NONE : core.routing().routes().settings();
+  }
 
   public SimLoop loop() { return loop; }
 

@@ -118,7 +118,7 @@ final class DetachedRuns {
             outcomes.add(prepared
                 ? MAY_BE_COMMITTED
                 : run(operation, new DetachedTx(snapshot, new PendingRows(List.of()),
-                    Collections.emptyNavigableMap(), moment, parts.work())));
+                    Collections.emptyNavigableMap(), moment, parts.work()), state.settings));
         }
       } catch (EngineFailure | MalformedBytes unreadable) {
         outcomes.clear();
@@ -132,7 +132,7 @@ final class DetachedRuns {
   private RegionFailure readPast(RegionOperation operation, EngineReader snapshot, AppliedState state,
       DetachedTx.Moment moment) {
     return run(operation,
-        new HistoricalTx(snapshot, moment.region().range(), state, operation.asOf(), moment.random()));
+        new HistoricalTx(snapshot, moment.region().range(), state, operation.asOf(), moment.random()), state.settings);
   }
 
   /** The apply thread may be ahead of what the loop knows. */
@@ -166,7 +166,7 @@ final class DetachedRuns {
     workers.execute(() -> {
       RegionFailure outcome;
       try (EngineSnapshot _ = detached.snapshot()) {
-        outcome = run(parked.operation, detached.tx());
+        outcome = run(parked.operation, detached.tx(), detached.tx().agreed());
       }
       RegionFailure failure = outcome;
       parts.loop().execute(() -> then.accept(told(failure)));
@@ -188,15 +188,18 @@ final class DetachedRuns {
     return new RegionFailure.NotLeader(0);
   }
 
-  /** As on the loop, one command's defect is its own. Null: it has run. */
-  private RegionFailure run(RegionOperation operation, Tx tx) {
+  /**
+   * As on the loop, one command's defect is its own. Null: it has run.
+   *
+   * @param settings the region's, without a change that the operation itself has made
+   */
+  private RegionFailure run(RegionOperation operation, Tx tx, SharedSettings settings) {
     try {
       if (tx instanceof DetachedTx counted) counted.memory().run(operation, tx);
       else operation.run(tx);
       return null;
     } catch (KeyOutsideRegion outside) {
-      return new RegionFailure.EpochNotMatch(List.of(),
-          tx instanceof HistoricalTx past ? past.newestSettings() : tx.region().settings());
+      return new RegionFailure.EpochNotMatch(List.of(), settings);
     } catch (SharedSettings.Differ differ) {
       return new RegionFailure.OtherSettings(differ.there());
     } catch (HistoricalTx.Gone gone) {

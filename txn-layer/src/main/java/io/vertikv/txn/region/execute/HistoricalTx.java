@@ -49,8 +49,6 @@ final class HistoricalTx extends BufferedTx {
     requireHistory();
   }
 
-  SharedSettings newestSettings() { return state.settings; }
-
   private void requireHistory() { if (ts < state.historyFloor) throw new Gone(); }
 
   @Override

@@ -460,11 +460,11 @@ public final class OperationRunner {
       return false;
     } catch (KeyOutsideRegion outside) {
       tx.rollbackOperation();
-      outcomes.failed(operation, bounds.elsewhere(tx.agreed()));
+      outcomes.failed(operation, withoutUncommitted(bounds.elsewhere(tx.agreed())));
       return true;
     } catch (SharedSettings.Differ differ) {
       tx.rollbackOperation();
-      outcomes.failed(operation, new RegionFailure.OtherSettings(differ.there()));
+      outcomes.failed(operation, withoutUncommitted(new RegionFailure.OtherSettings(differ.there())));
       return true;
     } catch (WorkMemory.Lacking lacking) {
       tx.rollbackOperation();
@@ -484,6 +484,16 @@ public final class OperationRunner {
     }
     finish(operation);
     return true;
+  }
+
+  /**
+   * R2 for refusals: a node keeps the settings that a refusal names, so they must be committed. The refusal cannot wait for that, since
+   * later operations of its lane would overtake it. The router retries instead.
+   */
+  private RegionFailure withoutUncommitted(RegionFailure failure) {
+    boolean namesSettings = failure instanceof RegionFailure.OtherSettings
+        || failure instanceof RegionFailure.EpochNotMatch;
+    return namesSettings && tx.settingsAreUncommitted() ? new RegionFailure.NotLeader(0) : failure;
   }
 
   private boolean waits(Waiter waiter, RegionOperation operation) {
@@ -542,7 +552,7 @@ public final class OperationRunner {
   /** Those whose keys do not lie in the region any more look for them elsewhere. */
   void parted() {
     waiters.sendBack((waiter, _) -> isOutside(waiter));
-    replicationWaiters.refuse(this::isOutside, bounds.elsewhere(tx.agreed()));
+    replicationWaiters.refuse(this::isOutside, withoutUncommitted(bounds.elsewhere(tx.agreed())));
   }
 
   private boolean isOutside(Waiter waiter) {
@@ -599,7 +609,7 @@ public final class OperationRunner {
       return;
     }
     if (failure != null) {
-      outcomes.failed(operation, failure);
+      outcomes.failed(operation, withoutUncommitted(failure));
     } else {
       Batch gate = batches.gateOf(seen);
       batches.gate(gate, operation);

@@ -368,6 +368,11 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     return settings;
   }
 
+  /** True while {@link #agreed} may still be lost with this leader. */
+  boolean settingsAreUncommitted() {
+    return settledIn != null && !settledIn.committed;
+  }
+
   /** Unique ids given out from here on are greater. */
   void raiseUniqueId(long least) {
     lastUniqueId = Math.max(lastUniqueId, least);
