@@ -57,6 +57,8 @@
     <awssdk.version>2.59.7</awssdk.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <micrometer.version>1.18.1</micrometer.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <jackson.version>2.23.1</jackson.version>
     <config.version>1.4.10</config.version>
     <picocli.version>4.7.7</picocli.version>
@@ -82,6 +84,18 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-bom</artifactId>
+        <version>${opentelemetry.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry.proto</groupId>
+        <artifactId>opentelemetry-proto</artifactId>
+        <version>${opentelemetry-proto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>

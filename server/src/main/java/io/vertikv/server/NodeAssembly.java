@@ -7,6 +7,7 @@ import io.vertikv.resp.type.EventKind;
 import io.vertikv.server.acl.UsersService;
 import io.vertikv.server.admin.AdminBackend;
 import io.vertikv.server.admin.FollowPage;
+import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.server.feature.NodeFeatures;
 import io.vertikv.server.lease.LeaseLimit;
@@ -21,9 +22,12 @@ import io.vertikv.server.replication.ReplicationService;
 import io.vertikv.server.shell.NodeServices;
 import io.vertikv.server.store.StoreService;
 import io.vertikv.server.store.StoreVolume;
+import io.vertikv.server.tracing.TraceCounts;
+import io.vertikv.server.tracing.TraceExport;
 import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** How a node is put together: the only place that knows every module. */
@@ -82,6 +86,7 @@ public final class NodeAssembly implements NodeServices {
         new ServerMetrics(() -> new ServerReadings(frontEnd.statistics(), frontEnd.stageTimes(), frontEnd.channels(),
             frontEnd.tracking().figures(), store.readings(), frontEnd.events().lost(), frontEnd.replyBytes(),
             frontEnd.scripts().figures(), frontEnd.memoryAccounts())));
+    trace(context, member, frontEnd).ifPresent(services::add);
     services.add(new ScriptService(context.vertx(), scripts));
     services.add(store);
     services.add(users);
@@ -100,5 +105,15 @@ public final class NodeAssembly implements NodeServices {
     if (context.config().server().eventBus() && cluster != null)
       services.add(new EventBusService(cluster, clients, member.store(), context.config().listen().onlyThisMachine()));
     return services;
+  }
+
+  private static Optional<Service> trace(NodeContext context, StoreMembership member, FrontEnd frontEnd) {
+    TraceCounts counts = TraceCounts.in(context.meters());
+    NodeConfig config = context.config();
+    if (!config.tracing().isOn()) return Optional.empty();
+    TraceExport export = new TraceExport(config.tracing(), config.cluster().name(), member.store(), counts);
+    if (!context.embedded()) TraceExport.silenceLibrary();
+    frontEnd.traceTo(export);
+    return Optional.of(export);
   }
 }

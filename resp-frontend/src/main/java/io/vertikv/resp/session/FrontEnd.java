@@ -25,6 +25,7 @@ import io.vertikv.resp.session.stats.ScriptReport;
 import io.vertikv.resp.session.stats.SlowLog;
 import io.vertikv.resp.session.stats.StageTimes;
 import io.vertikv.resp.session.stats.Statistics;
+import io.vertikv.resp.trace.TraceSink;
 import io.vertikv.resp.tracking.Tracking;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.Feature;
@@ -64,6 +65,7 @@ public final class FrontEnd {
   private final LatencyEvents latencyEvents = new LatencyEvents();
   /** As in Redis. */
   private volatile long busyReplyMillis = 5_000;
+  private volatile TraceSink traces = TraceSink.NONE;
 
   /** @param sessionCommands the code of all commands of the table that a session answers, see {@link SessionCommand} */
   public FrontEnd(RespConfig config, CommandTable table, Map<String, SessionCommand> sessionCommands,
@@ -135,6 +137,11 @@ public final class FrontEnd {
   }
 
   public void busyReplyAfter(long millis) { busyReplyMillis = millis; }
+
+  public TraceSink traces() { return traces; }
+
+  /** Before its loops are made. */
+  public void traceTo(TraceSink sink) { traces = sink; }
 
   /** Null: there is room. */
   public String roomLacking() { return ports.diskRoom().lacking(); }

@@ -12,6 +12,7 @@ import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.client.Connection;
 import io.vertikv.resp.session.stats.LoopStatistics;
 import io.vertikv.resp.session.stats.StageTimes;
+import io.vertikv.resp.trace.LoopTracer;
 import io.vertikv.resp.tracking.TrackingLoop;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.DirectRead;
@@ -42,6 +43,7 @@ public final class FrontLoop {
   private final RegionFacts regions;
   private final LoopStatistics statistics;
   private final StageTimes stageTimes = new StageTimes();
+  private final LoopTracer tracer;
   private final Dispatch dispatcher;
   private final TurnBatcher turn;
   private final LoopLoad load;
@@ -73,7 +75,8 @@ public final class FrontLoop {
     statistics = new LoopStatistics(frontEnd.routes().count());
     dispatcher = frontEnd.dispatchFor(this);
     load = new LoopLoad(frontEnd);
-    turn = new TurnBatcher(loop, gateway, stageTimes);
+    tracer = new LoopTracer(frontEnd.traces());
+    turn = new TurnBatcher(loop, gateway, stageTimes, tracer);
     backlog = new SubscriberBacklog(frontEnd);
     closeLog = new CloseLog(loop);
     channels = new LoopChannels(frontEnd.channels(), loop, turn::leaving);
@@ -148,6 +151,8 @@ public final class FrontLoop {
   public LoopStatistics statistics() { return statistics; }
 
   public StageTimes stageTimes() { return stageTimes; }
+
+  public LoopTracer tracer() { return tracer; }
 
   Dispatch dispatcher() { return dispatcher; }
 

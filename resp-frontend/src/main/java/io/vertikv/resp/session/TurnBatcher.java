@@ -2,6 +2,7 @@ package io.vertikv.resp.session;
 
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.stats.StageTimes;
+import io.vertikv.resp.trace.LoopTracer;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.RegionGateway;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ final class TurnBatcher implements Runnable {
   private final Loop loop;
   private final RegionGateway gateway;
   private final StageTimes times;
+  private final LoopTracer tracer;
   private ArrayList<Session> replying = new ArrayList<>();
   private ArrayList<Session> spare = new ArrayList<>();
   /** What is published for other loops and stores; null: nothing. */
@@ -27,10 +29,11 @@ final class TurnBatcher implements Runnable {
   private boolean yields;
   private long yieldedNanos;
 
-  TurnBatcher(Loop loop, RegionGateway gateway, StageTimes times) {
+  TurnBatcher(Loop loop, RegionGateway gateway, StageTimes times, LoopTracer tracer) {
     this.loop = loop;
     this.gateway = gateway;
     this.times = times;
+    this.tracer = tracer;
     yieldedNanos = loop.nanoTime();
   }
 
@@ -79,6 +82,7 @@ final class TurnBatcher implements Runnable {
     for (int i = 0, n = now.size(); i < n; i++) flush(now.get(i));
     long leftNanos = loop.nanoTime();
     for (int i = 0, n = now.size(); i < n; i++) now.get(i).delivery().pace().left(leftNanos, times);
+    tracer.left(leftNanos);
     now.clear();
     if (leftNanos - yieldedNanos < DEAF_NANOS_MAX) return;
     yields = true;

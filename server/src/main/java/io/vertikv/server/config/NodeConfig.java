@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConfig storage, ServerConfig server,
     LimitsConfig limits, MemoryConfig memory, RegionLimitsConfig region, CleaningConfig cleaning,
     DiagnosticsConfig watch,
-    TlsConfig tls, StoreConfig store, AclConfig acl, ReplicationConfig replication) {
+    TlsConfig tls, StoreConfig store, AclConfig acl, ReplicationConfig replication, TracingConfig tracing) {
   /** Every setting there is, in the order of the reference file. */
   static final List<ConfigSection> ROOMS = List.of(
       new ConfigSection("", "The most common settings.", topLevel()),
@@ -37,6 +37,7 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
       new ConfigSection("expiry", "Keys with a time to live.", CleaningConfig.EXPIRY),
       new ConfigSection("slowlog", "Slow commands.", DiagnosticsConfig.SLOWLOG),
       new ConfigSection("latency", "Latency events.", DiagnosticsConfig.LATENCY),
+      new ConfigSection("tracing", "OpenTelemetry traces of commands.", TracingConfig.SETTINGS),
       new ConfigSection("logging", "The log that is written to standard output.", DiagnosticsConfig.LOGGING));
 
   /** All settings, in the order of the reference file. */
@@ -110,7 +111,7 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
         ServerConfig.from(values), LimitsConfig.from(values), MemoryConfig.from(values),
         RegionLimitsConfig.from(values),
         CleaningConfig.from(values), DiagnosticsConfig.from(values), TlsConfig.from(values), StoreConfig.from(values),
-        AclConfig.from(values), ReplicationConfig.from(values));
+        AclConfig.from(values), ReplicationConfig.from(values), TracingConfig.from(values));
   }
 
   private static List<Setting<?>> topLevel() {

@@ -212,6 +212,17 @@ class ConfigReaderTest {
   }
 
   @Test
+  void theCollectorIsAUrlAndItsHeadersAreNeverShown() {
+    Map.of("http://c:4318", "http://c:4318/v1/traces", "https://[::1]/", "https://[::1]/v1/traces", "http://c/otlp",
+        "http://c/otlp").forEach(
+            (given, url) -> assertEquals(url, read(Map.of("tracing.endpoint", given)).node().tracing().url()));
+    for (String bad : List.of("c:4318", "grpc://c", "http://user:password@c", "http://c:99999", "http://a..b"))
+      assertEquals(1, problems(Map.of("tracing.endpoint", bad)).size(), bad);
+    EffectiveConfig config = read(Map.of("tracing.headers", "x-key=sesame"));
+    assertFalse((config.text() + config.node() + problems(Map.of("tracing.headers", "sesame"))).contains("sesame"));
+  }
+
+  @Test
   void whatIsPrintedReadsBackAsTheSameConfiguration() throws IOException {
     EffectiveConfig config = read(
         Map.of("data", "/a \"quoted\" folder", "limits.bulk-length", "1048577", "gc.interval", "1500ms"));

@@ -66,7 +66,9 @@ public enum Feature {
   /** A prewrite may replace units that its coordinator has not read. */
   BLIND_PREWRITES(9),
   /** Regions report whether the units of a read were committed before it was sent. */
-  ONE_ROUND_READS(9);
+  ONE_ROUND_READS(9),
+  /** A forwarded command may carry the id of its trace. */
+  TRACED_OPERATIONS(10);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -48,6 +48,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   private final Ledger ledger;
   private final Votes votes = new Votes();
   private final NotifiedKeys toldKeys;
+  private final SimTraces traces = new SimTraces();
   private final ServiceOrder serviceOrder;
   private final List<SimNode> nodes = new ArrayList<>();
   private final List<SimReplica> replicas = new ArrayList<>();
@@ -115,6 +116,8 @@ public final class SimCluster implements MutatedReplica.Finder {
   public Votes votes() { return votes; }
 
   public NotifiedKeys toldKeys() { return toldKeys; }
+
+  SimTraces traces() { return traces; }
 
   public ServiceOrder serviceOrder() { return serviceOrder; }
 

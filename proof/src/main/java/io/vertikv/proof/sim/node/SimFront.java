@@ -53,6 +53,7 @@ public final class SimFront {
   void open(NodeCore core, ServiceOrder.Place waits) {
     UsersFeature users = new UsersFeature(null, node.frontRandom(), this::writeUsers, node.users(), access -> {});
     FrontEnd frontEnd = core.openFrontEnd(NodeFeatures.all(new Administration(), users, scripts));
+    frontEnd.traceTo(cluster.traces().of(store.id(), cluster.programs()));
     frontLoop = new FrontLoop(frontEnd, loop, waits.door(core.routing().router(loop)));
     if (cluster.profile().tells()) cluster.toldKeys().listen(frontEnd, loop);
     if (cluster.profile().users()) store.loop().execute(() -> users.users().start(() -> {}));

@@ -125,7 +125,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
   }
 
   @Override
-  public void writeTo(ByteWriter out) {
+  void writeOperation(ByteWriter out) {
     run.writeTo(OperationCodec.begin(wait.isRelative(args) ? OperationCodec.FIRST_LOOK : OperationCodec.COMMAND, out));
   }
 

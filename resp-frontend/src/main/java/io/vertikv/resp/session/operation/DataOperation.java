@@ -141,7 +141,7 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
   }
 
   @Override
-  public void writeTo(ByteWriter out) {
+  void writeOperation(ByteWriter out) {
     run.writeTo(OperationCodec.begin(run.isTracked() ? OperationCodec.TRACKED_COMMAND : OperationCodec.COMMAND,
         run.isMonitored(), out));
   }

@@ -1,6 +1,7 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.CachedReads;
 import io.vertikv.resp.session.PendingReply;
 import io.vertikv.resp.session.Session;
@@ -9,11 +10,17 @@ import io.vertikv.resp.session.SessionTracking;
 import io.vertikv.resp.session.output.ReplyMemory;
 import io.vertikv.resp.session.stats.Stage;
 import io.vertikv.resp.session.stats.StageTimes;
+import io.vertikv.resp.trace.CommandTrace;
+import io.vertikv.resp.trace.LoopTracer;
+import io.vertikv.resp.trace.TraceStage;
 import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.CommitTimes;
 import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.route.wire.PortableOperation;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A reply that waits for an operation on the data, and the times at which that came from {@link Stage} to stage. Only its run
@@ -21,6 +28,8 @@ import io.vertikv.txn.route.wire.PortableOperation;
  * has no stages here.
  */
 public abstract class DataReply extends PendingReply implements PortableOperation {
+  private static final Pattern ERROR_CODE = Pattern.compile("[A-Z]{1,32}(?= )");
+
   private final long receivedNanos;
   private long parsedNanos;
   /** Of the last run; written on the region's loop, read on the session's after the outcome has come. */
@@ -32,6 +41,8 @@ public abstract class DataReply extends PendingReply implements PortableOperatio
   private long replyBytes;
   private final boolean anyReplica;
   private final long staleNanosMax;
+  /** Null: it is not sampled. */
+  private final CommandTrace trace;
 
   /** @param anyReplica it is a read that the replica of this node may answer */
   DataReply(Session session, BoundCommand route, boolean anyReplica) {
@@ -40,6 +51,8 @@ public abstract class DataReply extends PendingReply implements PortableOperatio
     this.staleNanosMax = anyReplica ? session.state().staleNanosMax() : 0;
     receivedNanos = session.delivery().pace().receivedNanos();
     if (!anyReplica) session.state().leaderAsked();
+    LoopTracer tracer = session.frontLoop().tracer();
+    trace = tracer.samples() ? tracer.begin(route.name, session.peerAddress(), receivedNanos) : null;
   }
 
   @Override
@@ -66,7 +79,28 @@ public abstract class DataReply extends PendingReply implements PortableOperatio
   public final void over() {
     if (!anyReplica) session.state().leaderAnswered();
     if (route.repliesWithData) session.intake().forecast().was(replyBytes);
+    if (trace != null) trace.answered(session.loop().nanoTime(), errorType());
   }
+
+  /** Only the error's code, since its text may quote a key or an argument. */
+  private String errorType() {
+    if (!(reply() instanceof RespReply.Failure(String text))) return null;
+    Matcher code = ERROR_CODE.matcher(text);
+    return code.lookingAt() ? code.group() : "ERR";
+  }
+
+  @Override
+  public final void writeTo(ByteWriter out) {
+    if (trace != null) {
+      trace.spendsItsTimeIn(TraceStage.FORWARD);
+      if (session.frontEnd().supports(Feature.TRACED_OPERATIONS))
+        trace.context().writeTo(OperationCodec.begin(OperationCodec.TRACED, out));
+    }
+    writeOperation(out);
+  }
+
+  /** In the format of {@link OperationCodec}. */
+  abstract void writeOperation(ByteWriter out);
 
   @Override
   public final boolean anyReplica() { return anyReplica; }
@@ -120,6 +154,7 @@ public abstract class DataReply extends PendingReply implements PortableOperatio
   /** For others: its times say nothing of this node. */
   final void waited() {
     ran = false;
+    if (trace != null) trace.spendsItsTimeIn(TraceStage.WAIT);
   }
 
   /** How long the last run took; 0: never ran. */
@@ -132,12 +167,20 @@ public abstract class DataReply extends PendingReply implements PortableOperatio
 
   @Override
   public final void leaves(SessionClock pace, StageTimes times) {
+    if (trace != null) endTrace();
     if (!ran) return;
     times.of(Stage.PARSE).record(parsedNanos - receivedNanos);
     times.of(Stage.QUEUE).record(beganNanos - parsedNanos);
     times.of(Stage.EXECUTE).record(ranNanos);
     long endedNanos = beganNanos + ranNanos;
     pace.replied(receivedNanos, gate == null ? endedNanos : committed(endedNanos, times));
+  }
+
+  private void endTrace() {
+    trace.passed(TraceStage.PARSE, parsedNanos == 0 ? receivedNanos : parsedNanos);
+    if (ran) trace.ran(beganNanos, ranNanos, gate);
+    else trace.ranElsewhere();
+    session.frontLoop().tracer().leaves(trace);
   }
 
   private long committed(long endedNanos, StageTimes times) {

@@ -10,6 +10,9 @@ import io.vertikv.resp.session.SessionClock;
 import io.vertikv.resp.session.output.ReplyMemory;
 import io.vertikv.resp.session.stats.Stage;
 import io.vertikv.resp.session.stats.StageTimes;
+import io.vertikv.resp.trace.CommandTrace;
+import io.vertikv.resp.trace.LoopTracer;
+import io.vertikv.resp.trace.TraceStage;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.DirectRead;
 import java.util.ArrayList;
@@ -54,7 +57,16 @@ public final class DirectReads {
     times.of(Stage.QUEUE).record(0);
     times.of(Stage.EXECUTE).record(run.nanos());
     pace.replied(pace.receivedNanos(), endedNanos);
+    if (frontLoop.tracer().samples()) trace(session, route, read.beganNanos, endedNanos);
     return true;
+  }
+
+  private void trace(Session session, BoundCommand route, long beganNanos, long endedNanos) {
+    LoopTracer tracer = frontLoop.tracer();
+    CommandTrace trace = tracer.begin(route.name, session.peerAddress(), session.delivery().pace().receivedNanos());
+    trace.passed(TraceStage.PARSE, beganNanos);
+    trace.passed(TraceStage.EXECUTE, endedNanos);
+    tracer.leaves(trace);
   }
 
   /** Only while the socket is read: at other times the call may come from inside the region. */

@@ -126,7 +126,7 @@ public final class ExecOperation extends DataReply {
   }
 
   @Override
-  public void writeTo(ByteWriter out) {
+  void writeOperation(ByteWriter out) {
     boolean isTracked = run.commands().stream().anyMatch(CommandRun::isTracked);
     OperationCodec.begin(isTracked ? OperationCodec.TRACKED_BLOCK : OperationCodec.BLOCK, run.isMonitored(), out)
         .varint(watched.size());

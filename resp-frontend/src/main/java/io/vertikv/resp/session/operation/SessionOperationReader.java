@@ -7,17 +7,21 @@ import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.client.WatchedKey;
+import io.vertikv.resp.trace.CommandTrace;
+import io.vertikv.resp.trace.TraceContext;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Waiter;
+import io.vertikv.txn.region.CommitTimes;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.route.wire.OperationReader;
+import io.vertikv.txn.route.wire.TracedOperation;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -35,9 +39,12 @@ public final class SessionOperationReader implements OperationReader {
   @Override
   public RegionOperation read(ByteReader in) {
     int kind = OperationCodec.begin(in);
+    TraceContext traced = kind == OperationCodec.TRACED ? TraceContext.readFrom(in) : null;
+    if (traced != null) kind = OperationCodec.begin(in);
     OperationRun run = kind == OperationCodec.MONITORED ? monitored(read(in.u8(), in)) : read(kind, in);
     in.expectEnd();
-    return run instanceof WaitRun wait ? new ReceivedWait(frontEnd, loop, wait) : new Received<>(frontEnd, loop, run);
+    if (run instanceof WaitRun wait) return new ReceivedWait(frontEnd, loop, wait);
+    return traced == null ? new Received<>(frontEnd, loop, run) : new ReceivedTraced(frontEnd, loop, run, traced);
   }
 
   private static OperationRun monitored(OperationRun run) {
@@ -133,6 +140,40 @@ public final class SessionOperationReader implements OperationReader {
 
     @Override
     public Waiter waiter() { return run.place(); }
+  }
+
+  private static final class ReceivedTraced extends Received<OperationRun> implements TracedOperation {
+    private final Loop loop;
+    private final CommandTrace trace;
+    private boolean ran;
+    private long beganNanos;
+    private long ranNanos;
+    private CommitTimes gate;
+
+    ReceivedTraced(FrontEnd frontEnd, Loop loop, OperationRun run, TraceContext parent) {
+      super(frontEnd, loop, run);
+      this.loop = loop;
+      trace = CommandTrace.atLeader(frontEnd.traces(), parent, loop.nanoTime());
+    }
+
+    @Override
+    public void run(Tx tx) {
+      beganNanos = loop.nanoTime();
+      super.run(tx);
+      ranNanos = loop.nanoTime() - beganNanos;
+      ran = true;
+    }
+
+    @Override
+    public void released(CommitTimes times) { gate = times; }
+
+    @Override
+    public void answered(RegionFailure failure) {
+      trace.answered(loop.nanoTime(), failure == null ? null : failure.getClass().getSimpleName());
+      if (ran) trace.ran(beganNanos, ranNanos, gate);
+      else trace.ranElsewhere();
+      frontEnd.traces().accept(trace);
+    }
   }
 
   /** The first run of a command whose wait is relative, such as XREAD with {@code $}. It also reports what to wait for. */

@@ -29,5 +29,13 @@ public final class TextFormats {
   public static final SettingType<String> EVENT_LETTERS = SettingType.text(Pattern.compile("[Ag$lshzxeKEtmdn]{0,32}"),
       "letters of Ag$lshzxeKEtmdn, or nothing");
 
+  public static final SettingType<String> URL_OR_NOTHING = SettingType.text(
+      Pattern.compile(
+          "|https?://([0-9A-Za-z][0-9A-Za-z.-]{0,254}|\\[[0-9A-Fa-f:.]+])(:[0-9]{1,5})?(/[0-9A-Za-z._~/-]{0,1024})?"),
+      "http:// or https:// with a host, and perhaps a port and a path, or nothing");
+  public static final SettingType<String> HEADER = SettingType.text(
+      Pattern.compile("[0-9A-Za-z_-]{1,64}=[ -~]{1,4096}"),
+      "name=value, in ASCII");
+
   private TextFormats() {}
 }

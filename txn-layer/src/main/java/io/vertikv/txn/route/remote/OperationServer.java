@@ -17,6 +17,7 @@ import io.vertikv.txn.route.RoutedGateway;
 import io.vertikv.txn.route.wire.OperationReader;
 import io.vertikv.txn.route.wire.OperationRequest;
 import io.vertikv.txn.route.wire.OperationResponse;
+import io.vertikv.txn.route.wire.TracedOperation;
 import io.vertikv.txn.route.wire.WaitRequest;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.LinkedHashMap;
@@ -190,8 +191,8 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
     @Override
     public void completed() {
       byte[] told = outcome();
-      if (told.length <= limits.outcomeBytesMax()) end(OperationResponse.done(told));
-      else end(OperationResponse.failed(tooLong(told.length)));
+      if (told.length <= limits.outcomeBytesMax()) end(told, null);
+      else end(null, tooLong(told.length));
     }
 
     private RegionFailure tooLong(int length) {
@@ -207,13 +208,14 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
       if (RoutedGateway.bounces(failure)) order.refuse(attempt);
       else if (!moves && forgotten != null) forgotten.add(request);
       order.sentBack().refused(this, attempt, failure);
-      end(OperationResponse.failed(failure));
+      end(null, failure);
     }
 
-    private void end(byte[] told) {
+    private void end(byte[] outcome, RegionFailure failure) {
       underWay--;
       underWayBytes -= bytes;
-      tell(answer, told);
+      if (operation instanceof TracedOperation traced) traced.answered(failure);
+      tell(answer, failure == null ? OperationResponse.done(outcome) : OperationResponse.failed(failure));
     }
 
   }

@@ -1,0 +1,2 @@
+/** Sends the traces of sampled commands to an OpenTelemetry collector. */
+package io.vertikv.server.tracing;
