@@ -46,6 +46,8 @@
 
     <netty.version>4.2.22.Final</netty.version>
     <vertx.version>5.2.5</vertx.version>
+    <!-- vertx-web and what it uses. The BOM names a later patch, which not every Maven mirror has. -->
+    <vertx-web.version>5.2.3</vertx-web.version>
     <!-- Only patches of 5.6: open-source Hazelcast refuses a member of another minor version. With 5.7, no node could be added
          during a rolling upgrade, and programs on the event bus would have to change at the same moment as the nodes. -->
     <hazelcast.version>5.6.0</hazelcast.version>
@@ -148,6 +150,11 @@
           <exclusion><groupId>tools.jackson.core</groupId><artifactId>*</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId><version>${vertx-web.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-web-common</artifactId><version>${vertx-web.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-auth-common</artifactId><version>${vertx-web.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-bridge-common</artifactId><version>${vertx-web.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-eventbus-bridge-common</artifactId><version>${vertx-web.version}</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
       <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>${hazelcast.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>

@@ -44,6 +44,21 @@ public final class Access {
     ALLOWED, UNKNOWN_USER, NOT_ALLOWED, PROTECTED, NOT_YET
   }
 
+  /** @param user who has logged in; null unless the verdict is {@link Verdict#ALLOWED} */
+  public record Admission(Verdict verdict, User user) {
+    public static Admission refused(Verdict why) { return new Admission(why, null); }
+  }
+
+  /** What a request to the admin port needs, beside a login. */
+  public enum Right {
+    /** Nothing: the page checks the user's rights itself. */
+    LOGIN,
+    /** CONFIG GET. */
+    READ,
+    /** CONFIG SET. */
+    CHANGE
+  }
+
   private final CommandCatalog catalog;
   private final DenialLog denials = new DenialLog();
   /** Hears that the users have changed. */
@@ -198,25 +213,35 @@ public final class Access {
   }
 
   /**
-   * For the admin port: reading needs a user who may run CONFIG GET, and changing one who may run CONFIG SET.
+   * Checks a request to the admin port.
    *
    * @param name    null: the request has no credentials
    * @param isLocal the client is on this machine
    */
-  public Verdict administer(byte[] name, byte[] password, boolean changes, String client, boolean isLocal,
+  public Admission administer(byte[] name, byte[] password, Right right, String client, boolean isLocal,
       long nowMillis) {
     State now = state;
-    if (now.table == null) return Verdict.NOT_YET;
-    boolean isProtected = !isLocal && turnsStrangersAway();
-    if (now.table.users().isEmpty() && now.byDefault.isOpen()) return isProtected ? Verdict.PROTECTED : Verdict.ALLOWED;
+    if (now.table == null) return Admission.refused(Verdict.NOT_YET);
     Attempt attempt = new Attempt("admin", client, () -> clientLine(client, ""), nowMillis);
-    User user = name != null
+    boolean hasNoUsers = now.table.users().isEmpty() && now.byDefault.isOpen();
+    User user = name != null && !hasNoUsers
         ? authenticate(now, RuleText.of(name), password, attempt)
         : now.byDefault.isOpen() ? now.byDefault : null;
-    if (user == null) return Verdict.UNKNOWN_USER;
-    if (isProtected && user.isOpen()) return Verdict.PROTECTED;
-    Args as = Args.of(0, RuleText.bytes("CONFIG"), RuleText.bytes(changes ? "SET" : "GET"));
-    return refusal(user, catalog.find(as), as, () -> attempt) == null ? Verdict.ALLOWED : Verdict.NOT_ALLOWED;
+    if (user == null) return Admission.refused(Verdict.UNKNOWN_USER);
+    if (!isLocal && turnsStrangersAway() && user.isOpen()) return Admission.refused(Verdict.PROTECTED);
+    Args as = asCommand(right);
+    return right == Right.LOGIN || refusal(user, catalog.find(as), as, () -> attempt) == null
+        ? new Admission(Verdict.ALLOWED, user)
+        : Admission.refused(Verdict.NOT_ALLOWED);
+  }
+
+  /** Unlike {@link #administer}, it notes no refusal. */
+  public boolean grants(User user, Right right) {
+    return right == Right.LOGIN || allows(user, asCommand(right));
+  }
+
+  private static Args asCommand(Right right) {
+    return Args.of(0, RuleText.bytes("CONFIG"), RuleText.bytes(right == Right.CHANGE ? "SET" : "GET"));
   }
 
   /** The line of CLIENT LIST for a client without a session here, such as one of the admin port. Client libraries expect every field. */

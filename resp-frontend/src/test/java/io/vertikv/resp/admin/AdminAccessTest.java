@@ -22,7 +22,7 @@ class AdminAccessTest {
   @Test
   void protectedModeKeepsOtherMachinesOutUntilThereIsAPassword() {
     access.protect(true);
-    assertEquals(Verdict.ALLOWED, access.administer(null, new byte[0], true, "here", true, 0));
+    assertEquals(Verdict.ALLOWED, access.administer(null, new byte[0], Access.Right.CHANGE, "here", true, 0).verdict());
     assertEquals(Verdict.PROTECTED, fromElsewhere(null, ""));
     assertEquals(Verdict.PROTECTED, fromElsewhere("default", "any"));
     access.protect(false);
@@ -45,7 +45,7 @@ class AdminAccessTest {
   }
 
   private Verdict fromElsewhere(String user, String password) {
-    return access.administer(user == null ? null : user.getBytes(UTF_8), password.getBytes(UTF_8), true, "there", false,
-        0);
+    return access.administer(user == null ? null : user.getBytes(UTF_8), password.getBytes(UTF_8), Access.Right.CHANGE,
+        "there", false, 0).verdict();
   }
 }

@@ -1,19 +1,59 @@
 package io.vertikv.server.admin;
 
 import io.vertikv.resp.acl.Access;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpMethod;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Where the admin server, which starts first, finds whom to ask, who are there when the store is. Any thread. */
+/** What the admin port serves. The port opens first, and the other parts of the node register here as they are created. Any thread. */
 public final class AdminBackend {
   /** Decides who is served; see {@link Access#administer}. */
   @FunctionalInterface
   public interface Guard {
-    Access.Verdict admit(byte[] name, byte[] password, boolean changes, String client, boolean isLocal, long nowMillis);
+    Access.Admission admit(byte[] name, byte[] password, Access.Right right, String client, boolean isLocal,
+        long nowMillis);
   }
 
+  /**
+   * Makes a feature's page. It is called on an event loop, and the future may complete on any thread. An
+   * {@link IllegalArgumentException} is sent as status 400 with its message.
+   */
+  @FunctionalInterface
+  public interface Responder {
+    Future<AdminPage> answer(AdminRequest request);
+  }
+
+  private final Map<String, Responder> readers = new ConcurrentHashMap<>();
+  private final Map<String, Responder> changers = new ConcurrentHashMap<>();
   private volatile ClusterAdmin admin;
   private volatile PlacementPages placement;
   private volatile FollowPage follow;
-  private volatile Guard guard = (_, _, _, _, _, _) -> Access.Verdict.NOT_YET;
+  private volatile Guard guard = (_, _, _, _, _, _) -> Access.Admission.refused(Access.Verdict.NOT_YET);
+
+  /** Adds a page at exactly this path, for users who may run CONFIG GET. */
+  public void get(String path, Responder responder) {
+    readers.put(path, responder);
+  }
+
+  /** Adds a change at exactly this path, for users who may run CONFIG SET. */
+  public void post(String path, Responder responder) {
+    changers.put(path, responder);
+  }
+
+  /** Null: no feature has added it. */
+  Responder responder(HttpMethod method, String path) {
+    return (method == HttpMethod.POST ? changers : readers).get(path);
+  }
+
+  AdminPage notFound() {
+    String added = Stream.concat(readers.keySet().stream(), changers.keySet().stream())
+        .map(path -> ", /" + path.split("/", 3)[1]).distinct().sorted().collect(Collectors.joining());
+    return AdminPage.text(404, "not found; there are /healthz, /readyz, /metrics, /config, /cluster, /follow" + added
+        + " and /placement/{stores,regions,operators,schedulers,config,barriers}");
+  }
 
   public void open(ClusterAdmin admin) { this.admin = admin; }
 

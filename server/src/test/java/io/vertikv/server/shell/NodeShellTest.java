@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.acl.Access;
+import io.vertikv.server.admin.AdminPage;
 import io.vertikv.server.config.ConfigReader;
 import io.vertikv.server.config.ConfigSources;
 import io.vertikv.server.config.EffectiveConfig;
@@ -46,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeShellTest {
   /** No services, and an admin port that lets every request in. */
   private static final NodeServices ADMITS_ALL = (_, admin) -> {
-    admin.guardWith((_, _, _, _, _, _) -> Access.Verdict.ALLOWED);
+    admin.guardWith((_, _, _, _, _, _) -> new Access.Admission(Access.Verdict.ALLOWED, null));
     return List.of();
   };
   private static final Machine MACHINE = new Machine(2, 1L << 30, 1L << 28);
@@ -113,6 +114,50 @@ class NodeShellTest {
     assertFalse(config.contains("opensesame"));
     String metrics = get("/metrics");
     assertTrue(metrics.contains("\nvertikv_loop_lag_seconds_count "), metrics);
+  }
+
+  @Test
+  void aFeatureAddsPagesThatAreGuardedAndListed() throws Exception {
+    start(Map.of(), (_, admin) -> {
+      admin.guardWith((_, _, right, _, _, _) -> new Access.Admission(
+          right == Access.Right.READ ? Access.Verdict.ALLOWED : Access.Verdict.NOT_ALLOWED, null));
+      admin.get("/echo/n", request -> Future.succeededFuture(AdminPage.text(200, request.parameter("n")
+          .orElseThrow(() -> new IllegalArgumentException("n is missing")))));
+      admin.post("/echo/n", _ -> Future.succeededFuture(AdminPage.text(200, "changed")));
+      admin.get("/broken", _ -> Future.failedFuture(new IllegalStateException("as the test wants")));
+      return List.of();
+    });
+    assertEquals("200 text/plain; charset=utf-8 7\n", get("/echo/n?n=7"));
+    assertEquals("400 text/plain; charset=utf-8 n is missing\n", get("/echo/n"));
+    assertEquals("500 text/plain; charset=utf-8 failed; see the log\n", get("/broken"));
+    assertEquals(403, status("POST", "/echo/n"));
+    assertEquals(405, status("POST", "/broken"));
+    for (String other : List.of("/echo/n/", "//echo/n", "/x/../echo/n", "/x/../config", "/%63onfig"))
+      assertEquals(404, status("GET", other), other);
+    assertTrue(get("/").contains("/follow, /broken, /echo and"));
+  }
+
+  @Test
+  void requestsWithoutAHostOrWithABrokenTargetAreAnswered() throws IOException {
+    start(Map.of(), (context, admin) -> {
+      admin.get("/echo", _ -> Future.succeededFuture(AdminPage.text(200, "echo")));
+      return ADMITS_ALL.assemble(context, admin);
+    });
+    assertEquals("200", rawStatus("GET /healthz HTTP/1.0"));
+    assertEquals("200", rawStatus("GET /healthz HTTP/1.1"));
+    assertEquals("200", rawStatus("GET /healthz HTTP/1.1\r\nHost: my_node_1:9379"));
+    assertEquals("200", rawStatus("GET /healthz HTTP/1.1\r\nHost: [::1]:9379"));
+    assertEquals("400", rawStatus("GET /echo?n=%zz HTTP/1.1\r\nHost: x"));
+    assertEquals("404", rawStatus("GET /%zz HTTP/1.1\r\nHost: x"));
+    assertEquals("404", rawStatus("GET healthz HTTP/1.1\r\nHost: x"));
+  }
+
+  private String rawStatus(String head) throws IOException {
+    try (Socket socket = new Socket("127.0.0.1", shell.listening().getFirst().port())) {
+      socket.setSoTimeout(30_000);
+      socket.getOutputStream().write((head + "\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).split(" ")[1];
+    }
   }
 
   @Test
