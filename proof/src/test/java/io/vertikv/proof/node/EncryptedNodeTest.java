@@ -4,9 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.server.shell.ExitCode;
+import io.vertikv.server.shell.NodeServices;
 import io.vertikv.server.store.StoreVolume;
 import io.vertikv.store.rpc.net.TestAuthority;
+import io.vertikv.tools.Commands;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
@@ -121,6 +126,27 @@ class EncryptedNodeTest {
       HttpRequest ready = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port + "/readyz")).build();
       assertEquals(200, client.send(ready, HttpResponse.BodyHandlers.ofString()).statusCode());
     }
+  }
+
+  @Test
+  void ctlTakesTheAuthorityAndItsOwnCertificateFromFiles() throws Exception {
+    int port = freePorts(1).getFirst();
+    start("node", Map.of("tls.admin", "true", "admin-port", text(port)));
+    String authority = " --cacert " + files.resolve("authority.pem");
+    String certificate = " --cert " + files.resolve("store.pem") + " --key-file " + files.resolve("store.key");
+    assertEquals(ExitCode.OK, ctl("https://127.0.0.1:" + port + authority + certificate).status());
+    assertEquals(ExitCode.FAILED, ctl("https://127.0.0.1:" + port + authority).status());
+    assertTrue(ctl("127.0.0.1:" + port + authority).errors().contains("need --admin https://"));
+    assertTrue(ctl("https://127.0.0.1:" + port + authority + ".missing").errors().contains("authority.pem.missing"));
+  }
+
+  private record CtlResult(int status, String errors) {}
+
+  private static CtlResult ctl(String adminAndOptions) {
+    StringWriter errors = new StringWriter();
+    int status = Commands.of(NodeServices.NONE, List.of()).setOut(new PrintWriter(new StringWriter()))
+        .setErr(new PrintWriter(errors)).execute(("ctl status --admin " + adminAndOptions).split(" "));
+    return new CtlResult(status, errors.toString());
   }
 
   @Test

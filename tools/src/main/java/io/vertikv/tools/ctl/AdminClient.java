@@ -10,6 +10,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import javax.net.ssl.SSLContext;
 
 /** The admin port of a node. Blocks. */
 final class AdminClient {
@@ -22,13 +23,16 @@ final class AdminClient {
   private final String address;
   /** Null: none is sent. */
   private final String authorization;
-  private final HttpClient http = HttpClient.newBuilder().connectTimeout(PATIENCE).build();
+  private final HttpClient http;
 
   /**
-   * @param address host:port, or https://host:port, which the authorities of the JVM's trust store vouch for
+   * @param address host:port, or https://host:port
    * @param user    null: nobody in particular
+   * @param tls     null: Java's own trust store and key store
    */
-  AdminClient(String address, String user, String password) {
+  AdminClient(String address, String user, String password, SSLContext tls) {
+    HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(PATIENCE);
+    this.http = (tls == null ? client : client.sslContext(tls)).build();
     this.address = address;
     byte[] credentials = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
     authorization = user == null ? null : "Basic " + Base64.getEncoder().encodeToString(credentials);

@@ -1,12 +1,15 @@
 package io.vertikv.tools.ctl;
 
 import io.vertikv.server.config.Variables;
+import io.vertikv.server.copy.RedisServer;
 import io.vertikv.server.shell.ExitCode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,6 +36,18 @@ public final class CtlCommand implements Callable<Integer> {
       description = "An ACL user other than default. The password is read from "
           + Variables.CTL_PASSWORD + ".")
   private String user;
+
+  @Option(names = "--cacert", paramLabel = "FILE", defaultValue = "", scope = CommandLine.ScopeType.INHERIT,
+      description = "CA certificates that verify the node, with --admin https://HOST:PORT; by default Java's trust store.")
+  private String authorities;
+
+  @Option(names = "--cert", paramLabel = "FILE", defaultValue = "", scope = CommandLine.ScopeType.INHERIT,
+      description = "A client certificate.")
+  private String certificate;
+
+  @Option(names = "--key-file", paramLabel = "FILE", defaultValue = "", scope = CommandLine.ScopeType.INHERIT,
+      description = "Private key of the client certificate, in PKCS #8.")
+  private String key;
 
   @Option(names = "--seconds", defaultValue = "300", scope = CommandLine.ScopeType.INHERIT,
       description = "How long to wait for a change, by default ${DEFAULT-VALUE}. "
@@ -98,7 +113,19 @@ public final class CtlCommand implements Callable<Integer> {
   private AdminClient client() {
     String password = System.getenv(Variables.CTL_PASSWORD);
     return new AdminClient(admin, user == null && password != null ? "default" : user,
-        password == null ? "" : password);
+        password == null ? "" : password, tls());
+  }
+
+  private SSLContext tls() {
+    if ((authorities + certificate + key).isEmpty()) return null;
+    // Otherwise the password would be sent in plain text by a user who expects encryption.
+    if (!admin.startsWith("https://")) throw new CtlFailed("--cacert, --cert and --key-file need --admin https://HOST:PORT");
+    if (certificate.isEmpty() != key.isEmpty()) throw new CtlFailed("--cert and --key-file go together");
+    try {
+      return RedisServer.tls(authorities, certificate, key);
+    } catch (IOException unusable) {
+      throw new CtlFailed(unusable.getMessage());
+    }
   }
 
   long seconds() { return seconds; }
