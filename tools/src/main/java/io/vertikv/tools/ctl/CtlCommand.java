@@ -119,7 +119,8 @@ public final class CtlCommand implements Callable<Integer> {
   private SSLContext tls() {
     if ((authorities + certificate + key).isEmpty()) return null;
     // Otherwise the password would be sent in plain text by a user who expects encryption.
-    if (!admin.startsWith("https://")) throw new CtlFailed("--cacert, --cert and --key-file need --admin https://HOST:PORT");
+    if (!admin.startsWith("https://"))
+      throw new CtlFailed("--cacert, --cert and --key-file need --admin https://HOST:PORT");
     if (certificate.isEmpty() != key.isEmpty()) throw new CtlFailed("--cert and --key-file go together");
     try {
       return RedisServer.tls(authorities, certificate, key);

@@ -21,6 +21,7 @@ public final class Distribution {
   private static final String LIB = "lib";
   private static final String STAMP = ".built";
   private static final String THIRD_PARTY = "THIRD-PARTY.txt";
+  private static final List<String> CONF = List.of("vertikv.conf", "vertikv.service");
   private static final List<String> TEXTS = List.of("LICENSE", "README.md", "CHANGELOG.md", "CONTRIBUTING.md",
       "SECURITY.md");
 
@@ -65,10 +66,14 @@ public final class Distribution {
     }
     // The other scripts in bin need the module proof.
     Folders.copy(project.resolve("bin/vertikv"), Files.createDirectory(draft.resolve("bin")).resolve("vertikv"));
-    Folders.copy(project.resolve("deploy"), draft.resolve("conf"));
+    Path conf = Files.createDirectory(draft.resolve("conf"));
+    for (String file : CONF) Folders.copy(project.resolve("deploy").resolve(file), conf.resolve(file));
+    Folders.copy(project.resolve("deploy/helm"), draft.resolve("helm"));
     Folders.copy(project.resolve("docs"), draft.resolve("docs"));
     for (String text : TEXTS) Folders.copy(project.resolve(text), draft.resolve(text));
     Files.copy(target.resolve("licences").resolve(THIRD_PARTY), draft.resolve(THIRD_PARTY));
+    Licences.gather(draft.resolve(THIRD_PARTY), jars, project.resolve("tools/src/main/licences"),
+        draft.resolve("licences"));
     Folders.delete(layout);
     Files.move(draft, layout);
     return layout;
@@ -89,8 +94,9 @@ public final class Distribution {
     StartupCache.make(packed, Map.of());
     Path archive = target.resolve(name + ".tar.gz");
     Files.deleteIfExists(archive);
-    int status = BuildProcess
-        .run(work, Map.of(), List.of("tar", "--owner=0", "--group=0", "-czf", archive.toString(), name)).status();
+    // The server runs as another user than the one who unpacks it, whatever the umask of the build was.
+    List<String> tar = List.of("tar", "--owner=0", "--group=0", "--mode=go+rX,go-w", "-czf", archive.toString(), name);
+    int status = BuildProcess.run(work, Map.of(), tar).status();
     if (status != 0) throw new IOException("tar ended with " + status);
     Folders.delete(work);
     say(archive.getFileName() + ": " + (Files.size(archive) >> 20) + " MiB");

@@ -1,5 +1,6 @@
 package io.vertikv.tools.dist;
 
+import io.vertikv.tools.folder.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,11 @@ final class Runtimes {
     BuildProcess.Ended ended = BuildProcess.run(runtime.getParent(), Map.of(),
         List.of(jlink.toString(), "--add-modules", MODULES,
             "--no-header-files", "--no-man-pages", "--compress", "zip-0", "--output", runtime.toString()));
-    if (ended.status() == 0) return true;
+    if (ended.status() == 0) {
+      // jlink has put the modules' licences into legal, but not the vendor's notice.
+      Folders.copy(Path.of(System.getProperty("java.home"), "NOTICE"), runtime.resolve("legal/NOTICE"));
+      return true;
+    }
     Distribution.say("no tarball: jlink ended with " + ended.status() + "\n" + ended.output());
     return false;
   }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,8 @@ final class StartupCache {
     BuildProcess.Ended ended = BuildProcess.run(lib, all, List.of(layout.resolve("bin/vertikv").toString(), "warm-up"));
     Path draft = lib.resolve(DRAFT);
     if (ended.status() == 0 && Files.isRegularFile(draft)) {
+      // The launcher's umask hides the file from other users, whose Java would then start without it, silently.
+      Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
       Files.move(draft, lib.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
       Distribution.say(layout.getFileName() + ": start-up cache of " + (Files.size(lib.resolve(NAME)) >> 20) + " MiB");
       ended.output().lines().filter(line -> line.startsWith(WarmUpCluster.FAILED)).forEach(Distribution::say);
