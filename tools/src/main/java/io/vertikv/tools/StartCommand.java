@@ -38,15 +38,17 @@ final class StartCommand implements Callable<Integer> {
     EffectiveConfig config = ConfigLoader.read(flags, System.getenv(), Machine.measured());
     for (String note : config.notes()) err.println("vertikv: " + note);
     StopSignal signal = StopSignal.await();
-    boolean serving = false;
+    boolean stopped = false;
     try {
-      NodeShell shell = NodeShell.start(config, services, ProductVersion.number(), out);
-      serving = true;
-      signal.drains(shell);
-      shell.awaitEnd();
+      NodeShell shell;
+      do {
+        shell = NodeShell.start(config, services, ProductVersion.number(), out);
+        signal.drains(shell);
+      } while (shell.awaitEndOrRejoin());
+      stopped = true;
       return ExitCode.OK;
     } finally {
-      if (!serving) signal.ignore();
+      if (!stopped) signal.ignore();
     }
   }
 }

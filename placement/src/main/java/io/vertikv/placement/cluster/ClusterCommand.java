@@ -15,6 +15,14 @@ public sealed interface ClusterCommand {
   /** A store says where it is: a new one, or one that has moved or changed its labels. */
   record PutStore(long id, StoreAddresses addresses, StoreLabels labels) implements ClusterCommand {}
 
+  /**
+   * The same with the store's name; {@link Feature#STORE_NAMES}.
+   *
+   * @param name empty: it has none
+   * @param replaces the store that had the name and is to be removed in favour of this one; 0: none
+   */
+  record PutNamedStore(PutStore store, String name, long replaces) implements ClusterCommand {}
+
   /** A store is serving now, is to be removed, shall stay after all, or is gone. */
   record ChangeLife(long store, StoreLife next) implements ClusterCommand {}
 

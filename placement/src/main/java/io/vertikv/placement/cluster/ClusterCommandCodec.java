@@ -26,6 +26,7 @@ import io.vertikv.store.bytes.MalformedBytes;
  *   13 REMOVE_BARRIER      text
  *   14 RAISE_VERSION       to u16 | count u16 | store u64*      programs of cluster version 1 know nothing from here on
  *   15 PUT_VERSION         store u64 | version
+ *   16 PUT_NAMED_STORE     id u64 | addresses | labels | name text | replaces u64
  * </pre>
  */
 public final class ClusterCommandCodec {
@@ -45,15 +46,18 @@ public final class ClusterCommandCodec {
   private static final int REMOVE_BARRIER = 13;
   private static final int RAISE_VERSION = 14;
   private static final int PUT_VERSION = 15;
+  private static final int PUT_NAMED_STORE = 16;
 
   private ClusterCommandCodec() {}
 
   public static byte[] encode(ClusterCommand command) {
     ByteWriter out = new ByteWriter().u8(VERSION);
     switch (command) {
-      case ClusterCommand.PutStore put -> {
-        StoredRecords.write(put.addresses(), out.u8(PUT_STORE).u64(put.id()));
-        put.labels().write(out);
+      case ClusterCommand.PutStore put -> write(put, out.u8(PUT_STORE));
+      case ClusterCommand.PutNamedStore put -> {
+        write(put.store(), out.u8(PUT_NAMED_STORE));
+        StoredRecords.text(put.name(), out);
+        out.u64(put.replaces());
       }
       case ClusterCommand.ChangeLife change -> out.u8(CHANGE_LIFE).u64(change.store()).u8(change.next().code());
       case ClusterCommand.DrainStore drain -> out.u8(DRAIN_STORE).u64(drain.store()).u8(drain.drain() ? 1 : 0);
@@ -79,6 +83,15 @@ public final class ClusterCommandCodec {
     return out.toByteArray();
   }
 
+  private static void write(ClusterCommand.PutStore put, ByteWriter out) {
+    StoredRecords.write(put.addresses(), out.u64(put.id()));
+    put.labels().write(out);
+  }
+
+  private static ClusterCommand.PutStore putStore(ByteReader in) {
+    return new ClusterCommand.PutStore(in.u64(), StoredRecords.addresses(in), StoreLabels.read(in));
+  }
+
   public static ClusterCommand decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     int version = in.u8();
@@ -94,7 +107,8 @@ public final class ClusterCommandCodec {
 
   private static ClusterCommand ofKind(int kind, ByteReader in) {
     return switch (kind) {
-      case PUT_STORE -> new ClusterCommand.PutStore(in.u64(), StoredRecords.addresses(in), StoreLabels.read(in));
+      case PUT_STORE -> putStore(in);
+      case PUT_NAMED_STORE -> new ClusterCommand.PutNamedStore(putStore(in), StoredRecords.text(in), in.u64());
       case CHANGE_LIFE -> new ClusterCommand.ChangeLife(in.u64(), StoredRecords.life(in.u8()));
       case DRAIN_STORE -> new ClusterCommand.DrainStore(in.u64(), StoredRecords.flag(in));
       case FORGET_STORE -> new ClusterCommand.ForgetStore(in.u64());

@@ -1,5 +1,7 @@
 package io.vertikv.placement.cluster;
 
+import io.vertikv.store.version.Feature;
+import java.util.List;
 import io.vertikv.placement.ids.IdWindow;
 import io.vertikv.placement.rule.PlacementRule;
 import io.vertikv.placement.rule.RuleBook;
@@ -65,6 +67,7 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
     try {
       return switch (command) {
         case ClusterCommand.PutStore put -> put(put);
+        case ClusterCommand.PutNamedStore put -> put(put);
         case ClusterCommand.ChangeLife change -> changeLife(change);
         case ClusterCommand.DrainStore drain -> drain(drain);
         case ClusterCommand.ForgetStore forget -> forget(forget);
@@ -89,21 +92,66 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
 
   private Applied refused(String reason) { return new Applied(this, new CommandResult.Refused(reason)); }
 
+  /** Older programs refuse a second store at an address, and all replicas must apply an entry alike. */
   private Applied put(ClusterCommand.PutStore put) {
     StoreRecord known = stores.get(put.id());
-    if (known == null && stores.size() >= STORES_MAX) return refused("there are " + STORES_MAX + " stores on record");
-    if (known != null && known.life() == StoreLife.REMOVED)
-      return refused("store " + put.id() + " was removed permanently");
+    Applied applied = put(put, known == null ? "" : known.name());
+    if (applied.result() instanceof CommandResult.Refused || versions.cluster() >= Feature.STORE_NAMES.since())
+      return applied;
     for (StoreRecord other : stores.values()) {
       boolean taken = other.id() != put.id() && other.life().stays()
           && other.addresses().store().equals(put.addresses().store());
       if (taken)
-        return refused("store " + other.id() + " has the address " + put.addresses().store()
-            + "; if it is lost permanently, remove it: vertikv ctl stores remove " + other.id() + " --yes");
+        return refused("store " + other.id() + " is on record with the address " + put.addresses().store()
+            + ", which two stores can share only from cluster version " + Feature.STORE_NAMES.since()
+            + ". Finish the upgrade; only if store " + other.id()
+            + " is lost permanently, run `vertikv ctl remove-peer "
+            + other.id() + "`");
     }
+    return applied;
+  }
+
+  private Applied put(ClusterCommand.PutStore put, String name) {
+    StoreRecord known = stores.get(put.id());
+    if (known == null && stores.size() >= STORES_MAX) return refused("there are " + STORES_MAX + " stores on record");
+    if (known != null && known.life() == StoreLife.REMOVED)
+      return refused("store " + put.id() + " was removed permanently");
     StoreLife life = known == null ? StoreLife.PREPARING : known.life();
     boolean draining = known != null && known.draining();
-    return done(with(new StoreRecord(put.id(), put.addresses(), put.labels(), life, draining)));
+    return done(with(new StoreRecord(put.id(), name, put.addresses(), put.labels(), life, draining)));
+  }
+
+  /**
+   * The leader has decided whom the store replaces; this checks that the name has not changed hands since. The number of stores that
+   * stay does not fall, so a replacement needs no spare store.
+   */
+  private Applied put(ClusterCommand.PutNamedStore put) {
+    long id = put.store().id();
+    Applied applied = put(put.store(), put.name());
+    if (applied.result() instanceof CommandResult.Refused) return applied;
+    List<StoreRecord> holders = holdersAgainst(id, put.name());
+    if (holders.isEmpty() || stores.containsKey(id) && put.replaces() == 0) return applied;
+    if (holders.size() > 1 || holders.getFirst().id() != put.replaces())
+      return refused(nameInUse(holders.getLast()));
+    StoreRecord successor = applied.state.stores.get(id);
+    return done(applied.state.with(holders.getFirst().with(StoreLife.REMOVING))
+        .with(successor.life().stays() ? successor : successor.with(StoreLife.SERVING)));
+  }
+
+  /**
+   * The staying stores that have the name which this store asks for. None unless it is new or being removed: a member that was
+   * renamed, or started on the volume of another, replaces no store.
+   */
+  public List<StoreRecord> holdersAgainst(long store, String name) {
+    StoreRecord known = stores.get(store);
+    if (name.isEmpty() || known != null && known.life() != StoreLife.REMOVING) return List.of();
+    return stores.values().stream().filter(other -> other.life().stays() && other.name().equals(name)).toList();
+  }
+
+  /** Why a new store does not get the name of this one. */
+  public static String nameInUse(StoreRecord holder) {
+    return "store " + holder.id() + " at " + holder.addresses().store() + " runs under the name " + holder.name()
+        + ": give each node its own store.name, and restart this one";
   }
 
   /** A store that has come since it was proposed may run anything. */

@@ -19,23 +19,26 @@ import java.util.TreeMap;
  * The bytes of the state, as kept by a replica and sent in a snapshot; the parts are in {@link StoredRecords}.
  *
  * <pre>
- * version u8 = 3 | ids | count u8 barrier*      version 1: ids | u64
+ * version u8 = 4 | ids | count u8 barrier*      version 1: ids | u64
  *   | config version u64 | settings | count u8 level* | count u8 paused scheduler u8*
  *   | count u16 rule* | count u16 store*
  *   | cluster version u16 | count u16 (store u64 | version)*      not in version 2, which is written until the cluster version rises
+ *   | name*      one for each store; not in version 3, which is written while no store has a name
  * store        id u64 | addresses | labels | life u8 | draining u8
  * </pre>
  */
 public final class ClusterStateCodec {
-  private static final int VERSION = 3;
+  private static final int VERSION = 4;
+  private static final int WITHOUT_NAMES = 3;
   private static final int WITHOUT_VERSIONS = 2;
   private static final int WITHOUT_BARRIERS = 1;
 
   private ClusterStateCodec() {}
 
   public static byte[] encode(ClusterState state) {
-    boolean older = state.versions().equals(Versions.NONE);
-    ByteWriter out = new ByteWriter(256 + 128 * state.stores().size()).u8(older ? WITHOUT_VERSIONS : VERSION);
+    boolean named = state.stores().values().stream().anyMatch(store -> !store.name().isEmpty());
+    int version = named ? VERSION : state.versions().equals(Versions.NONE) ? WITHOUT_VERSIONS : WITHOUT_NAMES;
+    ByteWriter out = new ByteWriter(256 + 128 * state.stores().size()).u8(version);
     state.ids().write(out);
     out.u8(state.barriers().size());
     state.barriers().values().forEach(barrier -> StoredRecords.write(barrier, out));
@@ -48,7 +51,8 @@ public final class ClusterStateCodec {
     state.rules().rules().forEach(rule -> RuleCodec.write(rule, out));
     out.u16(state.stores().size());
     state.stores().values().forEach(store -> StoredRecords.write(store, out));
-    if (!older) write(state.versions(), out);
+    if (version >= WITHOUT_NAMES) write(state.versions(), out);
+    if (named) state.stores().values().forEach(store -> StoredRecords.text(store.name(), out));
     return out.toByteArray();
   }
 
@@ -77,10 +81,11 @@ public final class ClusterStateCodec {
       if (version == WITHOUT_BARRIERS) in.skip(8);
       PlacementConfig config = config(in);
       RuleBook rules = rules(in);
-      ClusterState state = new ClusterState(ids, stores(in), config, rules, barriers,
-          version == VERSION ? versions(in) : Versions.NONE);
+      SortedMap<Long, StoreRecord> stores = stores(in);
+      Versions versions = version >= WITHOUT_NAMES ? versions(in) : Versions.NONE;
+      if (version == VERSION) stores.replaceAll((id, store) -> store.named(StoredRecords.text(in)));
       in.expectEnd();
-      return state;
+      return new ClusterState(ids, stores, config, rules, barriers, versions);
     } catch (IllegalArgumentException notAState) {
       throw new MalformedBytes(notAState.getMessage());
     }

@@ -5,14 +5,22 @@ import io.vertikv.placement.rule.StoreLabels;
 /**
  * A store as the cluster has it on record.
  *
+ * @param name from its configuration; empty: it has none. A removed store keeps its name
  * @param draining an operator wants no leaders on it, for a restart say; its replicas stay
  */
-public record StoreRecord(long id, StoreAddresses addresses, StoreLabels labels, StoreLife life, boolean draining) {
+public record StoreRecord(long id, String name, StoreAddresses addresses, StoreLabels labels, StoreLife life,
+    boolean draining) {
+  public static final int NAME_CHARACTERS_MAX = 253;
+
   public StoreRecord {
     if (id <= 0) throw new IllegalArgumentException("a store's id is positive: " + id);
+    if (name.length() > NAME_CHARACTERS_MAX)
+      throw new IllegalArgumentException("a store's name has at most " + NAME_CHARACTERS_MAX + " characters");
   }
 
-  StoreRecord with(StoreLife next) { return new StoreRecord(id, addresses, labels, next, draining); }
+  StoreRecord with(StoreLife next) { return new StoreRecord(id, name, addresses, labels, next, draining); }
 
-  StoreRecord with(boolean drain) { return new StoreRecord(id, addresses, labels, life, drain); }
+  StoreRecord named(String next) { return new StoreRecord(id, next, addresses, labels, life, draining); }
+
+  StoreRecord with(boolean drain) { return new StoreRecord(id, name, addresses, labels, life, drain); }
 }

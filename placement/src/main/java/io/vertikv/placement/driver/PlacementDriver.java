@@ -1,5 +1,6 @@
 package io.vertikv.placement.driver;
 
+import java.util.function.LongPredicate;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.PlacementSetting;
@@ -81,6 +82,12 @@ public final class PlacementDriver {
     return known != null && known.life() == StoreLife.REMOVED ? StoreAnswer.REMOVED : StoreAnswer.UNKNOWN;
   }
 
+  /** What the store's last report said; see {@link StoreEntry#stopping}. */
+  public void stopping(long store, boolean stopping) {
+    StoreEntry entry = stores.get(store);
+    if (entry != null) entry.stopping(stopping);
+  }
+
   public RegionAnswer heard(RegionReport report, long now) {
     return switch (regions.admit(report, record.config().get(PlacementSetting.QUERY_COST_BYTES), now)) {
       case ReportOutcome.Stale stale -> new RegionAnswer.Stale(stale.known());
@@ -100,13 +107,19 @@ public final class PlacementDriver {
         || region.load() >= record.config().get(PlacementSetting.SPLIT_LOAD);
   }
 
+  /** Where no store has a vote in a placement group. */
   public TickResult tick(long now) {
+    return tick(store -> false, now);
+  }
+
+  /** @param votes whether a store has a voter of the placement group */
+  public TickResult tick(LongPredicate votes, long now) {
     view = viewAt(now);
     collecting = collecting && !complete(now);
     if (collecting) rounds.collecting();
     else rounds.turn(view);
     List<Order> orders = operators.tick(record.config(), now);
-    List<ClusterCommand> wishes = housekeeping.wishes(view, !collecting);
+    List<ClusterCommand> wishes = housekeeping.wishes(view, !collecting, votes);
     return new TickResult(wishes, orders);
   }
 

@@ -1,5 +1,6 @@
 package io.vertikv.placement.driver;
 
+import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
@@ -85,6 +86,19 @@ public final class PlacementQueries {
     return found;
   }
 
+  /** How many of the store's voters lag or do not answer, by their leaders' last reports. */
+  public int laggingVoters(long store) {
+    StoreEntry entry = view.store(store);
+    if (entry == null || entry.pendingPeers() == 0) return 0;
+    int lagging = 0;
+    for (int i = 0; i < entry.followers().size(); i++) {
+      RegionEntry region = entry.followers().at(i);
+      RegionPeer peer = region.peers().onStore(store);
+      if (peer.role() != PeerRole.LEARNER && region.health().pending().contains(peer.id())) lagging++;
+    }
+    return lagging;
+  }
+
   /** Those with the most to do, the busiest first. */
   public List<RegionEntry> hottest(boolean writes, int limit) {
     Comparator<RegionEntry> byLoad = Comparator
@@ -133,7 +147,7 @@ public final class PlacementQueries {
 
   /** Empty when it is not on record. */
   public Optional<StoreStatus> store(long id) {
-    return stores().stream().filter(store -> store.record().id() == id).findFirst();
+    return Optional.ofNullable(view.store(id)).filter(store -> store.record() != null).map(this::status);
   }
 
   private StoreStatus status(StoreEntry store) {

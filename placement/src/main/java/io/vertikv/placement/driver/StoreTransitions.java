@@ -1,5 +1,6 @@
 package io.vertikv.placement.driver;
 
+import java.util.function.LongPredicate;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.StoreLife;
@@ -12,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Wishes for the log: a new store is serving when it holds nearly its share, a removed one is gone when it holds nothing, and ids are
- * reserved before they run out. What was asked for and has not come is asked for again.
+ * Wishes for the log: a new store is serving when it holds nearly its share, a removed one is gone when it holds nothing and has no
+ * vote in the placement group, and ids are reserved before they run out. What was asked for and has not come is asked for again.
  */
 final class StoreTransitions {
   static final int IDS_BLOCK = 4096;
@@ -24,7 +25,7 @@ final class StoreTransitions {
   private final Map<Long, Long> askedMillis = new HashMap<>();
   private static final long IDS = 0;
 
-  List<ClusterCommand> wishes(ClusterView view, boolean allRegionsKnown) {
+  List<ClusterCommand> wishes(ClusterView view, boolean allRegionsKnown, LongPredicate votes) {
     List<ClusterCommand> wishes = new ArrayList<>();
     IdPool ids = view.operators().ids();
     if (ids.left() < IDS_LOW && mayAsk(IDS, view))
@@ -33,7 +34,7 @@ final class StoreTransitions {
     for (StoreEntry store : view.stores()) {
       StoreLife next = switch (view.state(store)) {
         case PREPARING -> settled(store, view) ? StoreLife.SERVING : null;
-        case REMOVING -> empty(store, view) ? StoreLife.REMOVED : null;
+        case REMOVING -> empty(store, view) && !votes.test(store.id()) ? StoreLife.REMOVED : null;
         case SERVING, DISCONNECTED, DOWN, REMOVED, UNKNOWN -> null;
       };
       if (next != null && mayAsk(store.id(), view)) wishes.add(new ClusterCommand.ChangeLife(store.id(), next));

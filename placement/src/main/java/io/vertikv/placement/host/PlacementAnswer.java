@@ -9,8 +9,12 @@ public sealed interface PlacementAnswer {
   /**
    * @param term whose driver has heard it: another one knows nothing of what was reported before
    * @param keepFrom states from this timestamp on are wanted by somebody; Long.MAX_VALUE: none is; 0: nobody knows yet
+   * @param waitsFor why the store is not ready; empty: it is, or the cluster version is below 10
    */
-  record OfStore(long term, StoreAnswer answer, long keepFrom) implements PlacementAnswer {}
+  record OfStore(long term, StoreAnswer answer, long keepFrom, String waitsFor) implements PlacementAnswer {}
+
+  /** To a registration without a name, from cluster version 10. A new store learns the version only after it has registered. */
+  record NameWanted() implements PlacementAnswer {}
 
   /** In the order of the reports. */
   record OfRegions(long term, List<RegionAnswer> answers) implements PlacementAnswer {

@@ -72,7 +72,7 @@ public final class PlacementClient {
           done.accept(later);
         }
         case PlacementAnswer.OfStore _, PlacementAnswer.OfRegions _, PlacementAnswer.Done _, PlacementAnswer.Text _,
-            PlacementAnswer.Refused _ -> {
+            PlacementAnswer.Refused _, PlacementAnswer.NameWanted _ -> {
           lastLeader = store;
           done.accept(answer);
         }

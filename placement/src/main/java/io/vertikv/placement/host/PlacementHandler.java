@@ -58,7 +58,13 @@ public final class PlacementHandler implements RequestDispatcher.RequestHandler 
   /** For this store's own requests as well. */
   void answer(PlacementRequest request, Consumer<PlacementAnswer> reply) {
     switch (request) {
+      case PlacementRequest.Register _ when host.leads() && host.knowsNames() ->
+        reply.accept(new PlacementAnswer.NameWanted());
       case PlacementRequest.Register register -> host.register(register.store(), said -> reply.accept(told(said)));
+      case PlacementRequest.RegisterNamed register -> {
+        if (host.leads()) host.register(register, said -> reply.accept(told(said)));
+        else reply.accept(elsewhere());
+      }
       case PlacementRequest.OfStore of -> reply.accept(orElsewhere(host.heard(of)));
       case PlacementRequest.OfRegions of -> reply.accept(orElsewhere(host.heard(of)));
       case PlacementRequest.Orders of -> {

@@ -1,5 +1,8 @@
 package io.vertikv.placement.host;
 
+import io.vertikv.placement.driver.StoreAnswer;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
 import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterLog;
@@ -41,6 +44,8 @@ public final class PlacementHost implements ClusterWatcher {
   private final Loop loop;
   private final ClusterLog log;
   private final RandomGenerator random;
+  private final ClusterVersion version;
+  private final PlacementVoters voters;
   /** Null: the group is not led here. */
   private PlacementDriver driver;
   private ClusterState record = ClusterState.EMPTY;
@@ -48,9 +53,12 @@ public final class PlacementHost implements ClusterWatcher {
   private long term;
 
   /** @param log of the placement group's replica here */
-  public PlacementHost(Loop loop, ClusterLog log, RandomGenerator random) {
+  public PlacementHost(Loop loop, ClusterLog log, PlacementVoters voters, ClusterVersion version,
+      RandomGenerator random) {
     this.loop = loop;
     this.log = log;
+    this.voters = voters;
+    this.version = version;
     this.random = random;
   }
 
@@ -80,7 +88,17 @@ public final class PlacementHost implements ClusterWatcher {
     long nowMillis = nowMillis();
     reads.heard(request.report().store(), request.oldestRead(), nowMillis);
     long keepFrom = Math.min(reads.oldest(nowMillis), record.barredFrom(loop.wallMillis()));
-    return Optional.of(new PlacementAnswer.OfStore(term, driver.heard(request.report(), nowMillis), keepFrom));
+    StoreAnswer answer = driver.heard(request.report(), nowMillis);
+    driver.stopping(request.report().store(), request.stopping());
+    String waitsFor = answer == StoreAnswer.WELCOME && knowsNames()
+        ? new StoreReadiness(driver.overview(nowMillis), voters).waitsFor(request.report().store())
+        : "";
+    return Optional.of(new PlacementAnswer.OfStore(term, answer, keepFrom, waitsFor));
+  }
+
+  /** The record has the new version a moment before this store has saved it. */
+  boolean knowsNames() {
+    return version.supports(Feature.STORE_NAMES) || record.versions().cluster() >= Feature.STORE_NAMES.since();
   }
 
   Optional<PlacementAnswer> heard(PlacementRequest.OfRegions request) {
@@ -90,16 +108,41 @@ public final class PlacementHost implements ClusterWatcher {
     return Optional.of(new PlacementAnswer.OfRegions(term, answers));
   }
 
-  /** A store that says nothing new costs no entry of the log. Labels that it does not care about stay as somebody has set them. */
+  /** A store that says nothing new costs no entry of the log. */
   void register(ClusterCommand.PutStore store, Consumer<CommandOutcome> done) {
+    ClusterCommand.PutStore next = withLabels(store);
+    if (driver != null && isOnRecord(next)) done.accept(new CommandOutcome.Decided(new CommandResult.Done()));
+    else propose(next, done);
+  }
+
+  /** Where the group is led. */
+  void register(PlacementRequest.RegisterNamed request, Consumer<CommandOutcome> done) {
+    ClusterCommand.PutStore next = withLabels(request.store());
+    switch (NameClaim.decide(request, driver.overview(nowMillis()))) {
+      case NameClaim.Denied(String why) -> done.accept(new CommandOutcome.Decided(new CommandResult.Refused(why)));
+      case NameClaim.Undecided(String why) -> done.accept(new CommandOutcome.Unavailable(why));
+      case NameClaim.Granted(long replaces) -> {
+        boolean same = replaces == 0 && isOnRecord(next)
+            && record.stores().get(next.id()).name().equals(request.name());
+        if (replaces != 0)
+          LOG.info("store {} replaces store {} under the name {}", next.id(), replaces, request.name());
+        if (same) done.accept(new CommandOutcome.Decided(new CommandResult.Done()));
+        else propose(new ClusterCommand.PutNamedStore(next, request.name(), replaces), done);
+      }
+    }
+  }
+
+  /** A store without labels keeps those that an operator has set. */
+  private ClusterCommand.PutStore withLabels(ClusterCommand.PutStore store) {
     StoreRecord known = record.stores().get(store.id());
-    boolean keepLabels = known != null && store.labels().values().isEmpty();
-    ClusterCommand.PutStore next = keepLabels
+    return known != null && store.labels().values().isEmpty()
         ? new ClusterCommand.PutStore(store.id(), store.addresses(), known.labels())
         : store;
-    boolean same = known != null && known.addresses().equals(next.addresses()) && known.labels().equals(next.labels());
-    if (driver != null && same) done.accept(new CommandOutcome.Decided(new CommandResult.Done()));
-    else propose(next, done);
+  }
+
+  private boolean isOnRecord(ClusterCommand.PutStore store) {
+    StoreRecord known = record.stores().get(store.id());
+    return known != null && known.addresses().equals(store.addresses()) && known.labels().equals(store.labels());
   }
 
   /** Sets a barrier that stands for so long, or moves the one of that name. */
@@ -133,7 +176,7 @@ public final class PlacementHost implements ClusterWatcher {
       log.propose(PAUSE_MERGE, outcome -> LOG.info("{}; pausing it: {}", NO_MERGE, outcome));
       return;
     }
-    TickResult turn = driver.tick(nowMillis());
+    TickResult turn = driver.tick(voters::votes, nowMillis());
     for (ClusterCommand wish : turn.commands()) log.propose(wish, outcome -> heardBack(asking, wish, outcome));
     if (!turn.orders().isEmpty()) send.accept(turn.orders());
   }

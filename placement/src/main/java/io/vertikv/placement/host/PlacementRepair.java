@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * <p>While {@code evict-leaders} runs, a store that is drained hands the group over as well: last, since it is the leader of this group
  * who sees to it that the regions' leaders go.
  */
-public final class PlacementRepair {
+public final class PlacementRepair implements PlacementVoters {
   private static final Logger LOG = LoggerFactory.getLogger(PlacementRepair.class);
 
   private final RaftGroup group;
@@ -72,6 +72,20 @@ public final class PlacementRepair {
       case Step.HandOver(long peer) -> group.transferLeader(peer);
     };
     if (begun) LOG.info("the placement group is repaired: {}", next.get());
+  }
+
+  @Override
+  public boolean votes(long store) {
+    Membership now = group.membership();
+    long peer = group.addresses().peerOn(store, now);
+    return now.voters().contains(peer) || now.outgoing().contains(peer);
+  }
+
+  @Override
+  public boolean follows(long store) {
+    long peer = group.addresses().peerOn(store, group.membership());
+    return peer == group.peer() || group.status().peers().stream()
+        .anyMatch(each -> each.peer() == peer && each.active() && each.state() == ProgressState.REPLICATING);
   }
 
   /** 0: the store has had its peer, and may have none any more. */

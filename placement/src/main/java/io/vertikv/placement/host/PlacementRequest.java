@@ -14,8 +14,19 @@ public sealed interface PlacementRequest {
   /** A store says where it is, at its start. */
   record Register(ClusterCommand.PutStore store) implements PlacementRequest {}
 
-  /** @param oldestRead the least timestamp that a transaction of its front end reads at; 0: there is none */
-  record OfStore(StoreReport report, long oldestRead) implements PlacementRequest {}
+  /**
+   * The same from cluster version 10.
+   *
+   * @param name empty: it has none
+   * @param runningMillis since the store began to ask
+   */
+  record RegisterNamed(ClusterCommand.PutStore store, String name, long runningMillis) implements PlacementRequest {}
+
+  /**
+   * @param oldestRead the least timestamp that a transaction of its front end reads at; 0: there is none
+   * @param stopping it wants no leaders, until a report says otherwise; only from cluster version 10
+   */
+  record OfStore(StoreReport report, long oldestRead, boolean stopping) implements PlacementRequest {}
 
   record OfRegions(List<RegionReport> reports) implements PlacementRequest {
     public OfRegions {

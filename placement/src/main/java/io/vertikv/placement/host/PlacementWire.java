@@ -27,6 +27,8 @@ import java.util.function.Function;
  *   3 REGIONS   count u8 | report sized*
  *   4 ORDERS    count u8 | order sized*
  *   5 QUESTION  text
+ *   6 NAMED     as REGISTER | name text | running ms u64
+ *   7 STOPPING  as STORE
  * answer   version u8 = 1 | what u8 | ...
  *   1 STORE     term u64 | store's answer | keep from u64
  *   2 REGIONS   term u64 | count u8 | region's answer*
@@ -35,6 +37,8 @@ import java.util.function.Function;
  *   5 ELSEWHERE the leader's store u64, 0: not known
  *   6 REFUSED   text
  *   7 NOT_NOW   text
+ *   8 NOT_READY as STORE | text
+ *   9 NAME_WANTED
  * </pre>
  */
 public final class PlacementWire {
@@ -44,6 +48,8 @@ public final class PlacementWire {
   private static final int REGIONS = 3;
   private static final int ORDERS = 4;
   private static final int QUESTION = 5;
+  private static final int NAMED = 6;
+  private static final int STOPPING = 7;
   private static final int OF_STORE = 1;
   private static final int OF_REGIONS = 2;
   private static final int DONE = 3;
@@ -51,6 +57,8 @@ public final class PlacementWire {
   private static final int ELSEWHERE = 5;
   private static final int REFUSED = 6;
   private static final int NOT_NOW = 7;
+  private static final int NOT_READY = 8;
+  private static final int NAME_WANTED = 9;
 
   private PlacementWire() {}
 
@@ -58,7 +66,12 @@ public final class PlacementWire {
     ByteWriter out = new ByteWriter(256).u8(RequestKind.PLACEMENT.code()).u8(VERSION);
     switch (request) {
       case PlacementRequest.Register register -> out.u8(REGISTER).sized(ClusterCommandCodec.encode(register.store()));
-      case PlacementRequest.OfStore of -> out.u8(STORE).sized(ReportCodec.encode(of.report())).u64(of.oldestRead());
+      case PlacementRequest.RegisterNamed register -> {
+        text(register.name(), out.u8(NAMED).sized(ClusterCommandCodec.encode(register.store())));
+        out.u64(register.runningMillis());
+      }
+      case PlacementRequest.OfStore of ->
+        out.u8(of.stopping() ? STOPPING : STORE).sized(ReportCodec.encode(of.report())).u64(of.oldestRead());
       case PlacementRequest.OfRegions of -> {
         out.u8(REGIONS).u8(of.reports().size());
         for (RegionReport report : of.reports()) out.sized(ReportCodec.encode(report));
@@ -79,7 +92,9 @@ public final class PlacementWire {
     int what = in.u8();
     PlacementRequest request = switch (what) {
       case REGISTER -> new PlacementRequest.Register(registration(in.sized()));
-      case STORE -> new PlacementRequest.OfStore(ReportCodec.storeReport(in.sized()), in.u64());
+      case NAMED -> new PlacementRequest.RegisterNamed(registration(in.sized()), text(in), in.u64());
+      case STORE, STOPPING ->
+        new PlacementRequest.OfStore(ReportCodec.storeReport(in.sized()), in.u64(), what == STOPPING);
       case REGIONS -> new PlacementRequest.OfRegions(list(in, each -> ReportCodec.regionReport(each.sized())));
       case ORDERS -> new PlacementRequest.Orders(list(in, each -> OrderCodec.decode(each.sized())));
       case QUESTION -> new PlacementRequest.Question(text(in));
@@ -98,9 +113,11 @@ public final class PlacementWire {
     ByteWriter out = new ByteWriter().u8(VERSION);
     switch (answer) {
       case PlacementAnswer.OfStore of -> {
-        AnswerCodec.write(of.answer(), out.u8(OF_STORE).u64(of.term()));
+        AnswerCodec.write(of.answer(), out.u8(of.waitsFor().isEmpty() ? OF_STORE : NOT_READY).u64(of.term()));
         out.u64(of.keepFrom());
+        if (!of.waitsFor().isEmpty()) text(of.waitsFor(), out);
       }
+      case PlacementAnswer.NameWanted _ -> out.u8(NAME_WANTED);
       case PlacementAnswer.OfRegions of -> {
         out.u8(OF_REGIONS).u64(of.term()).u8(of.answers().size());
         for (RegionAnswer each : of.answers()) AnswerCodec.write(each, out);
@@ -119,7 +136,9 @@ public final class PlacementWire {
     requireVersion(in);
     int what = in.u8();
     PlacementAnswer answer = switch (what) {
-      case OF_STORE -> new PlacementAnswer.OfStore(in.u64(), AnswerCodec.storeAnswer(in), in.u64());
+      case OF_STORE, NOT_READY -> new PlacementAnswer.OfStore(in.u64(), AnswerCodec.storeAnswer(in), in.u64(),
+          what == NOT_READY ? text(in) : "");
+      case NAME_WANTED -> new PlacementAnswer.NameWanted();
       case OF_REGIONS -> new PlacementAnswer.OfRegions(in.u64(), list(in, AnswerCodec::regionAnswer));
       case DONE -> new PlacementAnswer.Done();
       case TOLD -> new PlacementAnswer.Text(text(in));

@@ -1,5 +1,7 @@
 package io.vertikv.placement.host;
 
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.driver.StoreAnswer;
 import io.vertikv.placement.report.StoreReport;
@@ -10,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Registers this store with the placement leader and sends its heartbeats: every ten seconds, and when something has changed. A store
- * without an answer keeps asking. On the home loop; each loop's {@link RegionReporter} sends through it.
+ * Registers this store with the placement leader and sends its heartbeats: every ten seconds, when something has changed, and
+ * every second until it is ready. A store without an answer keeps asking. On the home loop;
+ * each loop's {@link RegionReporter} sends through it.
  */
 public final class StoreReporter {
   public static final long STORE_MILLIS = 10_000;
@@ -19,8 +22,13 @@ public final class StoreReporter {
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final Logger LOG = LoggerFactory.getLogger(StoreReporter.class);
 
-  /** What there is to tell. */
-  public record Facts(ClusterCommand.PutStore registration, Supplier<StoreReport> store, History history) {}
+  /**
+   * What there is to tell.
+   *
+   * @param name empty: the store has none
+   */
+  public record Facts(ClusterCommand.PutStore registration, String name, ClusterVersion version,
+      Supplier<StoreReport> store, History history) {}
 
   /** Of what was replaced, on this store. */
   public interface History {
@@ -46,7 +54,14 @@ public final class StoreReporter {
   private long term;
   private boolean registered;
   private boolean registering;
-  /** A refusal costs an entry of the log, so the next try takes its time. */
+  /** The last registration was sent with the name. */
+  private boolean named;
+  private boolean nameWanted;
+  private boolean welcomed;
+  private boolean stopping;
+  private final long beganMillis;
+  private volatile StoreStanding standing = new StoreStanding.Waiting("waiting for the placement leader");
+  /** A refusal costs an entry of the log, so the next try waits. After one with the name there is none; see {@link NameClaim}. */
   private boolean refused;
   private long refusedMillis;
   private StoreReport lastStore;
@@ -60,23 +75,52 @@ public final class StoreReporter {
     this.loop = loop;
     this.client = client;
     this.facts = facts;
+    beganMillis = nowMillis();
   }
 
   public void everySecond() {
+    if (knowsNames() && !named && !registering) {
+      registered = false;
+      refused = false;
+    }
     if (!registered) register();
     reportStore();
   }
 
+  /** Any thread. */
+  public StoreStanding standing() { return standing; }
+
+  /** Tells placement to move no leaders here, for as long as this process runs. */
+  public void stopping() {
+    stopping = true;
+    lastStore = null;
+    reportStore();
+  }
+
+  private boolean knowsNames() { return nameWanted || facts.version.supports(Feature.STORE_NAMES); }
+
   private void register() {
-    if (registering || refused && nowMillis() - refusedMillis < STORE_MILLIS) return;
+    if (registering || refused && (named || nowMillis() - refusedMillis < STORE_MILLIS)) return;
     registering = true;
-    client.ask(new PlacementRequest.Register(facts.registration), PATIENCE_MILLIS, answer -> {
+    named = knowsNames();
+    PlacementRequest request = named
+        ? new PlacementRequest.RegisterNamed(facts.registration, facts.name, nowMillis() - beganMillis)
+        : new PlacementRequest.Register(facts.registration);
+    client.ask(request, PATIENCE_MILLIS, answer -> {
       registering = false;
       registered = answer instanceof PlacementAnswer.Done;
       lastStore = null;
       refused = answer instanceof PlacementAnswer.Refused;
       refusedMillis = nowMillis();
-      if (answer instanceof PlacementAnswer.Refused(String why)) complain("this store is not registered: " + why);
+      if (answer instanceof PlacementAnswer.NotNow(String why)) waitFor("not registered yet: " + why);
+      if (answer instanceof PlacementAnswer.Refused(String why)) {
+        complain("this store is not registered: " + why);
+        waitFor("not registered: " + why);
+      }
+      if (answer instanceof PlacementAnswer.NameWanted) {
+        nameWanted = true;
+        register();
+      }
     });
   }
 
@@ -87,15 +131,19 @@ public final class StoreReporter {
     boolean moved = client.leaderStore() != 0 && client.leaderStore() != lastLeader;
     boolean changed = moved || lastStore == null || lastStore.regions() != now.regions()
         || lastStore.leaders() != now.leaders() || lastRead == 0 && oldestRead != 0;
-    if (!changed && nowMillis() - storeMillis < STORE_MILLIS) return;
+    // Below cluster version 10, a member whose new address is refused still does its part.
+    boolean settled = registered || refused && !named;
+    boolean waiting = settled && standing instanceof StoreStanding.Waiting;
+    if (!changed && !waiting && nowMillis() - storeMillis < STORE_MILLIS) return;
     askingStore = true;
     lastLeader = client.leaderStore();
-    client.ask(new PlacementRequest.OfStore(now, oldestRead), PATIENCE_MILLIS, answer -> {
+    client.ask(new PlacementRequest.OfStore(now, oldestRead, stopping && knowsNames()), PATIENCE_MILLIS, answer -> {
       askingStore = false;
-      if (answer instanceof PlacementAnswer.OfStore(long heardBy, StoreAnswer said, long keepFrom)) {
+      if (answer instanceof PlacementAnswer.OfStore(long heardBy, StoreAnswer said, long keepFrom, String waitsFor)) {
         lastRead = oldestRead;
         facts.history.keepFrom(keepFrom);
         storeHeard(now, heardBy, said);
+        if (settled && said == StoreAnswer.WELCOME) waitFor(waitsFor);
       } else {
         notHeard(answer);
       }
@@ -107,10 +155,22 @@ public final class StoreReporter {
     storeMillis = nowMillis();
     term = heardBy;
     switch (said) {
-      case WELCOME -> complaint = "";
+      case WELCOME -> {
+        welcomed = true;
+        if (registered) complaint = "";
+      }
       case UNKNOWN -> registered = false;
-      case REMOVED -> complain("this store was removed from the cluster permanently: stop it");
+      case REMOVED -> {
+        complain("this store was removed from the cluster permanently");
+        standing = new StoreStanding.Removed(!welcomed);
+      }
     }
+  }
+
+  /** @param reason empty: the store is ready */
+  private void waitFor(String reason) {
+    if (standing instanceof StoreStanding.Waiting)
+      standing = reason.isEmpty() ? new StoreStanding.Ready() : new StoreStanding.Waiting(reason);
   }
 
   private void notHeard(PlacementAnswer answer) {

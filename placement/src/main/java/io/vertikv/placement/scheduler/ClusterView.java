@@ -105,7 +105,7 @@ public final class ClusterView {
   public boolean hasRules() { return !record.rules().byId().isEmpty(); }
 
   public boolean acceptsLeaders(StoreEntry store) {
-    return state(store).takesMore() && !store.draining() && !slow(store);
+    return state(store).takesMore() && !store.draining() && !store.stopping() && !slow(store);
   }
 
   /** The same for one that is given leaders without need: a store whose disk is full hands them over again. */

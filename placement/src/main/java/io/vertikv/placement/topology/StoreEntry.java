@@ -23,6 +23,7 @@ public final class StoreEntry {
   private StoreRecord record;
   private StoreReport report;
   private long heardMillis;
+  private boolean stopping;
   private long bytesWhenHeard;
   private final long sinceMillis;
   private List<String> placeLevels;
@@ -71,6 +72,13 @@ public final class StoreEntry {
   }
 
   public boolean draining() { return record != null && record.draining(); }
+
+  /** Its process is handing over its leaders, or has done so and is gone. Not on record, so nothing is left after a restart. */
+  public boolean stopping() {
+    return stopping;
+  }
+
+  public void stopping(boolean now) { stopping = now; }
 
   public long heardMillis() { return heardMillis; }
 

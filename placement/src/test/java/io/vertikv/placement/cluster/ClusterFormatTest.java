@@ -26,7 +26,8 @@ class ClusterFormatTest {
       + "01 04 7261636b";
   private static final PlacementRule RULE_VALUE = new PlacementRule("r1", Bytes.utf8("k"), Bytes.EMPTY, 7,
       List.of(new Demand(DemandRole.LEADER, 1, List.of(LabelConstraint.in("zone", "z1")), List.of("rack"))));
-  private static final ClusterCommand PUT = new ClusterCommand.PutStore(5, new StoreAddresses("a:1", "a:2", ""),
+  private static final ClusterCommand.PutStore PUT = new ClusterCommand.PutStore(5,
+      new StoreAddresses("a:1", "a:2", ""),
       StoreLabels.of("zone", "z1"));
 
   private static final String BARRIER = "02 6231 0000000000000007 0000000000000009";
@@ -52,6 +53,8 @@ class ClusterFormatTest {
   @Test
   void theCommandsBytesArePinned() {
     pinned("01 01 0000000000000005" + STORE, PUT);
+    pinned("01 10 0000000000000005" + STORE + "02 6b76 0000000000000003",
+        new ClusterCommand.PutNamedStore(PUT, "kv", 3));
     pinned("01 02 0000000000000005 03", new ClusterCommand.ChangeLife(5, StoreLife.REMOVING));
     pinned("01 03 0000000000000005 01", new ClusterCommand.DrainStore(5, true));
     pinned("01 04 0000000000000005", new ClusterCommand.ForgetStore(5));
@@ -73,7 +76,7 @@ class ClusterFormatTest {
 
   @Test
   void whatIsNoCommandIsRefused() {
-    for (String bad : List.of("02 04 0000000000000005", "01 10", "01 02 0000000000000005 05",
+    for (String bad : List.of("02 04 0000000000000005", "01 11", "01 02 0000000000000005 05",
         "01 03 0000000000000005 02",
         "01 05 0000000000000002 01 00ff 05", "01 05 0000000000000002 02 0001 05 0001 05", "01 07 09 01")) {
       assertThrows(MalformedBytes.class, () -> ClusterCommandCodec.decode(hex(bad)), bad);
@@ -105,6 +108,19 @@ class ClusterFormatTest {
     String now = HexFormat.of().formatHex(ClusterStateCodec.encode(after));
     assertEquals("02", old.substring(0, 2));
     assertEquals("03" + old.substring(2) + "0002" + "0001" + "0000000000000005" + "0002" + "03312e32", now);
+    assertEquals(after, ClusterStateCodec.decode(hex(now)));
+    refusesOtherLengths(hex(now), ClusterStateCodec::decode);
+  }
+
+  @Test
+  void namesAreInTheStateOnceAStoreHasOne() {
+    ClusterState before = ClusterState.EMPTY.apply(PUT).state()
+        .apply(new ClusterCommand.RaiseVersion(10, new TreeSet<>(List.of(5L)))).state();
+    ClusterState after = before.apply(new ClusterCommand.PutNamedStore(PUT, "kv", 0)).state();
+    String old = HexFormat.of().formatHex(ClusterStateCodec.encode(before));
+    String now = HexFormat.of().formatHex(ClusterStateCodec.encode(after));
+    assertEquals("03", old.substring(0, 2));
+    assertEquals("04" + old.substring(2) + "026b76", now);
     assertEquals(after, ClusterStateCodec.decode(hex(now)));
     refusesOtherLengths(hex(now), ClusterStateCodec::decode);
   }

@@ -1,5 +1,7 @@
 package io.vertikv.placement.cluster;
 
+import io.vertikv.store.version.Feature;
+import java.util.TreeSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -68,6 +70,13 @@ class ClusterStateTest {
     assertTrue(refused(put(1, "host9")).contains("removed permanently"));
     done(new ClusterCommand.ForgetStore(1));
     assertTrue(refused(new ClusterCommand.ForgetStore(2)).contains("SERVING"));
+  }
+
+  @Test
+  void fromTheVersionOfNamesTwoStoresMayHaveOneAddress() {
+    serve(1, 2);
+    done(new ClusterCommand.RaiseVersion(Feature.STORE_NAMES.since(), new TreeSet<>(List.of(1L, 2L))));
+    done(put(1, "host2"));
   }
 
   @Test

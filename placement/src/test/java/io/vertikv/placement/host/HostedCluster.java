@@ -1,5 +1,8 @@
 package io.vertikv.placement.host;
 
+import io.vertikv.store.version.NodeVersion;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
 import io.vertikv.placement.TestLoop;
 import io.vertikv.placement.TestTransport;
 import io.vertikv.placement.cluster.ClusterCommand;
@@ -50,6 +53,11 @@ final class HostedCluster {
   long leads = 1;
   /** Peers that their stores have put out of service. */
   final Set<Long> broken = new HashSet<>();
+  /** The stores whose peers of the region lag. */
+  final Set<Long> lagging = new HashSet<>();
+  /** The stores with a voter of the placement group, and those among them whose voter lags. */
+  final Set<Long> placing = new HashSet<>();
+  final Set<Long> laggingInPlacement = new HashSet<>();
   private long term = 5;
   private final ArrayDeque<Runnable> wire = new ArrayDeque<>();
 
@@ -68,6 +76,15 @@ final class HostedCluster {
   void electAnother() {
     leads = leads % nodes.size() + 1;
     term++;
+  }
+
+  /** Starts the store's process again, in a cluster whose version allows names. */
+  void start(int store, String name) {
+    Node node = node(store);
+    node.name = name;
+    node.version = ClusterVersion.newest();
+    node.up = true;
+    node.boot();
   }
 
   Node node(int store) { return nodes.get(store - 1); }
@@ -148,19 +165,21 @@ final class HostedCluster {
     public String obey(Step step) { throw new AssertionError(step); }
   }
 
-  final class Node implements RegionReplica, Transport, StoreReporter.History, RegionReporter.Regions {
+  final class Node implements RegionReplica, Transport, StoreReporter.History, RegionReporter.Regions, PlacementVoters {
     final long store;
     final ScriptedGroup.Store replica;
     final TestLoop loop;
     StoreAddresses address;
     boolean up = true;
+    String name = "";
+    ClusterVersion version = ClusterVersion.unheard(new NodeVersion("", Feature.NEWEST));
     /** What a transaction of the front end reads. */
     long oldestRead;
     /** What the store was told to keep. */
     long kept = -1;
     PlacementHost host;
     PlacementClient client;
-    private StoreReporter reporter;
+    StoreReporter reporter;
     private RegionReporter regionReporter;
     private PlacementHandler handler;
     /** Through the region, while it leads. */
@@ -178,7 +197,7 @@ final class HostedCluster {
     }
 
     void boot() {
-      host = new PlacementHost(loop, replica.oracle.commands(), new SplittableRandom(store));
+      host = new PlacementHost(loop, replica.oracle.commands(), this, version, new SplittableRandom(store));
       replica.oracle.watch(host);
       handler = new PlacementHandler(host, replica::leaderStore, orders -> regionReporter.obey(orders),
           (text, answer) -> answer.accept(text + " from store " + store), this);
@@ -186,10 +205,15 @@ final class HostedCluster {
           new PlacementClient.LeaderHints(store, replica::leaderStore, TestTransport.inTurn(1, 2, 3)),
           handler);
       reporter = new StoreReporter(loop, client, new StoreReporter.Facts(
-          new ClusterCommand.PutStore(store, address, StoreLabels.NONE),
-          this::storeReport, this));
+          new ClusterCommand.PutStore(store, address, StoreLabels.NONE), name, version, this::storeReport, this));
       regionReporter = new RegionReporter(loop, this, reporter::send);
     }
+
+    @Override
+    public boolean votes(long other) { return placing.contains(other); }
+
+    @Override
+    public boolean follows(long other) { return !laggingInPlacement.contains(other); }
 
     @Override
     public List<RegionReplica> all() { return Stream.<RegionReplica>concat(Stream.of(this), small.stream()).toList(); }
@@ -236,7 +260,8 @@ final class HostedCluster {
     }
 
     private PeerHealth health() {
-      return new PeerHealth(peers.list().stream().map(RegionPeer::id).filter(broken::contains).toList(), List.of());
+      return new PeerHealth(peers.list().stream().map(RegionPeer::id).filter(broken::contains).toList(),
+          peers.list().stream().filter(peer -> lagging.contains(peer.store())).map(RegionPeer::id).toList());
     }
 
     @Override

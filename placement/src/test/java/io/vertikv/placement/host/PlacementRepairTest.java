@@ -66,8 +66,10 @@ class PlacementRepairTest {
 
   private StoreStatus status(long store) {
     StoreLabels labels = zones.isEmpty() ? StoreLabels.NONE : StoreLabels.of("zone", zones.get(store));
-    return new StoreStatus(new StoreRecord(store, new StoreAddresses("host" + store, "", ""), labels, StoreLife.SERVING,
-        drained.contains(store)), states.get(store), new StoreStatus.Share(led, 1, 0, 0, 0, null), null, 0);
+    return new StoreStatus(
+        new StoreRecord(store, "", new StoreAddresses("host" + store, "", ""), labels, StoreLife.SERVING,
+            drained.contains(store)),
+        states.get(store), new StoreStatus.Share(led, 1, 0, 0, 0, null), null, 0);
   }
 
   /** Takes the next step, which must be a change, with the joint phase if there is one. */

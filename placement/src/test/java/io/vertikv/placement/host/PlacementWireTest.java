@@ -66,7 +66,12 @@ class PlacementWireTest {
     pinned("08 01 01 11 01 01 0000000000000005 03 613a31 00 00 00", new PlacementRequest.Register(
         new ClusterCommand.PutStore(5, new StoreAddresses("a:1", "", ""), StoreLabels.NONE)));
     pinned("08 01 02 10 01 0000000000000005 09 02 07 03 01 01 00 0000000000000003", new PlacementRequest.OfStore(
-        new StoreReport(5, new StoreReport.Disk(9, 2, 7), 3, 1, StoreReport.Condition.GOOD), 3));
+        new StoreReport(5, new StoreReport.Disk(9, 2, 7), 3, 1, StoreReport.Condition.GOOD), 3, false));
+    pinned("08 01 06 11 01 01 0000000000000005 03 613a31 00 00 00 02 6b76 0000000000000009",
+        new PlacementRequest.RegisterNamed(
+            new ClusterCommand.PutStore(5, new StoreAddresses("a:1", "", ""), StoreLabels.NONE), "kv", 9));
+    pinned("08 01 07 10 01 0000000000000005 09 02 07 03 01 01 00 0000000000000003", new PlacementRequest.OfStore(
+        new StoreReport(5, new StoreReport.Disk(9, 2, 7), 3, 1, StoreReport.Condition.GOOD), 3, true));
     pinned("08 01 03 01 48 01" + DESCRIPTOR
         + "0000000000000005 0000000000000008 09 0a 00 00 00 00 00 00 00 00",
         new PlacementRequest.OfRegions(List.of(
@@ -77,9 +82,12 @@ class PlacementWireTest {
 
   @Test
   void theAnswersBytesArePinned() {
-    pinned("01 01 0000000000000009 01 0000000000000007", new PlacementAnswer.OfStore(9, StoreAnswer.WELCOME, 7));
-    pinned("01 01 0000000000000009 02 0000000000000007", new PlacementAnswer.OfStore(9, StoreAnswer.UNKNOWN, 7));
-    pinned("01 01 0000000000000009 03 0000000000000007", new PlacementAnswer.OfStore(9, StoreAnswer.REMOVED, 7));
+    pinned("01 01 0000000000000009 01 0000000000000007", new PlacementAnswer.OfStore(9, StoreAnswer.WELCOME, 7, ""));
+    pinned("01 01 0000000000000009 02 0000000000000007", new PlacementAnswer.OfStore(9, StoreAnswer.UNKNOWN, 7, ""));
+    pinned("01 01 0000000000000009 03 0000000000000007", new PlacementAnswer.OfStore(9, StoreAnswer.REMOVED, 7, ""));
+    pinned("01 08 0000000000000009 01 0000000000000007 02 6e6f",
+        new PlacementAnswer.OfStore(9, StoreAnswer.WELCOME, 7, "no"));
+    pinned("01 09", new PlacementAnswer.NameWanted());
     pinned("01 02 0000000000000009 03 01 02" + ORDER_BYTES + "03" + DESCRIPTOR, new PlacementAnswer.OfRegions(9,
         List.of(RegionAnswer.NOTHING, new RegionAnswer.Do(ORDER), new RegionAnswer.Stale(REGION))));
     pinned("01 03", new PlacementAnswer.Done());
@@ -91,10 +99,10 @@ class PlacementWireTest {
 
   @Test
   void whatIsNotUnderstoodIsRefused() {
-    for (String bad : List.of("07 01 05 00", "08 02 05 00", "08 01 06", "08 01 03 ff", "08 01 04 81",
+    for (String bad : List.of("07 01 05 00", "08 02 05 00", "08 01 08", "08 01 03 ff", "08 01 04 81",
         "08 01 01 0a 01 04 0000000000000005"))
       assertThrows(MalformedBytes.class, () -> PlacementWire.request(hex(bad)), bad);
-    for (String bad : List.of("02 03", "01 08", "01 01 0000000000000009 04", "01 02 0000000000000009 01 04"))
+    for (String bad : List.of("02 03", "01 0a", "01 01 0000000000000009 04", "01 02 0000000000000009 01 04"))
       assertThrows(MalformedBytes.class, () -> PlacementWire.answer(hex(bad)), bad);
   }
 }

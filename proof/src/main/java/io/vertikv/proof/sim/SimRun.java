@@ -1,5 +1,7 @@
 package io.vertikv.proof.sim;
 
+import io.vertikv.proof.sim.invariant.StoreLives;
+import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.sim.fault.MachineFaults;
 import io.vertikv.proof.sim.fault.PlacementFaults;
@@ -59,6 +61,7 @@ public final class SimRun {
     cluster = new SimCluster(random, time, trace, plan.mutation());
     checks = new ArrayList<>(Checks.all(cluster.ledger()));
     checks.add(new KnownToAll());
+    checks.add(new StoreLives());
     checks.addAll(PlacementChecks.all(cluster.profile().placement()));
     clients = cluster.profile().front()
         ? new RespClients(cluster, random.of("clients"))
@@ -134,13 +137,26 @@ public final class SimRun {
       case Verdict.Undecided undecided -> trace.note(0, "cannot be judged", 0, 0);
       case Verdict.Broken broken -> throw new SimViolation(broken.toString());
     }
+    if (cluster.profile().placement().alone() && plan.mutation() == Mutation.NONE) restartGracefully();
+  }
+
+  private void restartGracefully() {
+    SimNode node = cluster.living().get(Math.floorMod(plan.seed(), cluster.living().size()));
+    int incarnation = node.incarnation();
+    long until = time.nowNanos() + HEALING_NANOS;
+    cluster.stop(node, StoreLives.handsOver(node));
+    while (node.incarnation() == incarnation) {
+      SimViolation.check(time.nowNanos() < until, "store %s does not stop", node.id());
+      step();
+    }
+    rest(until);
   }
 
   /** Until nothing is left to be done. */
   private void rest(long until) {
     while (!clients.idle() || !broadcasts.allHeard() || !broadcasts.allCounted() || !replicas.restored() || !same()
         || !cluster.programs().risen()
-        || !tidied()) {
+        || !tidied() || !StoreLives.unfinished(cluster).isEmpty()) {
       if (time.nowNanos() >= until) throw new SimViolation("not well again: " + complaint());
       step();
     }
@@ -155,6 +171,7 @@ public final class SimRun {
     if (!broadcasts.allHeard()) return "a subscriber does not hear what is published";
     if (!broadcasts.allCounted()) return "PUBLISH does not count the subscribers of all stores";
     if (!replicas.restored()) return replicas.complaint();
+    if (!StoreLives.unfinished(cluster).isEmpty()) return StoreLives.unfinished(cluster);
     if (same()) return tidied() ? "the cluster's version has not risen" : "parts of deleted values are left";
     StringBuilder wanted = new StringBuilder("replicas differ:");
     for (RegionLedger region : cluster.ledger().all()) {

@@ -37,7 +37,8 @@ class SimRunTest {
       "gives timestamps to others", "hands placement to", "sends a snapshot of placement to", "is lost",
       "obeys placement: AddLearner", "obeys placement: EnterJoint", "obeys placement: Split",
       "runs the earlier program", "runs the newer program", "refuses earlier programs",
-      "knows of a newer cluster version", "moves to another loop its replica of", "has 1 loops", "has 4 loops");
+      "knows of a newer cluster version", "moves to another loop its replica of", "has 1 loops", "has 4 loops",
+      "returns empty under the name of", "is ready in place of", "has handed over its leaders");
 
   @Test
   void theFirstSeedsHold() throws InterruptedException { allHold(1, QUICK_SEEDS); }

@@ -170,7 +170,7 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
             .complete(answer("refused", PlacementQuestion.Answer.of(text).body().getString("error", "by placement")));
         case PlacementAnswer.NotNow(String why) -> promise.complete(answer("working", why));
         case PlacementAnswer.Text _, PlacementAnswer.Refused _, PlacementAnswer.Elsewhere _, PlacementAnswer.Done _,
-            PlacementAnswer.OfStore _, PlacementAnswer.OfRegions _ ->
+            PlacementAnswer.OfStore _, PlacementAnswer.OfRegions _, PlacementAnswer.NameWanted _ ->
           agreed.run();
       }
     });

@@ -37,7 +37,7 @@ public final class PlacementPages {
       case PlacementAnswer.NotNow(String why) -> unavailable(why);
       case PlacementAnswer.Refused(String why) -> unavailable(why);
       case PlacementAnswer.Elsewhere _, PlacementAnswer.Done _, PlacementAnswer.OfStore _,
-          PlacementAnswer.OfRegions _ ->
+          PlacementAnswer.OfRegions _, PlacementAnswer.NameWanted _ ->
         unavailable("the placement leader's answer is not understood");
     };
   }

@@ -295,6 +295,8 @@ public final class ClusterNode implements AutoCloseable {
   private void tick() {
     ticks++;
     if (record.legacy() && upgraded.getAsBoolean()) remember(record.withLegacy(false));
+    ControlPlane open = plane;
+    formation.discovered(open == null ? 0 : open.nodes());
     perform(formation.tick());
     if (record.standing() instanceof Formed ours && directory.dropReplaced(ours.storeId(), ticks)) addressesChanged();
     if (plane == null || !expectsOthers() || ++silentTicks < silentTicksMax) return;

@@ -1,5 +1,6 @@
 package io.vertikv.server.cluster;
 
+import com.hazelcast.cluster.Cluster;
 import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.cluster.MembershipListener;
 import com.hazelcast.core.HazelcastInstance;
@@ -48,6 +49,7 @@ final class ControlPlane {
   private final String address;
   private final Listener listener;
   private volatile MessageConsumer<JsonObject> consumer;
+  private volatile Cluster members;
   private final Map<BusEndpoint, List<MessageConsumer<?>>> doors = new ConcurrentHashMap<>();
 
   private ControlPlane(Vertx vertx, String address, Listener listener) {
@@ -96,8 +98,14 @@ final class ControlPlane {
 
   Future<Void> close() { return vertx.close(); }
 
+  /** How many nodes and clients of the event bus take part, with this node. */
+  int nodes() {
+    return members.getMembers().size();
+  }
+
   private void follow(HazelcastInstance hazelcast) {
-    hazelcast.getCluster().addMembershipListener(new MembershipListener() {
+    members = hazelcast.getCluster();
+    members.addMembershipListener(new MembershipListener() {
       @Override
       public void memberAdded(MembershipEvent event) { changed(); }
 

@@ -54,6 +54,8 @@ final class Formation {
   private static final int PROPOSER_LATE_TICKS = 60;
   /** Time enough for all members to answer a newcomer's announcement, those that would turn it away too. */
   private static final int LISTEN_TICKS = 2;
+  /** An admission takes a few seconds, unless the cluster cannot decide anything. */
+  private static final int ADMISSION_LATE_TICKS = 30;
   private static final int ADDRESS_CHARS_MAX = 300;
 
   /** The last word of a node, and when it was heard. */
@@ -82,6 +84,9 @@ final class Formation {
   private HeardMisfit misfit;
   /** For how many ticks members of a cluster have been seen. */
   private long memberTicks;
+  /** As {@link #discovered} was told last, and since when. */
+  private int discovered = 1;
+  private long discoveredTick;
   private FormationState standing;
   private long ticks;
   private long beat;
@@ -121,6 +126,12 @@ final class Formation {
   /** The next announcement goes out with the next tick: somebody may have come who has not heard of this node. */
   void announceSoon() {
     announceSoon = true;
+  }
+
+  /** How many nodes discovery has found, with this one; 0: it has not looked yet. */
+  void discovered(int nodes) {
+    if (nodes != discovered) discoveredTick = ticks;
+    discovered = nodes;
   }
 
   /** From now on this node serves clients there. */
@@ -262,6 +273,9 @@ final class Formation {
       return;
     }
     hindrance = "asking the cluster " + terms.clusterName() + " to be admitted";
+    if (memberTicks > ADMISSION_LATE_TICKS)
+      hindrance += ", which needs a majority of its nodes with their data: start those that are down. "
+          + "If their data is lost, see \"A lost majority\" in docs/failures.md";
     if (memberTicks % ASK_TICKS != LISTEN_TICKS + 1) return;
     Announcement one = members.get(random.nextInt(members.size()));
     send.add(new AdmissionAsked(self.nodeId(), self.address(), one.nodeId()));
@@ -270,8 +284,17 @@ final class Formation {
   private void found() {
     List<Founder> founders = founders();
     if (founders.isEmpty()) hindrance = "waiting for " + expected() + ", seen so far: " + seen();
+    else if (mayOverlookACluster()) hindrance = "looking for an existing cluster before founding one";
     else if (proposerOf(founders) == self.nodeId()) propose(founders);
     else hindrance = "waiting for the proposal of node " + hex(proposerOf(founders));
+  }
+
+  /**
+   * Founders whose disks were all wiped must join the nodes that hold the data. A discovered node that stays silent is a client of the
+   * event bus.
+   */
+  private boolean mayOverlookACluster() {
+    return discovered == 0 || fresh().count() + 1 < discovered && ticks - discoveredTick <= FRESH_TICKS;
   }
 
   private void propose(List<Founder> founders) {

@@ -45,10 +45,11 @@ public record ClusterConfig(String name, List<String> join, int founders, String
       "Addresses (host:node-port) of the cluster's nodes, with or "
           + "without this one. Use the same list on all nodes.",
       "At their first start these nodes form the cluster together; "
-          + "later nodes join it. Empty: run as a single node.");
+          + "later nodes join it. Empty: run as a single node.",
+      "With another discovery.mode, it only says which nodes may form the cluster, by their advertise.");
   static final Setting<Integer> FOUNDERS = Setting.of("founders", SettingType.integer(0, FOUNDERS_MAX), "0",
       "Number of nodes that form the cluster. They wait for each other only at their first start.",
-      "0: exactly the nodes in join. Required unless discovery.mode = join.");
+      "0: exactly the nodes in join. Required if join is empty and discovery.mode is not join.");
   static final Setting<String> ADVERTISE = Setting.of("advertise", TextFormats.HOST_AND_PORT_OR_NOTHING, "",
       "host:port at which other nodes reach this node's node port.",
       "Empty: this machine's address in join, otherwise bind, otherwise the machine's own address.");
@@ -79,13 +80,10 @@ public record ClusterConfig(String name, List<String> join, int founders, String
     for (String address : join) checkPort("join", address);
     if (!advertise.isEmpty()) checkPort("advertise", advertise);
     boolean found = discovery.mode() != DiscoveryMode.JOIN;
-    if (found && !join.isEmpty())
+    if (found && founders == 0 && join.isEmpty())
       throw new IllegalArgumentException(
-          "join = " + String.join(",", join) + ": must be empty unless discovery.mode = join");
-    if (found && founders == 0)
-      throw new IllegalArgumentException(
-          "founders = 0: must be from 1 to " + FOUNDERS_MAX + " unless discovery.mode = join");
-    if (!found && founders != 0 && founders < join.size() || !found && join.isEmpty() && founders > 0)
+          "founders = 0: must be from 1 to " + FOUNDERS_MAX + " unless join lists the founders");
+    if (founders != 0 && founders < join.size() || !found && join.isEmpty() && founders > 0)
       throw new IllegalArgumentException(
           "founders = " + founders + ": must be 0 or at least the number of nodes in join, which is "
               + join.size());
@@ -103,7 +101,7 @@ public record ClusterConfig(String name, List<String> join, int founders, String
 
   /** True when {@code join} names the founders one by one; otherwise any nodes of this name found the cluster. */
   public boolean foundersListed() {
-    return discovery.mode() == DiscoveryMode.JOIN && (founders == 0 || founders == join.size());
+    return !join.isEmpty() && (founders == 0 || founders == join.size());
   }
 
   /** How many nodes found the cluster. */

@@ -29,7 +29,7 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
           LimitsConfig.SETTINGS),
       new ConfigSection("memory", "Memory budgets. The launcher sets the heap size: see the top of this file.",
           MemoryConfig.SETTINGS),
-      new ConfigSection("store", "What this store reports to placement.", StoreConfig.SETTINGS),
+      new ConfigSection("store", "This node's store in its cluster.", StoreConfig.SETTINGS),
       new ConfigSection("disk", "Limits on disk space.", StorageConfig.DISK),
       new ConfigSection("log", "The Raft log, which is also the write-ahead log.", StorageConfig.LOG),
       new ConfigSection("region", "Backpressure and timeouts of regions.", RegionLimitsConfig.SETTINGS),

@@ -10,7 +10,8 @@ import java.util.OptionalInt;
 /** How Redis clients are served. */
 public record ServerConfig(String requirepass, int databases, int eventLoops, TransportChoice transport, int backlog,
     long idleMillis, long drainMillis, String advertise, ClusterMode clusterMode, boolean eventBus,
-    long keepAliveMillis, String keyspaceEvents, long busyReplyMillis, OptionalInt clusterClientOffset) {
+    long keepAliveMillis, String keyspaceEvents, long busyReplyMillis, OptionalInt clusterClientOffset,
+    long shutdownDelayMillis) {
   static final Setting<String> REQUIREPASS = Setting.of("server.requirepass", TextFormats.PASSWORD, "",
       "Password that clients must give with AUTH or HELLO. Empty: none.",
       "As a flag it is visible in the process list; prefer the environment or the file.").asSecret().withShortFlag();
@@ -33,7 +34,9 @@ public record ServerConfig(String requirepass, int databases, int eventLoops, Tr
           + "A client that answers none of three probes within",
       "the same time again is disconnected. In whole seconds. 0: no probes.");
   static final Setting<Long> DRAIN = Setting.of("server.drain", SettingType.time(0, 600_000), "10s",
-      "How long a stopping node may take to answer the commands that it has accepted.");
+      "How long a stopping node may take to hand over its leaders, and then to answer the commands that it has accepted.");
+  static final Setting<Long> SHUTDOWN_DELAY = Setting.of("server.shutdown-delay", SettingType.time(0, 600_000), "0",
+      "How long a node that was told to stop keeps serving while /readyz fails, so that load balancers can take it out.");
   static final Setting<String> ADVERTISE = Setting.of("server.advertise", TextFormats.HOST_AND_PORT_OR_NOTHING, "",
       "host:port at which cluster-aware clients reach this node. "
           + "CLUSTER SLOTS and similar commands report it for port, or for",
@@ -70,7 +73,8 @@ public record ServerConfig(String requirepass, int databases, int eventLoops, Tr
       "After a script has run for this long on this node, clients that wait for its data get BUSY, as in Redis.",
       "0: they wait until the script ends. Use the same value on all nodes.");
   static final List<Setting<?>> SETTINGS = List.of(REQUIREPASS, DATABASES, EVENT_LOOPS, TRANSPORT, BACKLOG,
-      TIMEOUT, KEEP_ALIVE, DRAIN, ADVERTISE, CLUSTER_CLIENT_OFFSET, CLUSTER_MODE, EVENT_BUS, KEYSPACE_EVENTS,
+      TIMEOUT, KEEP_ALIVE, DRAIN, SHUTDOWN_DELAY, ADVERTISE, CLUSTER_CLIENT_OFFSET, CLUSTER_MODE, EVENT_BUS,
+      KEYSPACE_EVENTS,
       BUSY_REPLY);
 
   public ServerConfig {
@@ -82,7 +86,7 @@ public record ServerConfig(String requirepass, int databases, int eventLoops, Tr
         values.get(TRANSPORT),
         values.get(BACKLOG), values.get(TIMEOUT), values.get(DRAIN), values.get(ADVERTISE),
         values.get(CLUSTER_MODE), values.get(EVENT_BUS), values.get(KEEP_ALIVE), values.get(KEYSPACE_EVENTS),
-        values.get(BUSY_REPLY), offset(values.get(CLUSTER_CLIENT_OFFSET)));
+        values.get(BUSY_REPLY), offset(values.get(CLUSTER_CLIENT_OFFSET)), values.get(SHUTDOWN_DELAY));
   }
 
   /** Empty: auto. */

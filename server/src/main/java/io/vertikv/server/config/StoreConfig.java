@@ -10,13 +10,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** What this node tells placement of its store. */
-public record StoreConfig(List<String> labels) {
+public record StoreConfig(String name, boolean rejoin, List<String> labels) {
+  static final Setting<String> NAME = Setting.of("store.name", TextFormats.STORE_NAME_OR_NOTHING, "",
+      "Name of this node's store; different on each node, such as the name of its pod. vertikv ctl accepts it for the id.",
+      "A new, empty store replaces a lost store of the same name. Empty: no name, and no such replacement.");
+  static final Setting<Boolean> REJOIN = Setting.of("store.rejoin", SettingType.yesNo(), "false",
+      "What a node does if it finds at startup that its store was removed from the cluster.",
+      "true: it moves its data aside, as vertikv store reset does, and joins as a new store. false: it stays unready.");
   static final Setting<List<String>> LABELS = Setting.of("store.labels",
       SettingType.list(TextFormats.LABEL, StoreLabels.LABELS_MAX), "",
       "Location of the store, such as zone=a,rack=7,host=h1. "
           + "Placement spreads a region's replicas over locations.",
       "Empty: keep the labels that were set with vertikv ctl, if any.");
-  static final List<Setting<?>> SETTINGS = List.of(LABELS);
+  static final List<Setting<?>> SETTINGS = List.of(NAME, REJOIN, LABELS);
 
   public StoreConfig {
     labels = List.copyOf(labels);
@@ -24,7 +30,9 @@ public record StoreConfig(List<String> labels) {
       throw new IllegalArgumentException("store.labels = " + String.join(",", labels) + ": must name each label once");
   }
 
-  static StoreConfig from(SettingValues values) { return new StoreConfig(values.get(LABELS)); }
+  static StoreConfig from(SettingValues values) {
+    return new StoreConfig(values.get(NAME), values.get(REJOIN), values.get(LABELS));
+  }
 
   public StoreLabels storeLabels() { return new StoreLabels(parsed(labels)); }
 

@@ -19,10 +19,12 @@ import java.util.function.LongBinaryOperator;
  * @param foundingPeer the id of a store's peer in a group that exists from the start, by group and store
  * @param units the keys that a split must keep together
  * @param registration what the store tells placement about itself
+ * @param name the store's name; empty: it has none
  * @param frontEnd empty only in simulations whose clients call the regions directly
  */
 public record CoreConfig(String build, int tickMillis, RaftConfig raft, GroupLimits limits, RegionConfig region,
     LongBinaryOperator foundingPeer, KeyUnits units, ChangeFormat changeFormat, ClusterCommand.PutStore registration,
+    String name,
     Optional<Front> frontEnd) {
 
   /** The settings of the front end and its routers. */

@@ -130,12 +130,12 @@ public final class NodeCore {
   public void stop() {
     loops.onEach(StoreLoop::stop);
     if (peer != null) peer.stop();
+    if (placement != null) placement.stop();
   }
 
-  /** Whether this store was removed from the cluster and holds no replica any more. */
+  /** Whether this store was removed from the placement group, which is final, and holds no replica any more. */
   public boolean isRemoved() {
-    boolean placing = !peer.group().isRetired() && peer.group().membership().isInitialised();
-    return !store.tombstones().isEmpty() && !placing && store.host().all().isEmpty()
+    return store.tombstones().of(StoreGroups.PLACEMENT_GROUP) && store.host().all().isEmpty()
         && store.quarantine().all().isEmpty() && loops.isIdle();
   }
 

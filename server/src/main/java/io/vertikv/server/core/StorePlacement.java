@@ -1,5 +1,10 @@
 package io.vertikv.server.core;
 
+import io.vertikv.placement.host.StoreStanding;
+import io.vertikv.placement.host.LeaderHandOver;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import io.vertikv.placement.host.PlacementClient;
 import io.vertikv.placement.host.PlacementHandler;
 import io.vertikv.placement.host.PlacementHost;
@@ -31,6 +36,7 @@ import java.util.stream.Collectors;
  */
 public final class StorePlacement {
   private static final long ORDER_MILLIS = 3_000;
+  private static final long HAND_OVER_STEP_MILLIS = 10;
 
   private final NodePorts ports;
   private final RegionHost regionHost;
@@ -45,6 +51,7 @@ public final class StorePlacement {
   /** By loop. */
   private final List<LoopReports> reports = new ArrayList<>();
   private PlacementHandler.Questions questions;
+  private volatile boolean stopped;
 
   /** Before the groups start. Blocks. */
   StorePlacement(SharedStore store, RegionLoops loops, PlacementPeer peer, ReadTimestamps reads) {
@@ -56,7 +63,8 @@ public final class StorePlacement {
     StoreStorage storage = ports.storage();
     Transport transport = ports.links().transport(loop);
     PlacementGroup oracle = peer.oracle();
-    host = new PlacementHost(loop, oracle.commands(), ports.secureRandom().get());
+    repair = new PlacementRepair(peer.group(), store.groups()::placementPeerOn);
+    host = new PlacementHost(loop, oracle.commands(), repair, ports.version(), ports.secureRandom().get());
     oracle.watch(host);
     StoreVersion version = new StoreVersion(ports.version(), storage.folderFormat(), storage.versions(),
         storage.workers(), loop, transport);
@@ -68,12 +76,13 @@ public final class StorePlacement {
     store.handle(RequestKind.PLACEMENT, handler);
     client = new PlacementClient(loop, transport,
         new PlacementClient.LeaderHints(ports.store(), oracle::leaderStore, ports.member().others()), handler);
-    repair = new PlacementRepair(peer.group(), store.groups()::placementPeerOn);
+
     StoreReporter.History history = ports.probe().performs(CoreProbe.Duty.HOLD_HISTORY)
         ? new History(reads)
         : StoreReporter.History.UNREAD;
     reporter = new StoreReporter(loop, client,
-        new StoreReporter.Facts(ports.config().registration(), this::report, history));
+        new StoreReporter.Facts(ports.config().registration(), ports.config().name(), ports.version(), this::report,
+            history));
     AtomicBoolean searching = new AtomicBoolean();
     for (StoreLoop each : loops.all()) reports.add(new LoopReports(ports, each, peer, sender(each.loop()), searching));
   }
@@ -130,6 +139,46 @@ public final class StorePlacement {
   public PlacementHost host() { return host; }
 
   public ClusterUpgrade clusterUpgrade() { return upgrade; }
+
+  /** Any thread. */
+  public StoreStanding standing() { return reporter.standing(); }
+
+  /**
+   * Before a stop: hands over the regions that are led here, and then the placement group, which would otherwise follow a region back.
+   * Groups that this store comes to lead later are handed over too, until it has stopped.
+   *
+   * @param done runs once, when no group is left that another store could take
+   */
+  public void handOverLeaders(Runnable done) {
+    reporter.stopping();
+    Loop home = loops.home().loop();
+    RaftGroup own = peer.group();
+    AtomicInteger busyLoops = new AtomicInteger(loops.all().size());
+    Runnable placementGroup = () -> handOver(home,
+        () -> own.leads() ? List.of(new LeaderHandOver.Led(own, own::transferLeader)) : List.of(), done);
+    loops.onEach(each -> handOver(each.loop(), () -> ledOn(each), () -> {
+      if (busyLoops.decrementAndGet() == 0) home.execute(placementGroup);
+    }));
+  }
+
+  private static List<LeaderHandOver.Led> ledOn(StoreLoop loop) {
+    return loop.regions().stream().filter(region -> region.group().leads())
+        .map(region -> new LeaderHandOver.Led(region.group(), region.executor()::transferLeader)).toList();
+  }
+
+  private void handOver(Loop at, Supplier<List<LeaderHandOver.Led>> led, Runnable done) {
+    LeaderHandOver handOver = new LeaderHandOver(store -> ports.links().reaches(at, store));
+    advance(at, () -> handOver.advance(led.get(), at.nanoTime()), done);
+  }
+
+  private void advance(Loop at, BooleanSupplier step, Runnable done) {
+    if (stopped) return;
+    boolean busy = step.getAsBoolean();
+    at.schedule(HAND_OVER_STEP_MILLIS, () -> advance(at, step, busy ? done : () -> {}));
+    if (!busy) done.run();
+  }
+
+  void stop() { stopped = true; }
 
   /** Returns {@link StoreReporter#heardByTerm}. */
   long everySecond() {

@@ -105,18 +105,15 @@ public final class StoreReplicas implements Replicas {
     return (int) held.values().stream().filter(each -> each.leader.leaderStore() == store).count();
   }
 
-  /** A region of which no leader is known; 0: there is none. A replica that holds nothing yet need not know. */
-  public long leaderless() {
-    for (Held each : held.values()) {
-      if (each.leader.leaderStore() == 0 && !each.hosted.group().isEmpty()) return each.hosted.id();
-    }
-    return 0;
+  /** The regions of which no leader is known. A replica that holds nothing yet need not know. */
+  public List<Long> leaderless() {
+    return held.values().stream().filter(each -> each.leader.leaderStore() == 0 && !each.hosted.group().isEmpty())
+        .map(each -> each.hosted.id()).toList();
   }
 
   /** How many regions of which a replica is here have no known leader. */
   public int leaderlessCount() {
-    return (int) held.values().stream()
-        .filter(each -> each.leader.leaderStore() == 0 && !each.hosted.group().isEmpty()).count();
+    return leaderless().size();
   }
 
   boolean isEmpty() { return held.isEmpty(); }

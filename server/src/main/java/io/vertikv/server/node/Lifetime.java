@@ -15,6 +15,7 @@ public final class Lifetime {
   private final Consumer<Throwable> onFailure;
   private final CompletableFuture<Void> ending = new CompletableFuture<>();
   private final List<Service> opened = new ArrayList<>();
+  private final CompletableFuture<Long> removed = new CompletableFuture<>();
   private volatile boolean failed;
 
   /** Both may be called several times, also on an event loop. */
@@ -35,6 +36,14 @@ public final class Lifetime {
     onFailure.accept(evidence);
     ending.complete(null);
   }
+
+  /** Asks the owner of the node to put the data of this removed store aside, and to start the node again. */
+  public void rejoin(long store) {
+    removed.complete(store);
+  }
+
+  /** Completes with the store of {@link #rejoin}. */
+  public CompletableFuture<Long> rejoining() { return removed; }
 
   public boolean hasFailed() { return failed; }
 

@@ -14,6 +14,11 @@ public interface Service {
   /** Completes when the service does its work. A failure keeps the node from starting. */
   Future<?> start();
 
+  /** Before the first service of a serving node stops: passes this node's duties to other nodes, while it still serves. */
+  default Future<?> handOver() {
+    return Future.succeededFuture();
+  }
+
   /** Takes no new work, finishes what was accepted, completes. Also called after a failed start. */
   Future<?> stop();
 

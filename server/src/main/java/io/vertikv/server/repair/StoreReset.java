@@ -42,6 +42,24 @@ public final class StoreReset {
 
   /** Returns what was done, for people. Throws {@link StartRefused} when it must not be done. Blocks. */
   public static String run(Path data, long store) {
+    return moveAside(data, store) + ". Start the node: it joins as a new store";
+  }
+
+  /** Completes a reset that was interrupted, if there is one. Blocks. */
+  public static void resume(Path data) {
+    try {
+      if (Files.exists(data.resolve(MARKER))) moveAside(data, Long.parseLong(marker(data)[0]));
+    } catch (IOException | NumberFormatException unreadable) {
+      throw new StartRefused("the file " + MARKER + " in " + data + " cannot be read: " + unreadable, unreadable);
+    }
+  }
+
+  private static String[] marker(Path data) throws IOException {
+    return Files.readString(data.resolve(MARKER), StandardCharsets.US_ASCII).strip().split(" ");
+  }
+
+  /** As {@link #run}, without the advice. */
+  public static String moveAside(Path data, long store) {
     if (!Files.exists(data.resolve(DataFolder.VERSION)))
       throw new StartRefused(data + " is not a VertiKV data folder: check --data");
     try (DataFolder locked = DataFolder.open(data)) {
@@ -64,11 +82,11 @@ public final class StoreReset {
   private String run() throws IOException {
     Path marker = data.resolve(MARKER);
     if (!Files.exists(marker)) {
-      if (isEmpty()) return "nothing to do: there is no data in " + data + ". Start the node: it joins as a new store";
+      if (isEmpty()) return "nothing to do: there is no data in " + data;
       expectStore();
       begin();
     }
-    String[] words = Files.readString(marker, StandardCharsets.US_ASCII).strip().split(" ");
+    String[] words = marker(data);
     if (words.length != 2 || !words[0].equals(Long.toString(store)))
       throw new StartRefused("store " + words[0] + " is being moved aside in " + data + ", not store " + store
           + ": name that one");
@@ -79,7 +97,7 @@ public final class StoreReset {
     sync(data);
     Files.delete(marker);
     sync(data);
-    return "the data of store " + store + " was moved to " + aside + ". Start the node: it joins as a new store";
+    return "the data of store " + store + " was moved to " + aside;
   }
 
   private boolean isEmpty() {

@@ -24,7 +24,7 @@ final class EventLoops {
   /** When a name is asked for and the file was read longer ago. */
   private static final int HOSTS_NANOS = 1_000_000_000;
   /** Whatever name servers say: an address that is wrong for an hour is an hour without that node. */
-  private static final int NAMES_SECONDS = 30;
+  private static final int NAMES_SECONDS = 5;
 
   private EventLoops() {}
 

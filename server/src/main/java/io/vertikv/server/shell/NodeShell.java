@@ -102,6 +102,7 @@ public final class NodeShell {
   }
 
   private static NodeShell open(EffectiveConfig config, Optional<Vertx> shared, Lifetime lifetime) {
+    if (config.node().store().rejoin()) StoreReset.resume(config.node().storage().data());
     DataFolder data = DataFolder.open(config.node().storage().data());
     try {
       return new NodeShell(config, data, shared, lifetime);
@@ -137,15 +138,41 @@ public final class NodeShell {
     return started.stream().map(Service::listening).flatMap(Optional::stream).toList();
   }
 
-  /** Waits until the node has been stopped. */
-  public void awaitEnd() { ended.join(); }
+  /** Waits until the node has stopped. True: it did so to rejoin; its data was moved aside, and it is to be started again. */
+  public boolean awaitEndOrRejoin() {
+    CompletableFuture.anyOf(ended, lifetime.rejoining()).join();
+    if (!state.compareAndSet(State.SERVING, State.STOPPING)) {
+      ended.join();
+      return false;
+    }
+    close();
+    log.warn("store.rejoin: {}. Delete that folder once the cluster is healthy",
+        StoreReset.moveAside(data.path(), lifetime.rejoining().join()));
+    return true;
+  }
 
-  /** Drains and stops; returns when everything is closed. A second call waits for the first. */
+  /** Turns unready, hands over, drains and stops; returns when everything is closed. A second call waits for the first. */
   public void stop() {
-    if (state.getAndSet(State.STOPPING) == State.STOPPING) {
+    State before = state.getAndSet(State.STOPPING);
+    if (before == State.STOPPING) {
       ended.join();
       return;
     }
+    if (before == State.SERVING && !lifetime.hasFailed()) handOver();
+    close();
+  }
+
+  /** The delay lets load balancers notice that the node is unready, before it refuses connections. */
+  private void handOver() {
+    long delayMillis = config.node().server().shutdownDelayMillis();
+    if (delayMillis > 0)
+      StopDeadline.in(Duration.ofMillis(delayMillis).plus(StopDeadline.LEAST)).await("after the delay",
+          vertx.timer(delayMillis));
+    StopDeadline deadline = StopDeadline.in(Duration.ofMillis(config.node().server().drainMillis()));
+    for (Service service : started.reversed()) deadline.await("the duties of " + service.name(), service.handOver());
+  }
+
+  private void close() {
     // The front end cuts off at the drain deadline those who are late, and needs a moment for that.
     StopDeadline deadline = StopDeadline
         .in(Duration.ofMillis(config.node().server().drainMillis()).plus(StopDeadline.LEAST));
@@ -226,7 +253,8 @@ public final class NodeShell {
 
   void stopForSignal() {
     if (ended.isDone()) return;
-    log.info("stop requested: draining for up to {} ms", config.node().server().drainMillis());
+    log.info("stop requested: serving for {} ms more, then draining for up to {} ms",
+        config.node().server().shutdownDelayMillis(), config.node().server().drainMillis());
     stop();
     log.info("stopped");
   }

@@ -1,9 +1,9 @@
 package io.vertikv.server.store;
 
-import io.vertikv.server.core.StoreReplicas;
 import io.vertikv.server.node.Readiness;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.cache.RouteCache;
+import io.vertikv.server.core.StoreReplicas;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -11,15 +11,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Whether a node of a cluster can serve clients, and what it waits for. One that holds no region can as soon as it knows whom
- * to pass commands on to. Asked on any thread.
+ * Whether a node can serve clients, and what it waits for. One that holds no region can as soon as it knows where to forward commands.
+ * Asked on any thread.
  *
- * @param removed        whether the store was taken out of the cluster
  * @param leadersReached whether some store that leads regions elsewhere can be reached
  * @param troubles       why stores refuse this one, or are refused
  */
-record DataCheck(long store, RouteCache routes, StoreReplicas replicas, BooleanSupplier removed,
-    BooleanSupplier leadersReached, Supplier<List<String>> troubles) implements Supplier<Readiness.Check> {
+record DataCheck(RouteCache routes, StoreReplicas replicas, BooleanSupplier leadersReached,
+    Supplier<List<String>> troubles, LastingFaults<Long> faults) implements Supplier<Readiness.Check> {
+  /** Among the ids of regions without a leader. */
+  private static final long NO_LEADER_REACHED = 0;
+
   @Override
   public Readiness.Check get() {
     Readiness.Check data = data();
@@ -27,22 +29,27 @@ record DataCheck(long store, RouteCache routes, StoreReplicas replicas, BooleanS
         Stream.concat(Stream.of(data.detail()), troubles.get().stream()).collect(Collectors.joining("; ")));
   }
 
+  void everySecond() { faults.everySecond(missingLeaders()); }
+
+  private List<Long> missingLeaders() {
+    return replicas.isBare() && !leadersReached.getAsBoolean() ? List.of(NO_LEADER_REACHED) : replicas.leaderless();
+  }
+
   private Readiness.Check data() {
-    if (removed.getAsBoolean())
-      return Readiness.Check.fail("store " + store + " was removed from the cluster: stop it; to use the machine "
-          + "again run `vertikv store reset`");
     List<RegionRoute> known = routes.routes();
     if (known.isEmpty())
       return Readiness.Check.fail("waiting for another store to report the locations of the regions");
-    long leaderless = replicas.leaderless();
-    if (leaderless != 0)
-      return Readiness.Check
-          .fail(known.size() == 1 ? "no leader is known" : "no leader is known of region " + leaderless);
-    boolean holdsNone = replicas.isBare();
-    if (holdsNone && !leadersReached.getAsBoolean())
+    List<Long> missing = faults.lasting(missingLeaders());
+    if (missing.contains(NO_LEADER_REACHED))
       return Readiness.Check.fail("no region is here, and no store that leads one can be reached");
-    if (!routes.several()) return Readiness.Check.pass("led by store " + leader(known.getFirst()));
-    return Readiness.Check.pass(holdsNone
+    if (!missing.isEmpty())
+      return Readiness.Check
+          .fail(known.size() == 1 ? "no leader is known" : "no leader is known of region " + missing.getFirst());
+    if (!routes.several()) {
+      long leader = leader(known.getFirst());
+      return Readiness.Check.pass(leader == 0 ? "a leader is being elected" : "led by store " + leader);
+    }
+    return Readiness.Check.pass(replicas.isBare()
         ? "no region is here: commands are forwarded"
         : "all regions here have leaders, " + replicas.led() + " of them this store");
   }

@@ -1,5 +1,7 @@
 package io.vertikv.server.store;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.ids.IdOutcome;
@@ -72,6 +74,7 @@ import java.util.stream.Collectors;
  */
 public final class StoreService implements Service {
 
+  private static final Logger LOG = LoggerFactory.getLogger(StoreService.class);
   private static final int TICK_MILLIS = 20;
   private static final long SECOND_MILLIS = 1000;
   private static final long SLOTS_PAUSE_MILLIS = 100;
@@ -97,6 +100,8 @@ public final class StoreService implements Service {
   private final StoreGauges gauges;
   private final SlotLeaders slots;
   private final DepartedStores departed;
+  private final DataCheck dataCheck;
+  private final MemberCheck memberCheck;
   private long secondTimer = -1;
   private long garbageTimer = -1;
   private boolean slotsMoved;
@@ -126,9 +131,11 @@ public final class StoreService implements Service {
         new HistoryRetention(config.cleaning(), host.safePoint()), loop::wallMillis));
     core.onRegionsChanged(this::regionsChanged);
     core.routing().onRoutesLearned(this::lookAtSlots);
-    context.readiness().check("data",
-        new DataCheck(member.store(), routes(), core.routing().replicas(), core::isRemoved,
-            core.routing()::remoteLeadersReached, wire::troubles));
+    dataCheck = new DataCheck(routes(), core.routing().replicas(), core.routing()::remoteLeadersReached, wire::troubles,
+        new LastingFaults<>());
+    memberCheck = new MemberCheck(context, member, core, wire);
+    context.readiness().check("data", dataCheck);
+    if (!member.isAlone()) context.readiness().check("store", memberCheck);
     context.readiness().check("replicas", this::whole);
     core.loops().all().forEach(slots::read);
     slots.look(routes().routes(), wire::reaches);
@@ -158,6 +165,7 @@ public final class StoreService implements Service {
     return new CoreConfig(ProductVersion.number(), TICK_MILLIS, RaftConfig.defaults(), GroupLimits.defaults(),
         ModuleConfigs.region(config), StoreGroups::peerOn, RedisUnits.INSTANCE, RedisChanges.FORMAT,
         new ClusterCommand.PutStore(member.store(), addresses(config), config.store().storeLabels()),
+        config.store().name(),
         Optional.of(new CoreConfig.Front(ModuleConfigs.resp(config), route, config.cleaning())));
   }
 
@@ -278,6 +286,8 @@ public final class StoreService implements Service {
   private void everySecond() {
     core.everySecond();
     departed.everySecond();
+    dataCheck.everySecond();
+    if (!member.isAlone()) memberCheck.everySecond();
     disk.check();
     if (seconds++ % core.secondsPerPass() != 0) return;
     core.loops().onEach(gauges::read);
@@ -303,6 +313,21 @@ public final class StoreService implements Service {
     return List.of(new MemoryAccount("writes", held.unappliedBytes(), context.config().region().pendingBytes()),
         new MemoryAccount("work", host.work().usedBytes(), context.config().memory().workBytes()),
         new MemoryAccount("cache", held.rowBytes(), context.config().memory().versionCacheBytes()));
+  }
+
+  @Override
+  public Future<?> handOver() {
+    if (member.isAlone()) return Future.succeededFuture();
+    Promise<Void> done = Promise.promise();
+    loop.execute(() -> core.placement().handOverLeaders(() -> {
+      int regions = core.routing().replicas().led();
+      boolean placement = core.placementPeer().group().leads();
+      if (regions == 0 && !placement) LOG.info("no leader is left on this store");
+      else
+        LOG.info("no other store could take over {} regions{}", regions, placement ? " and the placement group" : "");
+      done.complete();
+    }));
+    return done.future();
   }
 
   @Override

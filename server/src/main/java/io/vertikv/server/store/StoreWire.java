@@ -108,6 +108,8 @@ final class StoreWire implements StoreLinks {
     return network.map(StoreNetwork::troubles).orElse(List.of());
   }
 
+  boolean wasDialedBy(long store) { return network.isPresent() && network.get().wasDialedBy(store); }
+
   RpcCounters counters() { return network.map(StoreNetwork::counters).orElse(silent); }
 
   /** Listens, and connects to everybody known, now and later. */

@@ -188,6 +188,32 @@ class FormationTest {
     }
   }
 
+  @Test
+  void wipedFoundersListenToTheOtherNodesThatWereDiscoveredBeforeTheyFound() {
+    Formation first = formation(FIRST, new Unformed());
+    for (int discovered : new int[]{0, 3}) {
+      first.discovered(discovered);
+      for (int i = 0; i < Formation.FRESH_TICKS; i++) {
+        first.on(new Announcement(SECOND.nodeId(), 1 + discovered, i, A, new Unformed(), Optional.empty()));
+        assertEquals(Optional.empty(), first.tick().persist());
+      }
+    }
+    Manifest old = Manifest.of(7, 11, List.of(new Founder(11, A), new Founder(12, B)));
+    for (int i = 0; i < 40; i++) {
+      first.on(new Announcement(30, 1, i, C, new Formed(3, old), Optional.empty()));
+      assertEquals(Optional.empty(), first.tick().persist());
+    }
+    assertTrue(first.hindrance().contains("needs a majority of its nodes with their data"), first.hindrance());
+  }
+
+  @Test
+  void aDiscoveredProgramThatStaysSilentOnlyDelaysTheFounding() {
+    Formation alone = new Formation(new FoundingRules("test", Set.of(), 1), FIRST, 1, new Unformed(), new Random(1));
+    alone.discovered(2);
+    for (int i = 0; i <= Formation.FRESH_TICKS; i++) alone.tick();
+    assertInstanceOf(Formed.class, alone.standing());
+  }
+
   private static Formation formation(Founder self, FormationState standing) {
     return new Formation(TWO, self, 1, standing, new Random(1));
   }

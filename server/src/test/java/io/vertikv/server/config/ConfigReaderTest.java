@@ -144,6 +144,21 @@ class ConfigReaderTest {
   }
 
   @Test
+  void withAHeadlessServiceJoinSaysWhichPodsMayFound() {
+    ClusterConfig cluster = read(Map.of("discovery.mode", "kubernetes", "discovery.kubernetes-service", "kv", "join",
+        "kv-0.kv:16379,kv-1.kv:16379,kv-2.kv:16379", "bind", "0.0.0.0"), Map.of(), null).node().cluster();
+    assertTrue(cluster.foundersListed());
+    assertEquals(3, cluster.founderCount());
+  }
+
+  @Test
+  void theNameOfAStoreCannotBeTakenForAnId() {
+    assertEquals("1kv-0", read(Map.of("store.name", "1kv-0"), Map.of(), null).node().store().name());
+    for (String bad : List.of("3", "-a", "a b", "a".repeat(254)))
+      assertEquals(1, problems(Map.of("store.name", bad)).size(), bad);
+  }
+
+  @Test
   void allProblemsAreToldTogether() throws IOException {
     Path file = write("prot = 1, sync = foo");
     assertEquals(3,
@@ -168,7 +183,7 @@ class ConfigReaderTest {
           join                       | ::1:1  | join = ::1:1 (--join): must be at most 64 values separated by commas, each host:port or [address]:port
           join                       | [::1]:70000 | join = [::1]:70000: the port must be from 1 to 65535
           founders                   | 3      | founders = 3: must be 0 or at least the number of nodes in join, which is 0
-          discovery.mode             | multicast | founders = 0: must be from 1 to 64 unless discovery.mode = join
+          discovery.mode             | multicast | founders = 0: must be from 1 to 64 unless join lists the founders
           discovery.mode             | kubernetes | discovery.kubernetes-service = "": must name the service with discovery.mode = kubernetes
           roles                      | store  | roles = store: this release supports only all
           log.total-size             | 64MiB  | log.total-size = 64MiB: must be at least twice log.segment-size, which is 64MiB

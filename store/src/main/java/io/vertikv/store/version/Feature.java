@@ -68,7 +68,9 @@ public enum Feature {
   /** Regions report whether the units of a read were committed before it was sent. */
   ONE_ROUND_READS(9),
   /** A forwarded command may carry the id of its trace. */
-  TRACED_OPERATIONS(10);
+  TRACED_OPERATIONS(10),
+  /** Stores have names and may share an address; placement says when a store is ready, and a store says that it is stopping. */
+  STORE_NAMES(10);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

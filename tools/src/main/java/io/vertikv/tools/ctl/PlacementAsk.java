@@ -27,14 +27,6 @@ final class PlacementAsk {
     });
   }
 
-  /** For what cannot be taken back. */
-  static int change(CtlCommand ctl, String page, boolean yes, String what) throws InterruptedException {
-    if (yes) return change(ctl, page);
-    return ctl.run(client -> {
-      throw new CtlFailed(what + ": repeat the command with --yes if this is what you want");
-    });
-  }
-
   static void each(JsonArray all, Consumer<JsonObject> row) {
     for (int i = 0; i < all.size(); i++) row.accept(all.getJsonObject(i));
   }

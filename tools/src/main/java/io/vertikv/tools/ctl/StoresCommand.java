@@ -1,5 +1,7 @@
 package io.vertikv.tools.ctl;
 
+import java.util.TreeSet;
+import java.util.Set;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -20,6 +22,7 @@ final class StoresCommand implements Callable<Integer> {
   /** Of 100; less is nothing that anybody need look at. */
   private static final int SLOW_SCORE = 10;
   private static final long PAUSE_MILLIS = 300;
+  private static final String STORE = "A store's id, or its store.name.";
 
   @ParentCommand
   private CtlCommand ctl;
@@ -28,7 +31,8 @@ final class StoresCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException { return PlacementAsk.show(ctl, "stores", StoresCommand::print); }
 
   private static void print(JsonObject said, PrintWriter out) {
-    Table table = new Table("store", "state", "version", "leaders", "load", "regions", "holds", "free", "silent",
+    Table table = new Table("store", "name", "state", "version", "leaders", "load", "regions", "holds", "free",
+        "silent",
         "address",
         "clients",
         "labels");
@@ -36,7 +40,7 @@ final class StoresCommand implements Callable<Integer> {
       JsonObject disk = store.getJsonObject("disk", new JsonObject());
       String labels = store.getJsonObject("labels").stream().map(each -> each.getKey() + "=" + each.getValue())
           .collect(Collectors.joining(","));
-      table.row(store.getLong("store"), state(store), version(store),
+      table.row(store.getLong("store"), store.getString("name", ""), state(store), version(store),
           leaders(store, said), Table.rate(store.getLong("load")), store.getLong("regions"),
           Table.size(store.getLong("bytes")),
           disk.containsKey("available") ? Table.size(disk.getLong("available")) : "",
@@ -81,26 +85,31 @@ final class StoresCommand implements Callable<Integer> {
 
   @Command(name = "drain",
       description = "Move all leaders off a store, for example before a restart, and wait for that. Its replicas stay.")
-  int drain(@Parameters(paramLabel = "STORE") long store) throws InterruptedException {
+  int drain(@Parameters(paramLabel = "STORE", description = STORE) String store) throws InterruptedException {
     return ctl.run(client -> {
-      client.reachPlacement("stores/drain?store=" + store);
-      awaitDrained(client, store);
+      long id = id(client, store);
+      client.reachPlacement("stores/drain?store=" + id);
+      await(() -> {
+        String led = led(client.placement("stores"), id);
+        return led.isEmpty() ? "" : "store " + id + " still leads " + led;
+      }, "It stays drained; `vertikv ctl schedulers` shows what blocks evict-leaders");
       ctl.out().println("done");
     });
   }
 
-  private void awaitDrained(AdminClient client, long store) throws InterruptedException {
+  private interface Remaining {
+    /** What is still to happen, in words; empty: nothing. */
+    String now() throws InterruptedException;
+  }
+
+  private void await(Remaining remaining, String advice) throws InterruptedException {
     long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(ctl.seconds());
     String last = "";
-    while (true) {
-      String led = led(client.placement("stores"), store);
-      if (led.isEmpty()) return;
-      if (!led.equals(last)) ctl.out().println("store " + store + " still leads " + led);
+    for (String now = remaining.now(); !now.isEmpty(); now = remaining.now()) {
+      if (!now.equals(last)) ctl.out().println(now);
       ctl.out().flush();
-      last = led;
-      if (System.nanoTime() - untilNanos >= 0)
-        throw new CtlFailed("store " + store + " still leads " + led + " after " + ctl.seconds()
-            + " s. It stays drained; `vertikv ctl schedulers` shows what blocks evict-leaders");
+      last = now;
+      if (System.nanoTime() - untilNanos >= 0) throw new CtlFailed(now + " after " + ctl.seconds() + " s. " + advice);
       Thread.sleep(PAUSE_MILLIS);
     }
   }
@@ -119,34 +128,100 @@ final class StoresCommand implements Callable<Integer> {
   }
 
   @Command(name = "undrain", description = "Let a drained store lead again.")
-  int undrain(@Parameters(paramLabel = "STORE") long store) throws InterruptedException {
-    return PlacementAsk.change(ctl, "stores/undrain?store=" + store);
+  int undrain(@Parameters(paramLabel = "STORE", description = STORE) String store) throws InterruptedException {
+    return change("undrain", store, "");
   }
 
-  @Command(name = "remove", description = "Move all replicas off a store, then remove the store permanently.")
-  int remove(@Parameters(paramLabel = "STORE") long store,
-      @Option(names = "--yes", description = "Do it.") boolean yes) throws InterruptedException {
-    return PlacementAsk.change(ctl, "stores/remove?store=" + store, yes,
-        "store " + store + " loses its replicas, and can never come back once it is removed");
+  @Command(name = "remove", description = "Move all replicas off stores, then remove them permanently. Safe to repeat.")
+  int remove(@Parameters(paramLabel = "STORE", arity = "1..*", description = STORE) List<String> stores,
+      @Option(names = "--yes", description = "Do it.") boolean yes,
+      @Option(names = "--wait",
+          description = "Wait until they are removed and their nodes may be stopped.") boolean wait,
+      @Option(names = "--missing-ok", description = "Skip ids and names that no store has.") boolean missingOk)
+      throws InterruptedException {
+    return ctl.run(client -> {
+      confirm(yes,
+          "store " + String.join(", ", stores) + " loses its replicas, and can never come back once it is removed");
+      Set<Long> leaving = beginRemoval(client, stores, missingOk);
+      if (wait)
+        await(() -> notRemoved(known(client), leaving),
+            "The removal continues; `vertikv ctl schedulers` shows what blocks replica-repair");
+      ctl.out().println("done");
+    });
+  }
+
+  /** All are marked before any is waited for, so that no replica moves from one of them to another. */
+  private Set<Long> beginRemoval(AdminClient client, List<String> stores, boolean missingOk)
+      throws InterruptedException {
+    KnownStores known = known(client);
+    Set<Long> leaving = new TreeSet<>();
+    for (String store : stores) {
+      List<JsonObject> found = known.matching(store);
+      if (found.isEmpty() && !missingOk) throw KnownStores.missing(store);
+      found.stream().filter(each -> !KnownStores.isRemoved(each)).forEach(each -> leaving.add(each.getLong("store")));
+    }
+    for (long store : leaving) {
+      if (!KnownStores.stays(known.matching(Long.toString(store)).getFirst())) continue;
+      client.reachPlacement("stores/remove?store=" + store);
+      if (leaving.size() > 1) ctl.out().println("store " + store + " is being removed");
+    }
+    return leaving;
+  }
+
+  /** Empty: all are removed. */
+  private static String notRemoved(KnownStores known, Set<Long> leaving) {
+    List<String> left = new ArrayList<>();
+    for (JsonObject store : known.all()) {
+      long id = store.getLong("store");
+      if (!leaving.contains(id) || KnownStores.isRemoved(store)) continue;
+      if (KnownStores.stays(store)) throw new CtlFailed("the removal of store " + id + " was cancelled");
+      left.add("store " + id + " is not removed yet (regions: " + store.getLong("regions") + ")");
+    }
+    return String.join(", ", left);
   }
 
   @Command(name = "keep", description = "Cancel a removal that is in progress.")
-  int keep(@Parameters(paramLabel = "STORE") long store) throws InterruptedException {
-    return PlacementAsk.change(ctl, "stores/keep?store=" + store);
+  int keep(@Parameters(paramLabel = "STORE", description = STORE) String store) throws InterruptedException {
+    return change("keep", store, "");
   }
 
   @Command(name = "forget", description = "Delete the record of a removed store.")
-  int forget(@Parameters(paramLabel = "STORE") long store,
+  int forget(@Parameters(paramLabel = "STORE", description = STORE) String store,
       @Option(names = "--yes", description = "Do it.") boolean yes) throws InterruptedException {
-    return PlacementAsk.change(ctl, "stores/forget?store=" + store, yes,
-        "the cluster will keep no record that store " + store + " was removed");
+    return ctl.run(client -> {
+      confirm(yes, "the cluster will keep no record that store " + store + " was removed");
+      change(client, "forget", store, "");
+    });
   }
 
   @Command(name = "labels",
       description = "Set the location labels of a store, such as zone=a,rack=7. Without labels, clear them.")
-  int labels(@Parameters(index = "0", paramLabel = "STORE") long store,
+  int labels(@Parameters(index = "0", paramLabel = "STORE", description = STORE) String store,
       @Parameters(index = "1", paramLabel = "NAME=VALUE,...", defaultValue = "") String labels)
       throws InterruptedException {
-    return PlacementAsk.change(ctl, "stores/labels?store=" + store + "&labels=" + PlacementAsk.encoded(labels));
+    return change("labels", store, "&labels=" + PlacementAsk.encoded(labels));
+  }
+
+  /** For what cannot be taken back. */
+  private static void confirm(boolean yes, String consequence) {
+    if (!yes) throw new CtlFailed(consequence + ": repeat the command with --yes if this is what you want");
+  }
+
+  private int change(String action, String store, String parameters) throws InterruptedException {
+    return ctl.run(client -> change(client, action, store, parameters));
+  }
+
+  private void change(AdminClient client, String action, String store, String parameters) throws InterruptedException {
+    client.changePlacement("stores/" + action + "?store=" + id(client, store) + parameters);
+    ctl.out().println("done");
+  }
+
+  /** An id needs no look-up, and so no permission to read. */
+  private static long id(AdminClient client, String store) throws InterruptedException {
+    return store.matches("[0-9]{1,18}") ? Long.parseLong(store) : known(client).id(store);
+  }
+
+  private static KnownStores known(AdminClient client) throws InterruptedException {
+    return KnownStores.of(client.placement("stores"));
   }
 }

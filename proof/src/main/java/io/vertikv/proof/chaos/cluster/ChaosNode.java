@@ -16,7 +16,7 @@ public final class ChaosNode implements AutoCloseable {
   private final Path data;
   private final Path output;
   private final FaultProxy proxy;
-  private final NodeLauncher launcher;
+  private NodeLauncher launcher;
   private Program program;
   private NodeProcess process;
   private boolean expected;
@@ -75,6 +75,11 @@ public final class ChaosNode implements AutoCloseable {
 
   /** From its next start on it runs this. */
   public void run(Program next) { program = next; }
+
+  /** From its next start on it has these settings too. */
+  public void configure(String... settings) {
+    launcher = launcher.with(List.of(settings));
+  }
 
   public void start() throws IOException {
     process = launcher.launch(program, ports, proxy.port(), data, output);

@@ -1,5 +1,6 @@
 package io.vertikv.proof.chaos.cluster;
 
+import java.util.stream.Stream;
 import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
@@ -26,6 +27,10 @@ record NodeLauncher(String join, int founders, List<String> settings) {
   static NodeLauncher of(List<ChaosPorts> ports, List<String> settings) {
     List<String> listed = ports.stream().limit(ports.size() - 1).map(each -> HOST + each.node()).toList();
     return new NodeLauncher(String.join(",", listed), ports.size(), List.copyOf(settings));
+  }
+
+  NodeLauncher with(List<String> more) {
+    return new NodeLauncher(join, founders, Stream.concat(settings.stream(), more.stream()).toList());
   }
 
   /** Empty: none. */

@@ -1,5 +1,6 @@
 package io.vertikv.proof.sim.fault;
 
+import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.ids.IdOutcome;
@@ -27,12 +28,14 @@ public final class PlacementFaults {
   private static final int LOOKS_BEFORE_LOSS = 200;
   private static final int LOOKS_BEFORE_ID = 20;
   private static final int LOOKS_BEFORE_TRANSFER = 100;
+  private static final int LOOKS_BEFORE_STOP = 150;
   private static final long ID_NANOS = 500 * SimScheduler.MILLI;
 
   private final SimCluster cluster;
   private final RandomGenerator random;
   private final PlacementProfile profile;
   private final Set<Long> ids = new HashSet<>();
+  private final Set<SimStore> stopping = new HashSet<>();
   private boolean gone;
 
   public PlacementFaults(SimCluster cluster, RandomGenerator random) {
@@ -68,6 +71,11 @@ public final class PlacementFaults {
     if (!up.isEmpty() && random.nextInt(LOOKS_BEFORE_TRANSFER) == 0)
       up.get(random.nextInt(up.size())).store().placement().transferLeaders(anyStore());
     if (profile.losesAStore() && random.nextInt(LOOKS_BEFORE_LOSS) == 0) loseOne();
+    if (cluster.mutation() == Mutation.NONE && random.nextInt(LOOKS_BEFORE_STOP) == 0) stop(cluster.node(anyStore()));
+  }
+
+  private void stop(SimNode node) {
+    if (node.up() && stopping.add(node.store())) cluster.stop(node, () -> {});
   }
 
   private long anyStore() { return 1 + random.nextInt(cluster.nodes().size()); }
@@ -116,7 +124,12 @@ public final class PlacementFaults {
   /** One at most: of two the other replicas might know nothing. */
   private void loseOne() {
     List<SimNode> all = cluster.nodes();
-    if (cluster.living().size() == all.size()) cluster.lose(all.get(random.nextInt(all.size())));
+    if (cluster.living().size() < all.size()) return;
+    SimNode lost = all.get(random.nextInt(all.size()));
+    cluster.lose(lost);
+    // During an upgrade the lost store would keep the version below that of names.
+    if (cluster.mutation() == Mutation.NONE && !cluster.programs().present() && random.nextInt(4) != 0)
+      cluster.returnEmpty(lost);
   }
 
   private boolean chance(double probability) { return random.nextDouble() < probability; }

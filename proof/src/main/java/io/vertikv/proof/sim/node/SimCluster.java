@@ -1,5 +1,7 @@
 package io.vertikv.proof.sim.node;
 
+import io.vertikv.store.rpc.StoreAddress;
+import java.util.Map;
 import io.vertikv.proof.sim.kernel.SimRandom;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimTrace;
@@ -57,11 +59,14 @@ public final class SimCluster implements MutatedReplica.Finder {
   private final SimPrograms programs;
   private final Membership founders;
   private final SortedMap<Long, Long> homes = new TreeMap<>();
+  private final SortedMap<Long, StoreAddress> addresses = new TreeMap<>();
+  private final SimRandom random;
   private long lastId;
   private final boolean broadcasts;
   private boolean calm;
 
   public SimCluster(SimRandom random, SimScheduler time, SimTrace trace, Mutation mutation) {
+    this.random = random;
     this.time = time;
     this.trace = trace;
     this.mutation = mutation;
@@ -81,7 +86,7 @@ public final class SimCluster implements MutatedReplica.Finder {
       if (id <= profile.founders()) homes.put(id, id);
       double rate = 1 + mutation.clockError(profile.clockError) * (2 * clocks.nextDouble() - 1);
       SimClock clock = new SimClock(time, rate, clocks.nextLong(CLOCK_ORIGIN_MAX));
-      nodes.add(new SimNode(id, clock, random.of("store " + id), random.of("front " + id)));
+      add(newNode(clock));
     }
     founders = Membership.of(PeerSet.of(homes.keySet().stream().mapToLong(Long::longValue).toArray()));
     ledger = new Ledger(
@@ -93,6 +98,18 @@ public final class SimCluster implements MutatedReplica.Finder {
     network.greetWith(programs::greet);
     nodes.forEach(node -> node.start(this));
   }
+
+  private SimNode newNode(SimClock clock) {
+    long id = nodes.size() + 1;
+    return new SimNode(id, clock, random.of("store " + id), random.of("front " + id));
+  }
+
+  private void add(SimNode node) {
+    nodes.add(node);
+    addresses.put(node.id(), new StoreAddress(node.name(), 1));
+  }
+
+  Map<Long, StoreAddress> addresses() { return addresses; }
 
   public SimScheduler time() { return time; }
 
@@ -225,6 +242,32 @@ public final class SimCluster implements MutatedReplica.Finder {
     trace.note(node.id(), "is lost", node.incarnation(), 0);
     if (node.up()) crash(node, true);
     node.lost(true);
+  }
+
+  /** The machine of a lost store starts with an empty disk: a new store under the old name, at the old address. */
+  public void returnEmpty(SimNode wiped) {
+    SimNode node = newNode(wiped.clock());
+    node.succeed(wiped);
+    add(node);
+    trace.note(node.id(), "returns empty under the name of", wiped.id(), 0);
+    restart(node);
+  }
+
+  /**
+   * As on SIGTERM, except that nothing is flushed.
+   *
+   * @param handedOver runs just before the process ends; not if it dies earlier
+   */
+  public void stop(SimNode node, Runnable handedOver) {
+    SimStore store = node.store();
+    store.trace("is told to stop", 0, 0);
+    store.loop().execute(() -> store.core().placement().handOverLeaders(() -> time.after(0, () -> {
+      if (node.store() != store) return;
+      store.trace("has handed over its leaders", 0, 0);
+      handedOver.run();
+      crash(node, false);
+      if (calm) restart(node);
+    })));
   }
 
   /** A store that was lost, and was thought to be so for good, starts again; true: there is one. */

@@ -24,6 +24,7 @@ public final class SimNode {
   private DamagedBit damaged;
   private boolean refuses;
   private boolean lost;
+  private long predecessor;
   private byte[] users = SharedUsers.none();
 
   private record DamagedBit(long segment, long bit) {}
@@ -38,6 +39,16 @@ public final class SimNode {
   }
 
   public long id() { return id; }
+
+  /** The store whose machine this one came back on, with an empty disk; 0: none. */
+  public long predecessor() {
+    return predecessor;
+  }
+
+  void succeed(SimNode wiped) { predecessor = wiped.id; }
+
+  /** Also its address. */
+  String name() { return "store-" + (predecessor == 0 ? id : predecessor); }
 
   public SimClock clock() { return clock; }
 

@@ -1,5 +1,7 @@
 package io.vertikv.proof.sim.node;
 
+import io.vertikv.server.core.StorePlacement;
+import io.vertikv.placement.host.StoreStanding;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.host.FlowMeter;
@@ -23,11 +25,13 @@ public final class SimPlacement {
   private final SimCluster cluster;
   private final PlacementHost host;
   private final ClusterAdmin admin;
+  private final StorePlacement placement;
 
   SimPlacement(SimStore store, SimCluster cluster, NodeCore core) {
     this.store = store;
     this.cluster = cluster;
-    host = core.placement().host();
+    placement = core.placement();
+    host = placement.host();
     core.placement().answerWith((text, answer) -> answer.accept(text));
     admin = ClusterAdmin.serve(core);
   }
@@ -72,6 +76,8 @@ public final class SimPlacement {
     if (host.leads())
       host.propose(command, outcome -> store.trace("an operator is told " + outcome.getClass().getSimpleName(), 0, 0));
   }
+
+  public StoreStanding standing() { return placement.standing(); }
 
   /** Empty where the placement group is not led. */
   public Optional<PlacementQueries> overview() {

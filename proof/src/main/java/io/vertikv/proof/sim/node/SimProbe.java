@@ -85,6 +85,8 @@ final class SimProbe implements CoreProbe {
   public RequestDispatcher.RequestHandler handler(RequestKind kind, RequestDispatcher.RequestHandler handler) {
     if (cluster.programs().earlier(store.id()) && kind.code() >= RequestKind.CLUSTER_VERSION.code())
       return SimPrograms.strange(store.id());
+    if (cluster.programs().earlier(store.id()) && kind == RequestKind.PLACEMENT)
+      return SimPrograms.withoutNames(store.id(), handler);
     return kind == RequestKind.TIMESTAMPS ? cluster.timestamps().watch(store.id(), handler) : handler;
   }
 

@@ -1,5 +1,7 @@
 package io.vertikv.proof.sim.node;
 
+import io.vertikv.placement.host.PlacementWire;
+import io.vertikv.placement.host.PlacementRequest;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.version.StoreVersion;
 import io.vertikv.proof.sim.kernel.SimTrace;
@@ -158,6 +160,16 @@ public final class SimPrograms {
     return (from, payload, answer) -> {
       throw new SimViolation("store " + store + " runs an earlier program, and is asked by " + from
           + " what it does not know");
+    };
+  }
+
+  /** An earlier program's handler of placement. */
+  static RequestDispatcher.RequestHandler withoutNames(long store, RequestDispatcher.RequestHandler handler) {
+    return (from, payload, answer) -> {
+      PlacementRequest request = PlacementWire.request(payload);
+      boolean newer = request instanceof PlacementRequest.RegisterNamed
+          || request instanceof PlacementRequest.OfStore report && report.stopping();
+      (newer ? strange(store) : handler).asked(from, payload, answer);
     };
   }
 

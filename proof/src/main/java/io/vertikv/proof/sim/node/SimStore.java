@@ -21,7 +21,6 @@ import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Mailbox;
 import io.vertikv.store.rpc.RequestKind;
-import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.store.rpc.StoreIdentity;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.link.PeerAuthentication;
@@ -95,11 +94,9 @@ public final class SimStore {
   }
 
   private StoreMembership membership() {
-    Map<Long, StoreAddress> addresses = new TreeMap<>();
-    for (SimNode each : cluster.nodes()) addresses.put(each.id(), new StoreAddress("store-" + each.id(), 1));
     return new StoreMembership("simulated", new StoreIdentity(1, id(), node.incarnation()),
         new TreeSet<>(cluster.homes().values()),
-        () -> addresses, listener -> {}, departed -> {}, new StoreMembership.Clients(Map::of, at -> {}),
+        cluster::addresses, listener -> {}, departed -> {}, new StoreMembership.Clients(Map::of, at -> {}),
         PeerAuthentication.none());
   }
 
@@ -110,8 +107,9 @@ public final class SimStore {
     return new CoreConfig("simulated", TICK_MILLIS, mutation.raft(profile.raft()), profile.limits(), profile.region(),
         (group, store) -> store, profile.front() ? RedisUnits.INSTANCE : new WorkUnits(),
         mutation.format(RedisChanges.FORMAT),
-        new ClusterCommand.PutStore(id(), new StoreAddresses("store-" + id(), "", ""),
+        new ClusterCommand.PutStore(id(), new StoreAddresses(node.name(), "", ""),
             profile.placement().labels(id())),
+        node.name(),
         profile.front()
             ? Optional.of(new CoreConfig.Front(resp, mutation.route(profile.route()), CLEANING))
             : Optional.empty());

@@ -33,8 +33,6 @@ public final class Tombstones {
     return stones.stream().anyMatch(stone -> stone.group() == group);
   }
 
-  public boolean isEmpty() { return stones.isEmpty(); }
-
   /** @param durable runs on the loop once the stone is on disk; not within this call */
   public void put(Tombstone stone, Executor workers, Loop loop, Runnable durable) {
     workers.execute(() -> {

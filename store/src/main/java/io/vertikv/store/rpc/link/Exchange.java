@@ -1,5 +1,7 @@
 package io.vertikv.store.rpc.link;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import java.util.Map;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -14,7 +16,7 @@ import java.util.Optional;
 
 /**
  * What the loops of one store share: who they are, and how to hand one another what arrived on the wrong loop. All transports
- * are attached before the first of them starts; nothing changes afterwards but the counters, the lives and the troubles.
+ * are attached before the first of them starts; nothing changes afterwards but the counters and what is known of other stores.
  */
 public final class Exchange {
   private final StoreIdentity self;
@@ -26,6 +28,7 @@ public final class Exchange {
   private final PeerAuthentication authentication;
   private final Map<Long, String> troubles = new ConcurrentSkipListMap<>();
   private final LoopTransport[] loops;
+  private final Set<Long> dialers = ConcurrentHashMap.newKeySet();
 
   /** Of a store that has not heard of any version, and has no cluster secret. */
   public Exchange(StoreIdentity self, RpcConfig config, LoopPlacement placement, int loops) {
@@ -96,6 +99,11 @@ public final class Exchange {
     return List.copyOf(troubles.values());
   }
 
+  /** Whether the store has connected to this process. Any thread. */
+  public boolean wasDialedBy(long store) {
+    return dialers.contains(store);
+  }
+
   void attach(LoopTransport transport) { loops[transport.index()] = transport; }
 
   LoopTransport loop(int index) {
@@ -106,6 +114,7 @@ public final class Exchange {
 
   /** The store has connected with one of the loops: all of them learn that it lives. Any thread. */
   void greeted(StoreIdentity other) {
+    dialers.add(other.store());
     for (LoopTransport each : loops) each.loop().execute(() -> each.greeted(other));
   }
 }

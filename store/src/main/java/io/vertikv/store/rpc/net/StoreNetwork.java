@@ -116,6 +116,9 @@ public final class StoreNetwork {
     return exchange.versionOf(store);
   }
 
+  /** See {@link Exchange#wasDialedBy}. */
+  public boolean wasDialedBy(long store) { return exchange.wasDialedBy(store); }
+
   /** See {@link Exchange#troubles}. */
   public List<String> troubles() { return exchange.troubles(); }
 

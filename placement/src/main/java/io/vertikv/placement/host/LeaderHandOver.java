@@ -1,0 +1,86 @@
+package io.vertikv.placement.host;
+
+import io.vertikv.raft.RaftStatus;
+import io.vertikv.raft.progress.ProgressState;
+import io.vertikv.store.group.GroupMembers;
+import io.vertikv.store.group.RaftGroup;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongPredicate;
+
+/**
+ * Hands the groups that a stopping store leads on one loop to other voters. It needs no placement leader and records nothing. Each peer
+ * is tried once, so it ends even if all stores stop together and hand their groups to each other. Used only on that loop.
+ */
+public final class LeaderHandOver {
+  /** Longer than a region waits for a transfer. */
+  static final long ATTEMPT_NANOS = 2_500_000_000L;
+  /** So that thousands of elections do not delay each other beyond their timeout. */
+  static final int UNDER_WAY_MAX = 128;
+
+  /** A group that this store leads. */
+  public record Led(RaftGroup group, GroupMembers.HandOver handOver) {}
+
+  private record Attempt(long term, long peer, long sinceNanos, boolean begun) {}
+
+  private record Tried(long group, long peer) {}
+
+  private final LongPredicate reaches;
+  private final Set<Tried> tried = new HashSet<>();
+  /** By store. */
+  private final Map<Long, Integer> given = new HashMap<>();
+  /** By group. */
+  private Map<Long, Attempt> underWay = Map.of();
+
+  /** @param reaches whether the loop has a connection to a store */
+  public LeaderHandOver(LongPredicate reaches) {
+    this.reaches = reaches;
+  }
+
+  /** Call it every few milliseconds. False: no group is left that another store could take. */
+  public boolean advance(Collection<Led> led, long nowNanos) {
+    Map<Long, Attempt> next = new HashMap<>();
+    for (Led each : led) {
+      Attempt attempt = underWay.get(each.group.id());
+      if (attempt != null && mayStillSucceed(each.group, attempt, nowNanos))
+        next.put(each.group.id(), begin(each, attempt));
+    }
+    for (Led each : led) {
+      long peer = next.size() >= UNDER_WAY_MAX || next.containsKey(each.group.id()) ? 0 : successor(each.group);
+      if (peer == 0) continue;
+      tried.add(new Tried(each.group.id(), peer));
+      given.merge(each.group.addresses().storeOf(peer), 1, Integer::sum);
+      next.put(each.group.id(), begin(each, new Attempt(each.group.term(), peer, nowNanos, false)));
+    }
+    underWay = next;
+    return !next.isEmpty();
+  }
+
+  private boolean mayStillSucceed(RaftGroup group, Attempt attempt, long nowNanos) {
+    return group.term() == attempt.term && nowNanos - attempt.sinceNanos < ATTEMPT_NANOS
+        && reaches.test(group.addresses().storeOf(attempt.peer));
+  }
+
+  /** A region refuses while it splits or has just been elected. */
+  private static Attempt begin(Led led, Attempt attempt) {
+    return attempt.begun
+        ? attempt
+        : new Attempt(attempt.term, attempt.peer, attempt.sinceNanos, led.handOver.to(attempt.peer));
+  }
+
+  /** A voter that keeps up, on the store that was given the fewest groups; 0: there is none. */
+  private long successor(RaftGroup group) {
+    RaftStatus status = group.status();
+    return status.peers().stream()
+        .filter(peer -> peer.active() && peer.state() != ProgressState.SNAPSHOTTING
+            && status.commitIndex() - peer.matched() <= RaftRegion.LAG_MAX)
+        .map(RaftStatus.PeerStatus::peer)
+        .filter(peer -> peer != group.peer() && status.membership().voters().contains(peer)
+            && !tried.contains(new Tried(group.id(), peer)) && reaches.test(group.addresses().storeOf(peer)))
+        .min(Comparator.comparing(peer -> given.getOrDefault(group.addresses().storeOf(peer), 0))).orElse(0L);
+  }
+}
