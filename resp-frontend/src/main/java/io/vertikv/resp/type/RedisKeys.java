@@ -301,11 +301,11 @@ public final class RedisKeys {
     return KeyRange.prefix(new byte[]{DATA, (byte) (db >> 8), (byte) db, (byte) (slot >> 8), (byte) slot});
   }
 
-  /** Behind all keys of a slot, and in it: a position is followed by a name, and none begins so. */
+  /** At the end of a slot, and in it. It is a well-formed header, because a transaction over several regions may read it. */
   public static byte[] lastOf(KeyRange slot) {
-    byte[] last = Arrays.copyOf(slot.start(), FIXED + 1);
-    Arrays.fill(last, POSITION_AT, last.length, (byte) 0xFF);
-    return last;
+    byte[] place = Arrays.copyOf(slot.start(), FIXED);
+    Arrays.fill(place, POSITION_AT, FIXED, (byte) 0xFF);
+    return new ByteWriter().raw(place).raw(OrderedBytes.escape(new byte[]{(byte) 0xFF})).u8(HEADER).toByteArray();
   }
 
   /** The first slot of database 0 that begins at the key or behind it; {@link KeyHash#SLOTS}: none does. */

@@ -3,6 +3,7 @@ package io.vertikv.resp.type;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,16 @@ class RedisUnitsTest {
     assertArrayEquals(header, RedisUnits.INSTANCE.startOf(RedisKeys.element(key, 9, utf8("field"))));
     assertArrayEquals(header, RedisUnits.INSTANCE.startOf(RedisKeys.garbage(key, 9)));
     assertArrayEquals(RedisKeys.meta("databases"), RedisUnits.INSTANCE.startOf(RedisKeys.meta("databases")));
+  }
+
+  /** Commands on a slot or on all keys read these, also in a transaction. */
+  @Test
+  void theKeysThatMarkASlotOrAllDatabasesAreUnits() {
+    KeyRange slot = RedisKeys.slot(2, KeyHash.slot(utf8("a")));
+    for (byte[] mark : List.of(slot.start(), RedisKeys.lastOf(slot), RedisKeys.first(), RedisKeys.last()))
+      assertArrayEquals(mark, RedisUnits.INSTANCE.startOf(mark));
+    assertTrue(slot.contains(RedisKeys.lastOf(slot)));
+    assertTrue(Arrays.compareUnsigned(RedisKeys.header(2, utf8("a")), RedisKeys.lastOf(slot)) < 0);
   }
 
   @Test
