@@ -112,7 +112,6 @@ public final class NodeAssembly implements NodeServices {
     NodeConfig config = context.config();
     if (!config.tracing().isOn()) return Optional.empty();
     TraceExport export = new TraceExport(config.tracing(), config.cluster().name(), member.store(), counts);
-    if (!context.embedded()) TraceExport.silenceLibrary();
     frontEnd.traceTo(export);
     return Optional.of(export);
   }

@@ -49,6 +49,7 @@ class TracingTest {
   private String apiKey;
 
   private synchronized int receive(Headers headers, byte[] body) throws IOException {
+    if (!"application/x-protobuf".equals(headers.getFirst("content-type"))) return 415;
     apiKey = headers.getFirst("x-api-key");
     received.append(new String(body, StandardCharsets.ISO_8859_1));
     for (ResourceSpans node : ExportTraceServiceRequest.parseFrom(body).getResourceSpansList()) {

@@ -1,11 +1,5 @@
 package io.vertikv.server.tracing;
 
-import io.opentelemetry.exporter.internal.FailedExportException;
-import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
-import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporterBuilder;
-import io.opentelemetry.sdk.common.CompletableResultCode;
-import io.opentelemetry.sdk.trace.data.SpanData;
-import io.opentelemetry.sdk.trace.export.SpanExporter;
 import io.vertikv.resp.trace.CommandTrace;
 import io.vertikv.resp.trace.TraceSink;
 import io.vertikv.server.config.TracingConfig;
@@ -13,6 +7,10 @@ import io.vertikv.server.node.ProductVersion;
 import io.vertikv.server.node.Service;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -20,12 +18,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.logging.Level;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,43 +34,28 @@ import org.slf4j.LoggerFactory;
  */
 public final class TraceExport implements Service, TraceSink {
   private static final Logger LOG = LoggerFactory.getLogger(TraceExport.class);
-  /** Held here because java.util.logging forgets the level of a logger that is not referenced. */
-  private static final java.util.logging.Logger LIBRARY_LOG = java.util.logging.Logger.getLogger("io.opentelemetry");
   /** Traces; about 300 bytes each. */
   private static final int QUEUE_MAX = 16_384;
-  /** Traces in a request; below 1 MiB, where collectors accept at least 4. */
-  private static final int BATCH_MAX = 1_024;
-  private static final long PERIOD_MILLIS = 200;
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  /** Traces in a request, which then has at most 3 MB. */
+  private static final int BATCH_MAX = 4_096;
+  /** A request costs far more than a trace in it, so there are few. */
+  private static final long PERIOD_MILLIS = 500;
+  private static final long TIMEOUT_SECONDS = 5;
 
   private final TracingConfig config;
-  private final TraceSpans spans;
+  private final TraceCounts counts;
+  private final OtlpEncoder encoder;
   private final BlockingQueue<CommandTrace> queue = new ArrayBlockingQueue<>(QUEUE_MAX);
-  private final LongAdder sent;
-  private final LongAdder dropped;
   private final ScheduledExecutorService thread = Executors
       .newSingleThreadScheduledExecutor(Thread.ofPlatform().name("trace-export").daemon().factory());
-  private final SpanExporter exporter;
+  private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private boolean failing;
 
   /** Blocks. @param store this node's id */
   public TraceExport(TracingConfig config, String cluster, long store, TraceCounts counts) {
     this.config = config;
-    sent = counts.sent();
-    dropped = counts.dropped();
-    spans = new TraceSpans(cluster, store, ProductVersion.number());
-    OtlpHttpSpanExporterBuilder builder = OtlpHttpSpanExporter.builder().setEndpoint(config.url()).setTimeout(TIMEOUT)
-        .setConnectTimeout(TIMEOUT).setRetryPolicy(null);
-    for (String header : config.headers()) {
-      int equals = header.indexOf('=');
-      builder.addHeader(header.substring(0, equals), header.substring(equals + 1));
-    }
-    exporter = builder.build();
-  }
-
-  /** For a node that owns its process. The library would report each failed request on standard error, outside the log's format. */
-  public static void silenceLibrary() {
-    LIBRARY_LOG.setLevel(Level.OFF);
+    this.counts = counts;
+    encoder = new OtlpEncoder(cluster, store, ProductVersion.number());
   }
 
   /** The gaps vary, since a fixed one could meet the same command of a repeating pattern each time. */
@@ -84,7 +68,7 @@ public final class TraceExport implements Service, TraceSink {
 
   @Override
   public void accept(CommandTrace trace) {
-    if (!queue.offer(trace)) dropped.increment();
+    if (!queue.offer(trace)) counts.dropped().increment();
   }
 
   @Override
@@ -101,11 +85,16 @@ public final class TraceExport implements Service, TraceSink {
     Promise<Void> stopped = Promise.promise();
     thread.execute(() -> {
       if (!failing) sendQueued();
-      exporter.shutdown().whenComplete(stopped::complete);
+      client.shutdownNow();
+      stopped.complete();
     });
     thread.shutdown();
     return stopped.future();
   }
+
+  /** A request that is under way, and the last one. */
+  @Override
+  public Duration closingTime() { return Duration.ofSeconds(2 * TIMEOUT_SECONDS + 1); }
 
   private void sendQueued() {
     List<CommandTrace> batch = new ArrayList<>(BATCH_MAX);
@@ -113,7 +102,7 @@ public final class TraceExport implements Service, TraceSink {
       batch.clear();
       if (queue.drainTo(batch, BATCH_MAX) == 0) return;
       String problem = send(batch);
-      (problem == null ? sent : dropped).add(batch.size());
+      (problem == null ? counts.sent() : counts.dropped()).add(batch.size());
       if (problem != null && !failing)
         LOG.warn("traces are dropped, because {} does not take them: {}", config.url(), problem);
       if (problem == null && failing) LOG.info("{} takes traces again", config.url());
@@ -123,21 +112,32 @@ public final class TraceExport implements Service, TraceSink {
 
   /** Returns the problem, or null. An exception would end the periodic task. */
   private String send(List<CommandTrace> batch) {
+    CompletableFuture<HttpResponse<Void>> answer = new CompletableFuture<>();
     try {
-      long epochNanos = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()) - System.nanoTime();
-      List<SpanData> all = new ArrayList<>();
-      for (CommandTrace trace : batch) spans.add(trace, epochNanos, all);
-      CompletableResultCode result = exporter.export(all).join(2 * TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-      return result.isSuccess() ? null : problemOf(result.getFailureThrowable());
-    } catch (RuntimeException defect) {
-      return defect.toString();
+      answer = client.sendAsync(request(batch), HttpResponse.BodyHandlers.discarding());
+      int status = answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).statusCode();
+      return status / 100 == 2 ? null : "HTTP status " + status;
+    } catch (TimeoutException _) {
+      answer.cancel(true);
+      return "no answer within " + TIMEOUT_SECONDS + " s";
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return "interrupted";
+    } catch (ExecutionException failed) {
+      return failed.getCause().toString();
+    } catch (RuntimeException refused) {
+      return refused.toString();
     }
   }
 
-  private static String problemOf(Throwable failure) {
-    if (failure == null) return "no answer in time";
-    if (failure instanceof FailedExportException.HttpExportException http && http.failedWithResponse())
-      return "HTTP status " + http.getResponse().getStatusCode();
-    return String.valueOf(failure.getCause() == null ? failure : failure.getCause());
+  private HttpRequest request(List<CommandTrace> batch) {
+    long epochNanos = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()) - System.nanoTime();
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(config.url()));
+    for (String header : config.headers()) {
+      int equals = header.indexOf('=');
+      request.header(header.substring(0, equals), header.substring(equals + 1));
+    }
+    return request.setHeader("content-type", "application/x-protobuf")
+        .POST(HttpRequest.BodyPublishers.ofByteArray(encoder.encode(batch, epochNanos))).build();
   }
 }
