@@ -37,6 +37,7 @@ final class BenchmarkParts {
       new Part("types", 1, false, BenchmarkParts::types),
       new Part("users", 1, false, BenchmarkParts::users),
       new Part("hotkey", 1, false, BenchmarkParts::hotKey),
+      new Part("observed", 1, false, BenchmarkParts::observed),
       new Part("tests", 1, false, BenchmarkParts::tests),
       new Part("sync", 1, true, BenchmarkParts::sync),
       new Part("set", 3, true, BenchmarkParts::replicatedSet),
@@ -178,6 +179,22 @@ final class BenchmarkParts {
     for (String request : List.of("SET hot {value}", "GET hot", "INCR hot:counter", "HSET hot:hash field {value}",
         "SADD hot:set member", "ZADD hot:zset 0 member"))
       row(request.split(" ")[0] + " of one key", inMemory(), load(request));
+  }
+
+  /** Two nodes of this build, of which only the first is watched. */
+  private void observed() throws IOException, InterruptedException {
+    stopServers();
+    table.section("One node with metrics, tracing at 1 % and an open console");
+    try (Observers observers = new Observers()) {
+      running.add(servers.single(competitors.getFirst(), "never", observers.settings()));
+      Contender plain = servers.single(competitors.getFirst(), "never");
+      running.add(plain.as("not watched", plain.port()));
+      observers.start();
+      for (Contender each : running) fill(each, settings.keys());
+      prepare(load(GET).pipeline(PIPELINE), settings.prepareSeconds());
+      pipelined("GET", load(GET));
+      observers.requireWatched();
+    }
   }
 
   private void tests() throws IOException, InterruptedException {

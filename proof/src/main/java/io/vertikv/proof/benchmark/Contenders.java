@@ -70,9 +70,9 @@ final class Contenders {
   Contender node(Competitor competitor, Path data, String sync, String... settings)
       throws IOException, InterruptedException {
     int port = ports(1).redis();
-    List<String> options = new ArrayList<>(
-        List.of("--port=" + port, "--admin-port=0", "--node-port=0", "--sync=" + sync));
+    List<String> options = new ArrayList<>(List.of("--port=" + port, "--node-port=0", "--sync=" + sync));
     options.addAll(List.of(settings));
+    if (options.stream().noneMatch(option -> option.startsWith("--admin-port="))) options.add("--admin-port=0");
     NodeProcess node = startNode(competitor, data, options);
     node.awaitPort();
     return new Contender(competitor.name(), false, port, port, List.of(node.pid()));
