@@ -10,6 +10,7 @@ import io.vertikv.server.admin.FollowPage;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.server.feature.NodeFeatures;
+import io.vertikv.server.insight.InsightService;
 import io.vertikv.server.lease.LeaseLimit;
 import io.vertikv.server.lease.LeaseMetrics;
 import io.vertikv.server.metrics.FollowMetrics;
@@ -89,6 +90,7 @@ public final class NodeAssembly implements NodeServices {
     trace(context, member, frontEnd).ifPresent(services::add);
     services.add(new ScriptService(context.vertx(), scripts));
     services.add(store);
+    services.add(InsightService.open(context, store, frontEnd, admin));
     services.add(users);
     services.add(new RunningScripts(scripts));
     FrontEndService clients = new FrontEndService(context, frontEnd, store, member);

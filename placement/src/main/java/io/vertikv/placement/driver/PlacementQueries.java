@@ -49,6 +49,9 @@ public final class PlacementQueries {
     return view.record();
   }
 
+  /** The clock of the operators' times, in milliseconds. */
+  public long nowMillis() { return view.now(); }
+
   public int regionCount() { return view.regions().size(); }
 
   /** Ranges that no leader has reported. */

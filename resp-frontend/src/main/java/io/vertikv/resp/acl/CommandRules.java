@@ -1,6 +1,7 @@
 package io.vertikv.resp.acl;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Category;
 import io.vertikv.resp.command.table.BoundCommand;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -78,6 +79,8 @@ final class CommandRules {
   boolean allowsAll() { return beganWithAll && allowed.cardinality() == catalog.count(); }
 
   boolean allowsWritingKeys() { return allowed.intersects(catalog.writingKeys()); }
+
+  boolean allowsReading() { return allowed.intersects(catalog.inCategory(Category.READ.text())); }
 
   /** True if a rule allows the command by its name, rather than by a category. */
   boolean names(BoundCommand command) {

@@ -146,6 +146,12 @@ final class Selector {
     return commands.allowsWritingKeys() && (allKeys || allowsKey(Args.of(0, key), 0, CommandCatalog.WRITE));
   }
 
+  /** @param key null: every key */
+  boolean allowsReading(byte[] key) {
+    return commands.allowsReading()
+        && (allowsAllKeys(CommandCatalog.READ) || key != null && allowsKey(Args.of(0, key), 0, CommandCatalog.READ));
+  }
+
   boolean allowsAllKeys(int access) {
     return allKeys
         || keys.stream().anyMatch(pattern -> pattern.glob.matchesAll() && (pattern.access & access) == access);

@@ -203,6 +203,13 @@ public final class User {
         .anyMatch(each -> each.allowsAllKeys(CommandCatalog.READ) && each.check(command, args) == null);
   }
 
+  /** Whether the user may read the key with some command. */
+  public boolean mayRead(byte[] key) {
+    return selectors.stream().anyMatch(each -> each.allowsReading(key));
+  }
+
+  public boolean mayReadAllKeys() { return selectors.stream().anyMatch(each -> each.allowsReading(null)); }
+
   public boolean mayLock(byte[] key) { return selectors.stream().anyMatch(each -> each.allowsLock(key)); }
 
   public boolean mayHear(byte[] channel, boolean isPattern) {

@@ -27,13 +27,20 @@ public final class ClientInfo {
         + subscriptions(session.state().subscriptions()) + " multi=" + (block == null ? -1 : block.commands().size())
         + " qbuf=" + input
         + " qbuf-free=" + (held - input) + " argv-mem=0 multi-mem=" + queued + " rbs=0 rbp=0 obl=0 oll="
-        + session.delivery().outstanding() + " omem=" + unsent + " tot-mem=" + (SESSION_BYTES + held + queued + unsent)
+        + session.delivery().outstanding() + " omem=" + unsent + " tot-mem=" + memoryBytes(session)
         + " events=" + (session.intake().isReading() ? "r" : "") + (unsent > 0 ? "w" : "") + " cmd="
         + client.lastCommand()
         + " user=" + session.login().user().shownName() + " redir=" + redirect(session.state().tracking()) + " resp="
         + session.protocol() + " lib-name="
         + client.libraryName() + " lib-ver="
         + client.libraryVersion();
+  }
+
+  /** The field tot-mem. */
+  public static long memoryBytes(Session session) {
+    MultiBlock block = session.state().block();
+    return SESSION_BYTES + session.intake().decoder().heldBytes() + (block == null ? 0 : block.bytes())
+        + session.unsent();
   }
 
   private static String subscriptions(Subscriptions all) {
@@ -46,7 +53,7 @@ public final class ClientInfo {
     return tracking == null ? -1 : tracking.to().redirect();
   }
 
-  private static String flags(Session session) {
+  public static String flags(Session session) {
     StringBuilder flags = new StringBuilder();
     if (session.state().monitors()) flags.append('O');
     if (session.isReplica()) flags.append('S');

@@ -110,9 +110,10 @@ public final class ClientRegistry {
   }
 
   /** The same with each loop as a whole. */
-  <T> void askLoops(Loop caller, Function<FrontLoop, T> question, Consumer<List<T>> answers) {
+  public <T> void askLoops(Loop caller, Function<FrontLoop, T> question, Consumer<List<T>> answers) {
     List<T> all = new ArrayList<>();
     List<FrontLoop> asked = List.copyOf(loops);
+    if (asked.isEmpty()) caller.execute(() -> answers.accept(all));
     AtomicInteger missing = new AtomicInteger(asked.size());
     for (FrontLoop each : asked) {
       each.loop().execute(() -> {

@@ -10,6 +10,7 @@ import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.client.CloseLog;
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.client.Connection;
+import io.vertikv.resp.session.stats.KeySampler;
 import io.vertikv.resp.session.stats.LoopStatistics;
 import io.vertikv.resp.session.stats.StageTimes;
 import io.vertikv.resp.trace.LoopTracer;
@@ -44,6 +45,7 @@ public final class FrontLoop {
   private final LoopStatistics statistics;
   private final StageTimes stageTimes = new StageTimes();
   private final LoopTracer tracer;
+  private final KeySampler keySampler = new KeySampler();
   private final Dispatch dispatcher;
   private final TurnBatcher turn;
   private final LoopLoad load;
@@ -154,6 +156,8 @@ public final class FrontLoop {
 
   public LoopTracer tracer() { return tracer; }
 
+  public KeySampler keySampler() { return keySampler; }
+
   Dispatch dispatcher() { return dispatcher; }
 
   public TurnBatcher turn() { return turn; }
@@ -225,6 +229,7 @@ public final class FrontLoop {
   public void executed(Session session, BoundCommand route, Args args, long nanos, RespReply failure) {
     int index = route.index;
     statistics.ran(index, nanos);
+    keySampler.ran(route, args);
     // An EXEC that has begun is shown behind what it runs.
     if (frontEnd.clients().isMonitored() && (!route.isExec || failure != null)) monitors.ran(session, route, args);
     long slowMicros = frontEnd.config().slowMicros();
@@ -286,6 +291,7 @@ public final class FrontLoop {
     // First, so that a sweep that fails is not the last one.
     sweep = loop.schedule(SWEEP_MILLIS, this::sweep);
     statistics.secondPassed();
+    keySampler.secondPassed();
     closeLog.summarize();
     backlog.sweep();
     // A reply that was given up has left its room again, and would lack it again.

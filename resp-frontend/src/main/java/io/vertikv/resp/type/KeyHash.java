@@ -10,17 +10,22 @@ public final class KeyHash {
 
   /** Redis Cluster's slot: CRC16 (XMODEM) of the hash tag, or of the whole key, modulo 16384. */
   public static int slot(byte[] key) {
-    int from = 0;
-    int to = key.length;
-    int open = indexOf(key, '{', 0);
+    return slot(key, 0, key.length);
+  }
+
+  /** The same for a key within a larger array. */
+  public static int slot(byte[] bytes, int offset, int length) {
+    int from = offset;
+    int to = offset + length;
+    int open = indexOf(bytes, '{', from, to);
     if (open >= 0) {
-      int close = indexOf(key, '}', open + 1);
+      int close = indexOf(bytes, '}', open + 1, to);
       if (close > open + 1) {
         from = open + 1;
         to = close;
       }
     }
-    return crc16(key, from, to) & SLOTS - 1;
+    return crc16(bytes, from, to) & SLOTS - 1;
   }
 
   /** Four bytes a step: byte by byte, each look-up waits for the one before it. */
@@ -58,8 +63,8 @@ public final class KeyHash {
 
   private static int scramble(int block) { return Integer.rotateLeft(block * 0xcc9e2d51, 15) * 0x1b873593; }
 
-  private static int indexOf(byte[] bytes, char wanted, int from) {
-    for (int i = from; i < bytes.length; i++) if (bytes[i] == wanted) return i;
+  private static int indexOf(byte[] bytes, char wanted, int from, int to) {
+    for (int i = from; i < to; i++) if (bytes[i] == wanted) return i;
     return -1;
   }
 

@@ -57,6 +57,9 @@ public final class AdminBackend {
 
   public void open(ClusterAdmin admin) { this.admin = admin; }
 
+  /** Once the store has been opened. */
+  public NodeQuestions questions() { return admin.questions(); }
+
   public void open(PlacementPages placement) { this.placement = placement; }
 
   /** Null: not yet. */

@@ -3,8 +3,9 @@ package io.vertikv.server.admin;
 import io.vertikv.placement.host.PlacementAnswer;
 import io.vertikv.placement.host.PlacementClient;
 import io.vertikv.placement.host.PlacementRequest;
-import io.vertikv.raft.RaftStatus;
+import io.vertikv.server.admin.LocalGroups.Member;
 import io.vertikv.server.core.NodeCore;
+import io.vertikv.server.core.NodePorts;
 import io.vertikv.server.core.PlacementPeer;
 import io.vertikv.server.core.StoreGroups;
 import io.vertikv.server.core.StoreLinks;
@@ -17,6 +18,7 @@ import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -26,21 +28,15 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -52,7 +48,7 @@ import java.util.stream.Stream;
  * answer                   JSON {"state": done | working | absent | refused, "text": …}
  * </pre>
  *
- * <p>{@code absent} is a refusal for want of a store that may be on its way: a store that was just started is heard of by
+ * <p>Requests of this kind also carry the {@link NodeQuestions}. {@code absent} is a refusal for want of a store that may be on its way: a store that was just started is heard of by
  * the others, and connected with them, a little after it says that it is ready.
  */
 public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
@@ -72,9 +68,6 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
 
   private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** A group with its name and its members, which are used only on its loop. */
-  public record Member(String name, Loop loop, RaftGroup group, GroupMembers members) {}
-
   /** What is known of the stores. */
   public record Stores(String cluster, long clusterId, long self, Supplier<Map<Long, StoreAddress>> addresses,
       LongPredicate reaches) {}
@@ -84,15 +77,22 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
   private final Stores stores;
   private final PlacementClient placement;
   private final Supplier<List<Member>> groups;
+  private final NodeQuestions questions;
+  private final LocalGroups local;
+  private final ReplicaProgress replicas;
 
   /** @param groups those that have a replica here, in the order in which an operator's goal is sought */
-  public ClusterAdmin(Loop loop, Transport transport, Stores stores, PlacementClient placement,
-      Supplier<List<Member>> groups) {
+  private ClusterAdmin(Loop loop, Transport transport, Stores stores, PlacementClient placement,
+      Supplier<List<Member>> groups, LongPredicate understandsQuestions) {
     this.placement = placement;
     this.loop = loop;
     this.transport = transport;
     this.stores = stores;
     this.groups = groups;
+    questions = new NodeQuestions(loop, transport, new NodeQuestions.Peers(stores.self,
+        () -> stores.addresses.get().keySet(), stores.reaches, understandsQuestions));
+    local = new LocalGroups(loop, groups);
+    replicas = new ReplicaProgress(questions, local);
   }
 
   /** Creates the admin of a node, and registers it for the requests of other stores. */
@@ -102,10 +102,18 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
     Stores stores = new Stores(member.cluster(), member.identity().cluster(), member.store(), member.addresses(),
         links::reaches);
     ClusterAdmin admin = new ClusterAdmin(links.home(), links.transport(links.home()), stores,
-        core.placement().client(), () -> groupsOf(core));
+        core.placement().client(), () -> groupsOf(core), store -> understandsQuestions(core.store().ports(), store));
     core.store().handle(RequestKind.ADMIN, admin);
     return admin;
   }
+
+  /** A question leaves nothing behind, so upgraded nodes need not wait for the others. */
+  private static boolean understandsQuestions(NodePorts ports, long store) {
+    return ports.version().supports(Feature.NODE_QUESTIONS)
+        || ports.links().versionOf(store).filter(its -> its.newest() >= Feature.NODE_QUESTIONS.since()).isPresent();
+  }
+
+  public NodeQuestions questions() { return questions; }
 
   private static List<Member> groupsOf(NodeCore core) {
     PlacementPeer placement = core.placementPeer();
@@ -121,7 +129,19 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
   /** Any thread. */
   Future<JsonObject> status() {
     Promise<JsonObject> promise = Promise.promise();
-    loop.execute(() -> inEach(ClusterAdmin::group, all -> promise.complete(look(all))));
+    loop.execute(() -> local.inEach(ReplicaViews::of, all -> promise.complete(look(all))));
+    return promise.future();
+  }
+
+  /**
+   * The status with what all nodes know of their replicas. Any thread.
+   *
+   * @param limit of groups; those that are furthest behind are chosen
+   * @param group only this one; 0: any
+   */
+  Future<JsonObject> statusOfAll(int limit, long group) {
+    Promise<JsonObject> promise = Promise.promise();
+    loop.execute(() -> replicas.gather(limit, group, found -> promise.complete(found.addTo(look(List.of())))));
     return promise.future();
   }
 
@@ -143,23 +163,10 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
       agreed.run();
       return;
     }
-    inEach(member -> isKnown(member.group, store), known -> {
+    local.inEach(member -> isKnown(member.group(), store), known -> {
       if (known.contains(true)) tellPlacement(page, store, promise, agreed);
       else agreed.run();
     });
-  }
-
-  /** Asks about every group on its own loop, and delivers the answers in the groups' order on the home loop. */
-  private <T> void inEach(Function<Member, T> question, Consumer<List<T>> then) {
-    List<Member> all = groups.get();
-    List<T> answers = new ArrayList<>(Collections.nCopies(all.size(), null));
-    Map<Loop, List<Integer>> byLoop = IntStream.range(0, all.size()).boxed()
-        .collect(Collectors.groupingBy(i -> all.get(i).loop, LinkedHashMap::new, Collectors.toList()));
-    AtomicInteger missing = new AtomicInteger(byLoop.size());
-    byLoop.forEach((at, positions) -> at.execute(() -> {
-      for (int i : positions) answers.set(i, question.apply(all.get(i)));
-      if (missing.decrementAndGet() == 0) loop.execute(() -> then.accept(answers));
-    }));
   }
 
   private void tellPlacement(String page, long store, Promise<JsonObject> promise, Runnable agreed) {
@@ -185,14 +192,14 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
     Member member = rest.next();
     step(member, action, store, true, said -> {
       if (said.getString("state").equals("done")) act(action, store, rest, promise);
-      else promise.complete(said.put("text", member.name + ": " + said.getString("text")));
+      else promise.complete(said.put("text", member.name() + ": " + said.getString("text")));
     });
   }
 
   /** @param mayAsk the leader, when it is elsewhere; who was asked for it asks nobody else */
   private void step(Member member, Action action, long store, boolean mayAsk, Consumer<JsonObject> then) {
     boolean deaf = store != stores.self && !stores.reaches.test(store);
-    member.loop.execute(() -> {
+    member.loop().execute(() -> {
       String absent = action == Action.ADD_PEER ? absent(member, store, deaf) : null;
       Progress progress = absent == null ? here(member, action, store) : null;
       loop.execute(() -> {
@@ -205,19 +212,19 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
   }
 
   private Progress here(Member member, Action action, long store) {
-    if (!isKnown(member.group, store))
+    if (!isKnown(member.group(), store))
       return new Progress.Refused("there is no store " + store + " in this cluster: `vertikv ctl members` lists them");
     return switch (action) {
-      case ADD_PEER -> member.members.add(store);
-      case REMOVE_PEER -> member.members.remove(store);
-      case TRANSFER_LEADER -> member.members.lead(store);
+      case ADD_PEER -> member.members().add(store);
+      case REMOVE_PEER -> member.members().remove(store);
+      case TRANSFER_LEADER -> member.members().lead(store);
     };
   }
 
   /** Why a store cannot get a replica before it has come, or null; a learner that cannot be reached would be one more that is down. */
   private String absent(Member member, long store, boolean deaf) {
-    if (!isKnown(member.group, store)) return "there is no store " + store + " in this cluster: start it first";
-    if (member.group.leads() && deaf && !member.members.includes(store) && !member.members.wasRemoved(store))
+    if (!isKnown(member.group(), store)) return "there is no store " + store + " in this cluster: start it first";
+    if (member.group().leads() && deaf && !member.members().includes(store) && !member.members().wasRemoved(store))
       return "store " + store + " is not connected to the leader, store " + stores.self
           + ": start it, or check its network";
     return null;
@@ -229,7 +236,7 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
   }
 
   private void ask(long leader, Member member, Action action, long store, Consumer<JsonObject> then) {
-    byte[] body = new JsonObject().put("action", action.name()).put("store", store).put("group", member.group.id())
+    byte[] body = new JsonObject().put("action", action.name()).put("store", store).put("group", member.group().id())
         .encode().getBytes(StandardCharsets.UTF_8);
     byte[] payload = new byte[1 + body.length];
     payload[0] = (byte) RequestKind.ADMIN.code();
@@ -253,6 +260,7 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
       answer.accept(said.encode().getBytes(StandardCharsets.UTF_8));
       transport.flush();
     };
+    if (questions.answer(payload, reply)) return;
     Request request = Request.of(payload);
     Member member = request == null ? null : member(request.group);
     if (member == null) reply.accept(answer("refused", "store " + stores.self + " does not understand the request"));
@@ -273,7 +281,7 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
   }
 
   private Member member(long group) {
-    for (Member each : groups.get()) if (each.group.id() == group) return each;
+    for (Member each : groups.get()) if (each.group().id() == group) return each;
     return null;
   }
 
@@ -307,28 +315,5 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
         .put("address", address.toString()).put("connected", store == stores.self || stores.reaches.test(store))));
     return new JsonObject().put("cluster", stores.cluster).put("clusterId", Long.toHexString(stores.clusterId))
         .put("store", stores.self).put("stores", known).put("groups", new JsonArray(all));
-  }
-
-  private static JsonObject group(Member member) {
-    RaftGroup group = member.group;
-    RaftStatus status = group.status();
-    JsonArray members = new JsonArray();
-    for (int i = 0; i < status.membership().peers().size(); i++) members.add(peer(group, status, i));
-    return new JsonObject().put("group", group.id()).put("name", member.name).put("peer", group.peer())
-        .put("role", status.soft().role().name()).put("leaderStore", group.leaderStore()).put("term", group.term())
-        .put("lastIndex", status.lastIndex()).put("commitIndex", status.commitIndex())
-        .put("appliedIndex", status.appliedIndex()).put("members", members);
-  }
-
-  private static JsonObject peer(RaftGroup group, RaftStatus status, int position) {
-    long peer = status.membership().peers().at(position);
-    JsonObject told = new JsonObject().put("peer", peer).put("store", group.addresses().storeOf(peer))
-        .put("votes", status.membership().isVoter(peer));
-    for (RaftStatus.PeerStatus each : status.peers()) {
-      if (each.peer() == peer) {
-        told.put("matchedIndex", each.matched()).put("state", each.state().name()).put("answers", each.active());
-      }
-    }
-    return told;
   }
 }

@@ -30,7 +30,7 @@ record ClusterPages(Vertx vertx, AdminBackend backend) {
   }
 
   void mount(AdminRoutes routes) {
-    routes.at(CLUSTER, _ -> cluster(ClusterAdmin::status));
+    routes.at(CLUSTER, context -> status(new PageQuery(AdminRequest.of(context).parameters())));
     routes.below(CLUSTER + "/",
         context -> isChange(context) ? changeMembers(context) : Future.succeededFuture(backend.notFound()));
     routes.below(PlacementPages.PATH, this::placement);
@@ -38,6 +38,19 @@ record ClusterPages(Vertx vertx, AdminBackend backend) {
   }
 
   private static boolean isChange(RoutingContext context) { return context.request().method() == HttpMethod.POST; }
+
+  private Future<AdminPage> status(PageQuery query) {
+    try {
+      if (query.choice("replicas", List.of("own", "all"), word -> word).equals("own"))
+        return cluster(ClusterAdmin::status);
+      int limit = query.number("limit", 1, ReplicaProgress.GROUPS_MAX).map(Long::intValue)
+          .orElse(ReplicaProgress.GROUPS_DEFAULT);
+      long group = query.number("group", 1, Long.MAX_VALUE).orElse(0L);
+      return cluster(admin -> admin.statusOfAll(limit, group));
+    } catch (IllegalArgumentException wrong) {
+      return Future.succeededFuture(AdminPage.text(400, wrong.getMessage()));
+    }
+  }
 
   private Future<AdminPage> changeMembers(RoutingContext context) {
     Optional<ClusterAdmin.Action> action = ClusterAdmin.Action

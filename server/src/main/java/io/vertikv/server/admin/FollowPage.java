@@ -31,7 +31,10 @@ public final class FollowPage {
     this.understood = understood;
   }
 
-  JsonObject status() {
+  JsonObject status() { return new JsonObject().put("masters", masters(replication)); }
+
+  /** The masters that a node follows. Any thread. */
+  public static JsonArray masters(RedisReplication replication) {
     JsonArray masters = new JsonArray();
     for (RedisReplication.MasterLink link : replication.masters())
       masters.add(new JsonObject().put("master", link.host() + ":" + link.port())
@@ -39,7 +42,7 @@ public final class FollowPage {
           .put("offset", link.offset()).put("lagBytes", link.readOffset() - link.offset())
           .put("silentMillis", link.silentMillis())
           .put("losses", link.losses()).put("problem", link.problem()));
-    return new JsonObject().put("masters", masters);
+    return masters;
   }
 
   /** The status, and at a node that does not follow what the cluster has on record as missing. Blocks. */

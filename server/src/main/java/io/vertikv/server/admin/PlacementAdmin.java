@@ -9,12 +9,15 @@ import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.driver.PlacementQueries;
+import io.vertikv.placement.driver.StoreStatus;
 import io.vertikv.placement.host.PlacementHandler;
 import io.vertikv.placement.host.PlacementHost;
 import io.vertikv.placement.operator.AddOutcome;
 import io.vertikv.placement.operator.Operator;
 import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.Reason;
+import io.vertikv.placement.report.PeerRole;
+import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.version.ClusterUpgrade;
@@ -85,7 +88,7 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
       case "stores" -> ok(PlacementJson.stores(overview, upgrade).put("placementLeader", store));
       case "regions" -> PlacementJson.regions(question, overview).map(PlacementAdmin::ok)
           .orElseGet(() -> error(ABSENT, "no such region is known"));
-      case "operators" -> ok(PlacementJson.operators(overview));
+      case "operators" -> ok(PlacementJson.operators(question, overview));
       case "schedulers" -> ok(PlacementJson.schedulers(overview));
       case "config" -> ok(PlacementJson.config(overview));
       case "barriers" -> ok(PlacementJson.barriers(overview.record()));
@@ -114,6 +117,7 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
       case "stores/forget" -> propose(new ClusterCommand.ForgetStore(question.number("store")), reply);
       case "stores/expel" -> expel(question.number("store"), record, reply);
       case "regions/split" -> split(SplitRequest.of(question, overview), reply);
+      case "regions/transfer" -> reply.accept(transfer(question.number("id"), question.number("store"), overview));
       case "stores/add" -> mayAdd(question.number("store"), overview, reply);
       default -> reply.accept(error(ABSENT, "nothing can be changed at " + question.page()));
     }
@@ -149,6 +153,25 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
     if (operators.isEmpty() && refused != null)
       reply.accept(error(later ? UNAVAILABLE : CONFLICT, "not now: " + refused.label()));
     else reply.accept(ok(new JsonObject().put("done", false).put("operators", operators)));
+  }
+
+  /** Moves the leader of one region. It may be repeated until it is done. */
+  private PlacementQuestion.Answer transfer(long id, long to, PlacementQueries overview) {
+    RegionEntry region = overview.region(id).orElse(null);
+    if (region == null) return error(ABSENT, "no such region is known");
+    if (region.leader().store() == to) return ok(new JsonObject().put("done", true).put("operators", new JsonArray()));
+    RegionPeer peer = region.peers().onStore(to);
+    if (peer == null || peer.role() != PeerRole.VOTER)
+      return error(CONFLICT, "store " + to + " has no voting replica of region " + id);
+    StoreStatus target = overview.store(to).orElse(null);
+    if (target == null || !target.state().takesMore() || target.record().draining() || !region.health().good(peer.id()))
+      return error(CONFLICT, "store " + to + " cannot lead: it is drained, leaving, unreachable or behind");
+    return switch (host.submit(id, new OperatorGoal.MoveLeader(to), "requested by an administrator").orElseThrow()) {
+      case AddOutcome.Added(Operator operator) ->
+        ok(new JsonObject().put("done", false).put("operators", JsonArray.of(operator.id())));
+      case AddOutcome.NotAdded(Reason reason) ->
+        error(reason == Reason.REGION_BUSY ? UNAVAILABLE : CONFLICT, "not now: " + reason.label());
+    };
   }
 
   /** Before its replicas are taken away by hand, so that they are not given back. Asked again and again. */

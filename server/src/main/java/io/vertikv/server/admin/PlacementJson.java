@@ -8,6 +8,9 @@ import io.vertikv.placement.driver.RegionCondition;
 import io.vertikv.placement.driver.SchedulerStatus;
 import io.vertikv.placement.driver.StoreStatus;
 import io.vertikv.placement.operator.Operator;
+import io.vertikv.placement.operator.OperatorGoal;
+import io.vertikv.placement.operator.OperatorStatus;
+import io.vertikv.placement.operator.OperatorTable;
 import io.vertikv.placement.report.RegionDescriptor;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.report.StoreReport;
@@ -87,26 +90,35 @@ final class PlacementJson {
       byte[] key = question.parameter("key").get().getBytes(StandardCharsets.UTF_8);
       return overview.regionAt(Bytes.of(RedisKeys.header(0, key))).map(region -> one(region, overview));
     }
-    List<RegionEntry> found = some(question, overview);
+    int limit = limit(question, ROWS_MAX);
+    List<RegionEntry> found = some(question, overview, limit);
     JsonArray rows = new JsonArray();
     found.forEach(region -> rows.add(region(region)));
     return Optional.of(new JsonObject().put("known", overview.regionCount()).put("gaps", overview.gaps())
         .put("collecting", overview.collecting())
-        .put("more", rows.size() == ROWS_MAX && overview.regionCount() > ROWS_MAX)
+        .put("more", rows.size() == limit && overview.regionCount() > limit)
         .put("regions", rows));
   }
 
-  private static List<RegionEntry> some(PlacementQuestion question, PlacementQueries overview) {
-    if (question.parameter("store").isPresent()) return overview.regionsOf(question.number("store"), ROWS_MAX);
+  private static List<RegionEntry> some(PlacementQuestion question, PlacementQueries overview, int limit) {
+    if (question.parameter("store").isPresent()) return overview.regionsOf(question.number("store"), limit);
     if (question.parameter("hot").isPresent())
-      return overview.hottest(question.parameter("hot").get().equals("write"), ROWS_MAX);
+      return overview.hottest(question.parameter("hot").get().equals("write"), limit);
     if (question.parameter("state").isPresent()) {
       String state = question.parameter("state").get();
       for (RegionCondition each : RegionCondition.values())
-        if (word(each).equals(state)) return overview.regions(each, ROWS_MAX);
+        if (word(each).equals(state)) return overview.regions(each, limit);
       throw new IllegalArgumentException("there is no state " + state);
     }
-    return overview.regionsFrom(Bytes.EMPTY, ROWS_MAX);
+    byte[] from = HexFormat.of().parseHex(question.parameter("from").orElse(""));
+    return overview.regionsFrom(Bytes.of(from), limit);
+  }
+
+  private static int limit(PlacementQuestion question, int most) {
+    if (question.parameter("limit").isEmpty()) return most;
+    long limit = question.number("limit");
+    if (limit < 1 || limit > most) throw new IllegalArgumentException("limit must be from 1 to " + most);
+    return (int) limit;
   }
 
   private static JsonObject one(RegionEntry region, PlacementQueries overview) {
@@ -138,20 +150,39 @@ final class PlacementJson {
 
   private static String hex(Bytes key) { return HexFormat.of().formatHex(key.array()); }
 
-  static JsonObject operators(PlacementQueries overview) {
-    return new JsonObject().put("running", operators(overview.operators()))
-        .put("history", operators(overview.history()));
+  /** {@code limit} keeps the newest of the history. */
+  static JsonObject operators(PlacementQuestion question, PlacementQueries overview) {
+    int skipped = Math.max(0, overview.history().size() - limit(question, OperatorTable.HISTORY_MAX));
+    return new JsonObject().put("running", operators(overview.operators(), overview.nowMillis()))
+        .put("history", operators(overview.history().stream().skip(skipped).toList(), overview.nowMillis()));
   }
 
-  private static JsonArray operators(Collection<Operator> operators) {
+  private static JsonArray operators(Collection<Operator> operators, long nowMillis) {
     JsonArray all = new JsonArray();
     for (Operator operator : operators) {
+      boolean runs = operator.status() == OperatorStatus.RUNNING;
       all.add(new JsonObject().put("operator", operator.id()).put("region", operator.region())
-          .put("kind", word(operator.kind())).put("wish", operator.wish().toString())
+          .put("kind", word(operator.kind())).put("wish", operator.wish().toString()).put("what", what(operator.wish()))
           .put("steps", operator.steps().size()).put("done", operator.done())
-          .put("status", word(operator.status())).put("reason", operator.reason()));
+          .put("status", word(operator.status())).put("reason", operator.reason())
+          .put("ageMillis", nowMillis - operator.createdMillis())
+          .put("tookMillis", runs ? null : operator.endedMillis() - operator.createdMillis()));
     }
     return all;
+  }
+
+  private static String what(OperatorGoal goal) {
+    return switch (goal) {
+      case OperatorGoal.AddReplica add -> "Add a " + (add.voter() ? "replica" : "learner") + " on store " + add.store();
+      case OperatorGoal.ReplaceReplica move ->
+        "Move the replica from store " + move.fromStore() + " to store " + move.toStore();
+      case OperatorGoal.RemoveReplica remove -> "Remove the replica on store " + remove.store();
+      case OperatorGoal.PromoteReplica promote -> "Let the learner on store " + promote.store() + " vote";
+      case OperatorGoal.MoveLeader move -> "Move the leader to store " + move.toStore();
+      case OperatorGoal.FinishJoint _ -> "Finish a change of members";
+      case OperatorGoal.SplitRegion split -> "Split into " + split.pieces() + " regions";
+      case OperatorGoal.MergeInto merge -> "Merge into region " + merge.target();
+    };
   }
 
   static JsonObject schedulers(PlacementQueries overview) {

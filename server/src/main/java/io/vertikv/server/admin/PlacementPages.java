@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** /placement/… of the admin port: takes the question to the placement leader, whose {@link PlacementAdmin} answers. Any thread. */
 public final class PlacementPages {
@@ -29,6 +30,13 @@ public final class PlacementPages {
     loop.execute(() -> client.ask(new PlacementRequest.Question(question), PATIENCE_MILLIS,
         answer -> promise.complete(told(answer))));
     return promise.future();
+  }
+
+  /** Reads a page. Call it on the loop, where the answer comes too, perhaps before this returns. */
+  public void look(String page, Map<String, String> parameters, long patienceMillis,
+      Consumer<PlacementQuestion.Answer> then) {
+    String question = new PlacementQuestion(false, page, parameters).text();
+    client.ask(new PlacementRequest.Question(question), patienceMillis, answer -> then.accept(told(answer)));
   }
 
   private static PlacementQuestion.Answer told(PlacementAnswer answer) {

@@ -70,7 +70,9 @@ public enum Feature {
   /** A forwarded command may carry the id of its trace. */
   TRACED_OPERATIONS(10),
   /** Stores have names and may share an address; placement says when a store is ready, and a store says that it is stopping. */
-  STORE_NAMES(10);
+  STORE_NAMES(10),
+  /** Stores ask each other for their load, health, clients and replicas. */
+  NODE_QUESTIONS(10);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

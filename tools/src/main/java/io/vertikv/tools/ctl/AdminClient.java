@@ -42,6 +42,11 @@ final class AdminClient {
     return ask(request("/cluster").GET().build());
   }
 
+  /** The status with what all nodes know of their replicas. */
+  JsonObject members(String parameters) throws InterruptedException {
+    return ask(request("/cluster?replicas=all&" + parameters).GET().build());
+  }
+
   JsonObject act(String action, long store) throws InterruptedException {
     return ask(request("/cluster/" + action + "?store=" + store).POST(HttpRequest.BodyPublishers.noBody()).build());
   }

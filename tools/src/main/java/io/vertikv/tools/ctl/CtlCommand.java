@@ -3,7 +3,6 @@ package io.vertikv.tools.ctl;
 import io.vertikv.server.config.Variables;
 import io.vertikv.server.copy.RedisServer;
 import io.vertikv.server.shell.ExitCode;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,10 +15,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vertikv ctl}: status, members, add-peer, remove-peer, transfer-leader here; what placement knows and does in classes of its own. */
+/** {@code vertikv ctl}: status, add-peer, remove-peer, transfer-leader here; what placement knows and does in classes of its own. */
 @Command(name = "ctl", sortOptions = false, header = "Inspect and administer a cluster.",
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {StoresCommand.class, RegionsCommand.class, SplitCommand.class, OperatorsCommand.class,
+    subcommands = {MembersCommand.class, StoresCommand.class, RegionsCommand.class, SplitCommand.class,
+        OperatorsCommand.class,
         SchedulersCommand.class, PlacementConfigCommand.class, BarriersCommand.class, TimestampCommand.class,
         FollowCommand.class, UnsafeRecoverCommand.class})
 public final class CtlCommand implements Callable<Integer> {
@@ -65,15 +65,6 @@ public final class CtlCommand implements Callable<Integer> {
   @Command(name = "status", description = "Print this node's view of the stores and groups, as JSON.")
   int status() throws InterruptedException {
     return run(client -> out().println(client.status().encodePrettily()));
-  }
-
-  @Command(name = "members", description = "Print the stores with their leaders and followers, as a table.")
-  int members() throws InterruptedException {
-    return run(client -> {
-      JsonObject status = client.status();
-      if (json) out().println(status.encodePrettily());
-      else table(status);
-    });
   }
 
   @Command(name = "add-peer", description = "Add a voting replica on a running store.")
@@ -153,34 +144,6 @@ public final class CtlCommand implements Callable<Integer> {
             "not finished after " + seconds
                 + " s; the change does not continue automatically, so run the command again");
       Thread.sleep(PAUSE_MILLIS);
-    }
-  }
-
-  private void table(JsonObject status) {
-    out().printf("cluster %s (%s), as store %d sees it%n%n", status.getString("cluster"), status.getString("clusterId"),
-        status.getLong("store"));
-    out().printf("%-8s %-28s %s%n", "store", "address", "connected");
-    JsonArray stores = status.getJsonArray("stores");
-    for (int i = 0; i < stores.size(); i++) {
-      JsonObject store = stores.getJsonObject(i);
-      out().printf("%-8d %-28s %s%n", store.getLong("store"), store.getString("address"),
-          store.getBoolean("connected") ? "yes" : "no");
-    }
-    JsonArray groups = status.getJsonArray("groups");
-    for (int i = 0; i < groups.size(); i++) group(groups.getJsonObject(i));
-  }
-
-  private void group(JsonObject group) {
-    out().printf("%n%s (group %d): term %d, committed %d, led by store %d%n", group.getString("name"),
-        group.getLong("group"), group.getLong("term"), group.getLong("commitIndex"), group.getLong("leaderStore"));
-    out().printf("  %-8s %-8s %-8s %-12s %s%n", "peer", "store", "votes", "has", "answers");
-    JsonArray members = group.getJsonArray("members");
-    for (int i = 0; i < members.size(); i++) {
-      JsonObject member = members.getJsonObject(i);
-      boolean known = member.containsKey("matchedIndex");
-      out().printf("  %-8d %-8d %-8s %-12s %s%n", member.getLong("peer"), member.getLong("store"),
-          member.getBoolean("votes") ? "yes" : "learner", known ? member.getLong("matchedIndex").toString() : "",
-          known ? member.getBoolean("answers") ? "yes" : "no" : "");
     }
   }
 }

@@ -1,0 +1,38 @@
+package io.vertikv.server.insight;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The page "backups": the last backup, the retention leases, and replication from and to Redis, of all nodes. */
+final class BackupsPage {
+  private BackupsPage() {}
+
+  static JsonObject of(ClusterPulse pulse) {
+    return JsonObject.of("lastBackupAt", pulse.lastBackupAt() == 0 ? null : pulse.lastBackupAt(), "leases",
+        new JsonArray(leases(pulse)), "following", new JsonArray(ofAll(pulse, "following").toList()), "replicas",
+        new JsonArray(ofAll(pulse, "replicas").toList()), "missing", pulse.answers().missingJson());
+  }
+
+  /** Each lease once, as of the store where it is nearest to its limit. */
+  static List<JsonObject> leases(ClusterPulse pulse) {
+    Map<String, JsonObject> byName = new LinkedHashMap<>();
+    ofAll(pulse, "leases").sorted(Comparator.comparingDouble(BackupsPage::shareOfLimit).reversed())
+        .forEach(lease -> byName.putIfAbsent(lease.getString("name"), lease));
+    return List.copyOf(byName.values());
+  }
+
+  static double shareOfLimit(JsonObject lease) {
+    long bytesMax = lease.getLong("bytesMax");
+    return bytesMax <= 0 ? 0 : lease.getDouble("bytes") / bytesMax;
+  }
+
+  private static Stream<JsonObject> ofAll(ClusterPulse pulse, String field) {
+    return pulse.answering().entrySet().stream()
+        .flatMap(node -> node.getValue().objects(field).stream().map(row -> row.copy().put("store", node.getKey())));
+  }
+}

@@ -1,0 +1,62 @@
+package io.vertikv.server.insight;
+
+import io.vertikv.resp.session.stats.HotKey;
+import io.vertikv.server.admin.NodeQuestions;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * What all nodes said of themselves in one round of questions. Immutable.
+ *
+ * @param nodes   by store: the last pulse of each that has ever answered, also if it is missing
+ * @param down    stores that are not connected, or have been silent for more than a moment
+ * @param rates   the sum of those that answered
+ * @param hotKeys the hottest first
+ */
+record ClusterPulse(SortedMap<Long, Heard> nodes, NodeQuestions.Answers answers, Set<Long> down, Rates rates,
+    List<HotKey> hotKeys) {
+  static final long INTERVAL_MILLIS = 2_000;
+  static final int HOT_KEYS_MAX = 20;
+  static final ClusterPulse NONE = new ClusterPulse(new TreeMap<>(),
+      new NodeQuestions.Answers(new TreeMap<>(), new TreeMap<>()), Set.of(), Rates.NONE, List.of());
+
+  /** @param rates since its pulse before */
+  record Heard(NodePulse pulse, long atNanos, Rates rates) {}
+
+  ClusterPulse next(NodeQuestions.Answers round, long nowNanos) {
+    NavigableMap<Long, Heard> known = new TreeMap<>(nodes);
+    known.keySet().retainAll(round.missing().keySet());
+    round.given().forEach((store, json) -> known.put(store, heard(nodes.get(store), new NodePulse(json), nowNanos)));
+    List<Heard> answering = round.given().keySet().stream().map(known::get).toList();
+    Set<Long> lost = new TreeSet<>();
+    round.missing().forEach((store, why) -> {
+      boolean again = why == NodeQuestions.Absence.SILENT && answers.missing().containsKey(store);
+      if (again || why == NodeQuestions.Absence.NOT_CONNECTED) lost.add(store);
+    });
+    return new ClusterPulse(known, round, lost, answering.stream().map(Heard::rates).reduce(Rates.NONE, Rates::plus),
+        HotKey.hottest(answering.stream().flatMap(each -> each.pulse.hotKeys()), HOT_KEYS_MAX));
+  }
+
+  private static Heard heard(Heard before, NodePulse pulse, long nowNanos) {
+    boolean sameRun = before != null && before.pulse.startedAt() == pulse.startedAt();
+    return new Heard(pulse, nowNanos, sameRun ? Rates.between(before.pulse, pulse) : Rates.NONE);
+  }
+
+  /** By store: the pulses of this round. */
+  SortedMap<Long, NodePulse> answering() {
+    SortedMap<Long, NodePulse> all = new TreeMap<>();
+    answers.given().keySet().forEach(store -> all.put(store, nodes.get(store).pulse));
+    return all;
+  }
+
+  long clients() { return answering().values().stream().mapToLong(pulse -> pulse.number("clients")).sum(); }
+
+  /** 0: no node knows of a backup. */
+  long lastBackupAt() {
+    return nodes.values().stream().mapToLong(each -> each.pulse.number("lastBackupAt")).max().orElse(0);
+  }
+}

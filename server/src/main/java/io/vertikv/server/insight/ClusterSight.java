@@ -1,0 +1,83 @@
+package io.vertikv.server.insight;
+
+import io.vertikv.server.admin.NodeQuestions;
+import io.vertikv.txn.region.RegionRoute;
+import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
+
+/**
+ * The cluster as one node sees it at one moment: the last known state of placement, corrected by what the nodes say now. Immutable.
+ *
+ * @param stores the rows of /placement/stores by id, with one for each store that only this node knows of
+ */
+record ClusterSight(long wallMillis, ClusterPulse pulse, PlacementCopy.Readings placement,
+    SortedMap<Long, JsonObject> stores,
+    List<RegionRow> regions) {
+  /**
+   * What a node knows without asking.
+   *
+   * @param addresses  of the stores, its own included
+   * @param leaderless regions whose replica here has had no leader for a while
+   * @param leaderOf   a region, as its replica here knows it; otherwise 0
+   */
+  record Local(Map<Long, String> addresses, List<RegionRoute> routes, Set<Long> leaderless,
+      LongUnaryOperator leaderOf) {}
+
+  static ClusterSight of(long wallMillis, ClusterPulse pulse, PlacementCopy.Readings placement, Local local) {
+    return new ClusterSight(wallMillis, pulse, placement, stores(placement.stores().value(), local.addresses),
+        regions(placement.regions(), pulse.down(), local));
+  }
+
+  /** @param told null if placement has never answered */
+  static SortedMap<Long, JsonObject> stores(JsonObject told, Map<Long, String> addresses) {
+    SortedMap<Long, JsonObject> all = new TreeMap<>();
+    addresses.forEach(
+        (store, address) -> all.put(store, JsonObject.of("store", store, "state", "unknown", "address", address)));
+    if (told != null) NodeQuestions.objects(told, "stores").forEach(store -> all.put(store.getLong("store"), store));
+    return all;
+  }
+
+  /** A new placement leader knows only the regions that have a leader to report them, so the node's own routes fill the gaps. */
+  private static List<RegionRow> regions(LastKnown.Reading<PlacementCopy.Regions> told, Set<Long> down, Local local) {
+    Map<Long, RegionRow> all = new LinkedHashMap<>();
+    if (told.value() != null) told.value().rows().forEach(row -> all.put(row.id(), row));
+    if (told.value() == null || told.isStale() || !told.value().complete())
+      for (RegionRoute route : local.routes) all.computeIfAbsent(route.region(), _ -> RegionRow.of(route));
+    return all.values().stream()
+        .map(row -> row.seen(down, local.leaderless.contains(row.id()), local.leaderOf.applyAsLong(row.id()))).toList();
+  }
+
+  long count(RegionRow.Health health) { return regions.stream().filter(row -> row.health() == health).count(); }
+
+  /** Also those that only the replicas of other nodes have noticed. */
+  long leaderless() {
+    return pulse.answering().values().stream().mapToLong(node -> node.number("leaderless"))
+        .reduce(count(RegionRow.Health.LEADERLESS), Math::max);
+  }
+
+  /** The ids of the stores that match and are not removed. */
+  List<Long> storesWith(Predicate<JsonObject> test) {
+    return stores.values().stream().filter(store -> !store.getString("state").equals("removed")).filter(test)
+        .map(store -> store.getLong("store")).toList();
+  }
+
+  /** Those that this node does not reach, or from which placement hears nothing. */
+  List<Long> unreachable() {
+    Set<String> silent = placement.stores().isStale() ? Set.of() : Set.of("disconnected", "down");
+    return storesWith(
+        store -> pulse.down().contains(store.getLong("store")) || silent.contains(store.getString("state")));
+  }
+
+  /** A list of the pages operators and schedulers; empty if placement has never answered. */
+  List<JsonObject> activity(String field) {
+    JsonObject told = placement.activity().value();
+    return told == null ? List.of() : NodeQuestions.objects(told, field);
+  }
+}

@@ -1,0 +1,87 @@
+package io.vertikv.server.insight;
+
+import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.server.admin.AdminBackend;
+import io.vertikv.server.admin.NodeQuestions;
+import io.vertikv.server.admin.PlacementPages;
+import io.vertikv.server.node.NodeContext;
+import io.vertikv.server.node.Service;
+import io.vertikv.server.store.StoreService;
+import io.vertikv.store.loop.Loop;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.Set;
+
+/** Takes the cluster's pulse at intervals and keeps what it learns. It runs on the home loop. */
+public final class InsightService implements Service {
+  private final Loop loop;
+  private final NodeQuestions questions;
+  private final OwnPulse own;
+  private final PlacementCopy placement;
+  private final LoadHistory history = new LoadHistory();
+  private ClusterPulse pulse = ClusterPulse.NONE;
+  private Loop.Cancellable timer;
+  private volatile boolean stopped;
+
+  private InsightService(NodeContext context, StoreService store, FrontEnd frontEnd, NodeQuestions questions) {
+    this.questions = questions;
+    loop = store.loop();
+    own = new OwnPulse(context, store, frontEnd);
+    placement = new PlacementCopy(loop, new PlacementPages(loop, store.core().placement().client())::look);
+    questions.serve(NodePulse.TOPIC, (_, answer) -> answer.accept(own.answer()));
+    ClientPages.serve(questions, loop, frontEnd);
+  }
+
+  /** Adds the pages to the admin port, and the topics to the store. Before the store starts. */
+  public static InsightService open(NodeContext context, StoreService store, FrontEnd frontEnd, AdminBackend admin) {
+    InsightService service = new InsightService(context, store, frontEnd, admin.questions());
+    new InsightPages(context.vertx(), store.core(), frontEnd, service).addTo(admin);
+    return service;
+  }
+
+  @Override
+  public String name() { return "insight"; }
+
+  @Override
+  public Future<?> start() {
+    loop.execute(this::tick);
+    return Future.succeededFuture();
+  }
+
+  private void tick() {
+    if (stopped) return;
+    timer = loop.schedule(ClusterPulse.INTERVAL_MILLIS, this::tick);
+    own.look();
+    questions.askAll(NodePulse.TOPIC, new JsonObject(), this::heard);
+    placement.keepRecent();
+  }
+
+  private void heard(NodeQuestions.Answers answers) {
+    boolean first = pulse.nodes().isEmpty();
+    pulse = pulse.next(answers, loop.nanoTime());
+    if (!first)
+      history.add(loop.wallMillis(), pulse.rates(), pulse.clients(), answers.missing().size(), pulse.hotKeys());
+  }
+
+  @Override
+  public Future<?> stop() {
+    stopped = true;
+    loop.execute(() -> {
+      if (timer != null) timer.cancel();
+    });
+    return Future.succeededFuture();
+  }
+
+  /** False until the first round of questions has ended. */
+  boolean hasPulse() { return !pulse.nodes().isEmpty(); }
+
+  ClusterPulse pulse() { return pulse; }
+
+  LoadHistory history() { return history; }
+
+  PlacementCopy placement() { return placement; }
+
+  NodeQuestions questions() { return questions; }
+
+  Set<Long> leaderless() { return own.leaderless(); }
+}

@@ -1,0 +1,144 @@
+package io.vertikv.server.insight;
+
+import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.placement.time.Timestamps;
+import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.resp.replication.RedisReplication;
+import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.session.FrontLoop;
+import io.vertikv.resp.session.stats.HotKey;
+import io.vertikv.resp.session.stats.KeySampler;
+import io.vertikv.resp.session.stats.Statistics;
+import io.vertikv.server.admin.FollowPage;
+import io.vertikv.server.console.EscapedText;
+import io.vertikv.server.core.StoreStorage;
+import io.vertikv.server.lease.LeaseReadings;
+import io.vertikv.server.metrics.StoreReadings;
+import io.vertikv.server.node.NodeContext;
+import io.vertikv.server.store.StoreService;
+import io.vertikv.store.loop.Durations;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Writes this node's {@link NodePulse}. Only for the home loop. */
+final class OwnPulse {
+  private static final int LEASES_MAX = 32;
+
+  private final NodeContext context;
+  private final StoreService store;
+  private final FrontEnd frontEnd;
+  private final long startedAt;
+  private final Set<String> reading = new HashSet<>();
+  private final Set<String> writing = new HashSet<>();
+  private JsonObject condition = new JsonObject();
+  private Set<Long> leaderlessBefore = Set.of();
+  private volatile Set<Long> leaderless = Set.of();
+
+  OwnPulse(NodeContext context, StoreService store, FrontEnd frontEnd) {
+    this.context = context;
+    this.store = store;
+    this.frontEnd = frontEnd;
+    startedAt = store.loop().wallMillis();
+    for (int i = 0; i < frontEnd.routes().count(); i++) {
+      BoundCommand route = frontEnd.routes().at(i);
+      if (route.handler != null) (route.mode == Mode.READ ? reading : writing).add(route.name);
+    }
+  }
+
+  /** The regions here that had no leader at the last two looks, which an ordinary election does not outlast. Any thread. */
+  Set<Long> leaderless() {
+    return leaderless;
+  }
+
+  /** Reads what takes a pass over all regions, once for all nodes that ask. */
+  void look() {
+    Set<Long> now = Set.copyOf(store.core().routing().replicas().leaderless());
+    leaderless = now.stream().filter(leaderlessBefore::contains).collect(Collectors.toSet());
+    leaderlessBefore = now;
+    StoreReadings readings = store.readings();
+    StoreStorage storage = store.core().store().ports().storage();
+    condition = new JsonObject().put("notReady", notReady()).put("leaderless", leaderless.size())
+        .put("broken", readings.loop().broken()).put("stalled", readings.engine().stall().ordinal())
+        .put("engineErrors", readings.engine().backgroundErrors())
+        .put("slowScripts", frontEnd.scripts().figures().slow())
+        .put("busyPercent", Math.round(100 * readings.loop().busyShares().stream().reduce(0.0, Math::max)))
+        .put("diskCapacity", storage.space().capacity()).put("diskAvailable", storage.space().available())
+        .put("diskFull", Objects.requireNonNullElse(storage.room().lacking(), "")).put("slowScore", storage.slowScore())
+        .put("certificateExpiresAt", 0L).put("hotKeys", hotKeys());
+    putCopies(store.leases(), frontEnd.replication());
+  }
+
+  private JsonArray notReady() {
+    JsonArray failing = new JsonArray();
+    context.readiness().now().forEach((name, check) -> {
+      if (!check.passes()) failing.add(name + ": " + check.detail());
+    });
+    return failing;
+  }
+
+  private JsonArray hotKeys() {
+    Stream<HotKey> all = frontEnd.clients().loops().stream().flatMap(loop -> loop.keySampler().hotKeys().stream());
+    return new JsonArray(HotKey.hottest(all, ClusterPulse.HOT_KEYS_MAX).stream().map(NodePulse::encode).toList());
+  }
+
+  private void putCopies(LeaseReadings leases, RedisReplication replication) {
+    List<JsonObject> largest = leases.leases().stream().limit(LEASES_MAX)
+        .map(lease -> JsonObject.of("name", EscapedText.of(lease.name().array()), "since",
+            Timestamps.millis(lease.fromTs()),
+            "bytes", lease.bytes(), "bytesMax", leases.bytesMax()))
+        .toList();
+    List<JsonObject> replicas = replication.replicas().stream()
+        .map(replica -> JsonObject.of("address", replica.connection().host() + ":" + replica.connection().port(),
+            "online",
+            replica.online(), "lagMillis", replica.lagMillis(), "problem", replica.problem()))
+        .toList();
+    condition.put("lastBackupAt", Timestamps.millis(leases.lastBackupTs())).put("leases", new JsonArray(largest))
+        .put("following", FollowPage.masters(replication)).put("replicas", new JsonArray(replicas));
+  }
+
+  /** The counters as of now, and the rest as of the last {@link #look}. */
+  JsonObject answer() {
+    Statistics front = frontEnd.statistics();
+    Durations latency = frontEnd.stageTimes().whole();
+    JsonObject pulse = new JsonObject().mergeIn(condition).put("startedAt", startedAt)
+        .put("nanos", store.loop().nanoTime()).put("clients", front.connectedClients());
+    for (Rates.Counter counter : Rates.Counter.values()) {
+      pulse.put(counter.field, switch (counter) {
+        case COMMANDS -> JsonArray.of(front.commands());
+        case READS -> JsonArray.of(calls(front, reading));
+        case WRITES -> JsonArray.of(calls(front, writing));
+        case ERRORS -> JsonArray.of(front.errorReplies());
+        case INPUT_BYTES -> JsonArray.of(front.traffic().inputBytes());
+        case OUTPUT_BYTES -> JsonArray.of(front.traffic().outputBytes());
+        case LATENCY -> array(Durations.BUCKETS, latency::count);
+        case BAND_READS -> array(KeySampler.BANDS, band -> ofSamplers(sampler -> sampler.reads(band)));
+        case BAND_WRITES -> array(KeySampler.BANDS, band -> ofSamplers(sampler -> sampler.writes(band)));
+      });
+    }
+    return pulse;
+  }
+
+  private static long calls(Statistics front, Set<String> names) {
+    return front.byCommand().stream().filter(each -> names.contains(each.name()))
+        .mapToLong(Statistics.CommandStatistics::calls).sum();
+  }
+
+  private long ofSamplers(ToLongFunction<KeySampler> count) {
+    long sum = 0;
+    for (FrontLoop loop : frontEnd.clients().loops()) sum += count.applyAsLong(loop.keySampler());
+    return sum;
+  }
+
+  private static JsonArray array(int length, IntFunction<Long> value) {
+    return new JsonArray(IntStream.range(0, length).mapToObj(value).toList());
+  }
+}

@@ -1,0 +1,117 @@
+package io.vertikv.server.insight;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertikv.server.admin.NodeQuestions;
+import io.vertikv.server.admin.PageQuery;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DiagnosisTest {
+  private final MadeCluster cluster = new MadeCluster(4);
+
+  private List<String> found() {
+    return Diagnosis.of(cluster.sight()).stream().map(each -> PageQuery.word(each.severity()) + " " + each.id())
+        .toList();
+  }
+
+  @Test
+  void aHealthyClusterHasNoFindings() {
+    JsonObject page = OverviewPage.of(cluster.sight());
+    assertEquals(List.of("ok", "All is well.", "[]"),
+        List.of(page.getString("status"), page.getString("summary"), page.getJsonArray("findings").encode()));
+    assertEquals(List.of(3L, 4L, 400L, 6L),
+        Stream.of("storesUp", "regions", "bytes", "keys").map(page.getJsonObject("totals")::getLong).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      critical disk-full         | {"diskFull": "There is no room.", "diskCapacity": 1000}
+      warning disk-low           | {"diskCapacity": 1000, "diskAvailable": 99}
+      warning write-stall        | {"stalled": 1, "slowScore": 100}
+      warning disk-slow          | {"slowScore": 80}
+      warning engine-errors      | {"engineErrors": 1}
+      warning replicas-broken    | {"broken": 2}
+      warning slow-script        | {"slowScripts": 1}
+      info loop-busy             | {"busyPercent": 95}
+      warning not-ready          | {"notReady": ["store: catching up"]}
+      critical regions-leaderless| {"leaderless": 1, "notReady": ["data: no leader is known"]}
+      warning certificate        | {"certificateExpiresAt": 1800500000000}
+      critical certificate       | {"certificateExpiresAt": 1799999999999}
+      warning lease-large        | {"leases": [{"name": "a", "bytes": 6, "bytesMax": 10}]}
+      critical follow-failed     | {"following": [{"master": "r:1", "state": "failed", "problem": "x", "losses": 0}]}
+      warning follow-interrupted | {"following": [{"master": "r:1", "state": "connecting", "problem": "", "losses": 0}]}
+      warning follow-losses      | {"following": [{"master": "r:1", "state": "connected", "problem": "", "losses": 3}]}
+      """)
+  void aFaultOfANodeIsOneFinding(String finding, String pulse) {
+    cluster.nodes.get(2L).mergeIn(new JsonObject(pulse));
+    assertEquals(List.of(finding), found());
+  }
+
+  @Test
+  void whatIsWithinItsLimitsIsNoFinding() {
+    cluster.nodes.get(2L).mergeIn(new JsonObject(
+        """
+            {"diskCapacity": 1000, "diskAvailable": 100, "slowScore": 79, "busyPercent": 90, "certificateExpiresAt": 1802000000000,
+             "leases": [{"name": "a", "bytes": 5, "bytesMax": 10}]}"""));
+    assertEquals(List.of(), found());
+  }
+
+  @Test
+  void aMissingBackupIsAHintAndAnOldOneAWarning() {
+    cluster.nodes.values().forEach(JsonObject::clear);
+    assertEquals(List.of("info no-backup"), found());
+    cluster.nodes.get(3L).put("lastBackupAt", MadeCluster.NOW - TimeUnit.HOURS.toMillis(27));
+    assertEquals(List.of("warning backup-old"), found());
+  }
+
+  @Test
+  void oneLostStoreIsAWarningAndTwoAreTheLossOfTheQuorum() {
+    cluster.lose(3);
+    assertEquals(List.of("warning store-unreachable"), found());
+    assertEquals(
+        "Store 3 (node3) does not answer. All 4 regions have a replica out of service, so another failure may stop writes.",
+        Diagnosis.of(cluster.sight()).getFirst().text());
+    cluster.lose(2);
+    cluster.led = false;
+    assertEquals(List.of("critical no-quorum"), found());
+    assertEquals(List.of(2L, 3L), Diagnosis.of(cluster.sight()).getFirst().stores());
+    assertEquals("Not serving.", OverviewPage.of(cluster.sight()).getString("summary"));
+  }
+
+  @Test
+  void oneLateAnswerAndAShortElectionOfPlacementRaiseNoAlarm() {
+    assertEquals(List.of(), found());
+    cluster.nodes.remove(3L);
+    cluster.missing.put(3L, NodeQuestions.Absence.SILENT);
+    cluster.led = false;
+    assertEquals(List.of(), found());
+    assertEquals(List.of("warning store-unreachable"), found());
+    assertEquals(List.of("critical placement-unavailable", "warning store-unreachable"), found());
+  }
+
+  @Test
+  void whatAnOperatorHasBegunIsRecalled() {
+    cluster.stores.get(0).put("draining", true);
+    cluster.stores.get(1).put("state", "removing");
+    cluster.nodes.remove(3L);
+    cluster.missing.put(3L, NodeQuestions.Absence.OLDER);
+    cluster.schedulers.add(JsonObject.of("scheduler", "replica-repair", "runs", false))
+        .add(JsonObject.of("scheduler", "merge", "runs", false));
+    assertEquals(
+        List.of("warning scheduler-paused", "info store-drained", "info store-removing", "info mixed-versions"),
+        found());
+  }
+
+  @Test
+  void aRemovedStoreIsNotMissed() {
+    cluster.stores.add(JsonObject.of("store", 4, "state", "removed", "address", "node4", "draining", true));
+    cluster.missing.put(4L, NodeQuestions.Absence.NOT_CONNECTED);
+    assertEquals(List.of(), found());
+  }
+}
