@@ -5,6 +5,8 @@ import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.operator.Operator;
+import io.vertikv.placement.operator.OperatorKind;
+import io.vertikv.placement.operator.OperatorStatus;
 import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
 import io.vertikv.placement.report.RegionPeer;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.stream.Stream;
 
 /** Answers to an operator's questions. Lists of regions walk over all of them: for people, not for programs in a loop. */
 public final class PlacementQueries {
@@ -124,13 +127,29 @@ public final class PlacementQueries {
     return found;
   }
 
+  /** The number of regions in each condition, also where it is 0. Visits every region. */
+  public Map<RegionCondition, Integer> regionCounts() {
+    Map<RegionCondition, Integer> counts = new EnumMap<>(RegionCondition.class);
+    for (RegionCondition condition : RegionCondition.values()) {
+      int count = 0;
+      for (RegionEntry region : view.regions().all()) if (is(region, condition)) count++;
+      counts.put(condition, count);
+    }
+    return counts;
+  }
+
+  private int demanded(RegionEntry region) {
+    int replicas = 0;
+    for (Demand demand : view.demands(region)) replicas += demand.count();
+    return replicas;
+  }
+
   private boolean is(RegionEntry region, RegionCondition condition) {
-    int demanded = view.demands(region).stream().mapToInt(Demand::count).sum();
     return switch (condition) {
       case DOWN_PEER -> !region.health().down().isEmpty();
       case PENDING_PEER -> !region.health().pending().isEmpty();
-      case MISSING_PEER -> region.peers().size() < demanded;
-      case EXTRA_PEER -> region.peers().size() > demanded;
+      case MISSING_PEER -> region.peers().size() < demanded(region);
+      case EXTRA_PEER -> region.peers().size() > demanded(region);
       case LOST_STORE -> region.peers().list().stream().anyMatch(this::lost);
       case JOINT -> region.peers().isJoint();
       case OVERSIZED -> region.bytes() > view.get(PlacementSetting.SPLIT_REGION_BYTES)
@@ -165,6 +184,11 @@ public final class PlacementQueries {
   /** The last that have ended, oldest first. */
   public Collection<Operator> history() {
     return view.operators().history();
+  }
+
+  /** The number of operators that have ended in this way, in this leader's term. */
+  public long ended(OperatorStatus how) {
+    return Stream.of(OperatorKind.values()).mapToLong(kind -> view.operators().ended(kind, how)).sum();
   }
 
   public Optional<Operator> operatorOf(long region) { return Optional.ofNullable(view.operators().of(region)); }

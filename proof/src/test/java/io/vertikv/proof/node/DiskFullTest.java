@@ -73,10 +73,15 @@ class DiskFullTest {
       String refusal = null;
       while (refusal == null) refusal = refusal(() -> client.set("key", VALUE));
       assertEquals(FULL + "200 MiB are free, less than disk.free-min, which is 256 MiB.", refusal);
+      Scrape metrics = Scrape.of(node.adminPort());
+      assertEquals(1, metrics.figure("vertikv_disk_full"));
+      assertEquals(200 << 20, metrics.figure("vertikv_disk_free_bytes"));
+      assertEquals(256 << 20, metrics.figure("vertikv_disk_free_min_bytes"));
       assertEquals(VALUE, client.get("key"));
       assertEquals(1, client.del("key"));
       volume.freeBytes.set(300L << 20);
       await(client);
+      assertEquals(0, Scrape.of(node.adminPort()).figure("vertikv_disk_full"));
     }
   }
 

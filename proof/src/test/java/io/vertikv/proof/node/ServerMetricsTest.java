@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.resp.session.stats.Stage;
+import io.vertikv.store.rpc.net.TestAuthority;
+import io.vertikv.store.rpc.net.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 
@@ -28,7 +32,6 @@ class ServerMetricsTest {
   private static final Path PAGE = Path.of("../docs/metrics.md");
   private static final int ROUNDS = 40;
   private static final int PER_ROUND = 16;
-  private static final int SCRAPES_MAX = 1_000;
 
   private static RunningNode node;
   private static Scrape scrape;
@@ -36,19 +39,22 @@ class ServerMetricsTest {
   private static double seenByClients;
 
   @BeforeAll
-  static void work() {
-    node = RunningNode.start(Map.of("sync", "always"));
+  @Timeout(120)
+  static void work(@TempDir Path certificates) throws IOException {
+    TlsFiles files = new TestAuthority("ours").writeTo(certificates, true);
+    node = RunningNode.start(Map.of("sync", "always", "tls.cluster", "true", "tls.cert-file",
+        files.certificate().toString(), "tls.key-file", files.key().toString(), "tls.ca-cert-file",
+        files.authority().orElseThrow().toString()));
     try (Jedis one = new Jedis(node.host(), node.port()); Jedis two = new Jedis(node.host(), node.port())) {
       for (int round = 0; round < ROUNDS; round++) seenByClients += round(one, two, round);
       one.sendCommand(() -> "NOSUCH".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
     } catch (redis.clients.jedis.exceptions.JedisDataException expected) {
       assertTrue(expected.getMessage().startsWith("ERR unknown command"), expected.getMessage());
     }
-    // Those of the Java process are added after the ports are open.
-    for (int i = 0; i < SCRAPES_MAX; i++) {
-      scrape = Scrape.of(node.adminPort());
-      if (scrape.help().containsKey("vertikv_netty_heap_bytes")) return;
-    }
+    // Those of the Java process are added after the ports are open, and those of placement after its first reports.
+    do scrape = Scrape.of(node.adminPort());
+    while (!scrape.has("vertikv_netty_heap_bytes") || scrape.figures().getOrDefault("vertikv_placement_regions", 0.0) == 0
+        || scrape.figure("vertikv_placement_stores{state=\"serving\"}") == 0);
   }
 
   private static double round(Jedis one, Jedis two, int round) {
@@ -113,6 +119,23 @@ class ServerMetricsTest {
     while (given < ROUNDS) given = Scrape.of(node.adminPort()).figure("vertikv_timestamps_total");
     // A batch takes one, and has at least one write; so does a leader's start.
     assertTrue(given <= ROUNDS * PER_ROUND + 1, given + " timestamps");
+  }
+
+  @Test
+  void aSingleNodeIsAHealthyClusterOfOneStore() {
+    assertEquals(1, scrape.figure("vertikv_ready"));
+    assertEquals(1, scrape.figure("vertikv_store_info{store=\"1\"}"));
+    assertEquals(0, scrape.figure("vertikv_placement_store_draining{store=\"1\"}"));
+    assertEquals(0, scrape.figure("vertikv_placement_regions_in_state{state=\"missing-peer\"}"));
+    assertEquals(0, scrape.figure("vertikv_placement_scheduler_paused{scheduler=\"replica-repair\"}"));
+    assertEquals(1, scrape.figure("vertikv_placement_scheduler_paused{scheduler=\"merge\"}"));
+  }
+
+  @Test
+  void certificatesShowTheirExpiry() {
+    for (String file : List.of("cert-file", "ca-cert-file"))
+      assertEquals(Instant.parse("2120-01-01T00:00:00Z").getEpochSecond(),
+          scrape.figure("vertikv_certificate_expiry_timestamp_seconds{file=\"" + file + "\"}"));
   }
 
   /** Prometheus adds suffixes to a histogram's name; families are what is documented. */

@@ -201,7 +201,19 @@ public final class ServerMetrics implements MultiCollector {
       counter("vertikv_engine_background_errors", "Failed flushes and compactions.",
           now -> now.store().engine().backgroundErrors()));
 
+  private static final List<MetricFamily<?>> DISK = List.of(
+      gauge("vertikv_disk_capacity_bytes", "Size of the file system of the data folder.",
+          now -> now.store().disk().capacityBytes()),
+      gauge("vertikv_disk_used_bytes", "Space taken by RocksDB's tables and the Raft log.",
+          now -> now.store().disk().usedBytes()),
+      gauge("vertikv_disk_free_bytes", "Free space that this process may use.", now -> now.store().disk().freeBytes()),
+      gauge("vertikv_disk_free_min_bytes", "The free space below which the disk is full: disk.free-min.",
+          now -> now.store().disk().freeBytesMin()),
+      gauge("vertikv_disk_full", "1 if commands that add data are refused.", now -> now.store().disk().full() ? 1 : 0),
+      gauge("vertikv_disk_slow_score", "The store's slow score, from 1 to 100.", now -> now.store().disk().slowScore()));
+
   private static final List<MetricFamily<?>> CLUSTER = List.of(
+      info("vertikv_store", "The id of this node's store.", "store", now -> Long.toString(now.store().id())),
       info("vertikv_build", "The release that this node runs.", "version",
           now -> now.store().version().node().program()),
       gauge("vertikv_cluster_version", "The cluster version, as known to this node.",
@@ -266,7 +278,8 @@ public final class ServerMetrics implements MultiCollector {
   public MetricSnapshots collect() {
     ServerReadings now = readings.get();
     MetricSnapshots.Builder all = MetricSnapshots.builder();
-    Stream.of(FRONT_END, DATA, REGION, TRANSACTIONS, LOG, ENGINE, CLUSTER).flatMap(List::stream)
+    Stream.of(FRONT_END, DATA, REGION, TRANSACTIONS, LOG, ENGINE, DISK, CLUSTER, PlacementMetrics.ALL)
+        .flatMap(List::stream)
         .forEach(family -> all.metricSnapshot(family.snapshot(now)));
     return all.build();
   }

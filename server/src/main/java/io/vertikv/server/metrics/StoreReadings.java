@@ -9,12 +9,23 @@ import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.coordinate.TransactionCounters;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import java.util.List;
+import java.util.Optional;
 
 /** What a store has to tell metrics at one moment; what lies on its loop, as of a second ago. */
 public record StoreReadings(OfLoop loop, RegionMeters region, EngineStats engine, LogWriter.Counters log,
     long logQueueBytes,
     long logLiveBytes, Durations syncs, long garbageForgotten, RpcCounters wire,
-    TransactionCounters transactions, long safePointLagMillis, ClusterVersion version) {
+    TransactionCounters transactions, long safePointLagMillis, ClusterVersion version, long id, OfDisk disk,
+    Optional<PlacementReadings> placement) {
+
+  /**
+   * The file system of the data folder.
+   *
+   * @param usedBytes by the engine's tables and the Raft log
+   * @param full      commands that add data are refused
+   */
+  public record OfDisk(long capacityBytes, long usedBytes, long freeBytes, long freeBytesMin, boolean full,
+      int slowScore) {}
 
   /**
    * What only the loops of the regions may look at; figures of several are added up.

@@ -9,6 +9,7 @@ import io.vertikv.server.config.EffectiveConfig;
 import io.vertikv.server.config.LogFormat;
 import io.vertikv.server.metrics.JvmMeters;
 import io.vertikv.server.metrics.LoopLag;
+import io.vertikv.server.metrics.NodeMeters;
 import io.vertikv.server.node.Certificates;
 import io.vertikv.server.node.DataFolder;
 import io.vertikv.server.node.Lifetime;
@@ -193,6 +194,8 @@ public final class NodeShell {
   private void startServices(NodeServices services, List<Context> loops, boolean embedded) {
     readiness.check("node", this::stateCheck);
     certificates = Certificates.open(vertx, config.node().tls());
+    NodeMeters.bind(readiness, meters);
+    certificates.ifPresent(files -> NodeMeters.bind(files, meters));
     start(new AdminServer(vertx, config, meters, readiness, door, certificates));
     NodeContext context = new NodeContext(config.node(), vertx, meters, readiness, data.path(),
         certificates, lifetime, loops, embedded);

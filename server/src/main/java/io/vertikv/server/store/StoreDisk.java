@@ -8,6 +8,7 @@ import io.vertikv.placement.version.VersionRecord;
 import io.vertikv.resp.node.DiskRoom;
 import io.vertikv.server.config.StorageConfig;
 import io.vertikv.server.core.StoreStorage;
+import io.vertikv.server.metrics.StoreReadings;
 import io.vertikv.server.node.DataFolder;
 import io.vertikv.server.node.DiskReserve;
 import io.vertikv.server.node.FullDiskStart;
@@ -111,6 +112,8 @@ public final class StoreDisk implements StoreStorage {
   private volatile EngineStats engineStats;
   private volatile long logBytes;
   private volatile StoreReport.Disk space = new StoreReport.Disk(0, 0, 0);
+  /** Unlike in {@link #space}, also while the disk counts as full. */
+  private volatile long lastFreeBytes;
   private volatile boolean roomToFlush = true;
 
   private StoreDisk(NodeContext context, StoreVolume volume, RocksEngine engine, SegmentedLog log,
@@ -345,6 +348,7 @@ public final class StoreDisk implements StoreStorage {
       engineStats = engine.stats();
       logBytes = log.liveBytes();
       long freeBytes = volume.freeBytes(context.data());
+      lastFreeBytes = freeBytes;
       seen(freeBytes);
       space = new StoreReport.Disk(volume.totalBytes(context.data()), engineStats.tableFileBytes() + logBytes,
           watch.lacking() == null ? freeBytes : 0);
@@ -390,6 +394,13 @@ public final class StoreDisk implements StoreStorage {
     if (freeBytes < reserve.fullBytes() / 2) reserve.release();
     else if (watch.lacking() == null && freeBytes >= context.config().storage().freeBytesMin() + reserve.fullBytes())
       reserve.take();
+  }
+
+  /** As of a moment ago. Any thread. */
+  StoreReadings.OfDisk readings() {
+    StoreReport.Disk now = space;
+    return new StoreReadings.OfDisk(now.capacity(), now.used(), lastFreeBytes,
+        context.config().storage().freeBytesMin(), watch.lacking() != null, slowScore());
   }
 
   /** The engine's gauges, as of a moment ago. */

@@ -7,6 +7,7 @@ import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.core.NodePorts;
 import io.vertikv.server.core.StoreLoop;
 import io.vertikv.server.core.StoreReplicas;
+import io.vertikv.server.metrics.PlacementReadings;
 import io.vertikv.server.metrics.StoreReadings;
 import io.vertikv.store.group.GroupSnapshots;
 import io.vertikv.store.group.RaftGroup;
@@ -17,6 +18,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
@@ -51,6 +53,7 @@ final class StoreGauges {
   private final LongPredicate reaches;
   private final Map<Loop, Part> parts = new ConcurrentHashMap<>();
   private volatile OfHome ofHome;
+  private volatile Optional<PlacementReadings> placement = Optional.empty();
   private long leaderHeardNanos;
   private boolean leaderHeard;
 
@@ -75,6 +78,9 @@ final class StoreGauges {
         Arrays.stream(core.loops().busyShares()).boxed().toList());
   }
 
+  /** Empty unless this store leads the placement group. */
+  Optional<PlacementReadings> placement() { return placement; }
+
   ServerFacts.Replication replication() {
     Part all = sum();
     if (all.regions == 0) return new ServerFacts.Replication(store, 0, 0, 0, 0, 0, 0, -1);
@@ -98,6 +104,7 @@ final class StoreGauges {
     long leader = first == null ? 0 : replicas.leaderOf(first.id());
     ofHome = new OfHome(ofGroup("placement", core.placementPeer().group(), snapshots), replicas.leaderlessCount(),
         leader, leaderAge(leader));
+    placement = core.placement().host().overview().map(PlacementReadings::of);
   }
 
   /** How many stores a write is on at least when it is acknowledged. */

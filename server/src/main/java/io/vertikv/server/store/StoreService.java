@@ -301,7 +301,8 @@ public final class StoreService implements Service {
     return new StoreReadings(gauges.ofLoop(), RegionMeters.sum(regionMeters.values()), disk.engineStats(),
         disk.writer().counters(),
         disk.writer().queueBytes(), disk.logBytes(), disk.syncs(), forgotten, wire.counters(),
-        core.routing().counters(), host.safePoint().lagMillis(loop.wallMillis()), version);
+        core.routing().counters(), host.safePoint().lagMillis(loop.wallMillis()), version, member.store(),
+        disk.readings(), gauges.placement());
   }
 
   /** As of a moment ago. Any thread. */

@@ -15,10 +15,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,8 +39,12 @@ public record TlsFiles(Path certificate, Path key, Optional<Path> authority, boo
   private static final List<String> KEY_TYPES = List.of("EC", "RSA", "EdDSA");
   private static final Set<String> PROTOCOLS = Set.of("TLSv1.3", "TLSv1.2");
 
+  /** When the first certificate of each file expires. */
+  public record Expiry(Instant certificate, Optional<Instant> authority) {}
+
   /** What stands in the files at this moment; compared to know whether they have changed. */
-  public record Contents(Buffer certificate, Buffer key, Optional<Buffer> authority, boolean hostsChecked) {
+  public record Contents(Buffer certificate, Buffer key, Optional<Buffer> authority, boolean hostsChecked,
+      Expiry expiry) {
     /** For a server that serves already: {@code NetServer.updateSSLOptions}. */
     public ServerSSLOptions forServer(ClientAuth others) {
       ServerSSLOptions options = new ServerSSLOptions().setClientAuth(others);
@@ -115,9 +122,23 @@ public record TlsFiles(Path certificate, Path key, Optional<Path> authority, boo
   /** Reads the files and checks what they hold: blocks. */
   public Contents read(Vertx vertx) throws Exception {
     Optional<Buffer> signers = authority.isPresent() ? Optional.of(bytes(authority.get())) : Optional.empty();
-    Contents contents = new Contents(bytes(certificate), bytes(key), signers, hostsChecked);
+    Buffer chain = bytes(certificate);
+    Expiry expiry = new Expiry(firstExpiry(chain, vertx),
+        signers.isPresent() ? Optional.of(firstExpiry(signers.get(), vertx)) : Optional.empty());
+    Contents contents = new Contents(chain, bytes(key), signers, hostsChecked, expiry);
     contents.check(vertx);
     return contents;
+  }
+
+  /** Vert.x parses the file, because the JDK refuses one that also holds the key. */
+  private static Instant firstExpiry(Buffer pem, Vertx vertx) throws Exception {
+    KeyStore all = new PemTrustOptions().addCertValue(pem).loadKeyStore(vertx);
+    Instant first = Instant.MAX;
+    for (String alias : Collections.list(all.aliases())) {
+      Instant end = ((X509Certificate) all.getCertificate(alias)).getNotAfter().toInstant();
+      if (end.isBefore(first)) first = end;
+    }
+    return first;
   }
 
   private static Buffer bytes(Path file) throws IOException {

@@ -1,0 +1,76 @@
+package io.vertikv.server.metrics;
+
+import static io.vertikv.server.metrics.MetricFamily.counters;
+import static io.vertikv.server.metrics.MetricFamily.gauges;
+
+import io.vertikv.placement.cluster.SchedulerName;
+import io.vertikv.placement.driver.StoreStatus;
+import io.vertikv.placement.topology.StoreState;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * The metrics of the whole cluster. Only the placement leader has series, because a 0 from another node would look like a healthy
+ * cluster. Regions are counted and never labels, so the number of series does not depend on them.
+ */
+final class PlacementMetrics {
+  private static final double MILLIS_PER_SECOND = 1e3;
+
+  static final List<MetricFamily<?>> ALL = List.of(
+      gauges("vertikv_placement_stores", "Stores in each state.", "state", atLeader(PlacementMetrics::states)),
+      gauges("vertikv_placement_store_silence_seconds",
+          "Time since the store's last heartbeat, or since this leader's election.", "store",
+          atLeader(now -> byStore(now, store -> store.silentMillis() / MILLIS_PER_SECOND))),
+      gauges("vertikv_placement_store_draining", "1 if the store is drained of leaders.", "store",
+          atLeader(now -> byStore(now, store -> store.record().draining() ? 1 : 0))),
+      gauges("vertikv_placement_regions", "Regions that have reported to this leader.", "",
+          atLeader(now -> Map.of("", (double) now.regions()))),
+      gauges("vertikv_placement_regions_in_state", "Regions in each state of ctl regions --state.", "state",
+          atLeader(now -> byWord(now.conditions()))),
+      gauges("vertikv_placement_operators", "Running operators.", "kind", atLeader(now -> byWord(now.running()))),
+      counters("vertikv_placement_operators_finished", "Operators that have ended under this leader.", "status",
+          atLeader(now -> byWord(now.ended()))),
+      gauges("vertikv_placement_scheduler_paused", "1 if the scheduler is paused.", "scheduler",
+          atLeader(PlacementMetrics::paused)));
+
+  private PlacementMetrics() {}
+
+  private static Function<ServerReadings, Map<String, Double>> atLeader(
+      Function<PlacementReadings, Map<String, Double>> read) {
+    return now -> now.store().placement().map(read).orElse(Map.of());
+  }
+
+  private static Map<String, Double> states(PlacementReadings now) {
+    Map<StoreState, Integer> counts = new EnumMap<>(StoreState.class);
+    for (StoreState state : StoreState.values()) if (state != StoreState.UNKNOWN) counts.put(state, 0);
+    for (StoreStatus store : now.stores()) counts.merge(store.state(), 1, Integer::sum);
+    return byWord(counts);
+  }
+
+  /** Removed stores stay on record, and are silent for ever. */
+  private static Map<String, Double> byStore(PlacementReadings now, ToDoubleFunction<StoreStatus> figure) {
+    Map<String, Double> all = new LinkedHashMap<>();
+    for (StoreStatus store : now.stores())
+      if (store.state() != StoreState.REMOVED) all.put(Long.toString(store.record().id()), figure.applyAsDouble(store));
+    return all;
+  }
+
+  private static Map<String, Double> paused(PlacementReadings now) {
+    Map<SchedulerName, Integer> paused = new EnumMap<>(SchedulerName.class);
+    for (SchedulerName name : SchedulerName.values()) paused.put(name, now.config().runs(name) ? 0 : 1);
+    return byWord(paused);
+  }
+
+  /** The labels are spelt as {@code vertikv ctl} prints them. */
+  private static Map<String, Double> byWord(Map<? extends Enum<?>, ? extends Number> figures) {
+    Map<String, Double> all = new LinkedHashMap<>();
+    figures.forEach(
+        (constant, figure) -> all.put(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'), figure.doubleValue()));
+    return all;
+  }
+}

@@ -1,0 +1,34 @@
+package io.vertikv.server.metrics;
+
+import io.vertikv.placement.cluster.PlacementConfig;
+import io.vertikv.placement.driver.PlacementQueries;
+import io.vertikv.placement.driver.RegionCondition;
+import io.vertikv.placement.driver.StoreStatus;
+import io.vertikv.placement.operator.Operator;
+import io.vertikv.placement.operator.OperatorKind;
+import io.vertikv.placement.operator.OperatorStatus;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A copy of what the placement leader knows, which any thread may read.
+ *
+ * @param running operators by kind
+ * @param ended   operators by outcome, in this leader's term
+ */
+public record PlacementReadings(List<StoreStatus> stores, int regions, Map<RegionCondition, Integer> conditions,
+    Map<OperatorKind, Integer> running, Map<OperatorStatus, Long> ended, PlacementConfig config) {
+
+  /** On the loop of the placement group. Visits every region. */
+  public static PlacementReadings of(PlacementQueries cluster) {
+    Map<OperatorKind, Integer> running = new EnumMap<>(OperatorKind.class);
+    for (OperatorKind kind : OperatorKind.values()) running.put(kind, 0);
+    for (Operator operator : cluster.operators()) running.merge(operator.kind(), 1, Integer::sum);
+    Map<OperatorStatus, Long> ended = new EnumMap<>(OperatorStatus.class);
+    for (OperatorStatus how : OperatorStatus.values())
+      if (how != OperatorStatus.RUNNING) ended.put(how, cluster.ended(how));
+    return new PlacementReadings(cluster.stores(), cluster.regionCount(), cluster.regionCounts(), running, ended,
+        cluster.record().config());
+  }
+}
