@@ -8,6 +8,7 @@ import io.vertikv.proof.chaos.FailoverCommand;
 import io.vertikv.proof.chaos.GrowCommand;
 import io.vertikv.proof.chaos.HotCommand;
 import io.vertikv.proof.chaos.ManyCommand;
+import io.vertikv.proof.chaos.MonitoringCommand;
 import io.vertikv.proof.chaos.RollingCommand;
 import io.vertikv.proof.chaos.UpgradeCommand;
 import io.vertikv.proof.chaos.busy.BusyCommand;
@@ -58,6 +59,7 @@ public final class ProofMain {
         new FailoverCommand(), new RollingCommand(), new UpgradeCommand(), new AwayCommand(), new GrowCommand(),
         new HotCommand(), new BankCommand(), new BusyCommand(), new MemoryCommand(), new GrowthCommand(),
         new ScaleCommand(), new BenchmarkCommand(), new PauseCommand(), new ManyCommand(), new OracleCommand(),
+        new MonitoringCommand(),
         new MoveTestCommand(),
         new BackupTestCommand(),
         new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand());

@@ -33,7 +33,7 @@ public final class RollingTrial {
     }
   }
 
-  private static void restart(TrialRun stage, ChaosNode node) throws IOException, InterruptedException {
+  static void restart(TrialRun stage, ChaosNode node) throws IOException, InterruptedException {
     Thread.sleep(CALM_MILLIS);
     boolean led = stage.cluster().leader().orElse(-1) == node.index();
     Endpoints endpoints = stage.cluster().endpoints();

@@ -13,6 +13,7 @@ public enum PeerProgram {
       "redis-server", "--version",
       "Redis server v=8\\."),
   VALKEY_9("valkey-server 9", "valkey-server", "--version", "Valkey server v=9\\."),
+  PROMTOOL("promtool, of Prometheus,", "promtool", "--version", "promtool, version"),
   /** An S3 server. */
   SEAWEEDFS("weed, of SeaweedFS,", "weed", "version", "version");
 

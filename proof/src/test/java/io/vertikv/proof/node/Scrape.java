@@ -43,8 +43,9 @@ record Scrape(SortedMap<String, Double> figures, SortedMap<String, String> help)
     return figures.keySet().stream().anyMatch(name -> name.equals(series) || name.startsWith(series + "{"));
   }
 
+  /** @param label its name and an equals sign, with or without a quoted value */
   boolean hasLabel(String series, String label) {
     return figures.keySet().stream()
-        .anyMatch(name -> name.startsWith(series + "{") && name.contains(label + "=\""));
+        .anyMatch(name -> name.startsWith(series + "{") && name.contains(label));
   }
 }

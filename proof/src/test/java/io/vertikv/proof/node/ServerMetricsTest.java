@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.proof.monitoring.MonitoringFiles;
 import io.vertikv.resp.session.stats.Stage;
 import io.vertikv.store.rpc.net.TestAuthority;
 import io.vertikv.store.rpc.net.TlsFiles;
@@ -15,10 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -30,6 +34,12 @@ import redis.clients.jedis.Pipeline;
 /** A whole node under some load, as its metrics show it. */
 class ServerMetricsTest {
   private static final Path PAGE = Path.of("../docs/metrics.md");
+  private static final Pattern SERIES = Pattern.compile("\\b((?:vertikv|jvm|process|system)_\\w+)(\\{[^}]*})?");
+  private static final Pattern LABEL_MATCHER = Pattern.compile("(\\w+)(?:=|=~|!=)\"([^\"]*)\"");
+  /** In a grouping, an annotation or a legend. */
+  private static final Pattern LABEL_USE = Pattern.compile("(?:by \\(|\\$labels\\.|\\{\\{)(\\w+(?:, \\w+)*)");
+  /** Prometheus adds these. */
+  private static final Set<String> TARGET_LABELS = Set.of("vertikv_cluster", "namespace", "instance");
   private static final int ROUNDS = 40;
   private static final int PER_ROUND = 16;
 
@@ -156,19 +166,39 @@ class ServerMetricsTest {
 
   /** An alert on a series that no node has never fires. */
   @Test
-  void whatTheProposedAlertsLookAtIsThereWithItsLabels() throws IOException {
-    String page = Files.readString(PAGE.resolveSibling("operations.md"));
-    String alerts = page.substring(page.indexOf("## Worth an alert"));
-    SortedSet<String> looked = new TreeSet<>();
-    Matcher series = Pattern.compile("vertikv_[a-z0-9_]+(\\{[^}]*})?").matcher(alerts);
-    while (series.find()) looked.add(series.group());
-    assertTrue(looked.size() > 10, looked.toString());
-    looked.removeIf(name -> scrape.has(name));
-    assertEquals(new TreeSet<>(), looked);
-    Matcher grouped = Pattern.compile("by \\(([a-z, ]+)\\) \\((?:[a-z]+\\()?(vertikv_[a-z0-9_]+)").matcher(alerts);
-    while (grouped.find()) {
-      for (String label : grouped.group(1).split(", "))
-        assertTrue(label.equals("instance") || scrape.hasLabel(grouped.group(2), label), grouped.group());
+  void alertsAndDashboardsNameOnlySeriesAndLabelsThatExist() throws IOException {
+    MonitoringFiles files = MonitoringFiles.ofCheckout();
+    List<String> texts = new ArrayList<>(List.of(files.rules().split("- alert: ")));
+    for (MonitoringFiles.BoardQuery query : files.queries()) texts.add(query.expression() + " " + query.legend());
+    assertTrue(texts.size() > 100, texts.size() + " rules and queries");
+    assertEquals(List.of(), texts.stream().flatMap(text -> unknownNames(text).stream()).toList());
+  }
+
+  @Test
+  void aWrongNameLabelOrValueIsFound() {
+    assertEquals(List.of("vertikv_raft_term{group=\"region\"}", "vertikv_missing", "the label state"),
+        unknownNames("max by (group, state) (vertikv_raft_term{group=~\"data|region\"} + vertikv_missing)"));
+  }
+
+  private static List<String> unknownNames(String text) {
+    List<String> unknown = new ArrayList<>();
+    List<MatchResult> named = SERIES.matcher(text).results().filter(each -> !TARGET_LABELS.contains(each.group(1)))
+        .toList();
+    for (MatchResult series : named) {
+      if (!scrape.has(series.group(1))) unknown.add(series.group(1));
+      for (MatchResult matcher : LABEL_MATCHER.matcher(series.group()).results().toList()) {
+        // An error code has no series before its first error.
+        if (TARGET_LABELS.contains(matcher.group(1)) || matcher.group(1).equals("code")) continue;
+        for (String value : matcher.group(2).split("\\|")) {
+          String label = matcher.group(1) + "=\"" + value + "\"";
+          if (!scrape.hasLabel(series.group(1), label)) unknown.add(series.group(1) + "{" + label + "}");
+        }
+      }
     }
+    LABEL_USE.matcher(text).results().flatMap(use -> Stream.of(use.group(1).split(", ")))
+        .filter(label -> !TARGET_LABELS.contains(label)
+            && named.stream().noneMatch(series -> scrape.hasLabel(series.group(1), label + "=")))
+        .forEach(label -> unknown.add("the label " + label));
+    return unknown;
   }
 }

@@ -1,0 +1,287 @@
+# Prometheus rules for all VertiKV clusters that one Prometheus scrapes. See docs/monitoring.md.
+# Every target needs the label vertikv_cluster. Rules about a whole cluster group by it, so that a healthy cluster hides no other.
+# Rules about a node or store are not aggregated: in a rolling restart some node is always away, but none for long.
+groups:
+  - name: vertikv-availability
+    rules:
+      - alert: VertikvNodeDown
+        expr: up{vertikv_cluster!=""} == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer on its admin port."
+          action: Start the node. Its last log lines and its exit code say why it ended (docs/failures.md).
+      - alert: VertikvNodeNotReady
+        expr: vertikv_ready == 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} runs, but is not ready for clients."
+          action: Read /readyz on its admin port, which names what the node waits for. Do not restart another node meanwhile.
+      - alert: VertikvNodeRestarting
+        expr: changes(process_start_time_seconds{vertikv_cluster!=""}[30m]) > 3
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has restarted {{ $value }} times in 30 minutes."
+          action: Read the log before the last restart. Exit code 137 means too little memory (docs/memory.md).
+      - alert: VertikvRegionWithoutLeader
+        expr: vertikv_regions_leaderless > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} knows no leader of {{ $value }} regions, so their keys are unavailable there."
+          action: >-
+            Run `vertikv ctl members`, and bring back the nodes or the network that it shows as missing.
+            If most nodes are lost for good, follow "A lost majority" in docs/failures.md.
+      - alert: VertikvNoPlacementLeader
+        expr: max by (vertikv_cluster, namespace) (vertikv_raft_leads{group="placement"}) == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "No scraped node of {{ $labels.vertikv_cluster }} leads placement. Without that leader, writes and repairs stop."
+          action: Run `vertikv ctl members`, and bring back a majority of the nodes. If it shows a leader, add that node to the scrape targets.
+      - alert: VertikvCommandsFail
+        expr: sum by (vertikv_cluster, namespace, code) (rate(vertikv_error_replies_total{code=~"TRYAGAIN|UNKNOWN"}[2m])) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "Clients of {{ $labels.vertikv_cluster }} keep getting -{{ $labels.code }}."
+          action: Run `vertikv ctl members`, and look for missing nodes and for groups without a leader.
+      - alert: VertikvTargetWithoutCluster
+        expr: vertikv_ready{vertikv_cluster=""}
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has no label vertikv_cluster, so some alerts miss it and the dashboards do not show it."
+          action: Add the label to its scrape target (docs/monitoring.md).
+
+  - name: vertikv-replication
+    rules:
+      # Placement reports this, so it also fires for a node that is no scrape target any more.
+      - alert: VertikvStoreSilent
+        expr: max by (vertikv_cluster, namespace, store) (vertikv_placement_store_silence_seconds) > 30
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "Store {{ $labels.store }} of {{ $labels.vertikv_cluster }} is away. With three replicas, the next failure stops writes."
+          action: >-
+            Start its node; `vertikv ctl stores` shows the address. If the node is gone for good, as after `kubectl scale`,
+            run `vertikv ctl stores remove {{ $labels.store }} --yes`; add a node first if too few would remain.
+      - alert: VertikvReplicasMissing
+        expr: max by (vertikv_cluster, namespace, state) (vertikv_placement_regions_in_state{state=~"missing-peer|down-peer"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} regions of {{ $labels.vertikv_cluster }} have too few working replicas."
+          action: >-
+            List them with `vertikv ctl regions --state {{ $labels.state }}`. `vertikv ctl schedulers` shows why repairs wait;
+            for no-target, add a node or free disk space.
+      # In a rolling restart one replica after another lags, so these two rules wait until no node has started for ten minutes.
+      - alert: VertikvReplicaPending
+        expr: |
+          max by (vertikv_cluster, namespace) (vertikv_placement_regions_in_state{state="pending-peer"}) > 0
+          unless min by (vertikv_cluster, namespace) (process_uptime_seconds) < 600
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "In {{ $value }} regions of {{ $labels.vertikv_cluster }}, a replica does not answer its leader or is catching up."
+          action: Find its store with `vertikv ctl regions --state pending-peer`, and check that node's disk and network.
+      - alert: VertikvReplicaLags
+        expr: |
+          max by (vertikv_cluster, namespace, group) (vertikv_raft_lag_entries) > 10000
+          unless on (vertikv_cluster, namespace) min by (vertikv_cluster, namespace) (process_uptime_seconds) < 600
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A replica of {{ $labels.vertikv_cluster }} ({{ $labels.group }}) is {{ $value }} entries behind."
+          action: Find it with `vertikv ctl members`, and check that node's disk and network.
+      - alert: VertikvReplicaBroken
+        expr: vertikv_replicas_broken > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Disk damage or a bug has broken {{ $value }} replicas on {{ $labels.instance }}."
+          action: Read /readyz for the region and the cause, check the disk, and follow "A broken region" in docs/failures.md.
+      # The maximum comes first, because the term of a single node jumps when it gets its first replica.
+      - alert: VertikvManyElections
+        expr: |
+          max by (vertikv_cluster, namespace, group) (vertikv_raft_term)
+          - max by (vertikv_cluster, namespace, group) (vertikv_raft_term offset 10m) > 10
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.vertikv_cluster }} ({{ $labels.group }}) has more elections than in a rolling restart."
+          action: Look for a slow disk, pauses of the process and network faults on the Raft dashboard.
+      - alert: VertikvStoreDrained
+        expr: max by (vertikv_cluster, namespace, store) (vertikv_placement_store_draining) == 1
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "Store {{ $labels.store }} of {{ $labels.vertikv_cluster }} is still drained, so the others carry its load."
+          action: When its maintenance is over, run `vertikv ctl stores undrain {{ $labels.store }}`.
+      - alert: VertikvRepairPaused
+        expr: max by (vertikv_cluster, namespace) (vertikv_placement_scheduler_paused{scheduler="replica-repair"}) == 1
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.vertikv_cluster }} does not replace lost replicas."
+          action: Run `vertikv ctl schedulers resume replica-repair`.
+      - alert: VertikvOperatorsTimeOut
+        expr: sum by (vertikv_cluster, namespace) (increase(vertikv_placement_operators_finished_total{status="timed-out"}[15m])) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "Repairs or moves in {{ $labels.vertikv_cluster }} keep timing out."
+          action: Run `vertikv ctl operators`, and check the stores that they name. On a slow network, raise move-step-millis-max.
+
+  - name: vertikv-disk
+    rules:
+      - alert: VertikvDiskFull
+        expr: vertikv_disk_full == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is full, and the node refuses commands that add data."
+          action: Enlarge the disk or delete keys, and look for a large lease with RETENTION LIST. See "A full disk" in docs/failures.md.
+      - alert: VertikvDiskLow
+        expr: (vertikv_disk_free_bytes - vertikv_disk_free_min_bytes) / vertikv_disk_capacity_bytes < 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} can use only {{ $value | humanizePercentage }} more of its disk."
+          action: Enlarge the disk, add a node or delete keys.
+      - alert: VertikvEngineErrors
+        expr: vertikv_engine_background_errors_total > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Flushes or compactions have failed on {{ $labels.instance }}."
+          action: Read the node's log and check its disk. A restart resets the count.
+      - alert: VertikvEngineStalls
+        expr: vertikv_engine_write_stall > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} does not keep up, and RocksDB delays writes."
+          action: Write less, use a faster disk or add nodes.
+      - alert: VertikvWritesWait
+        expr: rate(vertikv_region_stalls_total[2m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} does not keep up, and clients are waiting."
+          action: Write less, use a faster disk or add nodes.
+      - alert: VertikvApplyLags
+        expr: min_over_time(vertikv_region_apply_lag_entries[5m]) > 1000
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is starting to fall behind."
+          action: Check the storage dashboard. Plan a faster disk or more nodes.
+      - alert: VertikvLogSyncsSlow
+        expr: histogram_quantile(0.99, rate(vertikv_log_sync_seconds_bucket[5m])) > 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "One in a hundred log syncs on {{ $labels.instance }} takes {{ $value | humanizeDuration }} or more."
+          action: Check the disk, and other programs that use it. If this is normal for the disk, raise the threshold.
+
+  - name: vertikv-process
+    rules:
+      - alert: VertikvEventLoopsLate
+        expr: max without (quantile) (vertikv_loop_lag_seconds{quantile="0.5"} > 0.01 or vertikv_loop_lag_seconds{quantile="0.99"} > 0.5)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "An event loop of {{ $labels.instance }} is blocked, or the machine has too little CPU."
+          action: Check SLOWLOG, and the log for stack traces of blocked threads. Otherwise give the node more CPU.
+      - alert: VertikvScriptSlow
+        expr: vertikv_scripts_slow > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "A script on {{ $labels.instance }} blocks a region."
+          action: Send SCRIPT KILL or FUNCTION KILL to any node.
+      - alert: VertikvConnectionsRejected
+        expr: rate(vertikv_connections_rejected_total[5m]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has reached limits.connections and refuses clients."
+          action: Look for leaked connections with CLIENT LIST, or raise the limit (CONFIG SET maxclients).
+      - alert: VertikvCertificateExpires
+        expr: vertikv_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A certificate in tls.{{ $labels.file }} of {{ $labels.instance }} has {{ $value | humanizeDuration }} left."
+          action: Replace the file; no restart is needed (docs/security.md). If you have done so, the log says why the node does not use it.
+
+  - name: vertikv-backups
+    rules:
+      # With `vertikv backup archive`, use a threshold of 300.
+      - alert: VertikvBackupOld
+        expr: time() - max by (vertikv_cluster, namespace) (vertikv_backup_last_timestamp_seconds > 0) > 26 * 3600
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The last backup of {{ $labels.vertikv_cluster }} is {{ $value | humanizeDuration }} old."
+          action: Read the output of the backup job, and run `vertikv backup create`.
+      - alert: VertikvNoBackup
+        expr: |
+          max by (vertikv_cluster, namespace) (vertikv_backup_last_timestamp_seconds) == 0
+          and max by (vertikv_cluster, namespace) (process_uptime_seconds) > 26 * 3600
+        for: 10m
+        labels: {severity: info}
+        annotations:
+          summary: "{{ $labels.vertikv_cluster }} has run for over a day and was never backed up."
+          action: Schedule `vertikv backup create` (docs/backups.md).
+      - alert: VertikvLeaseLarge
+        expr: vertikv_lease_bytes > vertikv_lease_max_bytes / 2
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A retention lease on {{ $labels.instance }} has reached half of disk.lease-max."
+          action: Find it with RETENTION LIST. Its backup job or consumer of changes is behind or has stopped.
+      - alert: VertikvLeaseDropped
+        expr: increase(vertikv_leases_dropped_total[1h]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has dropped a lease that reached disk.lease-max."
+          action: The node's log names the lease. Take a backup, or let its consumer start over.
+
+  - name: vertikv-migration
+    rules:
+      - alert: VertikvFollowInterrupted
+        expr: vertikv_follow_masters{state=~"connecting|failed"} > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Replication from Redis to {{ $labels.instance }} is in the state {{ $labels.state }}."
+          action: Run `vertikv ctl follow` against that node, which shows why.
+      - alert: VertikvFollowNotResumed
+        expr: |
+          max by (vertikv_cluster, namespace) (
+            max_over_time(vertikv_follow_masters[1h]) > 0 and ignoring (state) process_uptime_seconds < 3600)
+          unless max by (vertikv_cluster, namespace) (vertikv_follow_masters) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The node of {{ $labels.vertikv_cluster }} that replicated from Redis has restarted, and none replicates now."
+          action: Unless the clients have switched already, send REPLICAOF again within the hour.
+      - alert: VertikvFollowLags
+        expr: vertikv_follow_lag_bytes > 1e8
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not keep up with Redis."
+          action: Write less to Redis, and do not switch clients until `vertikv ctl follow` shows a small lag.
+      - alert: VertikvFollowLosses
+        expr: vertikv_follow_losses > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has skipped {{ $value }} keys or writes from Redis."
+          action: List them with `vertikv ctl follow` before you switch clients.

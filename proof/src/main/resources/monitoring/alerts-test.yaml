@@ -1,0 +1,377 @@
+# For `promtool test rules`, which `vertikv trial monitoring` runs beside a copy of the rules.
+# In each test one Prometheus watches two clusters. The alert must fire for "sick", and no alert may ever have fired for "well".
+rule_files: [alerts.yaml]
+evaluation_interval: 1m
+tests:
+  - interval: 1m
+    input_series:
+      - {series: 'up{vertikv_cluster="sick"}', values: 0+0x9}
+      - {series: 'up{vertikv_cluster="well"}', values: 1 1 0 0 0 0 1 1}
+    promql_expr_test:
+      - expr: &fired max by (alertname, vertikv_cluster) (max_over_time(ALERTS{alertstate="firing"}[2d]))
+        eval_time: 6m
+        exp_samples: [{labels: '{alertname="VertikvNodeDown",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_ready{vertikv_cluster="sick"}', values: 0+0x20}
+      - {series: 'vertikv_ready{vertikv_cluster="well"}', values: 0+0x10 1+0x10}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 16m
+        exp_samples: [{labels: '{alertname="VertikvNodeNotReady",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'process_start_time_seconds{vertikv_cluster="sick"}', values: 0+60x9}
+      - {series: 'process_start_time_seconds{vertikv_cluster="well"}', values: 0 60 120+0x9}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 6m
+        exp_samples: [{labels: '{alertname="VertikvNodeRestarting",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_regions_leaderless{vertikv_cluster="sick"}', values: 4+0x5}
+      - {series: 'vertikv_regions_leaderless{vertikv_cluster="well"}', values: 0 0 4 4 0}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="VertikvRegionWithoutLeader",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_raft_leads{vertikv_cluster="sick",group="placement"}', values: 0+0x5}
+      - {series: 'vertikv_raft_leads{vertikv_cluster="sick",group="placement",instance="b"}', values: 0+0x5}
+      - {series: 'vertikv_raft_leads{vertikv_cluster="well",group="placement"}', values: 1+0x5}
+      - {series: 'vertikv_raft_leads{vertikv_cluster="well",group="placement",instance="b"}', values: 0+0x5}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="VertikvNoPlacementLeader",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_error_replies_total{vertikv_cluster="sick",code="TRYAGAIN"}', values: 0+5x10}
+      - {series: 'vertikv_error_replies_total{vertikv_cluster="well",code="TRYAGAIN"}', values: 0 0 0 5+0x10}
+      - {series: 'vertikv_error_replies_total{vertikv_cluster="well",code="WRONGTYPE"}', values: 0+5x10}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 9m
+        exp_samples: [{labels: '{alertname="VertikvCommandsFail",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_ready{instance="a"}', values: 1+0x20}
+      - {series: 'vertikv_ready{vertikv_cluster="well"}', values: 1+0x20}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 16m
+        exp_samples: [{labels: '{alertname="VertikvTargetWithoutCluster"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_placement_store_silence_seconds{vertikv_cluster="sick",store="3"}', values: 0+60x10}
+      - {series: 'vertikv_placement_store_silence_seconds{vertikv_cluster="well",store="3"}', values: 0+60x5 1+0x5}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 8m
+        exp_samples: [{labels: '{alertname="VertikvStoreSilent",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_placement_regions_in_state{vertikv_cluster="sick",state="missing-peer"}', values: 2+0x20}
+      - {series: 'vertikv_placement_regions_in_state{vertikv_cluster="well",state="missing-peer"}', values: 0+0x20}
+      - {series: 'vertikv_placement_regions_in_state{vertikv_cluster="well",state="empty"}', values: 9+0x20}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 16m
+        exp_samples: [{labels: '{alertname="VertikvReplicasMissing",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_placement_regions_in_state{vertikv_cluster="sick",state="pending-peer"}', values: 2+0x20}
+      - {series: 'process_uptime_seconds{vertikv_cluster="sick"}', values: 9000+60x20}
+      - {series: 'vertikv_placement_regions_in_state{vertikv_cluster="well",state="pending-peer"}', values: 2+0x20}
+      - {series: 'process_uptime_seconds{vertikv_cluster="well"}', values: 0+60x20}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 16m
+        exp_samples: [{labels: '{alertname="VertikvReplicaPending",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_raft_lag_entries{vertikv_cluster="sick",group="data"}', values: 20000+0x20}
+      - {series: 'process_uptime_seconds{vertikv_cluster="sick"}', values: 9000+60x20}
+      - {series: 'vertikv_raft_lag_entries{vertikv_cluster="well",group="data"}', values: 20000+0x20}
+      - {series: 'process_uptime_seconds{vertikv_cluster="well"}', values: 0+60x20}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 11m
+        exp_samples: [{labels: '{alertname="VertikvReplicaLags",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_replicas_broken{vertikv_cluster="sick"}', values: 1+0x5}
+      - {series: 'vertikv_replicas_broken{vertikv_cluster="well"}', values: 0+0x5}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 2m
+        exp_samples: [{labels: '{alertname="VertikvReplicaBroken",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_raft_term{vertikv_cluster="sick",group="data"}', values: 1+2x30}
+      - {series: 'vertikv_raft_term{vertikv_cluster="well",group="data"}', values: 900+0x30}
+      - {series: 'vertikv_raft_term{vertikv_cluster="well",group="data",instance="new"}', values: 0+0x14 900+0x15}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 26m
+        exp_samples: [{labels: '{alertname="VertikvManyElections",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_placement_store_draining{vertikv_cluster="sick",store="3"}', values: 1+0x70}
+      - {series: 'vertikv_placement_store_draining{vertikv_cluster="well",store="3"}', values: 1+0x30 0+0x40}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 61m
+        exp_samples: [{labels: '{alertname="VertikvStoreDrained",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_placement_scheduler_paused{vertikv_cluster="sick",scheduler="replica-repair"}', values: 1+0x70}
+      - {series: 'vertikv_placement_scheduler_paused{vertikv_cluster="well",scheduler="replica-repair"}', values: 0+0x70}
+      - {series: 'vertikv_placement_scheduler_paused{vertikv_cluster="well",scheduler="merge"}', values: 1+0x70}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 61m
+        exp_samples: [{labels: '{alertname="VertikvRepairPaused",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_placement_operators_finished_total{vertikv_cluster="sick",status="timed-out"}', values: 0+1x70}
+      - {series: 'vertikv_placement_operators_finished_total{vertikv_cluster="well",status="timed-out"}', values: 0 64+0x70}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 63m
+        exp_samples: [{labels: '{alertname="VertikvOperatorsTimeOut",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_disk_full{vertikv_cluster="sick"}', values: 1+0x5}
+      - {series: 'vertikv_disk_full{vertikv_cluster="well"}', values: 0+0x5}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 2m
+        exp_samples: [{labels: '{alertname="VertikvDiskFull",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_disk_free_bytes{vertikv_cluster="sick"}', values: 120+0x15}
+      - {series: 'vertikv_disk_free_min_bytes{vertikv_cluster="sick"}', values: 30+0x15}
+      - {series: 'vertikv_disk_capacity_bytes{vertikv_cluster="sick"}', values: 1000+0x15}
+      - {series: 'vertikv_disk_free_bytes{vertikv_cluster="well"}', values: 140+0x15}
+      - {series: 'vertikv_disk_free_min_bytes{vertikv_cluster="well"}', values: 30+0x15}
+      - {series: 'vertikv_disk_capacity_bytes{vertikv_cluster="well"}', values: 1000+0x15}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 11m
+        exp_samples: [{labels: '{alertname="VertikvDiskLow",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_engine_background_errors_total{vertikv_cluster="sick"}', values: 1+0x5}
+      - {series: 'vertikv_engine_background_errors_total{vertikv_cluster="well"}', values: 0+0x5}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 2m
+        exp_samples: [{labels: '{alertname="VertikvEngineErrors",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_engine_write_stall{vertikv_cluster="sick"}', values: 1+0x9}
+      - {series: 'vertikv_engine_write_stall{vertikv_cluster="well"}', values: 0 1 1 0 1 1 1}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 6m
+        exp_samples: [{labels: '{alertname="VertikvEngineStalls",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_region_stalls_total{vertikv_cluster="sick"}', values: 0+5x10}
+      - {series: 'vertikv_region_stalls_total{vertikv_cluster="well"}', values: 0 0 0 5+0x10}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 9m
+        exp_samples: [{labels: '{alertname="VertikvWritesWait",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_region_apply_lag_entries{vertikv_cluster="sick"}', values: 2000+0x9}
+      - {series: 'vertikv_region_apply_lag_entries{vertikv_cluster="well"}', values: 2000 2000 2000 9 2000+0x5}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 6m
+        exp_samples: [{labels: '{alertname="VertikvApplyLags",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_log_sync_seconds_bucket{vertikv_cluster="sick",le="0.067"}', values: 0+90x15}
+      - {series: 'vertikv_log_sync_seconds_bucket{vertikv_cluster="sick",le="0.268"}', values: 0+100x15}
+      - {series: 'vertikv_log_sync_seconds_bucket{vertikv_cluster="sick",le="+Inf"}', values: 0+100x15}
+      - {series: 'vertikv_log_sync_seconds_bucket{vertikv_cluster="well",le="0.067"}', values: 0+100x15}
+      - {series: 'vertikv_log_sync_seconds_bucket{vertikv_cluster="well",le="0.268"}', values: 0+100x15}
+      - {series: 'vertikv_log_sync_seconds_bucket{vertikv_cluster="well",le="+Inf"}', values: 0+100x15}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 12m
+        exp_samples: [{labels: '{alertname="VertikvLogSyncsSlow",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_loop_lag_seconds{vertikv_cluster="sick",quantile="0.5"}', values: 0.02+0x5 0+0x9}
+      - {series: 'vertikv_loop_lag_seconds{vertikv_cluster="sick",quantile="0.99"}', values: 0.05+0x5 0.8+0x9}
+      - {series: 'vertikv_loop_lag_seconds{vertikv_cluster="well",quantile="0.5"}', values: 0.001+0x15}
+      - {series: 'vertikv_loop_lag_seconds{vertikv_cluster="well",quantile="0.99"}', values: 0.05+0x15}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 11m
+        exp_samples: [{labels: '{alertname="VertikvEventLoopsLate",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_scripts_slow{vertikv_cluster="sick"}', values: 1+0x5}
+      - {series: 'vertikv_scripts_slow{vertikv_cluster="well"}', values: 0 1 0}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 2m
+        exp_samples: [{labels: '{alertname="VertikvScriptSlow",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_connections_rejected_total{vertikv_cluster="sick"}', values: 0 7+0x5}
+      - {series: 'vertikv_connections_rejected_total{vertikv_cluster="well"}', values: 7+0x5}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="VertikvConnectionsRejected",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_certificate_expiry_timestamp_seconds{vertikv_cluster="sick",file="cert-file"}', values: 1200000+0x15}
+      - {series: 'vertikv_certificate_expiry_timestamp_seconds{vertikv_cluster="well",file="cert-file"}', values: 1300000+0x15}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 11m
+        exp_samples: [{labels: '{alertname="VertikvCertificateExpires",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_backup_last_timestamp_seconds{vertikv_cluster="sick"}', values: 1+0x1580}
+      - {series: 'vertikv_backup_last_timestamp_seconds{vertikv_cluster="sick",instance="b"}', values: 0+0x1580}
+      - {series: 'vertikv_backup_last_timestamp_seconds{vertikv_cluster="well"}', values: 1+0x1439 86400+0x140}
+      - {series: 'vertikv_backup_last_timestamp_seconds{vertikv_cluster="well",instance="b"}', values: 0+0x1580}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 1580m
+        exp_samples: [{labels: '{alertname="VertikvBackupOld",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_backup_last_timestamp_seconds{vertikv_cluster="sick"}', values: 0+0x15}
+      - {series: 'process_uptime_seconds{vertikv_cluster="sick"}', values: 99000+60x15}
+      - {series: 'vertikv_backup_last_timestamp_seconds{vertikv_cluster="well"}', values: 0+0x15}
+      - {series: 'process_uptime_seconds{vertikv_cluster="well"}', values: 0+60x15}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 11m
+        exp_samples: [{labels: '{alertname="VertikvNoBackup",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_lease_bytes{vertikv_cluster="sick"}', values: 600+0x15}
+      - {series: 'vertikv_lease_max_bytes{vertikv_cluster="sick"}', values: 1000+0x15}
+      - {series: 'vertikv_lease_bytes{vertikv_cluster="well"}', values: 400+0x15}
+      - {series: 'vertikv_lease_max_bytes{vertikv_cluster="well"}', values: 1000+0x15}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 11m
+        exp_samples: [{labels: '{alertname="VertikvLeaseLarge",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_leases_dropped_total{vertikv_cluster="sick"}', values: 0 1+0x5}
+      - {series: 'vertikv_leases_dropped_total{vertikv_cluster="well"}', values: 1+0x5}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="VertikvLeaseDropped",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_follow_masters{vertikv_cluster="sick",state="connecting"}', values: 1+0x5}
+      - {series: 'vertikv_follow_masters{vertikv_cluster="well",state="connecting"}', values: 1 0+0x5}
+      - {series: 'vertikv_follow_masters{vertikv_cluster="well",state="connected"}', values: 0 1+0x5}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="VertikvFollowInterrupted",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_follow_masters{vertikv_cluster="sick",state="connected"}', values: 1 1 0+0x5}
+      - {series: 'process_uptime_seconds{vertikv_cluster="sick"}', values: 9000 9060 0+60x5}
+      - {series: 'vertikv_follow_masters{vertikv_cluster="well",state="connected"}', values: 1 1 0+0x5}
+      - {series: 'process_uptime_seconds{vertikv_cluster="well"}', values: 9000+60x9}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 6m
+        exp_samples: [{labels: '{alertname="VertikvFollowNotResumed",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_follow_lag_bytes{vertikv_cluster="sick"}', values: 200000000+0x15}
+      - {series: 'vertikv_follow_lag_bytes{vertikv_cluster="well"}', values: 200000000+0x5 0+0x9}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 11m
+        exp_samples: [{labels: '{alertname="VertikvFollowLags",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_follow_losses{vertikv_cluster="sick"}', values: 1+0x5}
+      - {series: 'vertikv_follow_losses{vertikv_cluster="well"}', values: 0+0x5}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 2m
+        exp_samples: [{labels: '{alertname="VertikvFollowLosses",vertikv_cluster="sick"}', value: 1}]
+
+  # A slow rolling restart under load. Each node is away for three minutes and catches up for five, and some replica always lags.
+  - interval: 1m
+    input_series:
+      - {series: 'up{vertikv_cluster="well",instance="a"}', values: 1+0x0 0 0 0 1+0x50}
+      - {series: 'vertikv_ready{vertikv_cluster="well",instance="a"}', values: 1+0x0 stale _ _ 0+0x4 1+0x45}
+      - {series: 'vertikv_regions_leaderless{vertikv_cluster="well",instance="a"}', values: 0+0x0 stale _ _ 8 0+0x50}
+      - {series: 'process_uptime_seconds{vertikv_cluster="well",instance="a"}', values: 9000+60x0 stale _ _ 0+60x50}
+      - {series: 'process_start_time_seconds{vertikv_cluster="well",instance="a"}', values: 0+0x0 stale _ _ 9240+0x50}
+      - {series: 'vertikv_placement_store_silence_seconds{vertikv_cluster="well",store="1"}', values: 0+0x0 60 120 180 0+0x50}
+      - {series: 'up{vertikv_cluster="well",instance="b"}', values: 1+0x8 0 0 0 1+0x50}
+      - {series: 'vertikv_ready{vertikv_cluster="well",instance="b"}', values: 1+0x8 stale _ _ 0+0x4 1+0x45}
+      - {series: 'vertikv_regions_leaderless{vertikv_cluster="well",instance="b"}', values: 0+0x8 stale _ _ 8 0+0x50}
+      - {series: 'process_uptime_seconds{vertikv_cluster="well",instance="b"}', values: 9000+60x8 stale _ _ 0+60x50}
+      - {series: 'process_start_time_seconds{vertikv_cluster="well",instance="b"}', values: 0+0x8 stale _ _ 9720+0x50}
+      - {series: 'vertikv_placement_store_silence_seconds{vertikv_cluster="well",store="2"}', values: 0+0x8 60 120 180 0+0x50}
+      - {series: 'up{vertikv_cluster="well",instance="c"}', values: 1+0x16 0 0 0 1+0x50}
+      - {series: 'vertikv_ready{vertikv_cluster="well",instance="c"}', values: 1+0x16 stale _ _ 0+0x4 1+0x45}
+      - {series: 'vertikv_regions_leaderless{vertikv_cluster="well",instance="c"}', values: 0+0x16 stale _ _ 8 0+0x50}
+      - {series: 'process_uptime_seconds{vertikv_cluster="well",instance="c"}', values: 9000+60x16 stale _ _ 0+60x50}
+      - {series: 'process_start_time_seconds{vertikv_cluster="well",instance="c"}', values: 0+0x16 stale _ _ 10200+0x50}
+      - {series: 'vertikv_placement_store_silence_seconds{vertikv_cluster="well",store="3"}', values: 0+0x16 60 120 180 0+0x50}
+      - {series: 'vertikv_raft_lag_entries{vertikv_cluster="well",group="data"}', values: 0 50000+0x23 0+0x25}
+      - {series: 'vertikv_placement_regions_in_state{vertikv_cluster="well",state="pending-peer"}', values: 0 8+0x23 0+0x25}
+      - {series: 'vertikv_raft_term{vertikv_cluster="well",group="data"}', values: 1 3+0x6 4 6+0x6 7 9+0x6 10+0x25}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 45m
+        exp_samples: []
