@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -59,6 +60,16 @@ class VertikvTest {
     }
     try (Vertikv node = Vertikv.start(DEFAULTS.withData(folder)); Jedis redis = client(node)) {
       assertEquals("value", redis.get("key"));
+    }
+  }
+
+  @Test
+  void theLevelOfTheProgramsLogCannotBeChanged() {
+    try (Vertikv node = Vertikv.start(DEFAULTS); Jedis redis = client(node)) {
+      String level = redis.configGet("loglevel").get("loglevel");
+      assertEquals("OK", redis.configSet("loglevel", level));
+      assertRefused(JedisDataException.class, "belongs to the program",
+          () -> redis.configSet("loglevel", level.equals("debug") ? "warning" : "debug"));
     }
   }
 

@@ -86,8 +86,13 @@ final class ClusterService implements Service {
   private static Future<Long> admit(StoreService store, long nodeId, StoreAddress address) {
     Promise<Long> promise = Promise.promise();
     store.allocateId(new RequestKey(STORE_IDS, nodeId), ADMISSION_MILLIS, outcome -> {
-      if (outcome instanceof IdOutcome.Allocated(long id)) promise.complete(id);
-      else promise.fail("no id for the store at " + address + ": " + outcome);
+      String noId = "no id for the store at " + address + ": ";
+      switch (outcome) {
+        case IdOutcome.Allocated(long id) -> promise.complete(id);
+        case IdOutcome.NotLeader _, IdOutcome.Unknown _ -> promise.fail(noId + "no placement leader has answered");
+        case IdOutcome.Unavailable(String reason) -> promise.fail(noId + reason);
+        case IdOutcome.Refused(String reason) -> promise.fail(noId + reason);
+      }
     });
     return promise.future();
   }

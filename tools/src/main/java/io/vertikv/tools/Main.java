@@ -54,6 +54,8 @@ public final class Main {
     }
   }
 
+  static int exitCode(StartRefused refused) { return refused.isPassing() ? ExitCode.TRY_AGAIN : ExitCode.NOT_STARTED; }
+
   /** Says why, and returns the exit code. What is not a refusal is a defect: it is thrown on, with its stack. */
   static int explain(RuntimeException failure, PrintWriter err) {
     return switch (failure) {
@@ -63,7 +65,7 @@ public final class Main {
       }
       case StartRefused refused -> {
         err.println("vertikv: " + refused.getMessage());
-        yield refused.isPassing() ? ExitCode.TRY_AGAIN : ExitCode.NOT_STARTED;
+        yield exitCode(refused);
       }
       default -> throw failure;
     };

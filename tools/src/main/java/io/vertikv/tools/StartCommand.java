@@ -1,15 +1,20 @@
 package io.vertikv.tools;
 
 import io.vertikv.server.config.EffectiveConfig;
+import io.vertikv.server.config.LogFormat;
 import io.vertikv.server.config.setting.Machine;
 import io.vertikv.server.node.ProductVersion;
+import io.vertikv.server.node.StartRefused;
 import io.vertikv.server.shell.ExitCode;
+import io.vertikv.server.shell.Logging;
 import io.vertikv.server.shell.NodeServices;
 import io.vertikv.server.shell.NodeShell;
 import io.vertikv.server.shell.StopSignal;
 import java.io.PrintWriter;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -36,7 +41,28 @@ final class StartCommand implements Callable<Integer> {
 
   static int run(Map<String, String> flags, NodeServices services, PrintWriter out, PrintWriter err) {
     EffectiveConfig config = ConfigLoader.read(flags, System.getenv(), Machine.measured());
+    if (config.node().watch().logFormat() == LogFormat.JSON) return serveWithJsonLog(config, services, out);
     for (String note : config.notes()) err.println("vertikv: " + note);
+    return serve(config, services, out);
+  }
+
+  /** A log collector reads both output streams, so what is otherwise printed as text goes to the log. */
+  private static int serveWithJsonLog(EffectiveConfig config, NodeServices services, PrintWriter out) {
+    Logging.captureStandardError(config.node().watch());
+    Logger log = LoggerFactory.getLogger(StartCommand.class);
+    for (String note : config.notes()) log.warn("{}", note);
+    try {
+      return serve(config, services, out);
+    } catch (StartRefused refused) {
+      log.error("{}", refused.getMessage());
+      return Main.exitCode(refused);
+    } catch (RuntimeException defect) {
+      log.error("the start has failed", defect);
+      return ExitCode.FAILED;
+    }
+  }
+
+  private static int serve(EffectiveConfig config, NodeServices services, PrintWriter out) {
     StopSignal signal = StopSignal.await();
     boolean stopped = false;
     try {

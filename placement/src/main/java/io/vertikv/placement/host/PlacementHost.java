@@ -173,7 +173,7 @@ public final class PlacementHost implements ClusterWatcher {
     PlacementDriver asking = driver;
     // Older programs let it be resumed. Operators live only in the leader's memory, so waiting for the pause leaves none.
     if (record.config().runs(SchedulerName.MERGE)) {
-      log.propose(PAUSE_MERGE, outcome -> LOG.info("{}; pausing it: {}", NO_MERGE, outcome));
+      log.propose(PAUSE_MERGE, outcome -> LOG.info("{}; pausing it: {}", NO_MERGE, outcome.text()));
       return;
     }
     TickResult turn = driver.tick(voters::votes, nowMillis());
@@ -186,7 +186,7 @@ public final class PlacementHost implements ClusterWatcher {
     switch (outcome) {
       case CommandOutcome.Decided(CommandResult.Ids ids) when asking == driver ->
         asking.idsReserved(ids.first(), ids.count());
-      case CommandOutcome.Decided(CommandResult.Refused(String why)) -> LOG.info("{} is refused: {}", wish, why);
+      case CommandOutcome.Decided(CommandResult.Refused(String why)) -> LOG.info("a scheduled change is refused: {}", why);
       case CommandOutcome.Decided _, CommandOutcome.NotLeader _, CommandOutcome.Unavailable _,
           CommandOutcome.Unknown _ ->
         LOG.debug("{}: {}", wish, outcome);

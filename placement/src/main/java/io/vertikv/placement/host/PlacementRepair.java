@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,7 +72,23 @@ public final class PlacementRepair implements PlacementVoters {
         group.proposeMembership(steps, after) instanceof ProposeOutcome.Proposed;
       case Step.HandOver(long peer) -> group.transferLeader(peer);
     };
-    if (begun) LOG.info("the placement group is repaired: {}", next.get());
+    if (begun) LOG.info("placement group: {}", text(next.get()));
+  }
+
+  private static String text(Step step) {
+    return switch (step) {
+      case Step.Change change -> change.steps().stream().map(PlacementRepair::text).collect(Collectors.joining(", "));
+      case Step.HandOver(long peer) -> "transferring leadership to peer " + peer;
+    };
+  }
+
+  private static String text(PeerChange change) {
+    return switch (change) {
+      case PeerChange.AddLearner(long peer) -> "adding peer " + peer + " as a learner";
+      case PeerChange.Promote(long peer) -> "promoting peer " + peer;
+      case PeerChange.Demote(long peer) -> "demoting peer " + peer;
+      case PeerChange.Remove(long peer) -> "removing peer " + peer;
+    };
   }
 
   @Override

@@ -33,6 +33,7 @@ import java.util.function.Supplier;
  */
 public final class RaftRegion implements RegionReplica {
   static final long LAG_MAX = 512;
+  private static final String NOT_LEADER = "refused: this store does not lead the region";
 
   private final Supplier<Region> region;
   private final RaftGroup group;
@@ -110,7 +111,7 @@ public final class RaftRegion implements RegionReplica {
 
   @Override
   public String obey(Step step) {
-    if (!group.leads()) return "refused: this store does not lead the region";
+    if (!group.leads()) return NOT_LEADER;
     return switch (step) {
       case Step.AddLearner add -> addLearner(add);
       case Step.Promote promote -> promote(promote);
@@ -147,7 +148,12 @@ public final class RaftRegion implements RegionReplica {
   private String remove(Step.RemovePeer remove) {
     if (!group.membership().contains(remove.peer())) return "it takes no part any more";
     if (remove.peer() == group.peer()) return "refused: it leads";
-    return members.remove(group.addresses().storeOf(remove.peer())).toString();
+    return switch (members.remove(group.addresses().storeOf(remove.peer()))) {
+      case GroupMembers.Progress.Done(String now) -> now;
+      case GroupMembers.Progress.Working(String doing) -> doing;
+      case GroupMembers.Progress.Refused(String why) -> "refused: " + why;
+      case GroupMembers.Progress.Elsewhere _ -> NOT_LEADER;
+    };
   }
 
   private String transfer(Step.TransferLeader transfer) {
@@ -157,7 +163,10 @@ public final class RaftRegion implements RegionReplica {
   }
 
   private String proposed(List<PeerChange> changes, PeerAddresses after) {
-    ProposeOutcome outcome = group.proposeMembership(changes, after);
-    return outcome instanceof ProposeOutcome.Proposed ? "proposed" : "not now: " + outcome;
+    return switch (group.proposeMembership(changes, after)) {
+      case ProposeOutcome.Proposed _ -> "proposed";
+      case ProposeOutcome.NotLeader _ -> NOT_LEADER;
+      case ProposeOutcome.Dropped dropped -> "not now: " + dropped.reason();
+    };
   }
 }

@@ -147,8 +147,8 @@ public final class RegionReporter {
       switch (said.get(i)) {
         case RegionAnswer.Nothing _ -> {}
         case RegionAnswer.Do(Order order) -> orders.add(order);
-        case RegionAnswer.Stale stale -> LOG.info("region {}: placement has a newer epoch: {}", report.region().id(),
-            stale.known());
+        case RegionAnswer.Stale stale -> LOG.info("region {}: placement knows a newer leader or range, of region {}",
+            report.region().id(), stale.known().id());
       }
     }
     obey(orders);
@@ -163,7 +163,7 @@ public final class RegionReporter {
       RegionReplica region = here.get(order.region());
       if (region == null || !region.epoch().equals(order.epoch())) continue;
       String doing = region.obey(order.step());
-      LOG.info("operator {} on region {}: {}: {}", order.operator(), order.region(), order.step(), doing);
+      LOG.info("operator {} on region {}: {}: {}", order.operator(), order.region(), order.step().text(), doing);
     }
   }
 

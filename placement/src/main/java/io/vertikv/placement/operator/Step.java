@@ -25,6 +25,21 @@ public sealed interface Step {
   /** @param before the peers when it began */
   StepState look(RegionEntry now, RegionPeers before);
 
+  /** The step in words, for the log. */
+  default String text() {
+    return switch (this) {
+      case AddLearner add -> "add peer " + add.peer() + " on store " + add.store() + " as a learner";
+      case Promote promote -> "promote peer " + promote.peer();
+      case EnterJoint joint -> "replace peer " + joint.removed() + " by peer " + joint.promoted();
+      case LeaveJoint _ -> "leave the joint phase";
+      case RemovePeer remove -> "remove peer " + remove.peer();
+      case TransferLeader transfer -> "transfer leadership to peer " + transfer.peer();
+      case Split split -> "split into at most " + (split.parts().size() + 1) + " regions";
+      case MergeInto merge -> "merge into region " + merge.target();
+      case AcceptMerge merge -> "accept the merge of region " + merge.source();
+    };
+  }
+
   /** Peers that this step makes an end of. */
   default boolean removes(long peer) {
     return false;

@@ -72,7 +72,7 @@ public final class ClusterUpgrade {
     for (long store : all)
       if (newest(record, store) > Feature.OLDEST && !reached(store).reaches(wanted)) ask(store, wanted);
     boolean ready = all.stream().allMatch(store -> reached(store).ready() >= next);
-    if (next > now && ready) propose(new ClusterCommand.RaiseVersion(next, all));
+    if (next > now && ready) propose(new ClusterCommand.RaiseVersion(next, all), "raising the cluster version to " + next);
     else if (own.cluster().supports(Feature.STORE_VERSIONS)) putVersions(record, all);
   }
 
@@ -138,17 +138,18 @@ public final class ClusterUpgrade {
     for (long store : all) {
       Optional<NodeVersion> told = versionOf(record, store);
       boolean news = told.isPresent() && !told.get().equals(record.versions().stores().get(store));
-      if (news && record.stores().containsKey(store)) propose(new ClusterCommand.PutVersion(store, told.get()));
+      if (news && record.stores().containsKey(store))
+        propose(new ClusterCommand.PutVersion(store, told.get()), "recording that store " + store + " runs " + told.get());
     }
   }
 
   /** One at a time: what came to nothing is found to be missing again. */
-  private void propose(ClusterCommand command) {
+  private void propose(ClusterCommand command, String what) {
     if (proposing) return;
     proposing = true;
     log.propose(command, outcome -> {
       proposing = false;
-      LOG.info("{}: {}", command, outcome);
+      LOG.info("{}: {}", what, outcome.text());
     });
   }
 }

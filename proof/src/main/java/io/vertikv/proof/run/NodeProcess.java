@@ -24,6 +24,9 @@ public final class NodeProcess implements AutoCloseable {
   private static final Pattern REDIS_PORT = Pattern.compile("\\s+Redis protocol\\s+\\S+:(\\d+)\\s.*");
   private static final Pattern ADMIN_PORT = Pattern.compile("\\s+admin HTTP\\s+\\S+:(\\d+)\\s.*");
   private static final Pattern READY = Pattern.compile("Ready after .*");
+  /** The banner under {@code logging.format = json}. */
+  private static final Pattern JSON_READY = Pattern
+      .compile("\\{.* ready after .*:(\\d+) \\(admin HTTP\\).*:(\\d+) \\(Redis protocol\\).*");
   private static final int START_SECONDS = 240;
   private static final int STOP_SECONDS = 60;
 
@@ -129,6 +132,11 @@ public final class NodeProcess implements AutoCloseable {
         Matcher admin = ADMIN_PORT.matcher(line);
         if (admin.matches()) adminPort = Integer.parseInt(admin.group(1));
         if (READY.matcher(line).matches()) port.complete(announced);
+        Matcher json = JSON_READY.matcher(line);
+        if (json.matches()) {
+          adminPort = Integer.parseInt(json.group(1));
+          port.complete(Integer.parseInt(json.group(2)));
+        }
       }
       port.completeExceptionally(new IOException("it ended before it was ready, see " + output));
     } catch (IOException failed) {

@@ -39,7 +39,7 @@ final class Directives {
 
   /** In alphabetical order. */
   static List<Directive> all(ServerFacts facts) {
-    return Stream.of(settled(facts), layout(), network(), watching()).flatMap(List::stream)
+    return Stream.of(settled(facts), layout(), network(), watching(facts)).flatMap(List::stream)
         .sorted(java.util.Comparator.comparing(Directive::name)).collect(Collectors.toUnmodifiableList());
   }
 
@@ -114,7 +114,7 @@ final class Directives {
             (frontEnd, keys) -> frontEnd.tracking().figures().keysMax(keys)));
   }
 
-  private static List<Directive> watching() {
+  private static List<Directive> watching(ServerFacts facts) {
     return List.of(
         fixed("acl-pubsub-default", "resetchannels"),
         number("acllog-max-len", 0, DENIALS_MAX, frontEnd -> (long) frontEnd.access().denials().entriesMax(),
@@ -124,6 +124,7 @@ final class Directives {
             (frontEnd, millis) -> frontEnd.latencyEvents().keepFrom(millis)),
         fixed("latency-tracking", "yes"),
         fixed("latency-tracking-info-percentiles", "50 99 99.9"),
+        LogLevelDirective.of(facts),
         parsed(EVENTS, frontEnd -> EventKind.letters(frontEnd.events().kinds()),
             (frontEnd, letters) -> {
               int kinds = EventKind.parse(letters);

@@ -1,6 +1,9 @@
 package io.vertikv.resp.admin;
 
 import io.vertikv.resp.cluster.ClusterMap;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.event.Level;
 
 /**
  * What the commands of the server group ask of the process around them. Implemented where the process is put together. Called
@@ -25,6 +28,12 @@ public interface ServerFacts {
 
   /** Whether tools are to be told that this node is one of a cluster. Never changes. */
   boolean clustered();
+
+  /** The lowest level that the node logs. */
+  Level logLevel();
+
+  /** Changes that level. Empty: the log belongs to a program that embeds the node. */
+  Optional<Consumer<Level>> logLevelSetter();
 
   /** Answers what was accepted and ends the process, soon. */
   void shutDown();

@@ -6,7 +6,10 @@ import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.cluster.ClusterMap.Range;
 import io.vertikv.resp.type.KeyHash;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.slf4j.event.Level;
 
 /** Of a process that never was. */
 public record TestFacts(CompletableFuture<Void> asked, ClusterMap cluster) implements ServerFacts {
@@ -42,6 +45,12 @@ public record TestFacts(CompletableFuture<Void> asked, ClusterMap cluster) imple
 
   @Override
   public boolean clustered() { return cluster.nodes().size() > 1; }
+
+  @Override
+  public Level logLevel() { return Level.INFO; }
+
+  @Override
+  public Optional<Consumer<Level>> logLevelSetter() { return Optional.empty(); }
 
   @Override
   public void shutDown() { asked.complete(null); }

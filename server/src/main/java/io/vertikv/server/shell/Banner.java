@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 
 /** What a person sees when the node is ready: where it listens, how to connect, what to mind. */
 final class Banner {
@@ -25,6 +26,14 @@ final class Banner {
     for (String warning : warnings(config, OpenFiles.limit())) text.append("  WARNING     %s%n".formatted(warning));
     return text.append("Ready after %.2f s. Stop with Ctrl-C or SIGTERM.%n".formatted(sinceLaunch.toMillis() / 1000.0))
         .toString();
+  }
+
+  /** The same in one line and without the warnings, for a log of JSON lines. */
+  static String line(String version, Path data, List<OpenPort> open, Duration sinceLaunch) {
+    String ports = open.stream().map(port -> Ports.reachable(port.host(), port.port()) + " (" + port.what() + ")")
+        .collect(Collectors.joining(", "));
+    return "VertiKV %s ready after %d ms, listening on %s, data in %s".formatted(version, sinceLaunch.toMillis(), ports,
+        data);
   }
 
   static List<String> warnings(NodeConfig config, OptionalLong openFiles) {

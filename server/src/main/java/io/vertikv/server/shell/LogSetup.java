@@ -26,13 +26,16 @@ import java.nio.charset.StandardCharsets;
 public final class LogSetup extends ContextAwareBase implements Configurator {
   static final String LEVEL_PROPERTY = "vertikv.log.level";
   static final String JSON_PROPERTY = "vertikv.log.json";
-  private static final String OWN_FILE_PROPERTY = "logback.configurationFile";
+  static final String OWN_FILE_PROPERTY = "logback.configurationFile";
   private static final String PATTERN = "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %-20.20logger{0} %msg%n%ex";
 
   @Override
   public ExecutionStatus configure(LoggerContext logging) {
     if (System.getProperty(OWN_FILE_PROPERTY) != null) return ExecutionStatus.INVOKE_NEXT_IF_ANY;
-    ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
+    ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>() {
+      @Override
+      protected void append(ILoggingEvent event) { StopNoise.shorten(event, logging).ifPresent(super::append); }
+    };
     console.setContext(logging);
     console.setName("console");
     console.setEncoder(Boolean.getBoolean(JSON_PROPERTY) ? json(logging) : text(logging));

@@ -2,14 +2,32 @@ package io.vertikv.server.shell;
 
 import io.vertikv.server.config.DiagnosticsConfig;
 import io.vertikv.server.config.LogFormat;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Hands level and format to {@link LogSetup}, which asks when the first logger is made: call it before that. */
-final class Logging {
+public final class Logging {
   private Logging() {}
 
   static void configure(DiagnosticsConfig config) {
     System.setProperty(LogSetup.LEVEL_PROPERTY, config.logLevel().name());
     System.setProperty(LogSetup.JSON_PROPERTY, String.valueOf(config.logFormat() == LogFormat.JSON));
     System.setProperty("vertx.logger-delegate-factory-class-name", "io.vertx.core.logging.SLF4JLogDelegateFactory");
+  }
+
+  /**
+   * Configures the log, and sends to it what Java code would print to standard error: uncaught exceptions, java.util.logging and
+   * libraries. Changes the whole process.
+   */
+  public static void captureStandardError(DiagnosticsConfig config) {
+    configure(config);
+    // The operator's own configuration may write the log to standard error.
+    if (System.getProperty(LogSetup.OWN_FILE_PROPERTY) != null) return;
+    Logger log = LoggerFactory.getLogger("stderr");
+    System.setErr(new PrintStream(new LoggedLines(log::warn), false, StandardCharsets.UTF_8));
+    Thread.setDefaultUncaughtExceptionHandler(
+        (thread, failure) -> log.error("the thread {} has failed", thread.getName(), failure));
   }
 }

@@ -235,11 +235,13 @@ public final class NodeShell {
   private void announce(String version, PrintWriter out) {
     Instant launched = ProcessHandle.current().info().startInstant().orElseGet(Instant::now);
     Duration sinceLaunch = Duration.between(launched, Instant.now());
-    if (config.node().watch().logFormat() == LogFormat.JSON)
-      log.info("VertiKV {} ready after {} ms, listening on {}, data in {}", version, sinceLaunch.toMillis(),
-          listening(), data.path());
-    else out.print(Banner.text(version, config.node(), data.path(), listening(), sinceLaunch));
-    out.flush();
+    if (config.node().watch().logFormat() == LogFormat.JSON) {
+      for (String warning : Banner.warnings(config.node(), OpenFiles.limit())) log.warn("{}", warning);
+      log.info("{}", Banner.line(version, data.path(), listening(), sinceLaunch));
+    } else {
+      out.print(Banner.text(version, config.node(), data.path(), listening(), sinceLaunch));
+      out.flush();
+    }
   }
 
   private void stop(Service service, StopDeadline deadline) {

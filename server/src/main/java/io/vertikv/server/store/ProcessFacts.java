@@ -4,6 +4,7 @@ import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocatorMetric;
 import io.vertikv.resp.admin.ServerFacts;
 import io.vertikv.resp.cluster.ClusterMap;
+import io.vertikv.server.node.LogLevels;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.ProductVersion;
 import java.io.IOException;
@@ -14,11 +15,14 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** What INFO and its like are told of this process: a shell around the JVM, the operating system and the disk. */
 public final class ProcessFacts implements ServerFacts {
@@ -115,6 +119,20 @@ public final class ProcessFacts implements ServerFacts {
 
   @Override
   public boolean clustered() { return clustered; }
+
+  @Override
+  public Level logLevel() {
+    Logger node = LoggerFactory.getLogger(LogLevels.NODE);
+    if (node.isDebugEnabled()) return node.isTraceEnabled() ? Level.TRACE : Level.DEBUG;
+    if (node.isInfoEnabled()) return Level.INFO;
+    return node.isWarnEnabled() ? Level.WARN : Level.ERROR;
+  }
+
+  @Override
+  public Optional<Consumer<Level>> logLevelSetter() {
+    if (context.embedded()) return Optional.empty();
+    return Optional.of(level -> LogLevels.ofThisProcess().set(LogLevels.NODE, level.name()));
+  }
 
   @Override
   public void shutDown() {

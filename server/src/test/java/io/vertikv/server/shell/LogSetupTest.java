@@ -8,8 +8,12 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.encoder.Encoder;
+import com.hazelcast.core.HazelcastException;
+import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import io.vertx.core.json.JsonObject;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +42,51 @@ class LogSetupTest {
     String text = encoded(LogSetup.json(logging), new Exception(FORGED));
     assertTrue(text.matches("[ -~]*\n"), text);
     assertEquals("key " + FORGED, new JsonObject(text).getString("formattedMessage"));
+  }
+
+  @Test
+  void jsonIsOneValidLineWhateverTheExceptionAndTheText() {
+    String text = "\"}\\ \t\0 \ud83d\ude00 {}";
+    Exception failure = new Exception(text, new IllegalStateException((String) null));
+    failure.addSuppressed(new Exception(text, failure));
+    LoggingEvent event = new LoggingEvent("", logging.getLogger(text), Level.WARN, "{} {}", failure,
+        new Object[]{text, "half a pair \ud83d"});
+    event.setThreadName(text);
+    String line = new String(LogSetup.json(logging).encode(event), StandardCharsets.UTF_8);
+    assertEquals(1, line.lines().count());
+    JsonObject json = new JsonObject(line);
+    assertEquals(text + " half a pair \ud83d", json.getString("formattedMessage"));
+    assertEquals(text, json.getString("threadName"));
+    assertEquals(text, json.getString("loggerName"));
+    assertEquals(text, json.getJsonObject("throwable").getString("message"));
+  }
+
+  @Test
+  void standardErrorBecomesLinesOfLimitedLength() {
+    List<String> lines = new ArrayList<>();
+    String longest = "x".repeat(LoggedLines.LINE_BYTES_MAX);
+    new PrintStream(new LoggedLines(lines::add), true, StandardCharsets.UTF_8).print("é\n\n" + longest + "y\n");
+    assertEquals(List.of("é", longest, "y"), lines);
+  }
+
+  @Test
+  void aLibraryThatAStopInterruptsLogsAStackTraceOnlyForDebugging() {
+    String manager = "io.vertx.spi.cluster.hazelcast.HazelcastClusterManager";
+    Exception stopped = new HazelcastException(new InterruptedException("sleep interrupted"));
+    logging.getLogger("ROOT").setLevel(Level.INFO);
+    logging.getLogger("com.hazelcast").setLevel(Level.ERROR);
+    assertEquals("INFO failed: sleep interrupted", shown(manager, stopped));
+    assertEquals("", shown("com.hazelcast.instance.impl.Node", new HazelcastInstanceNotActiveException()));
+    assertEquals("ERROR failed, with stack", shown(manager, new HazelcastException("another fault")));
+    assertEquals("ERROR failed, with stack", shown("io.vertikv.server.StoreService", stopped));
+    logging.getLogger(manager).setLevel(Level.DEBUG);
+    assertEquals("ERROR failed, with stack", shown(manager, stopped));
+  }
+
+  private String shown(String logger, Throwable failure) {
+    LoggingEvent event = new LoggingEvent("", logging.getLogger(logger), Level.ERROR, "failed", failure, null);
+    return StopNoise.shorten(event, logging).map(each -> each.getLevel() + " " + each.getFormattedMessage()
+        + (each.getThrowableProxy() == null ? "" : ", with stack")).orElse("");
   }
 
   private String encoded(Encoder<ILoggingEvent> encoder, Throwable failure) {

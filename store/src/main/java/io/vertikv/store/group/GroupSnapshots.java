@@ -237,7 +237,7 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
       SnapshotTask task = new SnapshotTask(group.id(), need.term(), group.peer(), store, need.peer(), need.atLeast(),
           source);
       sender.send(task, outcome -> {
-        LOG.info("group {}: snapshot for peer {}: {}", group.id(), need.peer(), outcome);
+        LOG.info("group {}: snapshot for peer {}: {}", group.id(), need.peer(), outcome.text());
         count(group.id(), switch (outcome) {
           case SendOutcome.Sent sent -> SENT;
           case SendOutcome.Failed _, SendOutcome.Damaged _ -> FAILED;

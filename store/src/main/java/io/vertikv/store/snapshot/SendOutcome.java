@@ -4,6 +4,16 @@ import io.vertikv.store.engine.EngineFailure;
 
 /** How a task ended. */
 public sealed interface SendOutcome {
+  /** The outcome in words, for the log. */
+  default String text() {
+    return switch (this) {
+      case Sent(SnapshotId snapshot) -> "sent the " + snapshot;
+      case Failed(String reason) -> "failed: " + reason;
+      case Damaged(EngineFailure evidence) -> "the data is damaged: " + evidence.getMessage();
+      case Cancelled _ -> "cancelled";
+    };
+  }
+
   /** The other store has it, verified and durable; its replica decides what to do with it. */
   record Sent(SnapshotId snapshot) implements SendOutcome {}
 

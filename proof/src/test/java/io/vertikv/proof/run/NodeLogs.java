@@ -1,0 +1,36 @@
+package io.vertikv.proof.run;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Checks what real nodes have logged, in either format. */
+public final class NodeLogs {
+  /** A record's default text, an object's default text, a frame of a stack trace, or an error. */
+  private static final Pattern UNFIT = Pattern.compile(
+      "[A-Z]\\w*\\[(\\w+=|])|\\w@[0-9a-f]{6,8}\\b|^\tat |\"stepArray\"|^\\S+ \\S+ ERROR |\"level\":\"ERROR\"");
+
+  private NodeLogs() {}
+
+  /** Of the nodes of a {@code ChaosCluster} in this folder. */
+  public static void assertClusterIsClean(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      List<Path> logs = files.filter(file -> file.getFileName().toString().matches("node\\d\\.log")).toList();
+      assertTrue(logs.size() >= 3, logs.toString());
+      for (Path log : logs) assertClean(Files.readAllLines(log));
+    }
+  }
+
+  /** The lines have no Java objects, stack traces or errors. */
+  public static void assertClean(List<String> lines) {
+    assertTrue(lines.size() > 3, lines.toString());
+    Optional<String> unfit = lines.stream().filter(UNFIT.asPredicate()).findFirst();
+    assertTrue(unfit.isEmpty(), () -> unfit.orElseThrow() + "\nis in\n" + String.join("\n", lines));
+  }
+}
