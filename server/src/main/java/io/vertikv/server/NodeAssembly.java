@@ -7,6 +7,7 @@ import io.vertikv.resp.type.EventKind;
 import io.vertikv.server.acl.UsersService;
 import io.vertikv.server.admin.AdminBackend;
 import io.vertikv.server.admin.FollowPage;
+import io.vertikv.server.admin.LogLevelPage;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.server.feature.NodeFeatures;
@@ -98,6 +99,7 @@ public final class NodeAssembly implements NodeServices {
     services.add(clients);
     context.meters().getPrometheusRegistry().register(new FollowMetrics(replication::masters));
     admin.open(new FollowPage(replication, () -> store.supports(Feature.RETENTION)));
+    if (!context.embedded()) LogLevelPage.serve(admin);
     services.add(replication);
     LeaseLimit leaseLimit = new LeaseLimit(store::leases, replication.ownNode());
     context.meters().getPrometheusRegistry().register(new LeaseMetrics(store::leases, leaseLimit::dropped));

@@ -186,7 +186,8 @@ public final class PlacementHost implements ClusterWatcher {
     switch (outcome) {
       case CommandOutcome.Decided(CommandResult.Ids ids) when asking == driver ->
         asking.idsReserved(ids.first(), ids.count());
-      case CommandOutcome.Decided(CommandResult.Refused(String why)) -> LOG.info("a scheduled change is refused: {}", why);
+      case CommandOutcome.Decided(CommandResult.Refused(String why)) ->
+        LOG.info("a scheduled change is refused: {}", why);
       case CommandOutcome.Decided _, CommandOutcome.NotLeader _, CommandOutcome.Unavailable _,
           CommandOutcome.Unknown _ ->
         LOG.debug("{}: {}", wish, outcome);

@@ -72,7 +72,8 @@ public final class ClusterUpgrade {
     for (long store : all)
       if (newest(record, store) > Feature.OLDEST && !reached(store).reaches(wanted)) ask(store, wanted);
     boolean ready = all.stream().allMatch(store -> reached(store).ready() >= next);
-    if (next > now && ready) propose(new ClusterCommand.RaiseVersion(next, all), "raising the cluster version to " + next);
+    if (next > now && ready)
+      propose(new ClusterCommand.RaiseVersion(next, all), "raising the cluster version to " + next);
     else if (own.cluster().supports(Feature.STORE_VERSIONS)) putVersions(record, all);
   }
 
@@ -139,7 +140,8 @@ public final class ClusterUpgrade {
       Optional<NodeVersion> told = versionOf(record, store);
       boolean news = told.isPresent() && !told.get().equals(record.versions().stores().get(store));
       if (news && record.stores().containsKey(store))
-        propose(new ClusterCommand.PutVersion(store, told.get()), "recording that store " + store + " runs " + told.get());
+        propose(new ClusterCommand.PutVersion(store, told.get()),
+            "recording that store " + store + " runs " + told.get());
     }
   }
 

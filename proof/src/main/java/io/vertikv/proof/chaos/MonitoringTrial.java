@@ -111,7 +111,8 @@ final class MonitoringTrial {
     stage.say("from here on, every `for` is shortened to %d s; expressions and thresholds stay", SHORT_FOR_SECONDS);
     prometheus.replaceRules(files.rules().replaceAll("(?m)^( +for:) \\w+$", "$1 " + SHORT_FOR_SECONDS + "s"));
     List<ChaosNode> nodes = stage.cluster().nodes();
-    stage.say("replica-repair is paused, a CA that expires tomorrow is added, and %s is killed", nodes.getLast().name());
+    stage.say("replica-repair is paused, a CA that expires tomorrow is added, and %s is killed",
+        nodes.getLast().name());
     try (AdminPort admin = nodes.getFirst().admin()) {
       admin.change("schedulers/pause?name=replica-repair");
     }

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 class AlertRulesTest {
   private static final Pattern COMPLETE = Pattern.compile(
       "(?s).*\n +for: \\d+[mh]\n +labels: \\{severity: (critical|warning|info)}\n +annotations:\n +summary: .+\n +action: .+");
-  private static final Pattern AGGREGATION = Pattern.compile("\\b(sum|min|max|avg|count)\\b(?! by \\(vertikv_cluster, | without )");
+  private static final Pattern AGGREGATION = Pattern
+      .compile("\\b(sum|min|max|avg|count)\\b(?! by \\(vertikv_cluster, | without )");
 
   private final MonitoringFiles files = MonitoringFiles.ofCheckout();
 

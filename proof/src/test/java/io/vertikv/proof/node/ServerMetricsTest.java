@@ -62,8 +62,10 @@ class ServerMetricsTest {
       assertTrue(expected.getMessage().startsWith("ERR unknown command"), expected.getMessage());
     }
     // Those of the Java process are added after the ports are open, and those of placement after its first reports.
-    do scrape = Scrape.of(node.adminPort());
-    while (!scrape.has("vertikv_netty_heap_bytes") || scrape.figures().getOrDefault("vertikv_placement_regions", 0.0) == 0
+    do
+      scrape = Scrape.of(node.adminPort());
+    while (!scrape.has("vertikv_netty_heap_bytes")
+        || scrape.figures().getOrDefault("vertikv_placement_regions", 0.0) == 0
         || scrape.figure("vertikv_placement_stores{state=\"serving\"}") == 0);
   }
 

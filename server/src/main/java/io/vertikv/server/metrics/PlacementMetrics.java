@@ -70,7 +70,8 @@ final class PlacementMetrics {
   private static Map<String, Double> byWord(Map<? extends Enum<?>, ? extends Number> figures) {
     Map<String, Double> all = new LinkedHashMap<>();
     figures.forEach(
-        (constant, figure) -> all.put(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'), figure.doubleValue()));
+        (constant, figure) -> all.put(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'),
+            figure.doubleValue()));
     return all;
   }
 }

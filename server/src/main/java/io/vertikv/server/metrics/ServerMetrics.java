@@ -210,7 +210,8 @@ public final class ServerMetrics implements MultiCollector {
       gauge("vertikv_disk_free_min_bytes", "The free space below which the disk is full: disk.free-min.",
           now -> now.store().disk().freeBytesMin()),
       gauge("vertikv_disk_full", "1 if commands that add data are refused.", now -> now.store().disk().full() ? 1 : 0),
-      gauge("vertikv_disk_slow_score", "The store's slow score, from 1 to 100.", now -> now.store().disk().slowScore()));
+      gauge("vertikv_disk_slow_score", "The store's slow score, from 1 to 100.",
+          now -> now.store().disk().slowScore()));
 
   private static final List<MetricFamily<?>> CLUSTER = List.of(
       info("vertikv_store", "The id of this node's store.", "store", now -> Long.toString(now.store().id())),

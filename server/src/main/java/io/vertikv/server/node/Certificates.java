@@ -70,7 +70,9 @@ public final class Certificates {
   public TlsFiles files() { return files; }
 
   /** Of the certificates in use, which are not those in the files if these are unusable. Any thread. */
-  public TlsFiles.Expiry expiry() { return inForce.expiry(); }
+  public TlsFiles.Expiry expiry() {
+    return inForce.expiry();
+  }
 
   /** For a server that clients connect to, before it listens. */
   public void applyTo(NetServerOptions options) {

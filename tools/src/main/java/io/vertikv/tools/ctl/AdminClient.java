@@ -51,6 +51,13 @@ final class AdminClient {
     return ask(request("/cluster/" + action + "?store=" + store).POST(HttpRequest.BodyPublishers.noBody()).build());
   }
 
+  JsonObject logLevels() throws InterruptedException { return ask(request("/log-level").GET().build()); }
+
+  /** @param parameters encoded as a query */
+  JsonObject setLogLevel(String parameters) throws InterruptedException {
+    return ask(request("/log-level?" + parameters).POST(HttpRequest.BodyPublishers.noBody()).build());
+  }
+
   JsonObject masters() throws InterruptedException { return ask(request("/follow").GET().build()); }
 
   /** Ending it waits for the last writes. */
