@@ -13,6 +13,7 @@ import io.vertikv.proof.chaos.RollingCommand;
 import io.vertikv.proof.chaos.UpgradeCommand;
 import io.vertikv.proof.chaos.busy.BusyCommand;
 import io.vertikv.proof.chaos.oracle.OracleCommand;
+import io.vertikv.proof.console.ConsoleCommand;
 import io.vertikv.proof.copy.BackupTestCommand;
 import io.vertikv.proof.copy.MoveTestCommand;
 import io.vertikv.proof.crash.CrashTestCommand;
@@ -62,7 +63,7 @@ public final class ProofMain {
         new MonitoringCommand(),
         new MoveTestCommand(),
         new BackupTestCommand(),
-        new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand());
+        new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand());
   }
 
   private static String alias(String trial) {

@@ -38,6 +38,7 @@ final class FrontEndService implements Service {
   private final List<RespServer> servers = new ArrayList<>();
   private final RegionFacts regions;
   private final SwapMigration oldSwaps;
+  private volatile List<FrontLoop> loops = List.of();
   private String deployment;
   private int clusterClientOffset;
 
@@ -93,6 +94,7 @@ final class FrontEndService implements Service {
     Future<String> deployed = context.vertx()
         .deployVerticle(this::server, new DeploymentOptions().setInstances(loops)).onSuccess(id -> {
           deployment = id;
+          this.loops = servers.stream().map(RespServer::frontLoop).toList();
           int port = servers.getFirst().port();
           // Any free one was taken: clients that ask are told which.
           if (context.config().listen().port() == 0 && context.config().tls().plainPort())
@@ -110,8 +112,8 @@ final class FrontEndService implements Service {
     return server;
   }
 
-  /** Once it has started. */
-  List<FrontLoop> loops() { return servers.stream().map(RespServer::frontLoop).toList(); }
+  /** Empty until it has started. Any thread. */
+  List<FrontLoop> loops() { return loops; }
 
   private Optional<SecurePort> secure() {
     TlsConfig tls = context.config().tls();

@@ -1,5 +1,6 @@
 package io.vertikv.server;
 
+import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.server.NetDialer;
 import io.vertikv.resp.session.FrontEnd;
@@ -9,6 +10,8 @@ import io.vertikv.server.admin.AdminBackend;
 import io.vertikv.server.admin.FollowPage;
 import io.vertikv.server.admin.LogLevelPage;
 import io.vertikv.server.config.NodeConfig;
+import io.vertikv.server.console.CommandPage;
+import io.vertikv.server.console.SessionPage;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.server.feature.NodeFeatures;
 import io.vertikv.server.insight.InsightService;
@@ -97,6 +100,7 @@ public final class NodeAssembly implements NodeServices {
     FrontEndService clients = new FrontEndService(context, frontEnd, store, member);
     served.set(clients);
     services.add(clients);
+    serveConsole(context, admin, frontEnd.access(), clients);
     context.meters().getPrometheusRegistry().register(new FollowMetrics(replication::masters));
     admin.open(new FollowPage(replication, () -> store.supports(Feature.RETENTION)));
     if (!context.embedded()) LogLevelPage.serve(admin);
@@ -118,5 +122,12 @@ public final class NodeAssembly implements NodeServices {
     TraceExport export = new TraceExport(config.tracing(), config.cluster().name(), member.store(), counts);
     frontEnd.traceTo(export);
     return Optional.of(export);
+  }
+
+  private static void serveConsole(NodeContext context, AdminBackend admin, Access access, FrontEndService clients) {
+    admin.get(SessionPage.PATH, new SessionPage(access));
+    admin.admitAllUsers(SessionPage.PATH);
+    admin.post(CommandPage.PATH, new CommandPage(context.vertx(), context.config(), access.catalog(), clients::loops));
+    admin.admitAllUsers(CommandPage.PATH);
   }
 }

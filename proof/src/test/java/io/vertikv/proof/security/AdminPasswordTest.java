@@ -53,7 +53,7 @@ class AdminPasswordTest {
       for (String method : List.of("GET", "HEAD", "POST", "PUT", "DELETE", "PATCH", "OPTIONS")) {
         int right = send(guarded, method, route, login("se:cr\u00e9t")).statusCode();
         assertFalse(right == 401 || right == 403, method + " " + route);
-        int expected = OPEN.contains(route) || right == 405 ? right : 401;
+        int expected = OPEN.contains(route) || route.equals("/console") || right == 405 ? right : 401;
         assertEquals(expected, send(guarded, method, route).statusCode(), method + " " + route);
         assertEquals(expected, send(guarded, method, route, login("wrong")).statusCode(), method + " " + route);
       }
@@ -68,7 +68,8 @@ class AdminPasswordTest {
     for (String page : listed.substring(listed.indexOf('{') + 1, listed.indexOf('}')).split(","))
       routes.add("/placement/" + page);
     for (ClusterAdmin.Action action : ClusterAdmin.Action.values()) routes.add("/cluster/" + action.word());
-    routes.addAll(List.of("/", "/future", "/placement/future", "/cluster/future", "/placement/stores/drain",
+    routes.addAll(List.of("/", "/future", "/console/api/session", "/console/api/future",
+        "/console/app.js/../api/session", "/placement/future", "/cluster/future", "/placement/stores/drain",
         "/healthz/../config", "/metrics/", "//config", "/config?/healthz"));
     return routes;
   }

@@ -61,6 +61,7 @@ public final class Access {
 
   private final CommandCatalog catalog;
   private final DenialLog denials = new DenialLog();
+  private final RecentLogins adminLogins = new RecentLogins();
   /** Hears that the users have changed. */
   private final Runnable changed;
   private UserTable configured = UserTable.NONE;
@@ -146,11 +147,16 @@ public final class Access {
 
   /** The user, if that is his password; else null, and it is noted. */
   public User authenticate(State now, String name, byte[] password, Attempt attempt) {
+    User user = verify(now, name, password, attempt);
+    if (user != null) audit("login", user.shownName(), attempt.client(), Map.of());
+    return user;
+  }
+
+  private User verify(State now, String name, byte[] password, Attempt attempt) {
     User user = now.user(name);
     // An unknown name takes as long as a wrong password.
     boolean right = (user == null ? now.byDefault : user).accepts(password) && user != null;
-    if (right) audit("login", user.shownName(), attempt.client(), Map.of());
-    else note(new DenialLog.Kind(Denial.Reason.AUTH, attempt.context(), "AUTH", RuleText.shown(name)), attempt);
+    if (!right) note(new DenialLog.Kind(Denial.Reason.AUTH, attempt.context(), "AUTH", RuleText.shown(name)), attempt);
     return right ? user : null;
   }
 
@@ -225,7 +231,7 @@ public final class Access {
     Attempt attempt = new Attempt("admin", client, () -> clientLine(client, ""), nowMillis);
     boolean hasNoUsers = now.table.users().isEmpty() && now.byDefault.isOpen();
     User user = name != null && !hasNoUsers
-        ? authenticate(now, RuleText.of(name), password, attempt)
+        ? authenticateRequest(now, RuleText.of(name), password, attempt)
         : now.byDefault.isOpen() ? now.byDefault : null;
     if (user == null) return Admission.refused(Verdict.UNKNOWN_USER);
     if (!isLocal && turnsStrangersAway() && user.isOpen()) return Admission.refused(Verdict.PROTECTED);
@@ -233,6 +239,13 @@ public final class Access {
     return right == Right.LOGIN || refusal(user, catalog.find(as), as, () -> attempt) == null
         ? new Admission(Verdict.ALLOWED, user)
         : Admission.refused(Verdict.NOT_ALLOWED);
+  }
+
+  private User authenticateRequest(State now, String name, byte[] password, Attempt attempt) {
+    User user = verify(now, name, password, attempt);
+    if (user != null && adminLogins.isNew(name, attempt.client(), attempt.nowMillis()))
+      audit("login", user.shownName(), attempt.client(), Map.of());
+    return user;
   }
 
   /** Unlike {@link #administer}, it notes no refusal. */

@@ -4,6 +4,7 @@ import io.vertikv.resp.acl.Access;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,6 +29,7 @@ public final class AdminBackend {
 
   private final Map<String, Responder> readers = new ConcurrentHashMap<>();
   private final Map<String, Responder> changers = new ConcurrentHashMap<>();
+  private final Set<String> forAllUsers = ConcurrentHashMap.newKeySet();
   private volatile ClusterAdmin admin;
   private volatile PlacementPages placement;
   private volatile FollowPage follow;
@@ -41,6 +43,16 @@ public final class AdminBackend {
   /** Adds a change at exactly this path, for users who may run CONFIG SET. */
   public void post(String path, Responder responder) {
     changers.put(path, responder);
+  }
+
+  /** Opens the pages at this path to every user who can log in. They must check the user's rights themselves. */
+  public void admitAllUsers(String path) {
+    forAllUsers.add(path);
+  }
+
+  Access.Right rightFor(HttpMethod method, String path) {
+    if (forAllUsers.contains(path)) return Access.Right.LOGIN;
+    return method == HttpMethod.POST ? Access.Right.CHANGE : Access.Right.READ;
   }
 
   /** Null: no feature has added it. */

@@ -1,7 +1,6 @@
 package io.vertikv.server.admin;
 
 import io.vertx.core.Future;
-import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.function.Function;
@@ -12,18 +11,15 @@ import java.util.regex.Pattern;
  * route could answer a path that {@link AdminGuard}, or a proxy's rule, took for another one.
  */
 record AdminRoutes(Router router) {
-  void at(String path, Function<RoutingContext, Future<AdminPage>> page) {
-    answer(matching(Pattern.quote(path)), page);
-  }
+  void at(String path, Function<RoutingContext, Future<AdminPage>> page) { matching(Pattern.quote(path), page); }
 
   /** @param prefix ends with a slash */
   void below(String prefix, Function<RoutingContext, Future<AdminPage>> page) {
-    answer(matching(Pattern.quote(prefix) + ".*"), page);
+    matching(Pattern.quote(prefix) + ".*", page);
   }
 
-  private Route matching(String pattern) { return router.routeWithRegex(pattern).useNormalizedPath(false); }
-
-  private static void answer(Route route, Function<RoutingContext, Future<AdminPage>> page) {
-    route.handler(context -> AdminPage.send(context, page.apply(context)));
+  void matching(String regex, Function<RoutingContext, Future<AdminPage>> page) {
+    router.routeWithRegex(regex).useNormalizedPath(false)
+        .handler(context -> AdminPage.send(context, page.apply(context)));
   }
 }

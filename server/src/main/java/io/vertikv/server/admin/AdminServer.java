@@ -31,6 +31,10 @@ public final class AdminServer implements Service {
   private static final int HEADER_BYTES_MAX = 16 << 10;
   private static final int BODY_BYTES_MAX = 1 << 20;
   private static final int IDLE_SECONDS = 60;
+  /** A page may load only this port's files, cannot be framed, and cannot turn text into markup (trusted types). */
+  private static final String CONTENT_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "
+      + "connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
+      + "require-trusted-types-for 'script'; trusted-types 'none'";
 
   private final Vertx vertx;
   private final EffectiveConfig config;
@@ -90,9 +94,10 @@ public final class AdminServer implements Service {
   private Router router() {
     Router router = Router.router(vertx);
     AdminRoutes routes = new AdminRoutes(router);
-    router.route().handler(this::checkMethod);
+    router.route().handler(AdminServer::restrictBrowsers).handler(this::checkMethod);
     nodePages.mountOpen(routes);
-    router.route().handler(new AdminGuard(backend));
+    new ConsoleFiles(vertx, config.node().console().enabled()).mount(routes);
+    router.route().handler(new AdminGuard(backend, new BrowserCheck(config.node().console())));
     nodePages.mountGuarded(routes);
     new ClusterPages(vertx, backend).mount(routes);
     router.post().handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX).setMergeFormAttributes(false));
@@ -100,6 +105,13 @@ public final class AdminServer implements Service {
     router.route().failureHandler(AdminServer::failed);
     // A request without a valid host or path fails before any route is tried.
     return router.errorHandler(400, AdminServer::failed).errorHandler(404, AdminServer::failed);
+  }
+
+  private static void restrictBrowsers(RoutingContext context) {
+    context.response().putHeader("content-security-policy", CONTENT_POLICY).putHeader("x-frame-options", "DENY")
+        .putHeader("x-content-type-options", "nosniff").putHeader("cross-origin-resource-policy", "same-origin")
+        .putHeader("referrer-policy", "same-origin").putHeader("cache-control", "no-store");
+    context.next();
   }
 
   private void checkMethod(RoutingContext context) {

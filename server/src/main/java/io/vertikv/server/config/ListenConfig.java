@@ -14,7 +14,7 @@ public record ListenConfig(int port, String bind, int adminPort, int nodePort) {
   static final Setting<String> BIND = Setting.of("bind", TextFormats.HOST, "127.0.0.1",
       "Address to listen on, for all ports. 0.0.0.0 or :: listens everywhere: set requirepass first.");
   static final Setting<Integer> ADMIN_PORT = Setting.of("admin-port", SettingType.integer(0, 65535), "9379",
-      "Port of the admin HTTP server: /healthz, /readyz, /metrics, /config.");
+      "Port of the admin HTTP server: the console, /healthz, /readyz, /metrics, /config.");
   static final Setting<Integer> NODE_PORT = Setting.of("node-port", SettingType.integer(0, 65535), "16379",
       "Port for the other nodes of the cluster. Opened only in a cluster; must not be 0 there.");
   static final List<Setting<?>> SETTINGS = List.of(PORT, BIND, ADMIN_PORT, NODE_PORT);

@@ -16,13 +16,15 @@ import java.util.stream.Stream;
 public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConfig storage, ServerConfig server,
     LimitsConfig limits, MemoryConfig memory, RegionLimitsConfig region, CleaningConfig cleaning,
     DiagnosticsConfig watch,
-    TlsConfig tls, StoreConfig store, AclConfig acl, ReplicationConfig replication, TracingConfig tracing) {
+    TlsConfig tls, StoreConfig store, AclConfig acl, ReplicationConfig replication, TracingConfig tracing,
+    ConsoleConfig console) {
   /** Every setting there is, in the order of the reference file. */
   static final List<ConfigSection> ROOMS = List.of(
       new ConfigSection("", "The most common settings.", topLevel()),
       new ConfigSection("discovery", "How the nodes of a cluster find each other.", DiscoveryConfig.SETTINGS),
       new ConfigSection("server", "How Redis clients are served.", ServerConfig.SETTINGS),
       new ConfigSection("acl", "Users and permissions.", AclConfig.SETTINGS),
+      new ConfigSection("console", "The web console.", ConsoleConfig.SETTINGS),
       new ConfigSection("replication", "Replication from Redis, and RDB files.", ReplicationConfig.SETTINGS),
       new ConfigSection("tls", "Encryption. It is off until a certificate is set.", TlsConfig.SETTINGS),
       new ConfigSection("limits", "Limits for clients. They are checked before memory is allocated.",
@@ -111,7 +113,7 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
         ServerConfig.from(values), LimitsConfig.from(values), MemoryConfig.from(values),
         RegionLimitsConfig.from(values),
         CleaningConfig.from(values), DiagnosticsConfig.from(values), TlsConfig.from(values), StoreConfig.from(values),
-        AclConfig.from(values), ReplicationConfig.from(values), TracingConfig.from(values));
+        AclConfig.from(values), ReplicationConfig.from(values), TracingConfig.from(values), ConsoleConfig.from(values));
   }
 
   private static List<Setting<?>> topLevel() {

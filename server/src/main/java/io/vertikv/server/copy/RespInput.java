@@ -38,7 +38,8 @@ public final class RespInput {
 
   public RespReply reply() throws IOException { return reply(DEPTH_MAX); }
 
-  private RespReply reply(int depth) throws IOException {
+  /** @param depth how deeply arrays may nest */
+  public RespReply reply(int depth) throws IOException {
     int kind = source.next();
     return switch (kind) {
       case '+' -> RespReply.simple(line());

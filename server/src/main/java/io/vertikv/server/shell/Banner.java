@@ -21,6 +21,8 @@ final class Banner {
     for (OpenPort port : open)
       text.append(
           "  %-11s %-21s  %s%n".formatted(port.what(), Ports.reachable(port.host(), port.port()), port.howToConnect()));
+    if (config.console().enabled())
+      text.append("  %-11s %s%n".formatted("console", consoleUrl(config, open.getFirst())));
     text.append(
         "  %-11s %s (sync = %s)%n".formatted("data", data, config.storage().sync().name().toLowerCase(Locale.ROOT)));
     for (String warning : warnings(config, OpenFiles.limit())) text.append("  WARNING     %s%n".formatted(warning));
@@ -34,6 +36,10 @@ final class Banner {
         .collect(Collectors.joining(", "));
     return "VertiKV %s ready after %d ms, listening on %s, data in %s".formatted(version, sinceLaunch.toMillis(), ports,
         data);
+  }
+
+  private static String consoleUrl(NodeConfig config, OpenPort admin) {
+    return (config.tls().admin() ? "https://" : "http://") + Ports.reachable(admin.host(), admin.port()) + "/console/";
   }
 
   static List<String> warnings(NodeConfig config, OptionalLong openFiles) {

@@ -298,6 +298,7 @@ class NodeShellTest {
     assertTrue(banner.startsWith("VertiKV test, process " + ProcessHandle.current().pid() + "\n"), banner);
     int port = shell.listening().getFirst().port();
     assertTrue(banner.contains("curl http://127.0.0.1:" + port + "/readyz\n"), banner);
+    assertTrue(banner.contains("http://127.0.0.1:" + port + "/console/\n"), banner);
     assertTrue(banner.contains(data.resolve("node") + " (sync = never)\n"), banner);
     assertFalse(banner.contains("WARNING"), banner);
   }

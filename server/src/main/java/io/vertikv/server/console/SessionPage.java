@@ -1,0 +1,22 @@
+package io.vertikv.server.console;
+
+import io.vertikv.resp.acl.Access;
+import io.vertikv.resp.acl.User;
+import io.vertikv.server.admin.AdminBackend;
+import io.vertikv.server.admin.AdminRequest;
+import io.vertikv.server.admin.AdminPage;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+
+/** Tells the console who has logged in, and which pages and buttons to offer. The node keeps no session. */
+public record SessionPage(Access access) implements AdminBackend.Responder {
+  public static final String PATH = "/console/api/session";
+
+  @Override
+  public Future<AdminPage> answer(AdminRequest request) {
+    User user = request.user();
+    return Future.succeededFuture(AdminPage.json(new JsonObject().put("user", user.shownName())
+        .put("hasPassword", !user.needsNoPassword()).put("mayRead", access.grants(user, Access.Right.READ))
+        .put("mayChange", access.grants(user, Access.Right.CHANGE))));
+  }
+}

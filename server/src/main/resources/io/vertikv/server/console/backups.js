@@ -1,0 +1,53 @@
+// Copies of the data: backups, the leases that keep history for them, and replication from and to Redis.
+import { html } from './preact.js';
+import { usePoll } from './api.js';
+import { bytes, duration, millis, moment } from './format.js';
+import { Badge, Card, Empty, Gaps, Loaded, Meter, Table } from './parts.js';
+
+const TONES = { connected: 'ok', failed: 'critical' };
+const named = (name, problem) => html`<span class="mono">${name}</span>${problem && html`<div class="alarm">${problem}</div>`}`;
+
+const LEASES = [
+  { title: 'Lease', class: 'wide mono', cell: lease => lease.name },
+  { title: 'Keeps history since', cell: lease => moment(lease.since) },
+  { title: 'Disk', cell: lease => html`
+    <div class="metered"><${Meter} share=${lease.bytes / lease.bytesMax} />${bytes(lease.bytes)} of ${bytes(lease.bytesMax)}</div>` },
+  { title: 'At store', class: 'number', cell: lease => lease.store },
+];
+
+const MASTERS = [
+  { title: 'Master', class: 'wide', cell: link => named(link.master, link.problem) },
+  { title: 'State', cell: link => html`<${Badge} tone=${TONES[link.state] ?? 'info'}>${link.state}<//>` },
+  { title: 'Lag', class: 'number', cell: link => bytes(link.lagBytes) },
+  { title: 'Last heard', class: 'number', cell: link => `${duration(link.silentMillis)} ago` },
+  { title: 'Losses', class: 'number', cell: link => link.losses },
+  { title: 'At store', class: 'number', cell: link => link.store },
+];
+
+const REPLICAS = [
+  { title: 'Replica', class: 'wide', cell: replica => named(replica.address, replica.problem) },
+  { title: 'State', cell: replica => html`<${Badge} tone=${replica.online ? 'ok' : 'info'}>${replica.online ? 'online' : 'syncing'}<//>` },
+  { title: 'Lag', class: 'number', cell: replica => millis(replica.lagMillis) },
+  { title: 'At store', class: 'number', cell: replica => replica.store },
+];
+
+const Section = ({ title, hint, columns, rows, children }) => html`
+  <${Card} title=${title} hint=${hint}>
+    ${rows.length === 0 ? html`<p class="none">${children}</p>` : html`<${Table} label=${title} columns=${columns} rows=${rows} />`}
+  <//>`;
+
+export function Backups() {
+  return html`<${Loaded} poll=${usePoll('api/backups')}>${page => html`
+    <${Gaps} of=${page} />
+    <${Card} title="Last backup">${page.lastBackupAt
+      ? html`<${Empty} icon="ok" title="${duration(page.now - page.lastBackupAt)} ago">${moment(page.lastBackupAt)}<//>`
+      : html`<${Empty} icon="backups" title="No backup is on record">
+          Replicas do not undo a FLUSHALL. <code>vertikv backup --help</code> shows how to make one while clients keep working.<//>`}
+    <//>
+    <${Section} title="Leases" hint="history kept for backups, change feeds and replicas" columns=${LEASES} rows=${page.leases}>
+      No lease holds back history.<//>
+    <${Section} title="Following" hint="Redis servers that this cluster copies" columns=${MASTERS} rows=${page.following}>
+      No server is followed.<//>
+    <${Section} title="Redis replicas" hint="servers that copy this cluster" columns=${REPLICAS} rows=${page.replicas}>
+      No replica is connected.<//>`}<//>`;
+}

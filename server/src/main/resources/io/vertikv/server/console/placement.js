@@ -1,0 +1,55 @@
+// What placement does and why, and pausing its schedulers.
+import { html } from './preact.js';
+import { changePlacement, sentence, usePoll } from './api.js';
+import { ask } from './dialog.js';
+import { clock, count, millis } from './format.js';
+import { Badge, Card, ChangeButton, Empty, Gaps, Loaded, Notice, Table } from './parts.js';
+
+const TONES = { running: 'info', succeeded: 'ok', cancelled: 'plain', 'region-changed': 'plain' };
+
+function pause({ scheduler, runs, purpose }) {
+  const verb = runs ? 'Pause' : 'Resume';
+  ask({
+    title: `${verb} ${scheduler}?`,
+    text: `${purpose} ${runs ? 'While it is paused, this is not done anywhere in the cluster. The pause lasts until you resume it.' : ''}`,
+    verb,
+    danger: runs && scheduler === 'replica-repair',
+    async run() {
+      await changePlacement(`schedulers/${verb.toLowerCase()}`, { name: scheduler });
+      return `${scheduler} ${runs ? 'is paused' : 'runs again'}.`;
+    },
+  });
+}
+
+const schedulerColumns = session => [
+  { title: 'Scheduler', class: 'wide', cell: each => html`<strong>${each.scheduler}</strong><div class="hint">${each.purpose}</div>` },
+  { title: 'State', cell: each => html`<${Badge} tone=${each.runs ? 'ok' : 'warning'}>${each.runs ? 'active' : 'paused'}<//>` },
+  { title: 'Most frequent reason to do nothing', class: 'wide', cell: each => each.idleBecause[0]?.text ?? '–' },
+  { title: 'Changes', class: 'number', cell: each => count(each.started) },
+  { title: 'Actions', class: 'actions', cell: each => html`
+    <${ChangeButton} session=${session} label="${each.runs ? 'Pause' : 'Resume'} ${each.scheduler}" onClick=${() => pause(each)}>
+      ${each.runs ? 'Pause' : 'Resume'}<//>` },
+];
+
+const OPERATOR_COLUMNS = [
+  { title: 'Started', cell: each => clock(each.startedAt) },
+  { title: 'Region', cell: each => html`<a href="#/regions?id=${each.region}">${each.region}</a>` },
+  { title: 'What and why', class: 'wide', cell: each => html`<strong>${each.what}</strong><div class="hint">${sentence(each.why)}</div>` },
+  { title: 'Steps', class: 'number', cell: each => `${each.done} of ${each.steps}` },
+  { title: 'Took', class: 'number', cell: each => millis(each.tookMillis) },
+  { title: 'Outcome', cell: each => html`<${Badge} tone=${TONES[each.status] ?? 'warning'}>${each.status}<//>` },
+];
+
+export function Placement({ session }) {
+  return html`<${Loaded} poll=${usePoll('api/operators')}>${page => html`
+    <${Gaps} of=${page} />
+    ${page.collecting && html`<${Notice} tone="info">Placement has a new leader, which waits for the regions' reports before it plans.<//>`}
+    <${Card} title="Schedulers" hint="they decide what to split and move">
+      <${Table} label="Schedulers" columns=${schedulerColumns(session)} rows=${page.schedulers} rowKey=${each => each.scheduler} />
+    <//>
+    <${Card} title="Changes" hint="${count(page.running.length)} running; newest first">
+      ${page.running.length + page.recent.length === 0
+        ? html`<${Empty} icon="operators" title="No changes yet">Splits, moves and repairs appear here with their reasons.<//>`
+        : html`<${Table} label="Changes" columns=${OPERATOR_COLUMNS} rows=${[...page.running, ...page.recent]} rowKey=${each => each.operator} />`}
+    <//>`}<//>`;
+}

@@ -1,0 +1,80 @@
+// The stores, with their shares of the regions, and draining.
+import { html } from './preact.js';
+import { changePlacement, usePoll } from './api.js';
+import { ask } from './dialog.js';
+import { bytes, count, duration, millis, percent, short } from './format.js';
+import { Badge, Card, ChangeButton, Gaps, Loaded, Meter, Table } from './parts.js';
+
+const TONES = { serving: 'ok', preparing: 'info', removing: 'info', disconnected: 'warning', down: 'critical' };
+const DISK_WARNING = 0.8;
+
+/** What this node sees comes first, because placement's view may be old. */
+function State({ store }) {
+  if (!store.answers && store.state !== 'removed') return html`<${Badge} tone="critical">${store.state === 'down' ? 'down' : 'not answering'}<//>`;
+  if (store.node && !store.node.ready && store.state === 'serving') return html`<${Badge} tone="warning">not ready<//>`;
+  return store.draining ? html`<${Badge} tone="info">drained<//>` : html`<${Badge} tone=${TONES[store.state]}>${store.state}<//>`;
+}
+
+const live = store => (store.answers && store.node) || {};
+const address = store => store.clientAddress || store.address;
+
+export const StoreSummary = ({ store }) => html`
+  <a class="card store" href="#/stores">
+    <div><strong>Store ${store.store}</strong><span class="hint mono">${address(store)}</span><${State} store=${store} /></div>
+    <div class="hint">
+      <span>leads <strong>${count(store.leaders)}</strong> of ${count(store.regions)}</span>
+      <span><strong>${short(live(store).commands)}</strong> commands/s</span>
+      <span><strong>${bytes(store.disk?.available)}</strong> free</span>
+    </div>
+  </a>`;
+
+function Disk({ disk }) {
+  if (!disk?.capacity) return '–';
+  const used = 1 - disk.available / disk.capacity;
+  return html`<${Meter} share=${used} tone=${used > DISK_WARNING ? 'warning' : ''} /><div class="hint">${bytes(disk.available)} free</div>`;
+}
+
+function drain({ store, draining }) {
+  ask({
+    title: draining ? `End the drain of store ${store}?` : `Drain store ${store}?`,
+    text: draining
+      ? 'The store may lead regions again, and placement gives it its share.'
+      : 'Its leaders move to other stores. It keeps its data and its clients, and stays drained until you end the drain, even after a restart.',
+    verb: draining ? 'End drain' : 'Drain',
+    async run() {
+      await changePlacement(draining ? 'stores/undrain' : 'stores/drain', { store });
+      return draining ? `Store ${store} may lead again.` : `Store ${store} is handing over its leaders.`;
+    },
+  });
+}
+
+function columns(session, page) {
+  const labels = store => Object.entries(store.labels ?? {}).map(([name, value]) => `${name}=${value}`);
+  const notes = store => [address(store), ...labels(store), store.store === page.placementLeader && 'leads placement'].filter(Boolean);
+  const age = store => (store.answers ? store.node && `up ${duration(page.now - store.node.startedAt)}`
+    : store.node && `last heard ${duration(store.node.ageMillis)} ago`);
+  const link = (filter, store, number) => html`<a href="#/regions?${filter}=${store.store}">${count(number)}</a>`;
+  return [
+    { title: 'Store', class: 'wide', cell: store => html`
+      <strong>Store ${store.store}</strong><div class="hint">${notes(store).join(' · ')}</div>
+      ${live(store).notReady?.map(why => html`<div class="alarm">${why}</div>`)}` },
+    { title: 'State', cell: store => html`<${State} store=${store} /><div class="hint">${age(store)}</div>` },
+    { title: 'Version', cell: store => store.version ?? '–' },
+    { title: 'Leaders', class: 'number', cell: store => link('leader', store, store.leaders) },
+    { title: 'Regions', class: 'number', cell: store => link('store', store, store.regions) },
+    { title: 'Size', class: 'number', cell: store => bytes(store.bytes) },
+    { title: 'Commands/s', class: 'number', cell: store => short(live(store).commands) },
+    { title: 'p99', class: 'number', cell: store => millis(live(store).p99Millis) },
+    { title: 'Busy', class: 'number', cell: store => percent(live(store).busy) },
+    { title: 'Disk', cell: store => html`<${Disk} disk=${store.disk} />` },
+    { title: 'Actions', class: 'actions', cell: store => page.stores.length > 1 && store.state !== 'removed' && html`
+      <${ChangeButton} session=${session} label="${store.draining ? 'End drain of' : 'Drain'} store ${store.store}"
+        onClick=${() => drain(store)}>${store.draining ? 'End drain' : 'Drain'}<//>` },
+  ];
+}
+
+export function Stores({ session }) {
+  return html`<${Loaded} poll=${usePoll('api/stores')}>${page => html`
+    <${Gaps} of=${page} />
+    <${Card}><${Table} label="Stores" columns=${columns(session, page)} rows=${page.stores} rowKey=${store => store.store} /><//>`}<//>`;
+}
