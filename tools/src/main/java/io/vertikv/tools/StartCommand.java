@@ -1,7 +1,7 @@
 package io.vertikv.tools;
 
 import io.vertikv.server.config.EffectiveConfig;
-import io.vertikv.server.config.LogFormat;
+import io.vertikv.server.config.choice.LogFormat;
 import io.vertikv.server.config.setting.Machine;
 import io.vertikv.server.node.ProductVersion;
 import io.vertikv.server.node.StartRefused;

@@ -1,11 +1,13 @@
 package io.vertikv.server.config;
 
-import java.util.stream.Stream;
+import io.vertikv.server.config.choice.DiscoveryMode;
+import io.vertikv.server.config.choice.NodeRole;
 import io.vertikv.server.config.setting.Setting;
 import io.vertikv.server.config.setting.SettingType;
 import io.vertikv.server.config.setting.SettingValues;
 import io.vertikv.server.config.setting.TextFormats;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Which cluster the node belongs to, how it finds the others, and what it does there.

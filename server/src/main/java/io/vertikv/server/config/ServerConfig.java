@@ -1,5 +1,7 @@
 package io.vertikv.server.config;
 
+import io.vertikv.server.config.choice.ClusterMode;
+import io.vertikv.server.config.choice.TransportChoice;
 import io.vertikv.server.config.setting.Setting;
 import io.vertikv.server.config.setting.SettingType;
 import io.vertikv.server.config.setting.SettingValues;

@@ -1,5 +1,6 @@
 package io.vertikv.server.config;
 
+import io.vertikv.server.config.choice.SyncSetting;
 import io.vertikv.server.config.setting.Quantities;
 import io.vertikv.server.config.setting.Setting;
 import io.vertikv.server.config.setting.SettingType;

@@ -1,5 +1,7 @@
 package io.vertikv.server.config;
 
+import io.vertikv.server.config.choice.ClientCertificates;
+import io.vertikv.server.config.choice.ClusterEncryption;
 import io.vertikv.server.config.setting.Setting;
 import io.vertikv.server.config.setting.SettingType;
 import io.vertikv.server.config.setting.SettingValues;

@@ -1,7 +1,7 @@
 package io.vertikv.server.node;
 
-import io.vertikv.server.config.ClientCertificates;
 import io.vertikv.server.config.TlsConfig;
+import io.vertikv.server.config.choice.ClientCertificates;
 import io.vertikv.store.rpc.net.TlsFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

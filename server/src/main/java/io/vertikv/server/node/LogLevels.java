@@ -3,7 +3,7 @@ package io.vertikv.server.node;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import io.vertikv.server.config.LogLevel;
+import io.vertikv.server.config.choice.LogLevel;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package io.vertikv.server.node;
 
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.protocol.RespDecoder;
-import io.vertikv.server.config.ClusterMode;
 import io.vertikv.server.config.LimitsConfig;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.config.StorageConfig;
+import io.vertikv.server.config.choice.ClusterMode;
 import io.vertikv.store.engine.rocks.RocksConfig;
 import io.vertikv.store.raftlog.RaftLogConfig;
 import io.vertikv.store.raftlog.writer.LogWriterConfig;

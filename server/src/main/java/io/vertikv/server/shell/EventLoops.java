@@ -3,7 +3,7 @@ package io.vertikv.server.shell;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.EventExecutor;
 import io.vertikv.server.config.NodeConfig;
-import io.vertikv.server.config.TransportChoice;
+import io.vertikv.server.config.choice.TransportChoice;
 import io.vertikv.server.node.StartRefused;
 import io.vertx.core.Context;
 import io.vertx.core.ThreadingModel;

@@ -1,7 +1,7 @@
 package io.vertikv.server.shell;
 
 import io.vertikv.server.config.DiagnosticsConfig;
-import io.vertikv.server.config.LogFormat;
+import io.vertikv.server.config.choice.LogFormat;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;

@@ -6,7 +6,7 @@ import io.vertikv.server.admin.AdminBackend;
 import io.vertikv.server.admin.AdminServer;
 import io.vertikv.server.cluster.ClusterNode;
 import io.vertikv.server.config.EffectiveConfig;
-import io.vertikv.server.config.LogFormat;
+import io.vertikv.server.config.choice.LogFormat;
 import io.vertikv.server.metrics.JvmMeters;
 import io.vertikv.server.metrics.LoopLag;
 import io.vertikv.server.metrics.NodeMeters;

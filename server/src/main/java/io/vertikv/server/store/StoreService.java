@@ -1,7 +1,5 @@
 package io.vertikv.server.store;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.ids.IdOutcome;
@@ -17,9 +15,9 @@ import io.vertikv.server.admin.HistoryRetention;
 import io.vertikv.server.admin.PlacementAdmin;
 import io.vertikv.server.admin.PlacementPages;
 import io.vertikv.server.cluster.ClientAddress;
-import io.vertikv.server.config.ClusterMode;
 import io.vertikv.server.config.ListenConfig;
 import io.vertikv.server.config.NodeConfig;
+import io.vertikv.server.config.choice.ClusterMode;
 import io.vertikv.server.core.CoreConfig;
 import io.vertikv.server.core.CoreProbe;
 import io.vertikv.server.core.NodeCore;
@@ -67,6 +65,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs a {@link NodeCore} on the real disk and network. Opening reads the disk; starting listens, elects and replays. A single

@@ -1,8 +1,8 @@
 package io.vertikv.server.store;
 
-import io.vertikv.server.config.ClusterEncryption;
 import io.vertikv.server.config.ListenConfig;
 import io.vertikv.server.config.NodeConfig;
+import io.vertikv.server.config.choice.ClusterEncryption;
 import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.core.StoreLinks;
 import io.vertikv.server.core.StoreMembership;

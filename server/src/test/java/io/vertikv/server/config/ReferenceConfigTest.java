@@ -3,6 +3,11 @@ package io.vertikv.server.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.server.config.choice.ClusterMode;
+import io.vertikv.server.config.choice.LogFormat;
+import io.vertikv.server.config.choice.LogLevel;
+import io.vertikv.server.config.choice.SyncSetting;
+import io.vertikv.server.config.choice.TransportChoice;
 import io.vertikv.server.config.setting.Machine;
 import io.vertikv.server.config.setting.Setting;
 import io.vertikv.server.config.setting.SettingOrigin;

@@ -1,4 +1,4 @@
-package io.vertikv.server.config;
+package io.vertikv.server.config.choice;
 
 /** What INFO says of clusters. AUTO: a node of a cluster says that it is one, and that its mode is standalone all the same. */
 public enum ClusterMode {

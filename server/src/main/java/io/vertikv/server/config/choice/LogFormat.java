@@ -1,4 +1,4 @@
-package io.vertikv.server.config;
+package io.vertikv.server.config.choice;
 
 /** One line of text for people, or one JSON object for log collectors. */
 public enum LogFormat {

@@ -1,4 +1,4 @@
-package io.vertikv.server.config;
+package io.vertikv.server.config.choice;
 
 /** Whether clients that speak TLS must show a certificate that the authority has signed. */
 public enum ClientCertificates {

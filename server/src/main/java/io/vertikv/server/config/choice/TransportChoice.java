@@ -1,4 +1,4 @@
-package io.vertikv.server.config;
+package io.vertikv.server.config.choice;
 
 /** How sockets are served: AUTO takes epoll where it loads. */
 public enum TransportChoice {

@@ -1,4 +1,4 @@
-package io.vertikv.server.config;
+package io.vertikv.server.config.choice;
 
 /** What a node does in its cluster; ALL is every other one. */
 public enum NodeRole {

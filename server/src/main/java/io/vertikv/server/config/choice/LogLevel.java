@@ -1,4 +1,4 @@
-package io.vertikv.server.config;
+package io.vertikv.server.config.choice;
 
 /** The least important message that is still logged. */
 public enum LogLevel {

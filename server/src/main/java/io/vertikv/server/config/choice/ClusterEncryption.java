@@ -1,4 +1,4 @@
-package io.vertikv.server.config;
+package io.vertikv.server.config.choice;
 
 /** Whether nodes encrypt what they say to each other. OPTIONAL: wherever both can. */
 public enum ClusterEncryption {

@@ -1,0 +1,2 @@
+/** The values of the settings that are a choice among words. */
+package io.vertikv.server.config.choice;
