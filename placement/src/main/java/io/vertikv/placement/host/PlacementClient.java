@@ -89,7 +89,8 @@ public final class PlacementClient {
 
       @Override
       public void failed(Transport.RequestFailure failure) {
-        heard.accept(new PlacementAnswer.NotNow("the leader, store " + store + ", did not answer: " + failure));
+        heard.accept(
+            new PlacementAnswer.NotNow("store " + store + " was asked for placement and did not answer: " + failure));
       }
     });
     transport.flush();

@@ -1,5 +1,6 @@
 package io.vertikv.proof.node;
 
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -147,6 +148,39 @@ class EncryptedNodeTest {
     int status = Commands.of(NodeServices.NONE, List.of()).setOut(new PrintWriter(new StringWriter()))
         .setErr(new PrintWriter(errors)).execute(("ctl status --admin " + adminAndOptions).split(" "));
     return new CtlResult(status, errors.toString());
+  }
+
+  @Test
+  void onlyTheProbesNeedNoClientCertificateAlsoAfterARenewal() throws Exception {
+    int port = freePorts(1).getFirst();
+    start("node", Map.of("tls.admin", "true", "admin-port", text(port), "tls.reload", "50ms"));
+    assertOnlyProbesAreOpen(ours, port);
+    TestAuthority next = new TestAuthority("next");
+    next.writeTo(files, true);
+    long deadline = System.nanoTime() + RENEWAL_NANOS;
+    while (status(next.context(next), port, "GET /config") != 200) assertTrue(System.nanoTime() - deadline < 0);
+    assertOnlyProbesAreOpen(next, port);
+  }
+
+  private static void assertOnlyProbesAreOpen(TestAuthority authority, int port) throws Exception {
+    SSLContext anonymous = authority.anonymous();
+    for (String probe : List.of("GET /healthz", "GET /readyz"))
+      assertEquals(200, status(anonymous, port, probe), probe);
+    for (String other : List.of("GET /metrics", "GET /config", "GET /cluster", "GET /", "GET /console/",
+        "GET /healthz/../config", "POST /placement/stores/drain?store=1"))
+      assertEquals(403, status(anonymous, port, other), other);
+    assertEquals(200, status(authority.context(authority), port, "GET /metrics"));
+    assertNotEquals(200, status(new TestAuthority("ours").context(authority), port, "GET /metrics"));
+  }
+
+  /** 0: the connection failed. */
+  private static int status(SSLContext context, int port, String request) {
+    try (Socket socket = socket(context, port)) {
+      String line = ask(socket, request + " HTTP/1.1\r\nhost: localhost\r\ncontent-length: 0\r\n");
+      return line.isEmpty() ? 0 : Integer.parseInt(line.split(" ")[1]);
+    } catch (IOException refused) {
+      return 0;
+    }
   }
 
   @Test

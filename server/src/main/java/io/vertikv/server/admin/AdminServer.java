@@ -2,6 +2,7 @@ package io.vertikv.server.admin;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertikv.server.config.EffectiveConfig;
+import io.vertikv.server.config.choice.ClientCertificates;
 import io.vertikv.server.node.Certificates;
 import io.vertikv.server.node.DisconnectLogFilter;
 import io.vertikv.server.node.OpenPort;
@@ -19,6 +20,7 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.util.Optional;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,13 +63,13 @@ public final class AdminServer implements Service {
         .setIdleTimeout(IDLE_SECONDS).setReusePort(false)
         // There are no web sockets here, and what waits for them fails with every request beyond 128 in a pipeline.
         .setPerFrameWebSocketCompressionSupported(false).setPerMessageWebSocketCompressionSupported(false);
-    certificates.ifPresent(files -> files.applyTo(options));
+    certificates.ifPresent(files -> files.applyToAdmin(options));
     server = vertx.createHttpServer(options);
     Router router = router();
     server.requestHandler(request -> router.handle(withHost(request)));
     server.connectionHandler(DisconnectLogFilter::ignore);
     server.exceptionHandler(failure -> log.info("admin connection refused: {}", failure.getMessage()));
-    certificates.ifPresent(files -> files.renewed(server::updateSSLOptions));
+    certificates.ifPresent(files -> files.renewedForAdmin(server::updateSSLOptions));
     int port = config.node().listen().adminPort();
     String host = config.node().listen().bind();
     return Ports.explain(server.listen(port, host), "admin-port", host, port);
@@ -95,6 +97,9 @@ public final class AdminServer implements Service {
     Router router = Router.router(vertx);
     AdminRoutes routes = new AdminRoutes(router);
     router.route().handler(AdminServer::restrictBrowsers).handler(this::checkMethod);
+    nodePages.mountProbes(routes);
+    if (certificates.isPresent() && config.node().tls().authClients() == ClientCertificates.YES)
+      router.route().handler(AdminServer::requireCertificate);
     nodePages.mountOpen(routes);
     new ConsoleFiles(vertx, config.node().console().enabled()).mount(routes);
     router.route().handler(new AdminGuard(backend, new BrowserCheck(config.node().console())));
@@ -111,6 +116,17 @@ public final class AdminServer implements Service {
     context.response().putHeader("content-security-policy", CONTENT_POLICY).putHeader("x-frame-options", "DENY")
         .putHeader("x-content-type-options", "nosniff").putHeader("cross-origin-resource-policy", "same-origin")
         .putHeader("referrer-policy", "same-origin").putHeader("cache-control", "no-store");
+    context.next();
+  }
+
+  /** The handshake has verified the certificate, if there is one. */
+  private static void requireCertificate(RoutingContext context) {
+    try {
+      context.request().sslSession().getPeerCertificates();
+    } catch (SSLPeerUnverifiedException none) {
+      AdminPage.text(403, "a client certificate is needed, except for /healthz and /readyz").send(context);
+      return;
+    }
     context.next();
   }
 

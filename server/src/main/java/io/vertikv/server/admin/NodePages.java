@@ -16,10 +16,14 @@ import java.util.Map;
 record NodePages(Vertx vertx, EffectiveConfig config, PrometheusMeterRegistry meters, Readiness readiness) {
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 
-  /** Probes and scrapers have no password. */
-  void mountOpen(AdminRoutes routes) {
+  /** Probes have neither a certificate nor a password. */
+  void mountProbes(AdminRoutes routes) {
     routes.at("/healthz", _ -> Future.succeededFuture(AdminPage.text(200, "ok")));
     routes.at("/readyz", _ -> Future.succeededFuture(ready()));
+  }
+
+  /** Scrapers have no password. */
+  void mountOpen(AdminRoutes routes) {
     routes.at("/metrics", _ -> vertx.executeBlocking(() -> new AdminPage(200, PROMETHEUS, meters.scrape()), false));
   }
 

@@ -34,7 +34,7 @@ public record TlsConfig(int port, boolean plainPort, String certFile, String key
   static final Setting<Boolean> CLUSTER_HOSTS = Setting.of("tls.cluster-hosts", SettingType.yesNo(), "true",
       "Whether a node's certificate must name the host at which other nodes reach it.");
   static final Setting<Boolean> ADMIN = Setting.of("tls.admin", SettingType.yesNo(), "false",
-      "Whether the admin port uses HTTPS. tls.auth-clients applies to it too.");
+      "Whether the admin port uses HTTPS. tls.auth-clients applies to it too, except for /healthz and /readyz.");
   static final Setting<Long> RELOAD = Setting.of("tls.reload", SettingType.time(0, 86_400_000), "10s",
       "How often the files are checked for changes; new connections use the new files. 0: only at startup.");
   static final List<Setting<?>> SETTINGS = List.of(PORT, PLAIN_PORT, CERT_FILE, KEY_FILE, CA_CERT_FILE, AUTH_CLIENTS,

@@ -84,6 +84,19 @@ public final class Certificates {
     shown.add(contents -> server.apply(contents.forServer(clients)));
   }
 
+  /**
+   * For the admin port, before it listens. A certificate that is shown must be valid, but the handshake does not demand one: the server
+   * has to, for all but its probes.
+   */
+  public void applyToAdmin(NetServerOptions options) { inForce.applyTo(options, adminClients()); }
+
+  /** The same once it listens. */
+  public void renewedForAdmin(Function<ServerSSLOptions, Future<Boolean>> server) {
+    shown.add(contents -> server.apply(contents.forServer(adminClients())));
+  }
+
+  private ClientAuth adminClients() { return clients == ClientAuth.REQUIRED ? ClientAuth.REQUEST : clients; }
+
   public void renewedBetweenStores(Function<TlsFiles.Contents, Future<Boolean>> network) { shown.add(network); }
 
   /** Never two at once: a slow disk must not put an older certificate in the place of a newer one. */

@@ -1,5 +1,6 @@
 package io.vertikv.store.rpc.net;
 
+import javax.net.ssl.KeyManager;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -51,14 +52,23 @@ public final class TestAuthority {
         new Certificate[]{parsed(certificate("a client", client, alternativeName()))});
     KeyManagerFactory identity = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     identity.init(own, new char[0]);
+    return believed.trustedBy(identity.getKeyManagers());
+  }
+
+  /** For a client without a certificate that trusts this authority. */
+  public SSLContext anonymous() throws GeneralSecurityException, IOException {
+    return trustedBy(new KeyManager[0]);
+  }
+
+  private SSLContext trustedBy(KeyManager[] identity) throws GeneralSecurityException, IOException {
     KeyStore trusted = KeyStore.getInstance("PKCS12");
     trusted.load(null, null);
     trusted.setCertificateEntry("authority",
-        parsed(believed.certificate(believed.name, believed.keys, isAuthority())));
+        parsed(certificate(name, keys, isAuthority())));
     TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     trust.init(trusted);
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(identity.getKeyManagers(), trust.getTrustManagers(), null);
+    context.init(identity, trust.getTrustManagers(), null);
     return context;
   }
 
