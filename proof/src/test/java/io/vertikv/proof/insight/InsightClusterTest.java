@@ -108,8 +108,7 @@ class InsightClusterTest {
         "the load of a lost node is remembered");
     for (String page : List.of("history", "stores", "slowlog", "clients", "backups"))
       data.await(page, json -> json.getJsonArray("missing").size() == 2);
-    assertEquals(5, Collections.frequency(behind(new JsonObject(ctl(0, "members", "--json"))), "0"),
-        "its own replicas");
+    until(() -> behind(new JsonObject(ctl(0, "members", "--json"))), all -> Collections.frequency(all, "0") == 5);
   }
 
   private String ctl(int node, String... words) {

@@ -104,6 +104,7 @@ class InsightNodeTest {
         List.of(overview.getBoolean("single"), overview.getJsonObject("totals").getInteger("storesUp"),
             overview.getJsonObject("totals").getInteger("regions")));
     assertTrue(column(overview, "findings", "id").contains("no-backup"));
+    assertFalse(column(overview, "findings", "id").contains("replicas-missing"));
     assertEquals(List.of("true"), column(data.page("stores"), "stores", "answers"));
     assertEquals(List.of("0-16383"), column(data.page("regions"), "regions", "slots"));
     assertTrue(column(data.page("operators"), "schedulers", "scheduler").contains("split"));

@@ -47,9 +47,14 @@ final class ReplicaViews {
         Comparator.<JsonObject>comparingLong(view -> view.getLong("term")).thenComparing(ReplicaViews::leads)
             .thenComparingLong(view -> view.getLong("commitIndex")));
     long committed = views.values().stream().mapToLong(view -> view.getLong("commitIndex")).max().orElseThrow();
+    // A follower knows only as much to be committed as it has, so without its leader's answer it would always look caught up.
+    boolean comparable = leads(best) || best.getLong("leaderStore") == 0;
     JsonArray members = new JsonArray();
-    for (JsonObject member : NodeQuestions.objects(best, "members"))
-      members.add(progress(member.copy(), views.get(member.getLong("store")), committed));
+    for (JsonObject told : NodeQuestions.objects(best, "members")) {
+      JsonObject member = progress(told.copy(), views.get(told.getLong("store")));
+      Long matched = member.getLong("matchedIndex");
+      members.add(comparable && matched != null ? member.put("behind", Math.max(0, committed - matched)) : member);
+    }
     JsonObject group = views.containsKey(self)
         ? views.get(self).copy()
         : best.copy().put("peer", 0).put("role", "NONE").put("lastIndex", 0).put("appliedIndex", 0);
@@ -60,14 +65,13 @@ final class ReplicaViews {
   private static boolean leads(JsonObject view) { return view.getString("role").equals("LEADER"); }
 
   /** @param own the view of the member's store; null if there is none */
-  private static JsonObject progress(JsonObject member, JsonObject own, long committed) {
+  private static JsonObject progress(JsonObject member, JsonObject own) {
     if (own != null && own.getLong("peer").equals(member.getLong("peer"))) {
       member.put("lastIndex", own.getLong("lastIndex")).put("appliedIndex", own.getLong("appliedIndex"));
       // The end of another replica's log may yet be overwritten, so only its committed part is sure to match.
       if (!member.containsKey("matchedIndex"))
         member.put("matchedIndex", own.getLong(leads(own) ? "lastIndex" : "commitIndex")).put("answers", true);
     }
-    Long matched = member.getLong("matchedIndex");
-    return matched == null ? member : member.put("behind", Math.max(0, committed - matched));
+    return member;
   }
 }

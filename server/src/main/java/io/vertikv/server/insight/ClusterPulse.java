@@ -53,6 +53,12 @@ record ClusterPulse(SortedMap<Long, Heard> nodes, NodeQuestions.Answers answers,
     return all;
   }
 
+  /** Of all accesses to keys, from 0 to 1. */
+  double share(HotKey key) {
+    long all = answering().values().stream().mapToLong(pulse -> pulse.number("accesses")).sum();
+    return key.accesses() / Math.max(key.accesses(), (double) all);
+  }
+
   long clients() { return answering().values().stream().mapToLong(pulse -> pulse.number("clients")).sum(); }
 
   /** 0: no node knows of a backup. */

@@ -1,5 +1,6 @@
 package io.vertikv.server.insight;
 
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.server.admin.NodeQuestions;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertx.core.json.JsonObject;
@@ -62,6 +63,15 @@ record ClusterSight(long wallMillis, ClusterPulse pulse, PlacementCopy.Readings 
         .reduce(count(RegionRow.Health.LEADERLESS), Math::max);
   }
 
+  /** How many regions have fewer voters than configured. */
+  long underReplicated() {
+    long wanted = activity("settings").stream()
+        .filter(each -> each.getString("setting").equals(PlacementSetting.REPLICAS.label()))
+        .mapToLong(each -> each.getLong("value")).findFirst().orElse(0);
+    return regions.stream().filter(row -> row.replicas().stream().filter(RegionRow.Replica::votes).count() < wanted)
+        .count();
+  }
+
   /** The ids of the stores that match and are not removed. */
   List<Long> storesWith(Predicate<JsonObject> test) {
     return stores.values().stream().filter(store -> !store.getString("state").equals("removed")).filter(test)
@@ -75,7 +85,7 @@ record ClusterSight(long wallMillis, ClusterPulse pulse, PlacementCopy.Readings 
         store -> pulse.down().contains(store.getLong("store")) || silent.contains(store.getString("state")));
   }
 
-  /** A list of the pages operators and schedulers; empty if placement has never answered. */
+  /** A list of the pages operators, schedulers and config; empty if placement has never answered. */
   List<JsonObject> activity(String field) {
     JsonObject told = placement.activity().value();
     return told == null ? List.of() : NodeQuestions.objects(told, field);

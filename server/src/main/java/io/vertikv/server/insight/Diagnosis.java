@@ -86,7 +86,7 @@ final class Diagnosis {
           "An election takes seconds. If this lasts, check the network between the nodes, their disks and their logs.");
     else if (unplaced)
       add("placement-unavailable", CRITICAL, "stores", down,
-          "The placement leader does not answer: " + placement.problem() + ". Writes need its timestamps.",
+          capital(placement.problem()) + ". Writes need its timestamps.",
           "Start the nodes that are down, and check the network. `vertikv ctl members` shows the placement group.");
     checkReplicas(down);
     return leaderless == 0 && !unplaced;
@@ -104,6 +104,11 @@ final class Diagnosis {
     else if (degraded > 0)
       add("regions-degraded", WARNING, "regions", List.of(), exposed.strip(),
           "Placement replaces such replicas if a store has room. Check that it makes progress.");
+    long few = sight.underReplicated();
+    if (few > 0)
+      add("replicas-missing", WARNING, "operators", List.of(),
+          regions(few) + " fewer replicas than the setting `replicas` asks for.",
+          "Placement adds them if there are enough stores with room. If there are not, start another node.");
     long pending = sight.count(RegionRow.Health.PENDING);
     if (pending > 0)
       add("regions-pending", INFO, "regions", List.of(), regions(pending) + " a replica that is catching up.",
@@ -225,7 +230,7 @@ final class Diagnosis {
     ClusterPulse pulse = sight.pulse();
     if (pulse.hotKeys().isEmpty()) return;
     HotKey hottest = pulse.hotKeys().getFirst();
-    double share = LoadPages.share(hottest, pulse.rates());
+    double share = pulse.share(hottest);
     if (hottest.accesses() >= HOT_KEY_RATE_MIN && share >= HOT_KEY_SHARE)
       add("hot-key", INFO, "heat", List.of(), "One key gets " + Math.round(100 * share) + " % of all accesses.",
           "More nodes do not help a single key. If it is a limit, cache it in the clients or spread it over several keys.");

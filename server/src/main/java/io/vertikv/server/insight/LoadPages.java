@@ -66,7 +66,7 @@ final class LoadPages {
         .put("columnKeys", each(points, point -> each(readable(point.keys(), user), LoadPages::key)))
         .put("hotKeys",
             each(hot,
-                key -> hotKey(key, routes, stored).put("share", Math.round(1000 * share(key, pulse.rates())) / 1000.0)))
+                key -> hotKey(key, routes, stored).put("share", Math.round(1000 * pulse.share(key)) / 1000.0)))
         .put("hiddenKeys", pulse.hotKeys().size() - hot.size())
         .put("regions", axis(routes.within(RedisKeys.database(0), AXIS_REGIONS_MAX + 1)));
   }
@@ -86,12 +86,6 @@ final class LoadPages {
 
   private static Number max(List<LoadHistory.Point> points, Rates.Counter counter) {
     return Rates.shown(points.stream().flatMapToDouble(point -> bands(point.rates(), counter)).max().orElse(0));
-  }
-
-  /** Of all accesses to keys, from 0 to 1. The key's rate covers a longer time, so it may exceed the total when load falls. */
-  static double share(HotKey key, Rates rates) {
-    double all = bands(rates, Rates.Counter.BAND_READS).sum() + bands(rates, Rates.Counter.BAND_WRITES).sum();
-    return all == 0 ? 0 : Math.min(1, key.accesses() / all);
   }
 
   private static JsonObject key(HotKey key) {

@@ -17,12 +17,13 @@ final class OperatorsPage {
 
   static JsonObject of(ClusterSight sight) {
     LastKnown.Reading<JsonObject> told = sight.placement().activity();
+    boolean collecting = told.value() != null && told.value().getBoolean("collecting");
     long askedAt = sight.wallMillis() - told.ageMillis();
     return JsonObject.of("placement", told.age(), "collecting",
-        told.value() != null && told.value().getBoolean("collecting"),
+        collecting,
         "running", operators(sight.activity("running"), askedAt), "recent",
         operators(sight.activity("history").reversed(), askedAt), "schedulers",
-        new JsonArray(sight.activity("schedulers").stream().map(OperatorsPage::scheduler).toList()));
+        new JsonArray(sight.activity("schedulers").stream().map(each -> scheduler(each, collecting)).toList()));
   }
 
   private static JsonArray operators(List<JsonObject> all, long askedAt) {
@@ -41,9 +42,12 @@ final class OperatorsPage {
         ageMillis == null ? null : askedAt - ageMillis, "tookMillis", told.getLong("tookMillis"));
   }
 
-  private static JsonObject scheduler(JsonObject told) {
+  /** The counts are totals since the leader was elected, so reasons that have ended are left out. */
+  private static JsonObject scheduler(JsonObject told, boolean collecting) {
     JsonObject counts = told.getJsonObject("notBecause");
     List<JsonObject> reasons = counts.fieldNames().stream()
+        .filter(reason -> collecting || !reason.equals(Reason.COLLECTING.label()))
+        .filter(reason -> !told.getBoolean("runs") || !reason.equals(Reason.PAUSED.label()))
         .sorted(Comparator.<String, Long>comparing(counts::getLong).reversed())
         .map(reason -> JsonObject.of("reason", reason, "count", counts.getLong(reason), "text",
             explained(Reason.values(), reason, OperatorsPage::meaning)))

@@ -1,6 +1,5 @@
 package io.vertikv.server.insight;
 
-import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.replication.RedisReplication;
@@ -14,9 +13,12 @@ import io.vertikv.server.console.EscapedText;
 import io.vertikv.server.core.StoreStorage;
 import io.vertikv.server.lease.LeaseReadings;
 import io.vertikv.server.metrics.StoreReadings;
+import io.vertikv.server.node.Certificates;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.store.StoreService;
 import io.vertikv.store.loop.Durations;
+import io.vertikv.store.rpc.net.TlsFiles;
+import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
@@ -73,8 +75,13 @@ final class OwnPulse {
         .put("busyPercent", Math.round(100 * readings.loop().busyShares().stream().reduce(0.0, Math::max)))
         .put("diskCapacity", storage.space().capacity()).put("diskAvailable", storage.space().available())
         .put("diskFull", Objects.requireNonNullElse(storage.room().lacking(), "")).put("slowScore", storage.slowScore())
-        .put("certificateExpiresAt", 0L).put("hotKeys", hotKeys());
+        .put("certificateExpiresAt", context.certificates().map(OwnPulse::firstExpiryMillis).orElse(0L));
     putCopies(store.leases(), frontEnd.replication());
+  }
+
+  private static long firstExpiryMillis(Certificates certificates) {
+    TlsFiles.Expiry expiry = certificates.expiry();
+    return expiry.authority().filter(expiry.certificate()::isAfter).orElse(expiry.certificate()).toEpochMilli();
   }
 
   private JsonArray notReady() {
@@ -105,12 +112,13 @@ final class OwnPulse {
         .put("following", FollowPage.masters(replication)).put("replicas", new JsonArray(replicas));
   }
 
-  /** The counters as of now, and the rest as of the last {@link #look}. */
+  /** The counters and hot keys as of now, and the rest as of the last {@link #look}. */
   JsonObject answer() {
     Statistics front = frontEnd.statistics();
     Durations latency = frontEnd.stageTimes().whole();
     JsonObject pulse = new JsonObject().mergeIn(condition).put("startedAt", startedAt)
-        .put("nanos", store.loop().nanoTime()).put("clients", front.connectedClients());
+        .put("nanos", store.loop().nanoTime()).put("clients", front.connectedClients()).put("hotKeys", hotKeys())
+        .put("accesses", ofSamplers(KeySampler::accesses));
     for (Rates.Counter counter : Rates.Counter.values()) {
       pulse.put(counter.field, switch (counter) {
         case COMMANDS -> JsonArray.of(front.commands());

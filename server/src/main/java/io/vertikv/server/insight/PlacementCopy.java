@@ -23,6 +23,7 @@ final class PlacementCopy {
   /** With more regions, all waits are longer in proportion. */
   private static final int REGIONS_PER_SECOND = 1_000;
   private static final long UNWATCHED_MILLIS = 30_000;
+  private static final List<String> ACTIVITY_PAGES = List.of("operators", "schedulers", "config");
 
   /** Reads a page of /placement/, and answers on the loop. */
   @FunctionalInterface
@@ -34,7 +35,7 @@ final class PlacementCopy {
   /** @param complete the rows cover all keys */
   record Regions(List<RegionRow> rows, boolean complete) {}
 
-  /** @param activity the pages operators and schedulers in one object */
+  /** @param activity the pages operators, schedulers and config in one object */
   record Readings(LastKnown.Reading<JsonObject> stores, LastKnown.Reading<Regions> regions,
       LastKnown.Reading<JsonObject> activity) {}
 
@@ -49,14 +50,21 @@ final class PlacementCopy {
     this.leader = leader;
     stores = new LastKnown<>(loop, (found, failed) -> look("stores", Map.of(), found, failed));
     regions = new LastKnown<>(loop, (found, failed) -> fetchRegions("", new LinkedHashMap<>(), found, failed));
-    activity = new LastKnown<>(loop,
-        (found, failed) -> look("operators", Map.of("limit", Integer.toString(OPERATORS_MAX)),
-            operators -> look("schedulers", Map.of(), more -> found.accept(operators.mergeIn(more)), failed), failed));
+    activity = new LastKnown<>(loop, (found, failed) -> fetchActivity(0, new JsonObject(), found, failed));
+  }
+
+  private void fetchActivity(int page, JsonObject sum, Consumer<JsonObject> found, Consumer<String> failed) {
+    if (page == ACTIVITY_PAGES.size()) found.accept(sum);
+    else
+      look(ACTIVITY_PAGES.get(page), Map.of("limit", Integer.toString(OPERATORS_MAX)),
+          more -> fetchActivity(page + 1, sum.mergeIn(more), found, failed), failed);
   }
 
   private void look(String page, Map<String, String> parameters, Consumer<JsonObject> found, Consumer<String> failed) {
     leader.look(page, parameters, NodeQuestions.PATIENCE_MILLIS, answer -> {
       if (answer.status() == 200) found.accept(answer.body());
+      // The reason changes with every store that is tried.
+      else if (answer.status() == 503) failed.accept("no placement leader answers");
       else failed.accept(answer.body().getString("error", "status " + answer.status()));
     });
   }

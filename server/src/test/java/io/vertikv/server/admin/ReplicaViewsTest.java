@@ -36,6 +36,13 @@ class ReplicaViewsTest {
   }
 
   @Test
+  void aFollowerIsNotCalledCaughtUpWhileItsLeaderDoesNotAnswer() {
+    JsonObject group = ReplicaViews.merged(Map.of(1L, view(1, "FOLLOWER", 5, 2, 10, 10)), 1);
+    assertEquals(Arrays.asList(10L, null, null), of(group, "matchedIndex"));
+    assertEquals(Arrays.asList(null, null, null), of(group, "behind"));
+  }
+
+  @Test
   void withoutALeaderEachReplicaThatAnswersTellsHowFarItIs() {
     JsonObject group = ReplicaViews
         .merged(Map.of(1L, view(1, "FOLLOWER", 5, 0, 95, 90), 2L, view(2, "CANDIDATE", 6, 0, 80, 80)), 1);

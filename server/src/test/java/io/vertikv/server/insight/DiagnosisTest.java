@@ -30,24 +30,26 @@ class DiagnosisTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock = """
-      critical disk-full         | {"diskFull": "There is no room.", "diskCapacity": 1000}
-      warning disk-low           | {"diskCapacity": 1000, "diskAvailable": 99}
-      warning write-stall        | {"stalled": 1, "slowScore": 100}
-      warning disk-slow          | {"slowScore": 80}
-      warning engine-errors      | {"engineErrors": 1}
-      warning replicas-broken    | {"broken": 2}
-      warning slow-script        | {"slowScripts": 1}
-      info loop-busy             | {"busyPercent": 95}
-      warning not-ready          | {"notReady": ["store: catching up"]}
-      critical regions-leaderless| {"leaderless": 1, "notReady": ["data: no leader is known"]}
-      warning certificate        | {"certificateExpiresAt": 1800500000000}
-      critical certificate       | {"certificateExpiresAt": 1799999999999}
-      warning lease-large        | {"leases": [{"name": "a", "bytes": 6, "bytesMax": 10}]}
-      critical follow-failed     | {"following": [{"master": "r:1", "state": "failed", "problem": "x", "losses": 0}]}
-      warning follow-interrupted | {"following": [{"master": "r:1", "state": "connecting", "problem": "", "losses": 0}]}
-      warning follow-losses      | {"following": [{"master": "r:1", "state": "connected", "problem": "", "losses": 3}]}
-      """)
+  @CsvSource(delimiter = '|',
+      textBlock = """
+          critical disk-full         | {"diskFull": "There is no room.", "diskCapacity": 1000}
+          warning disk-low           | {"diskCapacity": 1000, "diskAvailable": 99}
+          warning write-stall        | {"stalled": 1, "slowScore": 100}
+          warning disk-slow          | {"slowScore": 80}
+          warning engine-errors      | {"engineErrors": 1}
+          warning replicas-broken    | {"broken": 2}
+          warning slow-script        | {"slowScripts": 1}
+          info loop-busy             | {"busyPercent": 95}
+          warning not-ready          | {"notReady": ["store: catching up"]}
+          critical regions-leaderless| {"leaderless": 1, "notReady": ["data: no leader is known"]}
+          warning certificate        | {"certificateExpiresAt": 1800500000000}
+          critical certificate       | {"certificateExpiresAt": 1799999999999}
+          info hot-key               | {"accesses": 20000, "hotKeys": [{"db": 0, "name": "", "cut": false, "slot": 0, "reads": 5000, "writes": 0}]}
+          warning lease-large        | {"leases": [{"name": "a", "bytes": 6, "bytesMax": 10}]}
+          critical follow-failed     | {"following": [{"master": "r:1", "state": "failed", "problem": "x", "losses": 0}]}
+          warning follow-interrupted | {"following": [{"master": "r:1", "state": "connecting", "problem": "", "losses": 0}]}
+          warning follow-losses      | {"following": [{"master": "r:1", "state": "connected", "problem": "", "losses": 3}]}
+          """)
   void aFaultOfANodeIsOneFinding(String finding, String pulse) {
     cluster.nodes.get(2L).mergeIn(new JsonObject(pulse));
     assertEquals(List.of(finding), found());
@@ -106,6 +108,12 @@ class DiagnosisTest {
     assertEquals(
         List.of("warning scheduler-paused", "info store-drained", "info store-removing", "info mixed-versions"),
         found());
+  }
+
+  @Test
+  void aRegionWithTooFewVotersIsAWarning() {
+    cluster.regions.getFirst().getJsonArray("peers").getJsonObject(2).put("role", "learner");
+    assertEquals(List.of("warning replicas-missing"), found());
   }
 
   @Test

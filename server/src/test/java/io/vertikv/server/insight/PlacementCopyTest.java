@@ -48,7 +48,7 @@ class PlacementCopyTest {
   void manyRegionsAreFetchedSeldomHoweverOftenTheyAreShown() {
     MadeCluster cluster = new MadeCluster(10_000);
     for (int polls = 0; polls < 5; polls++) cluster.sight();
-    assertEquals(5 * 3 + 10_000 / PlacementCopy.REGIONS_PER_PAGE, cluster.questions);
+    assertEquals(5 * 4 + 10_000 / PlacementCopy.REGIONS_PER_PAGE, cluster.questions);
   }
 
   @Test
@@ -73,7 +73,7 @@ class PlacementCopyTest {
     cluster.lose(2);
     cluster.lose(3);
     JsonObject page = regions(cluster.sight());
-    assertEquals("{\"ageMillis\":62000,\"stale\":true,\"problem\":\"no placement leader is known\"}",
+    assertEquals("{\"ageMillis\":62000,\"stale\":true,\"problem\":\"no placement leader answers\"}",
         page.getJsonObject("placement").encode());
     assertEquals(3, page.getJsonObject("counts").getInteger("leaderless"));
     assertEquals(100, NodeQuestions.objects(page, "regions").getFirst().getLong("bytes"));
@@ -107,7 +107,8 @@ class PlacementCopyTest {
     cluster.history.add(JsonObject.of("operator", 1, "kind", "later", "reason", "x"))
         .add(JsonObject.of("operator", 2, "kind", "evict", "reason", "store 2 is slow", "ageMillis", 500));
     cluster.schedulers
-        .add(JsonObject.of("scheduler", "split", "notBecause", JsonObject.of("paused", 1, "one-hot-key", 9)));
+        .add(JsonObject.of("scheduler", "split", "runs", true, "notBecause",
+            JsonObject.of("paused", 20, "collecting", 30, "no-ids", 1, "one-hot-key", 9)));
     JsonObject page = OperatorsPage.of(cluster.sight());
     List<JsonObject> recent = NodeQuestions.objects(page, "recent");
     assertEquals(List.of("A store must give up its leaders: store 2 is slow", "later: x"),

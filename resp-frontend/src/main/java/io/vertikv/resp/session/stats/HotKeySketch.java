@@ -80,6 +80,11 @@ final class HotKeySketch {
     System.arraycopy(buffer, offset, entry.name, 0, entry.keptBytes());
   }
 
+  /** Per second, of all keys, right after {@link #secondPassed}. A displaced key's weight lives on in its successor. */
+  long accesses() {
+    return Math.round(Arrays.stream(weights, 0, size).sum() / FADE / seconds);
+  }
+
   /** Returns the hottest keys, and lets all counts fade. */
   List<HotKey> secondPassed() {
     seconds = seconds * FADE + 1;
@@ -106,6 +111,9 @@ final class HotKeySketch {
       entries[at].writes *= FADE;
       heaviest = Math.max(heaviest, weights[at]);
     }
-    if (heaviest < FORGOTTEN_WEIGHT) size = 0;
+    if (heaviest < FORGOTTEN_WEIGHT) {
+      Arrays.fill(weights, 0);
+      size = 0;
+    }
   }
 }

@@ -29,6 +29,7 @@ public final class KeySampler {
   private final HotKeySketch sketch = new HotKeySketch();
   private final SampledCommand sampled = new SampledCommand();
   private volatile List<HotKey> hotKeys = List.of();
+  private volatile long accesses;
   private int countdown = 1;
   /** Where the countdown began. */
   private int gap = 1;
@@ -63,6 +64,7 @@ public final class KeySampler {
   /** Call it once a second, on the loop. */
   public void secondPassed() {
     hotKeys = sketch.secondPassed();
+    accesses = sketch.accesses();
     stride = Math.clamp(commandsThisSecond / SAMPLES_PER_SECOND, 1, STRIDE_MAX);
     commandsThisSecond = 0;
     samples = 0;
@@ -76,6 +78,11 @@ public final class KeySampler {
 
   /** As of the end of the last second, the hottest first. */
   public List<HotKey> hotKeys() { return hotKeys; }
+
+  /** Per second, of all keys, over the same time as the rates of {@link #hotKeys}. */
+  public long accesses() {
+    return accesses;
+  }
 
   /** One object for all samples, since a lambda that captures the arguments would be allocated for each. */
   private final class SampledCommand implements IntConsumer {

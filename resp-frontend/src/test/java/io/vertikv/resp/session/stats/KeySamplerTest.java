@@ -51,6 +51,7 @@ class KeySamplerTest {
     }
     assertEquals(List.of(Bytes.utf8("hot")), sampler.hotKeys().stream().map(HotKey::name).toList());
     assertEquals(500, sampler.hotKeys().getFirst().writes(), 200);
+    assertEquals(50_000, sampler.accesses(), 1_000);
     assertEquals(198_000, reads(), 4_000);
   }
 
