@@ -41,8 +41,8 @@ final class MonitoringTrial {
     this.certificates = certificates;
   }
 
-  /** True when all held. */
-  boolean run(Path program, Path promtool, PrintWriter out) throws IOException, InterruptedException {
+  /** True when all held. @param rounds of rolling restarts */
+  boolean run(Path program, Path promtool, int rounds, PrintWriter out) throws IOException, InterruptedException {
     try (TrialRun run = new TrialRun(plan, out);
         PrometheusProcess server = PrometheusProcess.launch(program, plan.folder().resolve("prometheus"),
             run.cluster().nodes().stream().map(ChaosNode::adminAddress).toList(), files.rules())) {
@@ -52,12 +52,17 @@ final class MonitoringTrial {
         stage.say("%s; it scrapes and evaluates every %d s; in %s",
             Executables.output(List.of(program.toString(), "--version")).lines().findFirst().orElseThrow(),
             PrometheusProcess.INTERVAL_SECONDS, plan.folder());
+        stage.open();
+        EvenSplit.into(REGIONS, stage.cluster(), plan.nodes());
         stage.say("promtool test rules, %d alerts: %s", files.alerts().size(),
             files.testRules(promtool, plan.folder().resolve("rule-tests")).lines().toList().getLast().strip());
         prometheus.awaitReady();
+        for (int round = 0; round < rounds; round++)
+          for (ChaosNode node : stage.cluster().nodes()) RollingTrial.restart(stage, node);
         watchHealthyCluster();
         provoke();
-        return stage.finish(List.of());
+        stage.say("everything held");
+        return true;
       } catch (ChaosFailed | TrialFailed failed) {
         return stage.giveUp(failed);
       }
@@ -65,9 +70,6 @@ final class MonitoringTrial {
   }
 
   private void watchHealthyCluster() throws IOException, InterruptedException {
-    stage.open();
-    EvenSplit.into(REGIONS, stage.cluster(), plan.nodes());
-    for (ChaosNode node : stage.cluster().nodes()) RollingTrial.restart(stage, node);
     try (RespWire client = RespWire.connect(stage.cluster().node(0).redisPort())) {
       client.ask("NO-SUCH-COMMAND"); // for the panel of error replies
     }
@@ -78,6 +80,7 @@ final class MonitoringTrial {
     require(fired.isEmpty(), "alerts have fired without a fault: " + fired);
     stage.say("with the rules as shipped, no alert has fired, and none is pending for %d s", QUIET_SECONDS);
     checkPanels();
+    stage.progress("");
   }
 
   /** Starts and restarts make alerts pending, but none may stay so. */
@@ -88,7 +91,7 @@ final class MonitoringTrial {
     while (System.nanoTime() - activeNanos < TimeUnit.SECONDS.toNanos(QUIET_SECONDS)) {
       SortedSet<String> active = new TreeSet<>(prometheus.alerts().stream().map(MonitoringTrial::name).toList());
       if (!active.isEmpty()) activeNanos = System.nanoTime();
-      if (!active.equals(shown)) stage.say("pending after the restarts: %s", active);
+      if (!active.equals(shown)) stage.say("pending after the starts: %s", active);
       shown = active;
       require(activeNanos - beganNanos < PATIENCE_NANOS, "the healthy cluster has alerts: " + active);
       Thread.sleep(LOOK_MILLIS);
@@ -119,12 +122,9 @@ final class MonitoringTrial {
     certificates.addExpiringAuthority();
     kill(nodes.getLast());
     awaitFiring("VertikvRepairPaused", "VertikvCertificateExpires", "VertikvNodeDown", "VertikvStoreSilent");
-    List<ChaosNode> further = nodes.subList(0, nodes.size() / 2);
     stage.say("the majority is killed");
-    for (ChaosNode node : further) kill(node);
+    for (ChaosNode node : nodes.subList(0, nodes.size() / 2)) kill(node);
     awaitFiring("VertikvRegionWithoutLeader", "VertikvNoPlacementLeader", "VertikvNodeNotReady");
-    for (ChaosNode node : further) node.start();
-    for (ChaosNode node : further) node.awaitReady();
   }
 
   private void kill(ChaosNode node) throws InterruptedException {

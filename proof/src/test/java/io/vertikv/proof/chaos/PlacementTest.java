@@ -8,6 +8,7 @@ import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.run.NodeLogs;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.ctl.CtlCommand;
@@ -122,6 +123,7 @@ class PlacementTest {
       await(asked, "regions", said -> stores(said).size() == 3 && stores(said).contains(dead));
       set(asked, "on the store that had lost its replica");
       awaitPlacing(asked, voters -> voters.contains(dead) && !voters.contains(spare));
+      NodeLogs.assertClusterIsClean(folder);
     }
   }
 

@@ -3,6 +3,7 @@ package io.vertikv.proof.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.vertikv.proof.run.NodeLogs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +25,10 @@ class RestartsTest {
   private Path folder;
 
   @Test
-  void everyNodeIsRestartedInTurn() { holds(new RollingCommand()); }
+  void everyNodeIsRestartedInTurnAndLogsNoJavaObjectOrStackTrace() throws IOException {
+    holds(new RollingCommand());
+    NodeLogs.assertClusterIsClean(folder.resolve("trial"));
+  }
 
   @Test
   void aClusterOfTheLatestReleaseIsUpgradedNodeByNode() throws IOException, InterruptedException {

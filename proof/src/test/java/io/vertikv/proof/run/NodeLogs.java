@@ -15,6 +15,9 @@ public final class NodeLogs {
   /** A record's default text, an object's default text, a frame of a stack trace, or an error. */
   private static final Pattern UNFIT = Pattern.compile(
       "[A-Z]\\w*\\[(\\w+=|])|\\w@[0-9a-f]{6,8}\\b|^\tat |\"stepArray\"|^\\S+ \\S+ ERROR |\"level\":\"ERROR\"");
+  /** On a loaded machine this is a true report, and its stack trace is wanted. */
+  private static final Pattern BLOCKED_LOOP = Pattern
+      .compile("WARN +BlockedThreadChecker .*\\n(?:(?:io\\.vertx|\\t).*\\n)*+");
 
   private NodeLogs() {}
 
@@ -23,7 +26,7 @@ public final class NodeLogs {
     try (Stream<Path> files = Files.list(folder)) {
       List<Path> logs = files.filter(file -> file.getFileName().toString().matches("node\\d\\.log")).toList();
       assertTrue(logs.size() >= 3, logs.toString());
-      for (Path log : logs) assertClean(Files.readAllLines(log));
+      for (Path log : logs) assertClean(BLOCKED_LOOP.matcher(Files.readString(log)).replaceAll("").lines().toList());
     }
   }
 

@@ -10,6 +10,7 @@ import io.vertx.core.net.NetSocket;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
+import java.nio.channels.ClosedChannelException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -98,6 +99,7 @@ final class SocketDialer implements Dialer {
   static String reason(Throwable failure) {
     Throwable cause = failure;
     while (cause.getCause() != null) cause = cause.getCause();
+    if (cause instanceof ClosedChannelException) return "the connection was closed";
     String reason = cause.getMessage() == null ? cause.toString() : cause.getMessage();
     return reason.length() <= REASON_CHARS_MAX ? reason : reason.substring(0, REASON_CHARS_MAX) + "…";
   }
