@@ -20,6 +20,7 @@ import io.vertikv.proof.crash.CrashTestCommand;
 import io.vertikv.proof.differential.ScriptComparisonCommand;
 import io.vertikv.proof.differential.trial.DifferentialCommand;
 import io.vertikv.proof.growth.GrowthCommand;
+import io.vertikv.proof.kubernetes.KubernetesCommand;
 import io.vertikv.proof.lua.ScriptFuzzCommand;
 import io.vertikv.proof.memory.MemoryCommand;
 import io.vertikv.proof.pause.PauseCommand;
@@ -62,7 +63,7 @@ public final class ProofMain {
         new ScaleCommand(), new BenchmarkCommand(), new PauseCommand(), new ManyCommand(), new OracleCommand(),
         new MonitoringCommand(),
         new MoveTestCommand(),
-        new BackupTestCommand(),
+        new BackupTestCommand(), new KubernetesCommand(),
         new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand());
   }
 

@@ -14,6 +14,8 @@ public enum PeerProgram {
       "Redis server v=8\\."),
   VALKEY_9("valkey-server 9", "valkey-server", "--version", "Valkey server v=9\\."),
   PROMTOOL("promtool, of Prometheus,", "promtool", "--version", "promtool, version"),
+  /** It renders the chart. */
+  HELM("helm", "helm", "version", "Version:\"v[3-9]"),
   /** An S3 server. */
   SEAWEEDFS("weed, of SeaweedFS,", "weed", "version", "version");
 

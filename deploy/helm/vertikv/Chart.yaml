@@ -1,0 +1,8 @@
+apiVersion: v2
+name: vertikv
+description: A distributed, transactional key-value database that speaks the Redis protocol
+type: application
+version: 0.1.0
+appVersion: 0.1.0-SNAPSHOT
+kubeVersion: ">=1.29.0-0"
+keywords: [database, redis, raft]

@@ -1,0 +1,175 @@
+{{/* At most 40 characters, so that the names of CronJobs and the labels of pods stay within their limits. */}}
+{{- define "vertikv.name" -}}
+{{- $name := ternary .Release.Name (printf "%s-vertikv" .Release.Name) (contains "vertikv" .Release.Name) -}}
+{{- $name = default $name .Values.fullnameOverride -}}
+{{- if not (regexMatch "^[a-z][-a-z0-9]{0,39}$" $name) -}}
+{{- fail (printf "the name %s must begin with a letter, and have at most 40 letters, digits and hyphens: set fullnameOverride" $name) -}}
+{{- end -}}
+{{- $name -}}
+{{- end }}
+
+{{- define "vertikv.clientHost" -}}
+{{ include "vertikv.name" . }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{- end }}
+
+{{- define "vertikv.adminHost" -}}
+{{ include "vertikv.name" . }}-admin.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{- end }}
+
+{{/* A pod's DNS name is its own name, a dot, and this. */}}
+{{- define "vertikv.podDomain" -}}
+{{ include "vertikv.name" . }}-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{- end }}
+
+{{/* These never change, so they may be used in selectors and volume claims. */}}
+{{- define "vertikv.releaseLabels" -}}
+app.kubernetes.io/name: vertikv
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{- define "vertikv.nodeLabels" -}}
+{{ include "vertikv.releaseLabels" . }}
+app.kubernetes.io/component: node
+{{- end }}
+
+{{- define "vertikv.labels" -}}
+{{ include "vertikv.releaseLabels" . }}
+app.kubernetes.io/managed-by: {{ .Release.Service }}
+helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
+{{- end }}
+
+{{/* The fields that all pods have. */}}
+{{- define "vertikv.pod" -}}
+automountServiceAccountToken: false
+enableServiceLinks: false
+securityContext: {{- toYaml .Values.podSecurityContext | nindent 2 }}
+{{- with .Values.image.pullSecrets }}
+imagePullSecrets:
+  {{- range . }}
+  - name: {{ quote . }}
+  {{- end }}
+{{- end }}
+{{- with .Values.nodeSelector }}
+nodeSelector: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- with .Values.tolerations }}
+tolerations: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- end }}
+
+{{/* The fields that all containers have. */}}
+{{- define "vertikv.container" -}}
+image: {{ printf "%s:%s" .Values.image.repository (default .Chart.AppVersion .Values.image.tag) | quote }}
+imagePullPolicy: {{ .Values.image.pullPolicy }}
+terminationMessagePolicy: FallbackToLogsOnError
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities:
+    drop: [ALL]
+{{- end }}
+
+{{/* Only Java's tools, such as jcmd, need /tmp. */}}
+{{- define "vertikv.volumes" -}}
+- name: tmp
+  emptyDir: {}
+{{- with .Values.tls.existingSecret }}
+- name: tls
+  secret:
+    secretName: {{ quote . }}
+    defaultMode: 0440
+{{- end }}
+{{- end }}
+
+{{- define "vertikv.volumeMounts" -}}
+- name: tmp
+  mountPath: /tmp
+{{- if .Values.tls.existingSecret }}
+- name: tls
+  mountPath: /etc/vertikv/tls
+  readOnly: true
+{{- end }}
+{{- end }}
+
+{{/* The node's settings as YAML: the chart's own, then those of `config`. */}}
+{{- define "vertikv.settings" -}}
+{{- $fixed := list "cluster" "join" "founders" "advertise" "data" "port" "admin-port" "node-port" "tls.port" "store.name"
+      "store.labels" "discovery.mode" "discovery.kubernetes-service" "discovery.port" "discovery.bus-port" "server.cluster-client-offset"
+      "server.requirepass" "cluster-secret" "cluster-secret-previous" -}}
+{{- range keys .Values.config -}}
+{{- if has . $fixed }}{{ fail (printf "config: %s is set by the chart" .) }}{{ end -}}
+{{- end -}}
+{{- $name := include "vertikv.name" . -}}
+{{- $founders := list -}}
+{{- range until (int .Values.founders) -}}
+{{- $founders = append $founders (printf "%s-%d.%s:16379" $name . (include "vertikv.podDomain" $)) -}}
+{{- end -}}
+{{- $own := dict "cluster" $name "join" (join "," $founders) "discovery.mode" "kubernetes"
+      "discovery.kubernetes-service" (include "vertikv.podDomain" .) "store.rejoin" "true" "server.shutdown-delay" "5s" -}}
+{{- if not .Values.auth.enabled }}{{ $_ := set $own "acl.protected-mode" "false" }}{{ end -}}
+{{- if .Values.tls.existingSecret -}}
+{{- $own = merge $own (dict "tls.port" "6379" "tls.plain-port" "false" "tls.cluster" "true" "tls.admin" "true"
+      "tls.auth-clients" (ternary "yes" "no" .Values.tls.authClients) "tls.cert-file" "/etc/vertikv/tls/tls.crt"
+      "tls.key-file" "/etc/vertikv/tls/tls.key" "tls.ca-cert-file" "/etc/vertikv/tls/ca.crt") -}}
+{{- end -}}
+{{- range $setting, $value := .Values.config -}}
+{{- /* toString would write a million as 1e+06. */ -}}
+{{- $_ := set $own $setting (kindIs "string" $value | ternary $value (toJson $value)) -}}
+{{- end -}}
+{{- toYaml $own -}}
+{{- end }}
+
+{{/*
+A pod that runs a script against the cluster: its labels and its spec.
+Takes root, component, script, env, and perhaps backup (the values of that name).
+*/}}
+{{- define "vertikv.scriptLabels" -}}
+{{ include "vertikv.releaseLabels" .root }}
+app.kubernetes.io/component: {{ .component }}
+{{- end }}
+
+{{- define "vertikv.scriptPod" -}}
+{{- $values := .root.Values -}}
+{{- $backup := default dict .backup -}}
+{{- $tls := ternary "" "/etc/vertikv/tls" (empty $values.tls.existingSecret) -}}
+{{- $admin := printf "%s%s:9379" (ternary "" "https://" (empty $tls)) (include "vertikv.adminHost" .root) -}}
+{{- $env := merge (dict "HOST" (include "vertikv.clientHost" .root) "ADMIN" $admin "TLS" $tls) .env -}}
+{{ include "vertikv.pod" .root }}
+restartPolicy: Never
+{{- with $backup.serviceAccountName }}
+serviceAccountName: {{ quote . }}
+{{- end }}
+containers:
+  - name: {{ .component }}
+    {{- include "vertikv.container" .root | nindent 4 }}
+    command: [sh, -euc]
+    args:
+      - | {{- .root.Files.Get (printf "scripts/%s" .script) | trim | nindent 8 }}
+    env:
+      {{- range $name, $value := $env }}
+      - name: {{ $name }}
+        value: {{ quote $value }}
+      {{- end }}
+      {{- if $values.auth.enabled }}
+      - name: VERTIKV_CTL_PASSWORD
+        valueFrom:
+          secretKeyRef: {name: {{ quote $values.auth.existingSecret }}, key: {{ quote $values.auth.passwordKey }}}
+      {{- end }}
+    {{- with $backup.existingSecret }}
+    envFrom:
+      - secretRef: {name: {{ quote . }}}
+    {{- end }}
+    resources: {{- toYaml $values.jobs.resources | nindent 6 }}
+    volumeMounts:
+      {{- include "vertikv.volumeMounts" .root | nindent 6 }}
+      {{- if $backup.existingClaim }}
+      - name: backups
+        mountPath: /backups
+      {{- end }}
+volumes:
+  {{- include "vertikv.volumes" .root | nindent 2 }}
+  {{- with $backup.existingClaim }}
+  - name: backups
+    persistentVolumeClaim: {claimName: {{ quote . }}}
+  {{- end }}
+{{- end }}

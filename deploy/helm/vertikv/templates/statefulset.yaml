@@ -1,0 +1,135 @@
+{{- if lt (int .Values.replicas) (int .Values.founders) }}
+{{- fail "replicas must be at least founders, which is the number of replicas of each region" }}
+{{- end }}
+{{- $scheme := ternary "HTTPS" "HTTP" (eq (get (include "vertikv.settings" . | fromYaml) "tls.admin") "true") }}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ include "vertikv.name" . }}
+  namespace: {{ quote .Release.Namespace }}
+  labels: {{- include "vertikv.labels" . | nindent 4 }}
+spec:
+  replicas: {{ int .Values.replicas }}
+  serviceName: {{ include "vertikv.name" . }}-headless
+  # No pod is ready until a majority runs, so they must start together. Updates still go one by one.
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels: {{- include "vertikv.nodeLabels" . | nindent 6 }}
+  # Nothing here depends on `replicas` or on the chart's version, so changing those restarts no pod.
+  template:
+    metadata:
+      labels: {{- merge (include "vertikv.nodeLabels" . | fromYaml) .Values.podLabels | toYaml | nindent 8 }}
+      {{- with .Values.podAnnotations }}
+      annotations: {{- toYaml . | nindent 8 }}
+      {{- end }}
+    spec:
+      {{- include "vertikv.pod" . | nindent 6 }}
+      terminationGracePeriodSeconds: 90
+      {{- with .Values.priorityClassName }}
+      priorityClassName: {{ quote . }}
+      {{- end }}
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: {{ .Values.topology.zones }}
+          labelSelector:
+            matchLabels: {{- include "vertikv.nodeLabels" . | nindent 14 }}
+      affinity:
+        {{- if .Values.affinity }}
+        {{- toYaml .Values.affinity | nindent 8 }}
+        {{- else }}
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels: {{- include "vertikv.nodeLabels" . | nindent 20 }}
+        {{- end }}
+      containers:
+        - name: vertikv
+          {{- include "vertikv.container" . | nindent 10 }}
+          command: [sh, -euc]
+          args:
+            - | {{- .Files.Get "scripts/start.sh" | trim | nindent 14 }}
+          env:
+            - name: VERTIKV_STORE_NAME
+              valueFrom:
+                fieldRef: {fieldPath: metadata.name}
+            - name: VERTIKV_ADVERTISE
+              value: $(VERTIKV_STORE_NAME).{{ include "vertikv.podDomain" . }}:16379
+            {{- range $setting, $value := include "vertikv.settings" . | fromYaml }}
+            - name: VERTIKV_{{ $setting | upper | replace "." "_" | replace "-" "_" }}
+              value: {{ $value | replace "$" "$$" | quote }}
+            {{- end }}
+            {{- if .Values.auth.enabled }}
+            {{- $secret := quote .Values.auth.existingSecret }}
+            - name: VERTIKV_SERVER_REQUIREPASS
+              valueFrom:
+                secretKeyRef: {name: {{ $secret }}, key: {{ quote .Values.auth.passwordKey }}}
+            - name: VERTIKV_CLUSTER_SECRET
+              valueFrom:
+                secretKeyRef: {name: {{ $secret }}, key: cluster-secret, optional: true}
+            - name: VERTIKV_CLUSTER_SECRET_PREVIOUS
+              valueFrom:
+                secretKeyRef: {name: {{ $secret }}, key: cluster-secret-previous, optional: true}
+            {{- end }}
+            {{- if .Values.topology.labels }}
+            - name: NODE_NAME
+              valueFrom:
+                fieldRef: {fieldPath: spec.nodeName}
+            - name: ZONE
+              valueFrom:
+                fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}
+            {{- end }}
+            {{- if not .Values.resources.limits.cpu }}
+            - name: CPU_REQUEST
+              valueFrom:
+                resourceFieldRef: {resource: requests.cpu}
+            {{- end }}
+            {{- with .Values.extraEnv }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+          ports:
+            - {name: redis, containerPort: 6379}
+            - {name: redis-cluster, containerPort: 11379}
+            - {name: admin, containerPort: 9379}
+            - {name: node, containerPort: 16379}
+            - {name: discovery, containerPort: 17379}
+            - {name: bus, containerPort: 18379}
+          startupProbe:
+            httpGet: {path: /healthz, port: admin, scheme: {{ $scheme }}}
+            periodSeconds: 2
+            timeoutSeconds: 5
+            failureThreshold: 150
+          # Not /readyz: a restart does not help a node that has no quorum or is catching up.
+          livenessProbe:
+            httpGet: {path: /healthz, port: admin, scheme: {{ $scheme }}}
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: {path: /readyz, port: admin, scheme: {{ $scheme }}}
+            periodSeconds: 2
+            timeoutSeconds: 5
+            failureThreshold: 3
+          resources: {{- toYaml .Values.resources | nindent 12 }}
+          volumeMounts:
+            - name: data
+              mountPath: /var/lib/vertikv
+            {{- include "vertikv.volumeMounts" . | nindent 12 }}
+      volumes: {{- include "vertikv.volumes" . | nindent 8 }}
+  volumeClaimTemplates:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: data
+        labels: {{- include "vertikv.nodeLabels" . | nindent 10 }}
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .Values.persistence.storageClass }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources:
+          requests:
+            storage: {{ .Values.persistence.size }}

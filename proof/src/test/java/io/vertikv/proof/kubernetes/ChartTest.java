@@ -1,0 +1,103 @@
+package io.vertikv.proof.kubernetes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.proof.run.Executables;
+import io.vertikv.proof.run.Installed;
+import io.vertikv.proof.run.PeerProgram;
+import io.vertikv.proof.run.TrialFailed;
+import io.vertikv.server.config.ConfigReader;
+import io.vertikv.server.config.ConfigSources;
+import io.vertikv.server.config.NodeConfig;
+import io.vertikv.server.config.setting.Machine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Renders the chart without a cluster. {@code vertikv trial kubernetes} validates and runs it. */
+class ChartTest {
+  private static final Path CHART = Path.of("..", KubernetesPlan.CHART);
+  private static final String ALL_OPTIONS = "--values=" + CHART.resolve("ci/all-options-values.yaml");
+  private static final String NODES = "--show-only=templates/statefulset.yaml";
+  private static final Pattern SETTING = Pattern.compile("- name: (VERTIKV_\\w+)\\n +value: \"(.*)\"");
+
+  @Test
+  void allOptionsGiveAllObjects() throws Exception {
+    String rendered = render(ALL_OPTIONS);
+    assertEquals(
+        "ConfigMap CronJob CronJob Job NetworkPolicy Pod PodDisruptionBudget PrometheusRule Service Service Service "
+            + "ServiceMonitor StatefulSet",
+        rendered.lines().filter(line -> line.startsWith("kind: ")).map(line -> line.substring("kind: ".length()))
+            .sorted().collect(Collectors.joining(" ")));
+    assertTrue(rendered.contains("{{ $labels."), "the rules have lost their templates");
+  }
+
+  @Test
+  void aNodeAcceptsTheSettingsThatTheChartGivesIt() throws Exception {
+    Map<String, String> environment = SETTING.matcher(render(ALL_OPTIONS, NODES)).results()
+        .collect(Collectors.toMap(found -> found.group(1), found -> found.group(2)));
+    NodeConfig node = ConfigReader
+        .read(new ConfigSources(Map.of("bind", "0.0.0.0"), environment, Optional.empty()), new Machine(2, 2L << 30, 1L << 29))
+        .node();
+    assertEquals(5, node.cluster().founderCount());
+    assertTrue(node.tls().admin());
+    assertEquals("1000000", environment.get("VERTIKV_LIMITS_PIPELINE_COMMANDS"));
+  }
+
+  @Test
+  void scalingChangesNoPod() throws Exception {
+    assertEquals(render(NODES).replace("replicas: 3", "replicas: 9"), render(NODES, "--set=replicas=9"));
+  }
+
+  @Test
+  void theChartHasTheVersionOfTheProject() throws IOException {
+    String version = Pattern.compile("<version>(.*)</version>").matcher(Files.readString(Path.of("../pom.xml"))).results()
+        .findFirst().orElseThrow().group(1);
+    assertTrue(Files.readAllLines(CHART.resolve("Chart.yaml")).contains("appVersion: " + version));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      replicas=2                          | replicas
+      replica=5                           | replica
+      founders=4                          | founders
+      founders=5                          | replicas must be at least founders
+      auth.password=secret                | password
+      auth.existingSecret=                | existingSecret
+      resources.limits.memory=null        | memory
+      persistence.size=20                 | size
+      config.gc.retention=1m              | config
+      config.server\\.requirepass=secret  | server.requirepass is set by the chart
+      backup.enabled=true                 | set either s3 or existingClaim
+      backup.s3=/backups                  | s3
+      """)
+  void aBadValueIsRefusedByName(String value, String named) throws IOException {
+    Installed.orSkip(PeerProgram.HELM);
+    String refusal = assertThrows(TrialFailed.class, () -> render("--set=" + value)).getMessage();
+    assertTrue(refusal.contains(named), refusal);
+  }
+
+  @Test
+  void theTrialNamesEachMissingProgramWithItsPackage() {
+    List<String> missing = KubernetesCommand.missingPrograms(List.of());
+    assertTrue(missing.contains("kube-apiserver on the PATH (conda-forge: kubernetes-server)"), missing::toString);
+  }
+
+  private static String render(String... options) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(Installed.orSkip(PeerProgram.HELM).toString(), "template",
+        "--kubeconfig=/dev/null", "--kube-version=1.34.0", "vertikv", CHART.toString()));
+    command.addAll(List.of(options));
+    return Executables.output(command);
+  }
+}
