@@ -41,10 +41,12 @@ final class ChartValidation {
   }
 
   private static void defineLoosely(KubeApi api, String kind) throws IOException, InterruptedException {
-    api.create("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", """
-        {"metadata": {"name": "%ss.monitoring.coreos.com"}, "spec": {"group": "monitoring.coreos.com", "scope": "Namespaced",
-          "names": {"plural": "%1$ss", "kind": "%s"}, "versions": [{"name": "v1", "served": true, "storage": true, "schema":
-            {"openAPIV3Schema": {"type": "object", "properties": {"spec": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}}}}]}}
-        """.formatted(kind.toLowerCase(Locale.ROOT), kind));
+    api.create("/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
+        """
+            {"metadata": {"name": "%ss.monitoring.coreos.com"}, "spec": {"group": "monitoring.coreos.com", "scope": "Namespaced",
+              "names": {"plural": "%1$ss", "kind": "%s"}, "versions": [{"name": "v1", "served": true, "storage": true, "schema":
+                {"openAPIV3Schema": {"type": "object", "properties": {"spec": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}}}}]}}
+            """
+            .formatted(kind.toLowerCase(Locale.ROOT), kind));
   }
 }

@@ -52,7 +52,9 @@ final class HelmRelease {
   }
 
   /** Trusts the pods, and has no certificate of its own. */
-  HttpClient probeClient() throws IOException { return client(plan.tls() ? RedisServer.tls(path("ca.crt"), "", "") : null); }
+  HttpClient probeClient() throws IOException {
+    return client(plan.tls() ? RedisServer.tls(path("ca.crt"), "", "") : null);
+  }
 
   void install() throws IOException, InterruptedException {
     // Five nodes may share two processors, where the optimizing compiler costs more than it gains.
@@ -66,7 +68,9 @@ final class HelmRelease {
   }
 
   /** @param change NAME=VALUE */
-  void upgrade(String change) throws IOException, InterruptedException { bench.run(upgradeCommand(change, WAIT)); }
+  void upgrade(String change) throws IOException, InterruptedException {
+    bench.run(upgradeCommand(change, WAIT));
+  }
 
   /** Waits for the chart's hook, but not for the pods. */
   Workbench.Ended attemptUpgrade(String change) throws IOException, InterruptedException {

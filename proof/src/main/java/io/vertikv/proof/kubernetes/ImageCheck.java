@@ -33,7 +33,8 @@ final class ImageCheck {
       return serves(image, "/readyz");
     });
     try (RespLink link = new RedisServer(ADDRESS, 6379, "", "", null).open()) {
-      String reply = ReplyParts.text(link.call("EVAL", "redis.call('SET', KEYS[1], 'ada') return redis.call('GET', KEYS[1])", "1", "user"));
+      String reply = ReplyParts
+          .text(link.call("EVAL", "redis.call('SET', KEYS[1], 'ada') return redis.call('GET', KEYS[1])", "1", "user"));
       require(reply.equals("ada"), "a script returned " + reply);
     }
     require(serves(image, "/console/"), "the console is not served");
@@ -42,12 +43,14 @@ final class ImageCheck {
     ImageRoot.signal(node, false);
     bench.await("the single node stops", () -> !node.isAlive());
     require(node.exitValue() == 0, "the single node exited with " + node.exitValue() + ": see " + log);
-    return "a root folder of " + bench.run("du --summarize --block-size 1M image").split("\t")[0] + " MiB serves as user "
+    return "a root folder of " + bench.run("du --summarize --block-size 1M image").split("\t")[0]
+        + " MiB serves as user "
         + image.user() + " without a writable /tmp, with its start-up cache and a heap that follows the memory limit";
   }
 
   /** With the image's wget, like the health check of compose.yaml. */
   private static boolean serves(ImageRoot image, String page) throws IOException, InterruptedException {
-    return image.run(Workbench.words("wget -q -O /dev/null http://" + ADDRESS + ":9379" + page), List.of()).status() == 0;
+    return image.run(Workbench.words("wget -q -O /dev/null http://" + ADDRESS + ":9379" + page), List.of())
+        .status() == 0;
   }
 }

@@ -65,7 +65,8 @@ final class ImageRoot {
         .addAll(List.of("--setenv", name, value.equals("0.0.0.0") ? container.address() : value)));
     command.addAll(List.of("--chdir", instructions("WORKDIR").getFirst()));
     command.addAll(container.command() == null ? words("ENTRYPOINT") : container.command());
-    command.addAll(container.command() == null && container.arguments().isEmpty() ? words("CMD") : container.arguments());
+    command
+        .addAll(container.command() == null && container.arguments().isEmpty() ? words("CMD") : container.arguments());
     return bench.start(command, log);
   }
 

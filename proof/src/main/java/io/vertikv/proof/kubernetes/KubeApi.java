@@ -48,14 +48,16 @@ final class KubeApi {
         """.formatted(SERVER, token, NAMESPACE));
     bench.run("chmod 600 tokens.csv kubeconfig");
     bench.run("openssl genrsa -out accounts.key 2048");
-    bench.serve("etcd --data-dir etcd --listen-client-urls http://127.0.0.1:2379 --advertise-client-urls http://127.0.0.1:2379"
-        + " --listen-peer-urls http://127.0.0.1:2380");
+    bench.serve(
+        "etcd --data-dir etcd --listen-client-urls http://127.0.0.1:2379 --advertise-client-urls http://127.0.0.1:2379"
+            + " --listen-peer-urls http://127.0.0.1:2380");
     // The gate gives pods the zone label of their node. It is on by default from Kubernetes 1.35.
-    bench.serve("kube-apiserver --etcd-servers http://127.0.0.1:2379 --bind-address 127.0.0.1 --advertise-address 127.0.0.1"
-        + " --endpoint-reconciler-type none --cert-dir certs --token-auth-file tokens.csv --authorization-mode RBAC"
-        + " --service-account-key-file accounts.key --service-account-signing-key-file accounts.key"
-        + " --service-account-issuer https://localhost --service-cluster-ip-range 127.1.0.0/24"
-        + " --feature-gates PodTopologyLabelsAdmission=true");
+    bench.serve(
+        "kube-apiserver --etcd-servers http://127.0.0.1:2379 --bind-address 127.0.0.1 --advertise-address 127.0.0.1"
+            + " --endpoint-reconciler-type none --cert-dir certs --token-auth-file tokens.csv --authorization-mode RBAC"
+            + " --service-account-key-file accounts.key --service-account-signing-key-file accounts.key"
+            + " --service-account-issuer https://localhost --service-cluster-ip-range 127.1.0.0/24"
+            + " --feature-gates PodTopologyLabelsAdmission=true");
     bench.await("the API server has a certificate", () -> Files.exists(bench.file("certs/apiserver.key")));
     KubeApi api = new KubeApi(token, HttpClient.newBuilder()
         .sslContext(RedisServer.tls(bench.file("certs/apiserver.crt").toString(), "", "")).build());

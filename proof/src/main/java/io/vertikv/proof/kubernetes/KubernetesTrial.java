@@ -93,7 +93,8 @@ public final class KubernetesTrial {
     long startNanos = System.nanoTime();
     try {
       String report = step.run();
-      System.out.printf("%-9s %3d s  %s%n", name, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos), report);
+      System.out.printf("%-9s %3d s  %s%n", name, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos),
+          report);
     } catch (TrialFailed failed) {
       throw new TrialFailed(name + ": " + failed.getMessage());
     }

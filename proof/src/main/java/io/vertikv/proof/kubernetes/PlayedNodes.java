@@ -29,10 +29,12 @@ final class PlayedNodes {
 
   static PlayedNodes start(PlayedPod.Host host) throws IOException, InterruptedException {
     for (String zone : List.of("a", "b", "c")) {
-      host.api().create("/api/v1/nodes", """
-          {"metadata": {"name": "host-%s", "labels": {"kubernetes.io/hostname": "host-%1$s", "topology.kubernetes.io/zone": "%1$s"}},
-           "status": {"capacity": {"pods": "110", "cpu": "16", "memory": "64Gi"}, "conditions": [{"type": "Ready", "status": "True"}]}}
-          """.formatted(zone));
+      host.api().create("/api/v1/nodes",
+          """
+              {"metadata": {"name": "host-%s", "labels": {"kubernetes.io/hostname": "host-%1$s", "topology.kubernetes.io/zone": "%1$s"}},
+               "status": {"capacity": {"pods": "110", "cpu": "16", "memory": "64Gi"}, "conditions": [{"type": "Ready", "status": "True"}]}}
+              """
+              .formatted(zone));
       host.api().patch("/api/v1/nodes/host-" + zone, "{\"spec\": {\"taints\": null}}");
     }
     PlayedNodes nodes = new PlayedNodes(host);

@@ -146,10 +146,12 @@ final class PlayedPod {
 
     private String ask() throws InterruptedException {
       JsonObject get = settings.getJsonObject("httpGet");
-      int port = objects(container, "ports").stream().filter(each -> each.getString("name").equals(get.getString("port")))
+      int port = objects(container, "ports").stream()
+          .filter(each -> each.getString("name").equals(get.getString("port")))
           .findFirst().orElseThrow().getInteger("containerPort");
       URI uri = URI
-          .create(get.getString("scheme").toLowerCase(Locale.ROOT) + "://" + address + ":" + port + get.getString("path"));
+          .create(
+              get.getString("scheme").toLowerCase(Locale.ROOT) + "://" + address + ":" + port + get.getString("path"));
       try {
         HttpResponse<String> response = host.probes().send(
             HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(settings.getInteger("timeoutSeconds"))).build(),

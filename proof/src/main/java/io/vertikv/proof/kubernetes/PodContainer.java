@@ -53,8 +53,9 @@ final class PodContainer {
     JsonObject security = spec.getJsonObject("securityContext");
     List<Mount> mounts = new ArrayList<>(PodNetwork.resolverFiles(bench));
     for (JsonObject mount : objects(container, "volumeMounts")) {
-      mounts.add(new Mount(volume(mount.getString("name"), security.getInteger("fsGroup")), mount.getString("mountPath"),
-          !mount.getBoolean("readOnly", false)));
+      mounts
+          .add(new Mount(volume(mount.getString("name"), security.getInteger("fsGroup")), mount.getString("mountPath"),
+              !mount.getBoolean("readOnly", false)));
     }
     return new Container(container.containsKey("command") ? words("command") : null, words("args"), environment, mounts,
         security.getInteger("runAsUser") + ":" + security.getInteger("runAsGroup"), address, memoryLimitBytes());

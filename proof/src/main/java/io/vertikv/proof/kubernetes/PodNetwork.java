@@ -44,9 +44,10 @@ final class PodNetwork {
     Files.writeString(bench.file("resolv.conf"), "nameserver 127.0.0.1\nsearch " + DOMAIN.substring(1)
         + " svc.cluster.local cluster.local\noptions ndots:5\n");
     // Five seconds is the default TTL of CoreDNS' kubernetes plugin.
-    return new PodNetwork(bench, bench.serve("dnsmasq --keep-in-foreground --conf-file=/dev/null --pid-file --log-facility=-"
-        + " --no-resolv --no-hosts --local=/#/ --local-ttl=5 --listen-address=127.0.0.1 --bind-interfaces --addn-hosts="
-        + bench.file("names")));
+    return new PodNetwork(bench,
+        bench.serve("dnsmasq --keep-in-foreground --conf-file=/dev/null --pid-file --log-facility=-"
+            + " --no-resolv --no-hosts --local=/#/ --local-ttl=5 --listen-address=127.0.0.1 --bind-interfaces --addn-hosts="
+            + bench.file("names")));
   }
 
   static List<Mount> resolverFiles(Workbench bench) {
@@ -55,7 +56,9 @@ final class PodNetwork {
   }
 
   /** The next pod of this name gets this address instead of a new one. */
-  void reserve(String pod, String address) { reserved.put(pod, address); }
+  void reserve(String pod, String address) {
+    reserved.put(pod, address);
+  }
 
   String attach(String pod) throws IOException, InterruptedException {
     String address = reserved.containsKey(pod) ? reserved.remove(pod) : SUBNET + lastAddress.incrementAndGet();
@@ -69,7 +72,9 @@ final class PodNetwork {
   }
 
   /** The addresses to which the service sends new connections. */
-  List<String> endpoints(String service) { return names.getOrDefault(service + DOMAIN, List.of()); }
+  List<String> endpoints(String service) {
+    return names.getOrDefault(service + DOMAIN, List.of());
+  }
 
   /** Makes DNS follow the EndpointSlices, which the real controller writes. For one thread. */
   void publish(List<JsonObject> slices) throws IOException, InterruptedException {

@@ -36,7 +36,8 @@ final class ReleaseSteps {
     release.install();
     awaitHealthy(PODS);
     writers.start();
-    bench.await("the regions are split", () -> release.placement("POST", "regions/split?even=" + REGIONS).getBoolean("done"));
+    bench.await("the regions are split",
+        () -> release.placement("POST", "regions/split?even=" + REGIONS).getBoolean("done"));
     Set<String> zones = release.stores().stream().map(store -> store.getJsonObject("labels").getString("zone", "none"))
         .collect(Collectors.toSet());
     require(zones.equals(Set.of("a", "b", "c")), "the stores are in the zones " + zones);
@@ -78,7 +79,8 @@ final class ReleaseSteps {
     awaitHealthy(PODS);
     long replacement = storeIds().get(name(1));
     require(replacement != lost, "the pod with the empty volume has the old store id");
-    return "store " + replacement + " replaced store " + lost + "; with another pod evicted, " + checked + " writes were read";
+    return "store " + replacement + " replaced store " + lost + "; with another pod evicted, " + checked
+        + " writes were read";
   }
 
   String swapAddresses() throws IOException, InterruptedException {
@@ -118,7 +120,8 @@ final class ReleaseSteps {
 
   private void requireShrunk() throws IOException, InterruptedException {
     require(storeIds().size() == PODS, "pods are deleted, but the stores are " + storeIds());
-    bench.await("the surplus pods have stopped", () -> nodes.running(name(3)).isEmpty() && nodes.running(name(4)).isEmpty());
+    bench.await("the surplus pods have stopped",
+        () -> nodes.running(name(3)).isEmpty() && nodes.running(name(4)).isEmpty());
     awaitHealthy(PODS);
   }
 
@@ -126,13 +129,15 @@ final class ReleaseSteps {
     for (String cronJob : List.of("changes", "backup")) {
       bench.run("kubectl create job " + cronJob + " --from cronjob/" + HelmRelease.NAME + "-" + cronJob);
       bench.await("the Job " + cronJob + " succeeds", () -> {
-        JsonObject status = api.get("/apis/batch/v1/namespaces/" + KubeApi.NAMESPACE + "/jobs/" + cronJob).getJsonObject("status");
+        JsonObject status = api.get("/apis/batch/v1/namespaces/" + KubeApi.NAMESPACE + "/jobs/" + cronJob)
+            .getJsonObject("status");
         require(status.getInteger("failed", 0) == 0, "the Job " + cronJob + " has failed");
         return status.getInteger("succeeded", 0) == 1;
       });
     }
     Workbench.Ended verified = host.image().run(Workbench.words("vertikv backup verify /backups"),
-        List.of(new ImageRoot.Mount(PodContainer.claimFolder(bench, api, HelmRelease.BACKUP_CLAIM), "/backups", false)));
+        List.of(
+            new ImageRoot.Mount(PodContainer.claimFolder(bench, api, HelmRelease.BACKUP_CLAIM), "/backups", false)));
     require(verified.status() == 0, "the backup is not intact: " + verified.output());
     return "both Jobs ran; " + verified.output().lines().toList().getLast();
   }

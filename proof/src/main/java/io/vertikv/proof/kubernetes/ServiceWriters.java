@@ -64,7 +64,8 @@ final class ServiceWriters {
   void awaitProgress() throws IOException, InterruptedException {
     int[] before = IntStream.range(0, WRITERS).map(acknowledged::get).toArray();
     bench.await("all clients can write",
-        () -> IntStream.range(0, WRITERS).allMatch(writer -> acknowledged.get(writer) >= before[writer] + PROGRESS_KEYS));
+        () -> IntStream.range(0, WRITERS)
+            .allMatch(writer -> acknowledged.get(writer) >= before[writer] + PROGRESS_KEYS));
   }
 
   /** Reads all writes that are acknowledged so far, and returns their number. @throws TrialFailed one is lost */
@@ -73,7 +74,8 @@ final class ServiceWriters {
     try (RespLink link = connect()) {
       for (int writer = 0; writer < WRITERS; writer++) {
         int count = acknowledged.get(writer);
-        for (int from = 0; from < count; from += READ_KEYS) verify(link, writer, from, Math.min(count, from + READ_KEYS));
+        for (int from = 0; from < count; from += READ_KEYS)
+          verify(link, writer, from, Math.min(count, from + READ_KEYS));
         checked += count;
       }
     }
@@ -85,7 +87,8 @@ final class ServiceWriters {
     for (int number = from; number < until; number++) command.add(key(writer, number));
     List<RespReply> values = ReplyParts.items(link.call(command.toArray()));
     for (int number = from; number < until; number++) {
-      if (!(values.get(number - from) instanceof RespReply.Bulk value) || !ReplyParts.text(value).equals("value " + number))
+      if (!(values.get(number - from) instanceof RespReply.Bulk value)
+          || !ReplyParts.text(value).equals("value " + number))
         throw new TrialFailed("the acknowledged write of " + key(writer, number) + " is lost");
     }
   }

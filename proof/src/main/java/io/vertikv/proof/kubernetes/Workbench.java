@@ -66,7 +66,8 @@ final class Workbench {
     List<String> command = words(line);
     Path log = log(command.getFirst());
     Process process = start(command, log);
-    background(command.getFirst(), () -> fault(command.getFirst() + " exited with " + process.waitFor() + ": see " + log));
+    background(command.getFirst(),
+        () -> fault(command.getFirst() + " exited with " + process.waitFor() + ": see " + log));
     return process;
   }
 

@@ -48,7 +48,8 @@ class ChartTest {
     Map<String, String> environment = SETTING.matcher(render(ALL_OPTIONS, NODES)).results()
         .collect(Collectors.toMap(found -> found.group(1), found -> found.group(2)));
     NodeConfig node = ConfigReader
-        .read(new ConfigSources(Map.of("bind", "0.0.0.0"), environment, Optional.empty()), new Machine(2, 2L << 30, 1L << 29))
+        .read(new ConfigSources(Map.of("bind", "0.0.0.0"), environment, Optional.empty()),
+            new Machine(2, 2L << 30, 1L << 29))
         .node();
     assertEquals(5, node.cluster().founderCount());
     assertTrue(node.tls().admin());
@@ -62,7 +63,8 @@ class ChartTest {
 
   @Test
   void theChartHasTheVersionOfTheProject() throws IOException {
-    String version = Pattern.compile("<version>(.*)</version>").matcher(Files.readString(Path.of("../pom.xml"))).results()
+    String version = Pattern.compile("<version>(.*)</version>").matcher(Files.readString(Path.of("../pom.xml")))
+        .results()
         .findFirst().orElseThrow().group(1);
     assertTrue(Files.readAllLines(CHART.resolve("Chart.yaml")).contains("appVersion: " + version));
   }
