@@ -21,7 +21,7 @@ final class PlacementCopy {
   /** About 20 MB. */
   private static final int REGIONS_MAX = 50_000;
   /** With more regions, all waits are longer in proportion. */
-  private static final int REGIONS_PER_SECOND = 1_000;
+  private static final int REGIONS_PER_SECOND = 500;
   private static final long UNWATCHED_MILLIS = 30_000;
   private static final List<String> ACTIVITY_PAGES = List.of("operators", "schedulers", "config");
 
