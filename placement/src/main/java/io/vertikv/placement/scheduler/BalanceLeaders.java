@@ -102,7 +102,7 @@ public final class BalanceLeaders implements Scheduler {
     private Proposal move(RegionEntry region, StoreEntry from, StoreEntry to) {
       return new Proposal(region.id(), OperatorKind.LEADER, new OperatorGoal.MoveLeader(to.id()),
           "store " + from.id() + " leads "
-              + view.leaders(from) + " regions, store " + to.id() + " " + view.leaders(to));
+              + view.leaders(from) + " regions, store " + to.id() + " leads " + view.leaders(to));
     }
   }
 }

@@ -64,7 +64,7 @@ record PlacementView(Map<Long, Share> shares, int regions, boolean known, boolea
     boolean whole = rows.stream().allMatch(row -> isWhole(row, shares.keySet(), replicas));
     boolean known = regions.getLong("gaps") == 0 && regions.getLong("known") == rows.size()
         && !regions.getBoolean("collecting");
-    return new PlacementView(shares, rows.size(), known, whole);
+    return new PlacementView(shares, regions.getInteger("known"), known, whole);
   }
 
   private static List<JsonObject> objects(JsonArray array) {

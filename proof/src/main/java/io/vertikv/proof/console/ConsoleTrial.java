@@ -43,9 +43,12 @@ record ConsoleTrial(Browser browser, Path folder, Path pictures, PrintWriter out
   void cluster(int seconds) throws IOException, InterruptedException {
     try (ChaosCluster cluster = start("cluster", REGIONS)) {
       ChaosNode asked = cluster.node(0);
+      logIn(asked, "default");
+      // Drawing the charts would take processor time from the nodes.
+      browser.type("0");
       try (ShopLoad _ = new ShopLoad(cluster.nodes().stream().map(ChaosNode::redisPort).toList(), PASSWORD)) {
         TimeUnit.SECONDS.sleep(seconds);
-        logIn(asked, "default");
+        browser.type("1");
         browser.awaitText("bestsellers");
         picture("load");
         visitAll("load");
@@ -60,6 +63,12 @@ record ConsoleTrial(Browser browser, Path folder, Path pictures, PrintWriter out
   }
 
   private void browseKeys() throws IOException, InterruptedException {
+    browser.click("Heat map");
+    browser.awaitElement(".cells");
+    browser.run("document.querySelector('.cells').focus()");
+    browser.type(Browser.LEFT + Browser.LEFT);
+    browser.awaitText("reads/s");
+    picture("load-cell");
     browser.click("bestsellers");
     browser.awaitText("200 members");
     picture("load-value");
@@ -78,6 +87,10 @@ record ConsoleTrial(Browser browser, Path folder, Path pictures, PrintWriter out
     picture("load-transfer");
     browser.click("Transfer");
     browser.awaitText("is moving to store");
+    browser.click((String) browser.run("return document.querySelector('[aria-label^=Explain]').ariaLabel"));
+    browser.awaitText("balance-leaders");
+    picture("load-explain");
+    browser.click("Close");
     browser.click("Stores");
     browser.click("Drain store 3");
     browser.click("Drain");
@@ -98,8 +111,9 @@ record ConsoleTrial(Browser browser, Path folder, Path pictures, PrintWriter out
     cluster.node(2).kill();
     logIn(asked, "oncall");
     browser.awaitText("Critical");
-    browser.click("Regions");
+    browser.click("Stores");
     browser.awaitText("Last known state");
+    browser.awaitText("not ready");
     visitAll("no-quorum");
     asked.kill();
     browser.awaitText("The node does not answer");
@@ -127,7 +141,7 @@ record ConsoleTrial(Browser browser, Path folder, Path pictures, PrintWriter out
 
   private ChaosCluster start(String name, int regions) throws IOException, InterruptedException {
     ChaosCluster cluster = ChaosCluster.of(NODES, Main.class, Files.createDirectory(folder.resolve(name)),
-        List.of(ChaosCluster.PASSWORD_FLAG, PASSWORD));
+        List.of("--cluster", "shop", ChaosCluster.PASSWORD_FLAG, PASSWORD));
     try {
       cluster.start();
       EvenSplit.into(regions, cluster, NODES);

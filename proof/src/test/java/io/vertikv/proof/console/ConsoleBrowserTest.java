@@ -91,10 +91,11 @@ class ConsoleBrowserTest {
     browser.awaitText("The key is deleted");
     assertFalse(redis.exists(SCRIPT));
 
+    redis.eval("for i = 1, 200 do redis.call('SET', 'k' .. i, i) end");
     browser.click("Regions");
     browser.click((String) browser.await("return document.querySelector('[aria-label^=Split]')?.ariaLabel"));
-    browser.click("Cancel");
-    browser.click("Placement");
+    show("Split", "of 2");
+    show("Placement", "succeeded");
     browser.click("Pause hot-regions");
     browser.click("Pause");
     browser.awaitElement("[aria-label='Resume hot-regions']");

@@ -131,7 +131,7 @@ class ConsoleGuardTest {
   void destructiveCommandsAskFirst() throws IOException {
     redis.set("k", "v");
     for (String line : List.of("flushall", "\"FLUSH\\x44B\"", "SWAPDB 0 1", "SHUTDOWN", "ACL DELUSER x",
-        "FUNCTION FLUSH"))
+        "FUNCTION FLUSH", "RAW.DELRANGE a b", "REPLICAOF NO ONE", "RETENTION DROP x", "CONFIG SET timeout 0"))
       assertEquals(409, run("DEL k", line).status, line);
     assertTrue(redis.exists("k"));
     assertEquals(200, send(COMMAND, "{\"commands\":[\"FLUSHALL\"],\"confirmed\":true}", CONSOLE).status);

@@ -80,6 +80,13 @@ class EncryptedNodeTest {
       }
       assertEquals("$1", ask(friend, "GET a"));
     }
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      HttpRequest command = HttpRequest
+          .newBuilder(URI.create("http://127.0.0.1:" + node.adminPort() + "/console/api/command"))
+          .header("x-vertikv-console", "1").POST(HttpRequest.BodyPublishers.ofString("{\"commands\":[\"GET a\"]}")).build();
+      String answer = client.send(command, HttpResponse.BodyHandlers.ofString()).body();
+      assertTrue(answer.startsWith("this node takes commands only over TLS"), answer);
+    }
   }
 
   /** Up to TLS 1.2 who ends his side ends both, so nobody hears the replies; the commands are run. */

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.acl.Access.Verdict;
 import io.vertikv.resp.server.TestServer;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +44,19 @@ class AdminAccessTest {
     assertEquals(Verdict.PROTECTED, fromElsewhere(null, ""));
     assertEquals(Verdict.PROTECTED, fromElsewhere("guest", ""));
     assertEquals(Verdict.ALLOWED, fromElsewhere("root", "r"));
+  }
+
+  @Test
+  void theLoginsOfAConnectionAreAuditedOnceAMinuteAndEveryRefusalIs() {
+    List<String> events = new ArrayList<>();
+    access.password("secret");
+    access.auditTo(event -> events.add(event.what() + " " + event.client()));
+    for (long nowMillis : new long[]{0, 2_000, 60_000})
+      for (String client : List.of("a:1", "a:2", "wrong:1"))
+        access.administer("default".getBytes(UTF_8), (client.startsWith("a") ? "secret" : "guess").getBytes(UTF_8),
+            Access.Right.READ, client, true, nowMillis);
+    assertEquals(List.of("login a:1", "login a:2", "denied wrong:1", "denied wrong:1", "login a:1", "login a:2",
+        "denied wrong:1"), events);
   }
 
   private Verdict fromElsewhere(String user, String password) {

@@ -95,7 +95,7 @@ final class OperatorsPage {
       case NOTHING_TO_DO -> "There is nothing to do.";
       case BALANCED -> "The differences are within the tolerance.";
       case NO_REGION -> "The store has no region that could move.";
-      case NO_TARGET -> "No store is up, has room and meets the rules.";
+      case NO_TARGET -> "No other store is up, has room and meets the rules.";
       case NO_GAIN -> "A move would not help enough.";
       case LESS_ISOLATED -> "A move would bring replicas closer together.";
       case REGION_BUSY -> "Another operator is working on the region.";

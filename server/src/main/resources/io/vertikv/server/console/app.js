@@ -61,7 +61,8 @@ function useShortcuts(pages) {
   }, []);
 }
 
-function Navigation({ pages, current, session }) {
+function Navigation({ pages, current, session, onLogIn }) {
+  const leave = session.hasPassword ? 'Log out' : 'Log in as another user';
   return html`
     <aside>
       <div class="brand"><img src="icon.svg" alt="" />VertiKV</div>
@@ -75,8 +76,8 @@ function Navigation({ pages, current, session }) {
         <div class="user"><strong>${session.user}</strong><span class="hint">${session.hasPassword ? 'logged in' : 'no password'}</span></div>
         <button class="bare" aria-label="Switch between dark and light" title="Dark or light" onClick=${toggleTheme}>
           <${Icon} name="theme" /></button>
-        ${session.hasPassword && html`
-          <button class="bare" aria-label="Log out" title="Log out" onClick=${() => location.reload()}><${Icon} name="leave" /></button>`}
+        <button class="bare" aria-label=${leave} title=${leave} onClick=${session.hasPassword ? () => location.reload() : onLogIn}>
+          <${Icon} name="leave" /></button>
       </footer>
     </aside>`;
 }
@@ -84,7 +85,7 @@ function Navigation({ pages, current, session }) {
 function Status({ overview: { data, error } }) {
   return data && html`
     <div class="status">
-      <span class="hint">${data.single ? 'single node' : `${data.cluster} · via store ${data.store}`} · ${data.version}</span>
+      <span class="hint">${data.single ? 'single node' : `cluster ${data.cluster} · via store ${data.store}`}</span>
       <a href="#/overview"><${Badge} tone=${error ? 'plain' : data.status}>${error ? 'Unknown' : STATUS[data.status]}<//></a>
     </div>`;
 }
@@ -95,7 +96,7 @@ function Contained({ children }) {
   return error ? html`<${Empty} icon="critical" title="This page has failed">${String(error)}<//>` : children;
 }
 
-function Console({ session }) {
+function Console({ session, onLogIn }) {
   const hash = useHash();
   const [, id, parameters] = /^#?\/?([^?]*)\??(.*)$/.exec(hash);
   const pages = PAGES.filter(page => session.mayRead || page.forAllUsers);
@@ -110,12 +111,12 @@ function Console({ session }) {
   });
   return html`
     <div class="shell">
-      <${Navigation} pages=${pages} current=${page} session=${session} />
-      <main>
+      <${Navigation} pages=${pages} current=${page} session=${session} onLogIn=${onLogIn} />
+      <main class=${overview.error ? 'silent' : ''}>
         <header><h1 tabindex="-1" ref=${heading}>${page.title}</h1><${Status} overview=${overview} /></header>
         ${overview.error && overview.data && html`
           <${Notice} tone="critical"><strong>${overview.error.message} </strong>
-            This is the state of ${clock(overview.at)}. The console keeps trying; every other node has one too.<//>`}
+            Below is the state at ${clock(overview.at)}. The console keeps trying. You can also open it on another node.<//>`}
         <${Contained} key=${hash}>
           <${page.view} session=${session} overview=${overview} parameters=${Object.fromEntries(new URLSearchParams(parameters))} />
         <//>
@@ -125,8 +126,10 @@ function Console({ session }) {
 }
 
 function App() {
-  const [session, setSession] = useState(null);
-  return session ? html`<${Console} session=${session} />` : html`<${Login} onSession=${setSession} />`;
+  const [{ session, wantsForm }, setState] = useState({});
+  return session
+    ? html`<${Console} session=${session} onLogIn=${() => setState({ wantsForm: true })} />`
+    : html`<${Login} wantsForm=${wantsForm} onSession=${found => setState({ session: found })} />`;
 }
 
 render(html`<${App} />`, document.getElementById('app'));

@@ -5,7 +5,7 @@ import { clock } from './format.js';
 import { Card } from './parts.js';
 import { colour, useTheme } from './theme.js';
 
-const HEIGHT = 164;
+const HEIGHT = 168;
 
 function fade(name) {
   return plot => {
@@ -16,7 +16,26 @@ function fade(name) {
   };
 }
 
-function options(element, series, format, onPoint) {
+/** A value between two gaps has no line, so it is drawn as a dot. */
+function lonePoints(plot, series) {
+  const all = plot.data[series];
+  return [...all.keys()].filter(at => all[at] != null && all[at - 1] == null && all[at + 1] == null);
+}
+
+function values(history, { field, hidesZero }, logarithmic) {
+  if (logarithmic) return history[field].map(value => value || null);
+  return hidesZero && history[field].every(value => !value) ? history[field].map(() => null) : history[field];
+}
+
+const LINEAR = { range: (plot, least, most) => [0, most > 0 ? most * 1.1 : 1] };
+/** Whole powers of ten. One spike would flatten the rest of a linear scale. */
+const LOGARITHMIC = { distr: 3, range: (plot, least, most) => [10 ** Math.floor(Math.log10(least || 0.1)), 10 ** Math.floor(Math.log10(most || 1) + 1)] };
+
+function powersOfTen(plot, axis, least, most) {
+  return Array.from({ length: Math.round(Math.log10(most / least)) + 1 }, (_, index) => least * 10 ** index);
+}
+
+function options(element, { series, format, logarithmic }, onPoint) {
   const axis = { stroke: colour('muted'), font: `11px ${getComputedStyle(element).fontFamily}`, ticks: { show: false } };
   const times = (plot, ticks, index, space, step) => ticks.map(at => clock(at).slice(0, step < 60000 ? 8 : 5));
   return {
@@ -26,24 +45,26 @@ function options(element, series, format, onPoint) {
     padding: [10, 4, 0, 0],
     legend: { show: false },
     cursor: { y: false, drag: { x: false, y: false }, sync: { key: 'history' } },
-    scales: { y: { range: (plot, least, most) => [0, most > 0 ? most * 1.1 : 1] } },
+    scales: { y: logarithmic ? LOGARITHMIC : LINEAR },
     axes: [
       { ...axis, size: 24, space: 90, grid: { show: false }, values: times },
-      { ...axis, size: 58, space: 34, grid: { stroke: colour('line'), width: 1 }, values: (plot, ticks) => ticks.map(format) },
+      { ...axis, size: 58, space: 34, grid: { stroke: colour('line'), width: 1 }, values: (plot, ticks) => ticks.map(format),
+        ...(logarithmic && { splits: powersOfTen, filter: (plot, ticks) => ticks }) },
     ],
-    series: [{}, ...series.map(each => ({ stroke: colour(each.colour), fill: fade(each.colour), width: 1.75, points: { show: false } }))],
+    series: [{}, ...series.map(each => ({ stroke: colour(each.colour), fill: fade(each.colour), width: 1.75,
+      points: { show: false, filter: lonePoints, size: 5, fill: colour(each.colour) } }))],
     hooks: { setCursor: [plot => onPoint(plot.cursor.idx)] },
   };
 }
 
-/** Each series has a label, the field of the history that it shows, and a colour. */
-export function Chart({ title, hint, history, series, format }) {
+/** Each series has a label, the field of the history that it shows, and a colour. With hidesZero, a line that is all zero is left out. */
+export function Chart({ title, hint, history, series, format, logarithmic }) {
   const element = useRef();
   const plot = useRef();
   const [point, setPoint] = useState(null);
   const theme = useTheme();
   useEffect(() => {
-    const made = new uPlot(options(element.current, series, format, setPoint), [[], ...series.map(() => [])], element.current);
+    const made = new uPlot(options(element.current, { series, format, logarithmic }, setPoint), [[], ...series.map(() => [])], element.current);
     const resizing = new ResizeObserver(([entry]) => made.setSize({ width: entry.contentRect.width, height: HEIGHT }));
     resizing.observe(element.current);
     plot.current = made;
@@ -52,13 +73,13 @@ export function Chart({ title, hint, history, series, format }) {
       made.destroy();
     };
   }, [theme]);
-  useEffect(() => plot.current.setData([history.time, ...series.map(each => history[each.field])]), [history, theme]);
+  useEffect(() => plot.current.setData([history.time, ...series.map(each => values(history, each, logarithmic))]), [history, theme]);
   const legend = series.map(each => html`
     <span class="legend"><i style=${{ background: `var(--${each.colour})` }} />${each.label}
       <strong>${format(history[each.field].at(point ?? -1))}</strong></span>`);
   return html`
     <${Card} title=${title} hint=${point == null ? hint : clock(history.time[point])} tools=${legend}>
-      <div class="chart">
+      <div class="chart ${history.time.length < 2 ? 'waiting' : ''}">
         <div ref=${element} role="img" aria-label="${title} over time" />
         ${history.time.length < 2 && html`<p class="over">Collecting the first points…</p>`}
       </div>

@@ -11,6 +11,8 @@ const REPORTS = /^\s*(info|lolwut|client\s+(list|info)|cluster\s+(nodes|info)|(l
 // It outlives the page, but is never stored: commands can contain passwords.
 const terminal = { db: 0, entries: [] };
 
+const promptOf = db => (db === 0 ? '>' : `[${db}]>`);
+
 /** As redis-cli prints it. */
 function printed(reply, indent = '') {
   if (reply === null) return '(nil)';
@@ -38,14 +40,12 @@ async function run(entry, confirmed, changed) {
   } catch (error) {
     entry.outputs = [error.question ? { text: 'Not confirmed, so nothing was run.' } : { text: error.message, failed: true }];
     if (error.question) {
-      ask({ title: `Run this in database ${entry.db}?`, text: html`<pre>${entry.input}</pre><p>${error.question}</p>`, verb: 'Run',
+      ask({ title: 'Run this?', text: html`<pre>${promptOf(entry.db)} ${entry.input}</pre><p>${error.question}</p>`, verb: 'Run',
         danger: true, run: () => run(entry, true, changed) });
     }
   }
   changed();
 }
-
-const promptOf = db => (db === 0 ? '>' : `[${db}]>`);
 
 export function CommandLine() {
   const [input, setInput] = useState('');

@@ -23,9 +23,9 @@ export function HotKeyList({ heat, limit }) {
     </ol>`;
 }
 
-const COLUMNS = [
+const columns = hottest => [
   { title: 'Key', class: 'wide', cell: name },
-  { title: 'Share of the load', cell: hot => html`<div class="metered"><${Meter} tone="hot" share=${hot.share} />${percent(hot.share)}</div>` },
+  { title: 'Share of the load', cell: hot => html`<div class="metered"><${Meter} tone="hot" share=${hot.share / hottest} />${percent(hot.share)}</div>` },
   { title: 'Reads/s', class: 'number', cell: hot => short(hot.reads) },
   { title: 'Writes/s', class: 'number', cell: hot => short(hot.writes) },
   { title: 'Database', class: 'number', cell: hot => hot.db },
@@ -42,12 +42,12 @@ export function Heat() {
     <${RangeChoice} value=${range} onChange=${setRange} />`;
   return html`<${Loaded} poll=${usePoll(`api/heat?range=${range}`)}>${heat => html`
     <${Gaps} of=${heat} />
-    <${Card} title="Load over the key space" hint="estimated from samples; a bright line is a hot key or hash tag" tools=${tools}>
+    <${Card} title="Load over the key space" hint="estimated from samples; a line is a hot key or hash tag" tools=${tools}>
       <${HeatMap} heat=${heat} kind=${kind} height=${384} />
     <//>
     <${Card} title="Hot keys" hint=${heat.hiddenKeys > 0 ? `and ${heat.hiddenKeys} that you may not read` : 'now'}>
       ${heat.hotKeys.length === 0
         ? html`<${NoHotKeys} heat=${heat} />`
-        : html`<${Table} label="Hot keys" columns=${COLUMNS} rows=${heat.hotKeys} rowKey=${hot => `${hot.db} ${hot.key}`} />`}
+        : html`<${Table} label="Hot keys" columns=${columns(heat.hotKeys[0].share)} rows=${heat.hotKeys} rowKey=${hot => `${hot.db} ${hot.key}`} />`}
     <//>`}<//>`;
 }

@@ -5,6 +5,8 @@ import { colour, useTheme } from './theme.js';
 
 const SHADES = 256;
 const TIME_LABELS = 5;
+const NAME_HEIGHT = 18;
+const PIXELS_PER_NAME = 40;
 const MOVES = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
 
 /** The theme's ramp as RGBA bytes, coldest first. */
@@ -33,6 +35,16 @@ function draw(canvas, columns, rows, most) {
     image.data.set(ramp.subarray(4 * shade, 4 * shade + 4), 4 * (row * canvas.width + column));
   }));
   canvas.getContext('2d').putImageData(image, 0, 0);
+}
+
+/** The hottest keys' names at their rows, as far as they do not cover each other. */
+function Names({ heat, kind, height }) {
+  const named = [];
+  for (const hot of heat.hotKeys.filter(each => kind === 'all' || each[kind] > 0).slice(0, height / PIXELS_PER_NAME)) {
+    const top = Math.max(NAME_HEIGHT / 2, Math.min(height - NAME_HEIGHT / 2, (hot.row + 0.5) * height / heat.rows));
+    if (named.every(other => Math.abs(other.top - top) >= NAME_HEIGHT)) named.push({ top, key: hot.key });
+  }
+  return named.map(({ top, key }) => html`<code class="named" style=${{ top }} aria-hidden="true">${key}</code>`);
 }
 
 function Details({ heat, column, row }) {
@@ -83,6 +95,7 @@ export function HeatMap({ heat, kind, height }) {
         onPointerMove=${pointed} onPointerLeave=${() => setCell(null)} onBlur=${() => setCell(null)} onKeyDown=${pressed}>
         <canvas ref=${canvas} />
         ${most === 0 && html`<p class="over">No key was accessed in this time.</p>`}
+        ${!cell && html`<${Names} heat=${heat} kind=${kind} height=${height} />`}
         <div aria-live="polite">${cell && cell.column < columns.length && html`<${Details} heat=${heat} ...${cell} />`}</div>
       </div>
       <div class="ramp" aria-hidden="true"><span>${short(most)}/s</span><i /><span>0</span></div>

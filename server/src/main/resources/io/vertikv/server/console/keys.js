@@ -60,8 +60,8 @@ function KeyList({ found, selected, onSelect, onMore }) {
   const more = found.cursor !== '0';
   const empty = found.keys.length === 0 && !found.error && !found.loading;
   return html`
-    <${Card} title=${plural(found.keys.length, 'key')} hint=${found.loading ? 'searching…' : more ? 'so far' : ''}
-      tools=${more && found.keys.length < KEYS_MAX && html`<button class="small" onClick=${onMore}>Search on</button>`}>
+    <${Card} title=${found.keys.length === 0 && (found.loading || found.error) ? 'Keys' : plural(found.keys.length, 'key')} hint=${found.loading ? 'searching…' : more ? 'so far' : ''}
+      tools=${more && found.keys.length < KEYS_MAX && html`<button class="small" onClick=${onMore}>Find more</button>`}>
       ${found.error && html`<${Notice} tone="critical">${found.error.message}<//>`}
       ${found.keys.length >= KEYS_MAX && more && html`<${Notice} tone="info">There are more. Use a narrower pattern.<//>`}
       ${empty && html`<${Empty} icon="keys" title=${more ? 'No match so far' : 'No keys'}>

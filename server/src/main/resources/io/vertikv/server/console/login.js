@@ -6,17 +6,20 @@ import { Notice } from './parts.js';
 const RETRY_MILLIS = 2000;
 
 /** Tries without credentials first, which is enough on a node without a password. */
-export function Login({ onSession }) {
+export function Login({ wantsForm, onSession }) {
   const [error, setError] = useState(null);
+  // What is forbidden without a password may be allowed with one.
+  const asks = wantsForm || error?.status === 401 || error?.status === 403;
   useEffect(() => {
-    if (error?.status === 401) return undefined;
+    if (asks) return undefined;
     const timer = setTimeout(() => get('api/session').then(onSession, setError), error ? RETRY_MILLIS : 0);
     return () => clearTimeout(timer);
   }, [error]);
-  return error && html`
+  return (asks || error) && html`
     <main class="login"><div class="card">
       <h1 class="brand"><img src="icon.svg" alt="" />VertiKV</h1>
-      ${error.status === 401 ? html`<${LoginForm} onSession=${onSession} />` : html`<${Unavailable} error=${error} />`}
+      ${error?.status === 403 && html`<${Notice} tone="warning">${error.message}<//>`}
+      ${asks ? html`<${LoginForm} onSession=${onSession} />` : html`<${Unavailable} error=${error} />`}
     </div></main>`;
 }
 
@@ -37,7 +40,7 @@ function LoginForm({ onSession }) {
   }
   return html`
     <form onSubmit=${submit}>
-      <p class="hint">Log in with the user and password that you use for redis-cli.</p>
+      <p class="hint">The users are the same as for Redis clients.</p>
       <label>User<input name="user" placeholder="default" autocomplete="username" autocapitalize="off" /></label>
       <label>Password<input name="password" type="password" autocomplete="current-password" ref=${password} /></label>
       ${problem && html`<${Notice} tone="critical">${problem}<//>`}

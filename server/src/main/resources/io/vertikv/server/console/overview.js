@@ -6,14 +6,14 @@ import { bytes, count, duration, millis, plural, short } from './format.js';
 import { HotKeyList } from './heat.js';
 import { HeatMap } from './heatmap.js';
 import { Icon } from './icons.js';
-import { Card, Loaded, RangeChoice } from './parts.js';
+import { advice, Card, Loaded, RangeChoice } from './parts.js';
 import { StoreSummary } from './stores.js';
 
 const HOT_KEYS = 6;
 const THROUGHPUT = [
   { label: 'reads', field: 'reads', colour: 'accent' },
   { label: 'writes', field: 'writes', colour: 'second' },
-  { label: 'errors', field: 'errors', colour: 'critical' },
+  { label: 'errors', field: 'errors', colour: 'critical', hidesZero: true },
 ];
 const LATENCY = [
   { label: 'p99', field: 'p99Millis', colour: 'third' },
@@ -27,7 +27,7 @@ function Verdict({ overview: { status, summary, findings }, children }) {
       ${findings.length > 0 && html`<ul>${findings.map(finding => html`
         <li class=${finding.severity}>
           <${Icon} name=${finding.severity} />
-          <div><strong>${finding.text}</strong><p>${finding.action}</p></div>
+          <div><strong>${finding.text}</strong><p>${advice(finding.action)}</p></div>
           ${finding.page && html`<a href="#/${finding.page}" aria-label="Show: ${finding.text}">Show</a>`}
         </li>`)}</ul>`}
     </section>`;
@@ -41,8 +41,8 @@ function Totals({ overview: { totals, placement } }) {
     ['Latency p99', millis(totals.p99Millis), `median ${millis(totals.p50Millis)}`],
     ['Stores', `${totals.storesUp} of ${totals.stores}`, down > 0 ? `${down} not answering` : 'all answering', down > 0],
     ['Regions', count(totals.regions), totals.leaderless > 0 ? `${count(totals.leaderless)} without a leader`
-      : old || plural(totals.operators, 'change') + ' running', totals.leaderless > 0],
-    ['Keys', short(totals.keys), `about ${bytes(totals.bytes)}${old ? `, ${old}` : ''}`],
+      : totals.operators > 0 ? `${plural(totals.operators, 'change')} running` : 'each has a leader', totals.leaderless > 0],
+    ['Data', bytes(totals.bytes), totals.bytes == null ? 'not known' : `estimated${old ? ` ${old}` : ''}`],
     ['Clients', count(totals.clients), 'connected'],
   ];
   return html`<dl class="card totals">${tiles.map(([name, value, note, alarming]) => html`
@@ -58,12 +58,12 @@ export function Overview({ overview }) {
     <${Verdict} overview=${data}><${RangeChoice} value=${range} onChange=${setRange} /><//>
     <${Totals} overview=${data} />
     <div class="halves"><${Loaded} poll=${history}>${points => html`
-      <${Chart} title="Throughput" hint="per second" history=${points} series=${THROUGHPUT} format=${short} />
-      <${Chart} title="Latency" hint="in the server" history=${points} series=${LATENCY} format=${millis} />`}<//>
+      <${Chart} title="Throughput" hint="per second${points.missingNodes.at(-1) ? ', without the silent nodes' : ''}" history=${points} series=${THROUGHPUT} format=${short} />
+      <${Chart} title="Latency" hint="in the server" history=${points} series=${LATENCY} format=${millis} logarithmic />`}<//>
     </div>
     <div class="thirds"><${Loaded} poll=${heat}>${cells => html`
       <${Card} title="Heat map" hint="key accesses by slot" tools=${html`<a href="#/heat">Enlarge</a>`}>
-        <${HeatMap} heat=${cells} kind="all" height=${192} /><//>
+        <${HeatMap} heat=${cells} kind="all" height=${208} /><//>
       <${Card} title="Hot keys" hint="now"><${HotKeyList} heat=${cells} limit=${HOT_KEYS} /><//>`}<//>
     </div>
     <div class="store-list"><${Loaded} poll=${stores}>${found => found.stores.filter(store => store.state !== 'removed')

@@ -23,6 +23,9 @@ export const Empty = ({ icon, title, children }) => html`
 export const Meter = ({ share, tone = '' }) => html`
   <span class="meter ${tone}" aria-hidden="true"><span style=${{ width: `${100 * Math.min(1, share || 0)}%` }} /></span>`;
 
+/** The node's advice, which has commands between backticks. */
+export const advice = text => text.split('`').map((part, index) => (index % 2 === 1 ? html`<code>${part}</code>` : part));
+
 export const KeyLink = ({ db, name }) => html`<a class="mono" title=${name} href="#/keys?${query({ db, key: name })}">${name}</a>`;
 
 /** One of a few options, given as pairs of value and label. */

@@ -7,6 +7,9 @@ import { Badge, Card, ChangeButton, Empty, Gaps, Loaded, Notice, Table } from '.
 
 const TONES = { running: 'info', succeeded: 'ok', cancelled: 'plain', 'region-changed': 'plain' };
 
+/** Regions cannot merge, so that scheduler is always paused. */
+const isUsable = each => each.scheduler !== 'merge';
+
 function pause({ scheduler, runs, purpose }) {
   const verb = runs ? 'Pause' : 'Resume';
   ask({
@@ -21,10 +24,13 @@ function pause({ scheduler, runs, purpose }) {
   });
 }
 
+/** The reasons are counted since the leader's start, so those that have passed are left out. */
+const idleReason = each => each.idleBecause.find(({ reason }) => reason !== 'collecting' && reason !== 'paused')?.text ?? '–';
+
 const schedulerColumns = session => [
   { title: 'Scheduler', class: 'wide', cell: each => html`<strong>${each.scheduler}</strong><div class="hint">${each.purpose}</div>` },
   { title: 'State', cell: each => html`<${Badge} tone=${each.runs ? 'ok' : 'warning'}>${each.runs ? 'active' : 'paused'}<//>` },
-  { title: 'Most frequent reason to do nothing', class: 'wide', cell: each => each.idleBecause[0]?.text ?? '–' },
+  { title: 'Most frequent reason to do nothing', class: 'wide', cell: idleReason },
   { title: 'Changes', class: 'number', cell: each => count(each.started) },
   { title: 'Actions', class: 'actions', cell: each => html`
     <${ChangeButton} session=${session} label="${each.runs ? 'Pause' : 'Resume'} ${each.scheduler}" onClick=${() => pause(each)}>
@@ -35,9 +41,9 @@ const OPERATOR_COLUMNS = [
   { title: 'Started', cell: each => clock(each.startedAt) },
   { title: 'Region', cell: each => html`<a href="#/regions?id=${each.region}">${each.region}</a>` },
   { title: 'What and why', class: 'wide', cell: each => html`<strong>${each.what}</strong><div class="hint">${sentence(each.why)}</div>` },
-  { title: 'Steps', class: 'number', cell: each => `${each.done} of ${each.steps}` },
   { title: 'Took', class: 'number', cell: each => millis(each.tookMillis) },
-  { title: 'Outcome', cell: each => html`<${Badge} tone=${TONES[each.status] ?? 'warning'}>${each.status}<//>` },
+  { title: 'Outcome', cell: each => html`<${Badge} tone=${TONES[each.status] ?? 'warning'}>
+    ${each.status === 'running' ? `${each.done} of ${each.steps} steps` : each.status}<//>` },
 ];
 
 export function Placement({ session }) {
@@ -45,7 +51,7 @@ export function Placement({ session }) {
     <${Gaps} of=${page} />
     ${page.collecting && html`<${Notice} tone="info">Placement has a new leader, which waits for the regions' reports before it plans.<//>`}
     <${Card} title="Schedulers" hint="they decide what to split and move">
-      <${Table} label="Schedulers" columns=${schedulerColumns(session)} rows=${page.schedulers} rowKey=${each => each.scheduler} />
+      <${Table} label="Schedulers" columns=${schedulerColumns(session)} rows=${page.schedulers.filter(isUsable)} rowKey=${each => each.scheduler} />
     <//>
     <${Card} title="Changes" hint="${count(page.running.length)} running; newest first">
       ${page.running.length + page.recent.length === 0

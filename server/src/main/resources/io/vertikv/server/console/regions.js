@@ -2,7 +2,7 @@
 import { html, useEffect, useState } from './preact.js';
 import { changePlacement, get, query, usePoll } from './api.js';
 import { ask } from './dialog.js';
-import { bytes, count, short } from './format.js';
+import { bytes, count } from './format.js';
 import { Badge, Card, ChangeButton, Choice, Empty, Gaps, Loaded, Meter, Notice, Table } from './parts.js';
 
 const PAGE_ROWS = 50;
@@ -63,7 +63,6 @@ function columns(session, regions) {
     { title: 'Replicas on stores', cell: region => html`<${Peers} region=${region} />` },
     { title: 'Size', sort: 'bytes', cell: region => html`
       <div class="metered"><${Meter} share=${region.bytes / largest} />${bytes(region.bytes)}</div>` },
-    { title: 'Keys', sort: 'keys', class: 'number', cell: region => short(region.keys) },
     { title: 'Load/s', sort: 'load', class: 'number', cell: region => bytes(region.load) },
     { title: 'Actions', class: 'actions', cell: region => html`
       <button class="small" aria-label="Explain region ${region.region}"
@@ -87,7 +86,7 @@ function Search({ initial, onSearch }) {
     <form class="search" onSubmit=${submit}>
       <select aria-label="Find by" value=${by} onChange=${event => setBy(event.target.value)}>
         ${SEARCHES.map(([value, label]) => html`<option value=${value}>${label}</option>`)}</select>
-      <input aria-label="What to find" data-main-field placeholder=${by === 'key' ? 'user:1' : 'number'} value=${text}
+      <input aria-label="What to find" data-main-field placeholder=${by === 'key' ? 'Its name' : 'Its number'} value=${text}
         pattern=${by === 'key' ? '.*' : '[0-9]*'} onInput=${event => setText(event.target.value)} />
       <button type="submit">Find</button>
     </form>`;
@@ -106,7 +105,7 @@ export function Regions({ session, parameters }) {
   const by = SEARCHES.map(([name]) => name).find(name => parameters[name]) ?? 'key';
   const [view, setView] = useState({ search: { by, text: parameters[by] ?? '' }, health: '', sort: { by: 'slot' }, offset: 0 });
   const change = part => setView({ ...view, offset: 0, ...part });
-  const sortBy = name => change({ sort: { by: name, descending: name === view.sort.by ? !view.sort.descending : /bytes|keys|load/.test(name) } });
+  const sortBy = name => change({ sort: { by: name, descending: name === view.sort.by ? !view.sort.descending : /bytes|load/.test(name) } });
   const poll = usePoll(`api/regions?${query({ [view.search.by]: view.search.text, health: view.health, sort: view.sort.by,
     order: view.sort.descending ? 'desc' : 'asc', offset: view.offset, limit: PAGE_ROWS })}`);
   const option = (value, label, number) => [value, html`${label} <span class="hint">${count(number)}</span>`];
@@ -118,7 +117,7 @@ export function Regions({ session, parameters }) {
       <${Search} initial=${view.search} onSearch=${search => change({ search })} />
     </div>
     <${Loaded} poll=${poll}>${page => html`
-      <${Card} title="Regions" hint=${page.complete ? '' : 'some have not been reported yet'}
+      <${Card} title="Regions" hint=${page.complete ? 'sizes are estimates; a filled replica leads' : 'some have not been reported yet'}
         tools=${html`<${Pager} page=${page} onOffset=${offset => change({ offset })} />`}>
         ${page.regions.length === 0
           ? html`<${Empty} icon="regions" title="No region matches" />`

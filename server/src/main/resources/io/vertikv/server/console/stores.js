@@ -11,20 +11,23 @@ const DISK_WARNING = 0.8;
 /** What this node sees comes first, because placement's view may be old. */
 function State({ store }) {
   if (!store.answers && store.state !== 'removed') return html`<${Badge} tone="critical">${store.state === 'down' ? 'down' : 'not answering'}<//>`;
-  if (store.node && !store.node.ready && store.state === 'serving') return html`<${Badge} tone="warning">not ready<//>`;
+  if (store.node && !store.node.ready && (store.state === 'serving' || store.state === 'unknown')) return html`<${Badge} tone="warning">not ready<//>`;
   return store.draining ? html`<${Badge} tone="info">drained<//>` : html`<${Badge} tone=${TONES[store.state]}>${store.state}<//>`;
 }
 
 const live = store => (store.answers && store.node) || {};
 const address = store => store.clientAddress || store.address;
+const lastHeard = store => (store.node ? `last heard ${duration(store.node.ageMillis)} ago` : 'not heard since this node started');
+const title = store => store.name || address(store);
 
 export const StoreSummary = ({ store }) => html`
   <a class="card store" href="#/stores">
-    <div><strong>Store ${store.store}</strong><span class="hint mono">${address(store)}</span><${State} store=${store} /></div>
+    <div><strong>Store ${store.store}</strong><span class="hint mono">${title(store)}</span><${State} store=${store} /></div>
     <div class="hint">
-      <span>leads <strong>${count(store.leaders)}</strong> of ${count(store.regions)}</span>
-      <span><strong>${short(live(store).commands)}</strong> commands/s</span>
-      <span><strong>${bytes(store.disk?.available)}</strong> free</span>
+      ${store.answers ? html`
+        <span>leads <strong>${count(store.leaders)}</strong> of ${count(store.regions)}</span>
+        <span><strong>${short(live(store).commands)}</strong> commands/s</span>
+        <span><strong>${bytes(store.disk?.available)}</strong> free</span>` : lastHeard(store)}
     </div>
   </a>`;
 
@@ -50,9 +53,8 @@ function drain({ store, draining }) {
 
 function columns(session, page) {
   const labels = store => Object.entries(store.labels ?? {}).map(([name, value]) => `${name}=${value}`);
-  const notes = store => [address(store), ...labels(store), store.store === page.placementLeader && 'leads placement'].filter(Boolean);
-  const age = store => (store.answers ? store.node && `up ${duration(page.now - store.node.startedAt)}`
-    : store.node && `last heard ${duration(store.node.ageMillis)} ago`);
+  const notes = store => [store.name, address(store), ...labels(store), store.store === page.placementLeader && 'leads placement'].filter(Boolean);
+  const age = store => (store.answers ? store.node && `up ${duration(page.now - store.node.startedAt)}` : lastHeard(store));
   const link = (filter, store, number) => html`<a href="#/regions?${filter}=${store.store}">${count(number)}</a>`;
   return [
     { title: 'Store', class: 'wide', cell: store => html`

@@ -85,7 +85,7 @@ export function Value({ db, name, onDeleted }) {
     ${trail.length > 1 && html`<button class="small" onClick=${() => setTrail(trail.slice(0, -1))}>Previous</button>`}
     ${value?.next != null && html`<button class="small" onClick=${() => value.next === trail.at(-1) || setTrail([...trail, value.next])}>Next</button>`}
     <button class="small" onClick=${() => setTrail([...trail])}>Reload</button>
-    ${exists && html`<button class="small" onClick=${() => remove(db, name, onDeleted)}>Delete</button>`}`;
+    ${exists && html`<button class="small alarm" onClick=${() => remove(db, name, onDeleted)}>Delete</button>`}`;
   return html`
     <${Card} title=${html`<span class="mono key-name">${name}</span>`} hint=${exists && facts(value)} tools=${tools}>
       ${error && html`<${Notice} tone="critical">${error.message}<//>`}

@@ -41,7 +41,8 @@ record NodeLauncher(String join, int founders, List<String> settings) {
 
   NodeProcess launch(Program program, ChaosPorts ports, int proxyPort, Path data, Path output) throws IOException {
     List<String> all = new ArrayList<>();
-    all.addAll(List.of("--cluster", CLUSTER, "--join", join, "--founders", text(founders), "--advertise",
+    if (!settings.contains("--cluster")) all.addAll(List.of("--cluster", CLUSTER));
+    all.addAll(List.of("--join", join, "--founders", text(founders), "--advertise",
         HOST + proxyPort));
     all.addAll(List.of("--port", text(ports.redis()), "--node-port", text(ports.node()), "--admin-port",
         text(ports.admin()), "--data", data.toString()));
