@@ -30,7 +30,8 @@ public final class Browser implements AutoCloseable {
   private static final List<String> FLAGS = List.of("--headless", "--disable-gpu", "--disable-dev-shm-usage",
       "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync",
       "--disable-quic",
-      "--hide-scrollbars", "--disable-lcd-text", "--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
+      "--hide-scrollbars", "--disable-lcd-text", "--no-proxy-server",
+      "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
   private static final String CONTROL = """
       const name = each => each.ariaLabel ?? each.innerText.trim().split('\\n')[0];
       return [...(document.querySelector('dialog[open]') ?? document).querySelectorAll('a, button, input')]

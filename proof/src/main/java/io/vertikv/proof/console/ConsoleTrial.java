@@ -88,7 +88,7 @@ record ConsoleTrial(Browser browser, Path folder, Path pictures, PrintWriter out
     browser.click("Transfer");
     browser.awaitText("is moving to store");
     browser.click((String) browser.run("return document.querySelector('[aria-label^=Explain]').ariaLabel"));
-    browser.awaitText("balance-leaders");
+    browser.awaitText("replica-repair:");
     picture("load-explain");
     browser.click("Close");
     browser.click("Stores");

@@ -83,7 +83,8 @@ class EncryptedNodeTest {
     try (HttpClient client = HttpClient.newHttpClient()) {
       HttpRequest command = HttpRequest
           .newBuilder(URI.create("http://127.0.0.1:" + node.adminPort() + "/console/api/command"))
-          .header("x-vertikv-console", "1").POST(HttpRequest.BodyPublishers.ofString("{\"commands\":[\"GET a\"]}")).build();
+          .header("x-vertikv-console", "1").POST(HttpRequest.BodyPublishers.ofString("{\"commands\":[\"GET a\"]}"))
+          .build();
       String answer = client.send(command, HttpResponse.BodyHandlers.ofString()).body();
       assertTrue(answer.startsWith("this node takes commands only over TLS"), answer);
     }

@@ -44,7 +44,7 @@ function Explanation({ region }) {
     get(`../placement/regions?id=${region}`).then(setFound, error => setFound({ error }));
   }, []);
   if (found.error) return html`<${Notice} tone="warning">${found.error.message}<//>`;
-  return html`<p>What each scheduler would do with this region now:</p><pre>${found.explain?.join('\n') ?? 'Loading…'}</pre>`;
+  return html`<p>What placement is doing with this region, and what its checks find:</p><pre>${found.explain?.join('\n') ?? 'Loading…'}</pre>`;
 }
 
 const Peers = ({ region }) => region.peers.map(peer => {
