@@ -40,7 +40,10 @@ class ConsoleGuardTest {
   private final Jedis redis = new Jedis(node.host(), node.port(), 30_000);
 
   @AfterEach
-  void empty() { redis.flushAll(); }
+  void empty() {
+    redis.flushAll();
+    redis.aclDelUser("root", "shop");
+  }
 
   @Test
   void thePageNeedsNoLoginAndMayNeitherBeFramedNorLoadFromElsewhere() throws IOException {
@@ -80,6 +83,11 @@ class ConsoleGuardTest {
       assertEquals(200, send(change, PING, CONSOLE, "Origin: http://kv.example:81").status);
       assertEquals(200, send(change, PING, CONSOLE, "Origin: http://[::1]:81", "Host: [::1]:81").status);
     }
+  }
+
+  @Test
+  void aNodeWithoutUsersIgnoresTheCredentialsMeantForAProxy() throws IOException {
+    assertTrue(send(COMMAND, PING, CONSOLE, login("of-the-proxy", "p")).body.contains("PONG"));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.vertikv.server.console;
 
 import io.vertikv.resp.acl.CommandCatalog;
+import io.vertikv.resp.acl.User;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.server.admin.AdminBackend;
 import io.vertikv.server.admin.AdminCaller;
@@ -51,7 +52,14 @@ public final class CommandPage implements AdminBackend.Responder {
     if (serving.isEmpty()) return refusal(503, "this node does not serve clients yet");
     if (!running.tryAcquire()) return refusal(429, REQUESTS_MAX + " requests of consoles are running: try again");
     return vertx.executeBlocking(() -> CommandRequest.of(request.body()), false)
-        .compose(commands -> run(commands, request.client(), serving.getFirst())).andThen(_ -> running.release());
+        .compose(commands -> run(commands, client(request), serving.getFirst())).andThen(_ -> running.release());
+  }
+
+  /** A node without users admits any credentials, such as those meant for a proxy. The session would refuse them. */
+  private static AdminCaller client(AdminRequest request) {
+    AdminCaller client = request.client();
+    boolean isOpenDefault = request.user().isOpen() && request.user().name().equals(User.DEFAULT);
+    return isOpenDefault ? new AdminCaller(null, client.password(), client.address(), client.isLocal()) : client;
   }
 
   private Future<AdminPage> run(CommandRequest request, AdminCaller client, FrontLoop loop) {
