@@ -1,5 +1,8 @@
 package io.vertikv.proof.chaos;
 
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Order;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -35,6 +38,7 @@ import redis.clients.jedis.Jedis;
 /** Three real nodes and a spare, named kv-0 to kv-3. The simulator and placement's tests cover the replacement of a lost store. */
 @Tag("slow")
 @Timeout(240)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NodeLifeTest {
   private static final int ANSWER_MILLIS = 30_000;
   private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(120);
@@ -56,6 +60,7 @@ class NodeLifeTest {
   static void stop() throws IOException { cluster.close(); }
 
   @Test
+  @Order(1)
   void aLeaderThatIsToldToStopHandsOverFailsNoWriteAndIsNotDrainedAfterwards() throws Exception {
     ChaosNode leader = cluster.node(cluster.awaitLeader());
     ChaosNode other = cluster.node((leader.index() + 1) % 3);
@@ -70,23 +75,23 @@ class NodeLifeTest {
       leader.stop();
       String log = Files.readString(leader.output());
       assertTrue(log.contains("no leader is left on this store"), log);
-      leader.start();
-      awaitReady(leader);
     } finally {
       over.set(true);
     }
     writer.join();
-    JsonObject listed = new JsonObject(ctl(0, "stores", "--json")).getJsonArray("stores").stream()
+    JsonObject listed = new JsonObject(ctl(other, 0, "stores", "--json")).getJsonArray("stores").stream()
         .map(JsonObject.class::cast).filter(each -> each.getLong("store") == store).findFirst().orElseThrow();
     assertEquals("kv-" + leader.index(), listed.getString("name"));
     assertFalse(listed.getBoolean("draining"));
+    leader.start(); // the next test waits for it, while the spare starts too
   }
 
   @Test
+  @Order(2)
   void aStoreIsRemovedByNameAndItsVolumeJoinsAsANewStoreAtTheNextStart() throws Exception {
     ChaosNode spare = cluster.node(3);
     cluster.startSpares();
-    awaitReady(spare);
+    for (ChaosNode node : cluster.nodes()) awaitReady(node);
     long removed = spare.state().orElseThrow().store();
     assertTrue(ctl(1, "stores", "remove", "kv-3", "kv-4", "--yes").contains("no store kv-4"));
     assertFalse(ctl(0, "stores").contains("remov"));
@@ -102,10 +107,12 @@ class NodeLifeTest {
     ctl(0, "stores", "drain", "kv-3");
   }
 
-  private static String ctl(int exitCode, String... words) {
+  private static String ctl(int exitCode, String... words) { return ctl(cluster.node(0), exitCode, words); }
+
+  private static String ctl(ChaosNode asked, int exitCode, String... words) {
     StringWriter said = new StringWriter();
     PrintWriter out = new PrintWriter(said, true);
-    String[] all = Stream.concat(Stream.of(words), Stream.of("--admin", cluster.node(0).adminAddress()))
+    String[] all = Stream.concat(Stream.of(words), Stream.of("--admin", asked.adminAddress()))
         .toArray(String[]::new);
     assertEquals(exitCode, new CommandLine(new CtlCommand()).setOut(out).setErr(out).execute(all), said::toString);
     return said.toString();
