@@ -99,7 +99,9 @@ public final class KubernetesCommand extends TrialCommand {
 
   /** The trial is process 1 of its namespace, so the kernel ends all that it has started when it ends. */
   private static boolean runIsolated(KubernetesPlan plan, PrintWriter out) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of("unshare", "--net", "--pid", "--mount-proc", "--kill-child"));
+    // The launcher's umask would hide the trial's files from the pods' user.
+    List<String> command = new ArrayList<>(
+        List.of("sh", "-c", "umask 022; exec unshare --net --pid --mount-proc --kill-child \"$@\"", "sh"));
     command.addAll(Program.own(KubernetesTrial.class).command(List.of("-XX:TieredStopAtLevel=1"), plan.arguments()));
     Process trial = new ProcessBuilder(command).redirectErrorStream(true).start();
     Runtime.getRuntime().addShutdownHook(new Thread(trial::destroyForcibly));
