@@ -47,6 +47,8 @@ final class StoresCommand implements Callable<Integer> {
           store.getLong("silentMillis") / 1000 + " s", store.getString("address"), store.getString("clientAddress"),
           labels);
     });
+    // Scripts that were written before stores had names count the columns.
+    table.dropIfEmpty("name");
     table.print(out);
     if (said.containsKey("clusterVersion")) out.println(upgrade(said)); // older programs say nothing of it
   }

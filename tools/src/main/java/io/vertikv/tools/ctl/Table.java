@@ -10,12 +10,18 @@ public final class Table {
 
   private final List<List<String>> rows = new ArrayList<>();
 
-  public Table(String... head) { rows.add(List.of(head)); }
+  public Table(String... head) { rows.add(new ArrayList<>(List.of(head))); }
 
   public void row(Object... cells) {
     List<String> row = new ArrayList<>();
     for (Object cell : cells) row.add(cell == null ? "" : cell.toString());
     rows.add(row);
+  }
+
+  /** Leaves out a column that is empty in all rows. */
+  void dropIfEmpty(String head) {
+    int column = rows.getFirst().indexOf(head);
+    if (rows.stream().skip(1).allMatch(row -> row.get(column).isEmpty())) rows.forEach(row -> row.remove(column));
   }
 
   public void print(PrintWriter out) {
