@@ -98,7 +98,7 @@ record ConsoleTrial(Browser browser, Path folder, Path pictures, PrintWriter out
     picture("load-drained");
     browser.click("End drain of store 3");
     browser.click("End drain");
-    browser.awaitText("may lead again");
+    browser.awaitElement("[aria-label='Drain store 3']");
   }
 
   /** A user who was created in the cluster must be able to log in at the last node, also after that node's restart. */

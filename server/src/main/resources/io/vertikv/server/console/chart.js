@@ -6,6 +6,7 @@ import { Card } from './parts.js';
 import { colour, useTheme } from './theme.js';
 
 const HEIGHT = 168;
+const HALF_LABEL_WIDTH = 22;
 
 function fade(name) {
   return plot => {
@@ -37,7 +38,8 @@ function powersOfTen(plot, axis, least, most) {
 
 function options(element, { series, format, logarithmic }, onPoint) {
   const axis = { stroke: colour('muted'), font: `11px ${getComputedStyle(element).fontFamily}`, ticks: { show: false } };
-  const times = (plot, ticks, index, space, step) => ticks.map(at => clock(at).slice(0, step < 60000 ? 8 : 5));
+  const fits = (plot, at) => plot.valToPos(plot.scales.x.max, 'x') - plot.valToPos(at, 'x') >= HALF_LABEL_WIDTH;
+  const times = (plot, ticks, index, space, step) => ticks.map(at => (fits(plot, at) ? clock(at).slice(0, step < 60000 ? 8 : 5) : ''));
   return {
     width: element.clientWidth,
     height: HEIGHT,
@@ -74,14 +76,16 @@ export function Chart({ title, hint, history, series, format, logarithmic }) {
     };
   }, [theme]);
   useEffect(() => plot.current.setData([history.time, ...series.map(each => values(history, each, logarithmic))]), [history, theme]);
+  const idle = series.every(each => history[each.field].every(value => !value));
+  const note = history.time.length < 2 ? 'Collecting the first points…' : idle && 'No command ran in this time.';
   const legend = series.map(each => html`
     <span class="legend"><i style=${{ background: `var(--${each.colour})` }} />${each.label}
       <strong>${format(history[each.field].at(point ?? -1))}</strong></span>`);
   return html`
     <${Card} title=${title} hint=${point == null ? hint : clock(history.time[point])} tools=${legend}>
-      <div class="chart ${history.time.length < 2 ? 'waiting' : ''}">
+      <div class="chart ${note ? 'waiting' : ''}">
         <div ref=${element} role="img" aria-label="${title} over time" />
-        ${history.time.length < 2 && html`<p class="over">Collecting the first points…</p>`}
+        ${note && html`<p class="over">${note}</p>`}
       </div>
     <//>`;
 }

@@ -12,11 +12,12 @@ const KEYS_MAX = 2000;
 const TYPES = ['string', 'hash', 'list', 'set', 'zset', 'stream'];
 
 /** A pattern that few keys match gives empty pages, so it goes on for a while, with larger steps. */
-async function scan({ db, pattern, type }, cursor) {
+async function scan({ db, pattern, type }, cursor, isWanted) {
   const names = [];
   for (let scans = 0; scans < SCANS_MAX && names.length < PAGE_KEYS && (scans === 0 || cursor !== '0'); scans++) {
     const step = names.length === 0 && scans > 0 ? SCAN_COUNT_MAX : PAGE_KEYS;
     const [page] = await replies(db, [`SCAN ${cursor} MATCH ${quoted(pattern || '*')} COUNT ${step}${type && ` TYPE ${type}`}`]);
+    if (!isWanted()) return { keys: [], cursor };
     if (page.error) throw new Error(page.error);
     cursor = page[0];
     names.push(...page[1]);
@@ -79,14 +80,16 @@ export function Keys({ parameters }) {
   const [found, setFound] = useState({ keys: [], cursor: '0' });
   const newest = useRef();
   async function load(before) {
-    // A slow search must not replace the result of a later one.
+    // A slow search ends when another begins, or the page is left.
     const search = newest.current = {};
+    const isWanted = () => newest.current === search;
     setFound({ ...before, loading: true });
-    const next = await scan(filter, before.cursor).catch(error => ({ keys: [], cursor: before.cursor, error }));
-    if (newest.current === search) setFound({ ...next, keys: [...before.keys, ...next.keys] });
+    const next = await scan(filter, before.cursor, isWanted).catch(error => ({ keys: [], cursor: before.cursor, error }));
+    if (isWanted()) setFound({ ...next, keys: [...before.keys, ...next.keys] });
   }
   useEffect(() => {
     load({ keys: [], cursor: '0' });
+    return () => { newest.current = null; };
   }, [filter]);
   function search(next) {
     // A name without wildcards opens at once, which also serves a user who may not SCAN.

@@ -16,9 +16,8 @@ function State({ store }) {
 }
 
 const live = store => (store.answers && store.node) || {};
-const address = store => store.clientAddress || store.address;
 const lastHeard = store => (store.node ? `last heard ${duration(store.node.ageMillis)} ago` : 'not heard since this node started');
-const title = store => store.name || address(store);
+const title = store => store.name || store.clientAddress || store.address;
 
 export const StoreSummary = ({ store }) => html`
   <a class="card store" href="#/stores">
@@ -53,7 +52,8 @@ function drain({ store, draining }) {
 
 function columns(session, page) {
   const labels = store => Object.entries(store.labels ?? {}).map(([name, value]) => `${name}=${value}`);
-  const notes = store => [store.name, address(store), ...labels(store), store.store === page.placementLeader && 'leads placement'].filter(Boolean);
+  const notes = store => [store.name, store.clientAddress && `clients ${store.clientAddress}`,
+    page.stores.length > 1 && `nodes ${store.address}`, ...labels(store), store.store === page.placementLeader && 'leads placement'].filter(Boolean);
   const age = store => (store.answers ? store.node && `up ${duration(page.now - store.node.startedAt)}` : lastHeard(store));
   const link = (filter, store, number) => html`<a href="#/regions?${filter}=${store.store}">${count(number)}</a>`;
   return [
