@@ -6,11 +6,15 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 
 /** Words about ports. */
 public final class Ports {
+  private static final Duration PROBE_PAUSE = Duration.ofMillis(100);
+
   private Ports() {}
 
   /** Turns the failure to open a port into one that says which setting to change. */
@@ -38,6 +42,18 @@ public final class Ports {
     ports.forEach((setting, port) -> {
       if (port != 0) requireFree(setting, host, port);
     });
+  }
+
+  /** Blocks until all ports of a cluster's node can be opened. Returns false if one still cannot after the timeout. */
+  public static boolean awaitFree(NodeConfig config, Duration timeout) {
+    for (long startNanos = System.nanoTime();; LockSupport.parkNanos(PROBE_PAUSE.toNanos())) {
+      try {
+        requireFree(config, true);
+        return true;
+      } catch (StartRefused taken) {
+        if (System.nanoTime() - startNanos >= timeout.toNanos()) return false;
+      }
+    }
   }
 
   private static void requireFree(String setting, String host, int port) {

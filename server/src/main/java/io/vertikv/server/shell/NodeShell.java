@@ -51,6 +51,8 @@ public final class NodeShell {
     STARTING, SERVING, STOPPING
   }
 
+  private static final Duration DISCOVERY_JOIN_MAX = Duration.ofMinutes(1);
+
   private final EffectiveConfig config;
   private final DataFolder data;
   private final Vertx vertx;
@@ -149,6 +151,9 @@ public final class NodeShell {
     close();
     log.warn("store.rejoin: {}. Delete that folder once the cluster is healthy",
         StoreReset.moveAside(data.path(), lifetime.rejoining().join()));
+    // Discovery cannot be stopped while it is joining. It keeps its ports until then, and closes itself afterwards.
+    if (!Ports.awaitFree(config.node(), DISCOVERY_JOIN_MAX))
+      log.warn("store.rejoin: a port of the node is still in use");
     return true;
   }
 
