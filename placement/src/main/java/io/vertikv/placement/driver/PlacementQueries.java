@@ -219,7 +219,7 @@ public final class PlacementQueries {
       SchedulerCounts why = new SchedulerCounts();
       Proposal proposal = check.check(region, view, why);
       String what = proposal != null
-          ? proposal.wish() + ": " + proposal.reason()
+          ? proposal.wish().text() + ": " + proposal.reason()
           : why.of(check.name()).isEmpty()
               ? Reason.NOTHING_TO_DO.label()
               : String.join(", ", why.of(check.name()).keySet().stream().map(Reason::label).toList());

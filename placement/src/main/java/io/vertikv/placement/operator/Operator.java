@@ -246,7 +246,7 @@ public final class Operator {
 
   @Override
   public String toString() {
-    return "operator " + id + " region " + region() + " " + kind() + " " + wish() + " step " + index + "/"
+    return "operator " + id + " region " + region() + " " + kind() + " (" + wish().text() + ") step " + index + "/"
         + steps.size() + " "
         + status + ": " + reason();
   }

@@ -5,6 +5,21 @@ import java.util.List;
 
 /** What is wanted of a region. How to get there safely is {@link OperatorBuilder}'s knowledge. */
 public sealed interface OperatorGoal {
+  /** For people. */
+  default String text() {
+    return switch (this) {
+      case AddReplica add -> "Add a " + (add.voter() ? "replica" : "learner") + " on store " + add.store();
+      case ReplaceReplica move ->
+        "Move the replica from store " + move.fromStore() + " to store " + move.toStore();
+      case RemoveReplica remove -> "Remove the replica on store " + remove.store();
+      case PromoteReplica promote -> "Let the learner on store " + promote.store() + " vote";
+      case MoveLeader move -> "Move the leader to store " + move.toStore();
+      case FinishJoint _ -> "Finish a change of members";
+      case SplitRegion split -> "Split into " + split.pieces() + " regions";
+      case MergeInto merge -> "Merge into region " + merge.target();
+    };
+  }
+
   record AddReplica(long store, boolean voter) implements OperatorGoal {}
 
   /** @param leaderFollows when the replica leads, the new one shall lead after it; otherwise any other voter may */

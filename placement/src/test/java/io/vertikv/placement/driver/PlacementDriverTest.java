@@ -225,6 +225,7 @@ class PlacementDriverTest {
     tick(1_000);
     List<String> why = driver.overview(now).explain(1);
     assertTrue(why.getFirst().contains("a voter is missing"), why.toString());
+    assertTrue(why.getFirst().contains("Add a replica on store "), why.toString());
     assertTrue(why.contains("merge: not-mergeable"), why.toString());
     assertEquals(List.of("region 9: no-such-region"), overview.explain(9));
   }

@@ -8,7 +8,6 @@ import io.vertikv.placement.driver.RegionCondition;
 import io.vertikv.placement.driver.SchedulerStatus;
 import io.vertikv.placement.driver.StoreStatus;
 import io.vertikv.placement.operator.Operator;
-import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.OperatorStatus;
 import io.vertikv.placement.operator.OperatorTable;
 import io.vertikv.placement.report.RegionDescriptor;
@@ -162,27 +161,14 @@ final class PlacementJson {
     for (Operator operator : operators) {
       boolean runs = operator.status() == OperatorStatus.RUNNING;
       all.add(new JsonObject().put("operator", operator.id()).put("region", operator.region())
-          .put("kind", word(operator.kind())).put("wish", operator.wish().toString()).put("what", what(operator.wish()))
+          .put("kind", word(operator.kind())).put("wish", operator.wish().toString())
+          .put("what", operator.wish().text())
           .put("steps", operator.steps().size()).put("done", operator.done())
           .put("status", word(operator.status())).put("reason", operator.reason())
           .put("ageMillis", nowMillis - operator.createdMillis())
           .put("tookMillis", runs ? null : operator.endedMillis() - operator.createdMillis()));
     }
     return all;
-  }
-
-  private static String what(OperatorGoal goal) {
-    return switch (goal) {
-      case OperatorGoal.AddReplica add -> "Add a " + (add.voter() ? "replica" : "learner") + " on store " + add.store();
-      case OperatorGoal.ReplaceReplica move ->
-        "Move the replica from store " + move.fromStore() + " to store " + move.toStore();
-      case OperatorGoal.RemoveReplica remove -> "Remove the replica on store " + remove.store();
-      case OperatorGoal.PromoteReplica promote -> "Let the learner on store " + promote.store() + " vote";
-      case OperatorGoal.MoveLeader move -> "Move the leader to store " + move.toStore();
-      case OperatorGoal.FinishJoint _ -> "Finish a change of members";
-      case OperatorGoal.SplitRegion split -> "Split into " + split.pieces() + " regions";
-      case OperatorGoal.MergeInto merge -> "Merge into region " + merge.target();
-    };
   }
 
   static JsonObject schedulers(PlacementQueries overview) {
