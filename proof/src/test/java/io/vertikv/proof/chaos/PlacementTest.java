@@ -100,6 +100,7 @@ class PlacementTest {
       }
       ctl(asked, "config", "set", "disconnected-after-millis", "12000");
       ctl(asked, "config", "set", "down-after-millis", "13000");
+      NodeLogs.assertClusterIsClean(folder);
       dying.kill();
       JsonObject region = await(asked, "regions", said -> stores(said).size() == 3 && !stores(said).contains(dead))
           .getJsonArray("regions").getJsonObject(0);
@@ -123,7 +124,7 @@ class PlacementTest {
       await(asked, "regions", said -> stores(said).size() == 3 && stores(said).contains(dead));
       set(asked, "on the store that had lost its replica");
       awaitPlacing(asked, voters -> voters.contains(dead) && !voters.contains(spare));
-      NodeLogs.assertClusterIsClean(folder);
+      NodeLogs.assertClusterLogsNoRecord(folder);
     }
   }
 

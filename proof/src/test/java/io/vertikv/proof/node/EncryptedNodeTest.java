@@ -1,10 +1,11 @@
 package io.vertikv.proof.node;
 
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.server.shell.ExitCode;
 import io.vertikv.server.shell.NodeServices;
 import io.vertikv.server.store.StoreVolume;
@@ -13,7 +14,6 @@ import io.vertikv.tools.Commands;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.URI;
@@ -263,11 +263,7 @@ class EncryptedNodeTest {
   }
 
   private static List<Integer> freePorts(int count) throws IOException {
-    List<ServerSocket> probes = new ArrayList<>();
-    for (int i = 0; i < count; i++) probes.add(new ServerSocket(0));
-    List<Integer> ports = probes.stream().map(ServerSocket::getLocalPort).toList();
-    for (ServerSocket probe : probes) probe.close();
-    return ports;
+    return ChaosPorts.free(count).stream().map(ChaosPorts::node).toList();
   }
 
   private static String text(Object value) { return String.valueOf(value); }

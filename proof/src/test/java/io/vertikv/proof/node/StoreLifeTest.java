@@ -3,13 +3,13 @@ package io.vertikv.proof.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.server.cluster.ClusterNode;
 import io.vertikv.server.store.StoreVolume;
 import io.vertikv.tools.ctl.CtlCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,8 +48,9 @@ class StoreLifeTest {
 
   @BeforeEach
   void found() throws IOException {
-    ports = freePorts(5);
-    adminPorts = freePorts(5);
+    List<ChaosPorts> free = ChaosPorts.free(5);
+    ports = free.stream().map(ChaosPorts::node).toList();
+    adminPorts = free.stream().map(ChaosPorts::admin).toList();
     start(0, 1, 2);
   }
 
@@ -151,13 +152,5 @@ class StoreLifeTest {
     try (Stream<Path> all = Files.walk(data)) {
       for (Path each : all.sorted(Comparator.reverseOrder()).toList()) Files.delete(each);
     }
-  }
-
-  private static List<Integer> freePorts(int count) throws IOException {
-    List<ServerSocket> probes = new ArrayList<>();
-    for (int i = 0; i < count; i++) probes.add(new ServerSocket(0));
-    List<Integer> ports = probes.stream().map(ServerSocket::getLocalPort).toList();
-    for (ServerSocket probe : probes) probe.close();
-    return ports;
   }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Libraries log a warning or an error with a stack trace when this node or another one stops in the middle of their work. That is
@@ -22,18 +23,29 @@ final class StopNoise {
       "java.util.concurrent.RejectedExecutionException", "com.hazelcast.core.HazelcastInstanceNotActiveException",
       "com.hazelcast.core.MemberLeftException", "com.hazelcast.spi.exception.TargetNotMemberException");
 
+  /** It reports the failure of a socket without a handler, as those of the event bus are, by the exception's message alone. */
+  private static final String SOCKET_LOGGER = "io.vertx.core.net.impl.ConnectionBase";
+  private static final Pattern PEER_GONE = Pattern.compile("Connection reset|Broken pipe");
+
   private StopNoise() {}
 
   /** The event to write in the place of this one. Empty: its logger shows no INFO. */
   static Optional<ILoggingEvent> shorten(ILoggingEvent event, LoggerContext logging) {
-    IThrowableProxy cause = event.getThrowableProxy();
-    while (cause != null && !CAUSES.contains(cause.getClassName())) cause = cause.getCause();
-    if (cause == null || LIBRARIES.stream().noneMatch(event.getLoggerName()::startsWith)) return Optional.of(event);
+    String line = shortText(event);
+    if (line == null) return Optional.of(event);
     Logger logger = logging.getLogger(event.getLoggerName());
     if (logger.isDebugEnabled()) return Optional.of(event);
     if (!logger.isInfoEnabled()) return Optional.empty();
-    String reason = Objects.requireNonNullElse(cause.getMessage(), cause.getClassName());
-    return Optional.of(new LoggingEvent(Logger.FQCN, logger, Level.INFO, event.getFormattedMessage() + ": " + reason,
-        null, null));
+    return Optional.of(new LoggingEvent(Logger.FQCN, logger, Level.INFO, line, null, null));
+  }
+
+  /** Null: a stop has not caused the event. */
+  private static String shortText(ILoggingEvent event) {
+    if (LIBRARIES.stream().noneMatch(event.getLoggerName()::startsWith)) return null;
+    String message = String.valueOf(event.getFormattedMessage());
+    if (event.getLoggerName().equals(SOCKET_LOGGER) && PEER_GONE.matcher(message).find()) return message;
+    IThrowableProxy cause = event.getThrowableProxy();
+    while (cause != null && !CAUSES.contains(cause.getClassName())) cause = cause.getCause();
+    return cause == null ? null : message + ": " + Objects.requireNonNullElse(cause.getMessage(), cause.getClassName());
   }
 }

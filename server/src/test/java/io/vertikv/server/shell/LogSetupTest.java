@@ -12,6 +12,7 @@ import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintStream;
+import io.vertx.core.net.impl.ConnectionBase;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,8 +84,19 @@ class LogSetupTest {
     assertEquals("ERROR failed, with stack", shown(manager, stopped));
   }
 
-  private String shown(String logger, Throwable failure) {
-    LoggingEvent event = new LoggingEvent("", logging.getLogger(logger), Level.ERROR, "failed", failure, null);
+  @Test
+  void aSocketWhosePeerHasEndedIsNoError() {
+    String sockets = ConnectionBase.class.getName();
+    logging.getLogger("ROOT").setLevel(Level.INFO);
+    assertEquals("INFO Connection reset", shown(sockets, "Connection reset", null));
+    assertEquals("INFO write(..) failed: Broken pipe", shown(sockets, "write(..) failed: Broken pipe", null));
+    assertEquals("ERROR Direct buffer memory", shown(sockets, "Direct buffer memory", null));
+  }
+
+  private String shown(String logger, Throwable failure) { return shown(logger, "failed", failure); }
+
+  private String shown(String logger, String message, Throwable failure) {
+    LoggingEvent event = new LoggingEvent("", logging.getLogger(logger), Level.ERROR, message, failure, null);
     return StopNoise.shorten(event, logging).map(each -> each.getLevel() + " " + each.getFormattedMessage()
         + (each.getThrowableProxy() == null ? "" : ", with stack")).orElse("");
   }
