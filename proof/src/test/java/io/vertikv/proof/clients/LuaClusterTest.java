@@ -4,8 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -81,8 +85,24 @@ class LuaClusterTest {
     for (List<String> keys : ONE_REGION_AND_TWO) assertEquals(1L, eval(cluster.node(2), script, keys));
   }
 
+  /** Each node has its own variables, so the leaders must stay where they are meanwhile. */
   @Test
-  void aLibraryCountsEachCallOnceThoughCallsAreRunAgain() {
+  @Timeout(180)
+  void aLibraryCountsEachCallOnceThoughCallsAreRunAgain() throws IOException, InterruptedException {
+    List<String> movers = List.of("balance-leaders", "hot-regions", "split");
+    try (AdminPort admin = cluster.node(0).admin()) {
+      try {
+        for (String scheduler : movers) admin.change("schedulers/pause?name=" + scheduler);
+        while (!new JsonArray().equals(new JsonObject(admin.page("/placement/operators")).getJsonArray("running")))
+          if (Thread.interrupted()) throw new InterruptedException("operators are still running");
+        countCalls();
+      } finally {
+        for (String scheduler : movers) admin.change("schedulers/resume?name=" + scheduler);
+      }
+    }
+  }
+
+  private void countCalls() {
     for (List<String> keys : ONE_REGION_AND_TWO) {
       try (Jedis client = client(cluster.node(0))) {
         client.functionLoad("""
