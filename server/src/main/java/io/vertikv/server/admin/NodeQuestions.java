@@ -52,7 +52,7 @@ public final class NodeQuestions {
     Absence(String text) { this.text = text; }
   }
 
-  /** By store. Nobody changes the maps or the answers. */
+  /** By store. The maps and the answers must not be changed. */
   public record Answers(SortedMap<Long, JsonObject> given, SortedMap<Long, Absence> missing) {
     public JsonArray missingJson() {
       JsonArray all = new JsonArray();

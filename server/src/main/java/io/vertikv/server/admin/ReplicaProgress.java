@@ -63,7 +63,7 @@ final class ReplicaProgress {
       List<JsonObject> seen = lags.given().values().stream()
           .flatMap(answer -> NodeQuestions.objects(answer, "followers").stream())
           .filter(follower -> follower.getLong("store").equals(store.getLong("store"))).toList();
-      // Without a leader that answered, nobody knows what a store lacks.
+      // Only the leader's answer says what a store lacks.
       if (seen.isEmpty() && store.getLong("leads", 0L) == 0) return;
       store.put("lagging", seen.stream().mapToLong(each -> each.getLong("lagging")).sum()).put("behindMax",
           seen.stream().mapToLong(each -> each.getLong("behindMax")).max().orElse(0));

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A value that is fetched from other nodes. All who ask share one fetch, a fetch that fails leaves the last value, and nobody waits for a source
+ * A value that is fetched from other nodes. Callers share one fetch, a fetch that fails leaves the last value, and no caller waits for a source
  * that failed the last time. Only for its loop.
  */
 final class LastKnown<T> {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * What a node says of itself: the answer to the topic "pulse", which {@link OwnPulse} writes. Counters are totals since the process started, so
- * that any node can ask at its own pace. Nobody changes the JSON.
+ * that any node can ask at its own pace. The JSON must not be changed.
  */
 record NodePulse(JsonObject json) {
   static final String TOPIC = "pulse";
