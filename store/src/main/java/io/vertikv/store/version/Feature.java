@@ -72,7 +72,19 @@ public enum Feature {
   /** Stores have names and may share an address; placement says when a store is ready, and a store says that it is stopping. */
   STORE_NAMES(10),
   /** Stores ask each other for their load, health, clients and replicas. */
-  NODE_QUESTIONS(10);
+  NODE_QUESTIONS(10),
+  /** Transactions read ranges, which their prewrites check and hold. A transaction in one region commits with its prewrite. */
+  RANGE_TRANSACTIONS(11),
+  /** Stores keep replaced versions while another store asks for them. */
+  HISTORY_ON_DEMAND(11),
+  /** Leaders filter and aggregate ranges of raw keys. */
+  PUSH_DOWN(11),
+  /** A region takes over its right neighbour. */
+  MERGES(11),
+  /** The placement group stores rules for ranges of keys. */
+  PLACEMENT_RULES(11),
+  /** A store may be a gateway, which holds no replicas. */
+  GATEWAYS(11);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;
