@@ -12,6 +12,8 @@ public final class Errors {
       "ERR Commands on the whole key space are not allowed between BEGIN and COMMIT");
   public static final CommandError REPLICA = new CommandError("READONLY You can't write against a read only replica.");
   public static final CommandError ONLY_READS = new CommandError("ERR this transaction was begun with READONLY");
+  public static final CommandError ONLY_RAW_KEYS = new CommandError(
+      "ERR this transaction was begun with RAW, so only RAW.* commands can use keys in it");
   public static final CommandError TRANSACTION_TOO_LARGE = new CommandError(
       "ERR the transaction has read and written too much: ROLLBACK, and do it in parts");
   public static final CommandError UNKNOWN_TO_SOME = new CommandError(

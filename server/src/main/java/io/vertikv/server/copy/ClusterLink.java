@@ -56,7 +56,7 @@ public final class ClusterLink implements Closeable {
   /** A fresh timestamp. */
   public long now() throws IOException {
     return patiently(() -> ReplyParts
-        .integer(Refusal.unless(once(List.of(WriteCommand.of(WriteCommand.NO_DATABASE, "BEGIN", "READONLY"),
+        .integer(Refusal.unless(once(List.of(WriteCommand.of(WriteCommand.NO_DATABASE, "BEGIN", "READONLY", "AT", "0"),
             WriteCommand.of(WriteCommand.NO_DATABASE, "ROLLBACK"))).getFirst())));
   }
 

@@ -5,6 +5,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
@@ -145,7 +146,15 @@ public final class Coordinator implements CrossRegionExecutor {
     return environment.routes.settings();
   }
 
-  ReadTimestamps reads() { return environment.reads; }
+  /**
+   * Takes a snapshot, whose history is kept until it is released.
+   *
+   * @param moment a timestamp; 0 or less: so many milliseconds ago
+   * @param told   once, on the loop; null: that moment is in the future
+   */
+  void snapshot(HistoryScope scope, long moment, Consumer<ReadTimestamps.Snapshot> told) {
+    environment.reads.take(this, scope, moment, told);
+  }
 
   /** Transactions may delete ranges in all regions that they have closed. */
   boolean clears() {

@@ -1,11 +1,11 @@
 package io.vertikv.txn.coordinate;
 
-import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.ReadUnits;
+import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
@@ -45,6 +45,8 @@ final class InteractiveTransaction implements OpenTransaction {
   /** Why it cannot be committed; null: it may be. */
   private RegionFailure spoiled;
   private Loop.Cancellable idle;
+  /** Null: it reads the newest state. */
+  private ReadTimestamps.Snapshot snapshot;
   /** Of the running operation, on the loop. */
   private int runs;
   /** What {@link #bytes} answers while a worker has the transaction; -1: none has. */
@@ -65,17 +67,16 @@ final class InteractiveTransaction implements OpenTransaction {
   public void lockOnly(Predicate<byte[]> units) { lockable = units; }
 
   @Override
-  public void readAsOf(long moment, LongConsumer told) {
-    home.now(now -> {
-      long wanted = moment > 0 ? moment : Timestamps.minusMillis(now, -moment);
-      boolean hasCome = wanted <= now;
-      if (hasCome) {
-        tx.readAsOf(wanted);
-        home.reads().begin(wanted);
-      }
-      told.accept(hasCome ? wanted : 0);
+  public void readAsOf(HistoryScope scope, long moment, LongConsumer told) {
+    home.snapshot(scope, moment, taken -> {
+      snapshot = taken;
+      if (taken != null) tx.readAsOf(taken.ts());
+      told.accept(taken == null ? 0 : taken.ts());
     });
   }
+
+  @Override
+  public boolean onlyRawKeys() { return snapshot != null && snapshot.scope() == HistoryScope.RAW; }
 
   @Override
   public boolean onlyReads() { return tx.asOf() != 0; }
@@ -109,7 +110,7 @@ final class InteractiveTransaction implements OpenTransaction {
   private void rest() {
     Runnable last = end;
     end = null;
-    if (last != null && onlyReads()) home.reads().end(tx.asOf());
+    if (last != null && snapshot != null) snapshot.release();
     if (last != null) last.run();
     else if (!locks.isEmpty())
       idle = home.loop().schedule(IDLE_MILLIS_MAX, () -> spoil(new RegionFailure.IdleTimeout()));

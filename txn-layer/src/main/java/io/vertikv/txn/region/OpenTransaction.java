@@ -1,5 +1,6 @@
 package io.vertikv.txn.region;
 
+import io.vertikv.txn.mvcc.HistoryScope;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -26,10 +27,14 @@ public interface OpenTransaction extends RegionGateway {
    * written before, or was told of a write, finds it. What it submits must only read. It fails with {@link RegionFailure.TooOld} once that state is
    * not kept any more.
    *
+   * @param scope  the keys whose history the stores are asked to keep until it ends
    * @param moment a timestamp; 0 or less: so many milliseconds ago
    * @param told   its timestamp, once; 0: it has not come yet, and the transaction is of no use
    */
-  void readAsOf(long moment, LongConsumer told);
+  void readAsOf(HistoryScope scope, long moment, LongConsumer told);
+
+  /** True if its snapshot covers only raw keys; the caller refuses commands on others. */
+  boolean onlyRawKeys();
 
   boolean onlyReads();
 

@@ -9,6 +9,7 @@ import io.vertikv.resp.session.operation.RegionWalk;
 import io.vertikv.resp.session.operation.TaskRun;
 import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.function.BiConsumer;
@@ -52,7 +53,7 @@ final class RegionTour {
   /** Goes on unless the timestamp lies ahead: a region that was read there would give out greater ones. */
   void at(long ts, LongConsumer then) {
     OpenTransaction reading = session.frontLoop().begin();
-    reading.readAsOf(ts, told -> {
+    reading.readAsOf(HistoryScope.NONE, ts, told -> {
       if (told == 0) {
         reply(NOT_YET);
         return;

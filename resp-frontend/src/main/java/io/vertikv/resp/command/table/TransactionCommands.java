@@ -16,7 +16,7 @@ public final class TransactionCommands {
   private static final String OURS = "VertiKV";
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.session("BEGIN", -1).syntax("[PESSIMISTIC | OPTIMISTIC | READONLY [AT moment]]")
+      CommandSpec.session("BEGIN", -1).syntax("[PESSIMISTIC | OPTIMISTIC | READONLY [RAW | AT moment]]")
           .with(Flag.NOSCRIPT, Flag.FAST)
           .doc(TRANSACTIONS, OURS, "O(1)",
               "Starts a transaction whose commands are answered at once and take effect with COMMIT."),

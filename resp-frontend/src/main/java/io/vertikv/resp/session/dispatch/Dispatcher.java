@@ -4,6 +4,7 @@ import static io.vertikv.resp.session.operation.DataOperation.COMMAND_BYTES;
 
 import io.vertikv.resp.cluster.ClusterClients;
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.command.table.BoundCommands;
@@ -133,6 +134,8 @@ final class Dispatcher implements Dispatch {
   private CommandError refusalInTransaction(Session session, BoundCommand route) {
     if (route.wholeKeyspace || route.onSlot || route.onRange) return Errors.IN_TRANSACTION;
     if (route.mode != Mode.READ && session.state().transaction().onlyReads()) return Errors.ONLY_READS;
+    if (session.state().transaction().onlyRawKeys() && route.command.doc().group() != CommandSpec.Group.RAW)
+      return Errors.ONLY_RAW_KEYS;
     if (session.state().transaction().bytes() > frontEnd.config().limits().blockBytesMax())
       return Errors.TRANSACTION_TOO_LARGE;
     return !session.isInternal() && session.intake().isInputExhausted() ? Errors.OVERLOADED : null;

@@ -15,11 +15,14 @@ import io.vertikv.resp.session.operation.LockOperation;
 import io.vertikv.resp.session.operation.WatchOperation;
 import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.type.Key;
+import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.OpenTransaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 
 /** MULTI, EXEC, DISCARD, WATCH, UNWATCH; BEGIN, LOCK, COMMIT, ROLLBACK. */
 public final class TransactionHandlers {
@@ -52,7 +55,7 @@ public final class TransactionHandlers {
 
   private static RespReply begin(Session session, Args args) {
     if (session.state().transaction() != null) throw OPEN;
-    if (args.count() > 1 && args.is(1, "READONLY")) return beginReading(session, moment(args));
+    if (args.count() > 1 && args.is(1, "READONLY")) return beginReading(session, args);
     boolean locksFirst = args.count() == 2 && args.is(1, "PESSIMISTIC");
     if (args.count() > 1 && !locksFirst && !(args.count() == 2 && args.is(1, "OPTIMISTIC"))) throw CommandError.SYNTAX;
     if (!session.hasUnanswered()) return open(session, locksFirst);
@@ -70,21 +73,32 @@ public final class TransactionHandlers {
     return RespReply.OK;
   }
 
-  /** A timestamp; 0 or less: so many milliseconds ago. */
-  private static long moment(Args args) {
-    if (args.count() == 2) return 0;
-    if (args.count() != 4 || !args.is(2, "AT")) throw CommandError.SYNTAX;
-    long moment = args.integer(3);
+  private static RespReply beginReading(Session session, Args args) {
+    boolean at = args.count() == 4 && args.is(2, "AT");
+    long moment = at ? args.integer(3) : 0;
     if (moment < -AGO_MILLIS_MAX) throw TOO_LONG_AGO;
-    return moment;
+    // AT 0 is how tools read the cluster's clock, which must not make writes slower.
+    HistoryScope scope = !at ? scope(args) : moment == 0 ? HistoryScope.NONE : HistoryScope.ALL;
+    return beginAtSnapshot(session, (begun, told) -> begun.readAsOf(scope, moment, told));
   }
 
-  /** Answers the timestamp: others may read the same state by it. */
-  private static RespReply beginReading(Session session, long moment) {
+  /** Parses the optional RAW after the kind of transaction. */
+  private static HistoryScope scope(Args args) {
+    if (args.count() == 2) return HistoryScope.ALL;
+    if (args.count() == 3 && args.is(2, "RAW")) return HistoryScope.RAW;
+    throw CommandError.SYNTAX;
+  }
+
+  /**
+   * Answers the snapshot's timestamp, by which other clients may read the same state.
+   *
+   * @param take takes the transaction's snapshot and tells its timestamp, or 0 if that is in the future
+   */
+  private static RespReply beginAtSnapshot(Session session, BiConsumer<OpenTransaction, LongConsumer> take) {
     ReplyPromise answer = session.later();
     session.whenAnswered(() -> {
       OpenTransaction begun = session.frontLoop().begin();
-      begun.readAsOf(moment, ts -> {
+      take.accept(begun, ts -> {
         if (ts != 0) session.open(begun);
         answer.reply(ts != 0 ? RespReply.integer(ts) : RespReply.error(NOT_YET));
       });

@@ -1,0 +1,20 @@
+package io.vertikv.txn.mvcc;
+
+import io.vertikv.store.bytes.KeyRange;
+
+/** The keys whose replaced versions are kept for snapshots. Each scope includes those before it. The order is on the wire. */
+public enum HistoryScope {
+  NONE, RAW, ALL;
+
+  /** The ordered key space, as it is stored. */
+  public static final KeyRange RAW_KEYS = KeyRange.prefix(new byte[]{'r'});
+
+  public boolean includes(HistoryScope other) { return compareTo(other) >= 0; }
+
+  public HistoryScope or(HistoryScope other) { return includes(other) ? this : other; }
+
+  /** The scope for a region or another range: {@link #NONE} if no key of the range is in it. */
+  public HistoryScope within(KeyRange range) {
+    return this == RAW && RAW_KEYS.intersect(range).isEmpty() ? NONE : this;
+  }
+}
