@@ -1,0 +1,2 @@
+/** Tests of filters and aggregates. */
+package io.vertikv.client.query;

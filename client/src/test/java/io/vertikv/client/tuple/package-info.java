@@ -1,0 +1,2 @@
+/** Tests of the tuple codec. */
+package io.vertikv.client.tuple;
