@@ -72,6 +72,7 @@ public sealed interface RequestOutcome {
     RequestOutcome fate = reply instanceof Failure(String message) && !code(message).equals("TOOOLD")
         ? ofError(message)
         : null;
+    if (fate instanceof Refused(String why)) question.refused().accept(why);
     if (fate instanceof Refused || fate instanceof Unknown) question.failed().accept(fate instanceof Unknown);
     else question.answered().accept(reply);
   }

@@ -22,6 +22,7 @@ import java.util.random.RandomGenerator;
 final class OnlineLoad implements SideLoad {
   private static final int ANSWER_MILLIS = 60_000;
   private static final int REST_MILLIS_MAX = 60;
+  private static final int TRANSACTION_REST_MILLIS_MAX = 10;
   private static final int QUESTIONS_PER_NODE = 20;
   private static final long END_NANOS = TimeUnit.SECONDS.toNanos(120);
   private static final int PROBLEMS_MAX = 20;
@@ -56,13 +57,19 @@ final class OnlineLoad implements SideLoad {
     while (!over) {
       try (RoamingSession session = new RoamingSession(endpoints, RespSession.within(ANSWER_MILLIS),
           random.nextInt(endpoints.nodes()))) {
-        for (int i = 0; i < QUESTIONS_PER_NODE && !over; i++) {
+        for (int i = 0; (i < QUESTIONS_PER_NODE || isInTransaction(client)) && !over; i++) {
           if (session.connected()) ask(client, session, random);
-          Thread.sleep(random.nextInt(REST_MILLIS_MAX));
+          Thread.sleep(random.nextInt(isInTransaction(client) ? TRANSACTION_REST_MILLIS_MAX : REST_MILLIS_MAX));
         }
       } catch (InterruptedException abandoned) {
         return;
       }
+    }
+  }
+
+  private boolean isInTransaction(int client) {
+    synchronized (workload) {
+      return workload.isInTransaction(client);
     }
   }
 

@@ -12,13 +12,25 @@ public interface OnlineWorkload {
    *
    * @param answered hears every reply but the errors by which a node in trouble refuses, or says that it does not know
    * @param failed   hears of those, and of lost connections; true: it may yet happen
+   * @param refused  hears the error of a refusal, before {@code failed}
    */
-  record Question(List<String> command, Consumer<WireReply> answered, Consumer<Boolean> failed) {}
+  record Question(List<String> command, Consumer<WireReply> answered, Consumer<Boolean> failed,
+      Consumer<String> refused) {
+    public Question(List<String> command, Consumer<WireReply> answered, Consumer<Boolean> failed) {
+      this(command, answered, failed, _ -> {});
+    }
+  }
 
   int clients();
 
   /** Only when its last one has ended. Null: nothing for now. */
   Question next(int client, int node, RandomGenerator random);
+
+  /** While this is true, the client keeps its connection and rests only briefly. */
+  default boolean isInTransaction(int client) { return false; }
+
+  /** The client's connection was lost between two questions. */
+  default void disconnected(int client) {}
 
   /** From now on it works towards its verdict, for which the nodes must be well. */
   void stop();

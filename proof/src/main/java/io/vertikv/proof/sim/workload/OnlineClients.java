@@ -54,7 +54,7 @@ final class OnlineClients {
 
     private void begin() {
       if (idle()) return;
-      if (connection != null && random.nextInt(QUESTIONS_PER_NODE) == 0) hangUp();
+      if (connection != null && !workload.isInTransaction(number) && random.nextInt(QUESTIONS_PER_NODE) == 0) hangUp();
       if (connection != null || connect()) asked = workload.next(number, node, random);
       if (asked == null) {
         later();
@@ -92,6 +92,7 @@ final class OnlineClients {
       connection = null;
       era++;
       if (asked != null) end().failed().accept(true);
+      else workload.disconnected(number);
     }
 
     @Override
@@ -106,7 +107,7 @@ final class OnlineClients {
       asking--;
       cluster.trace().note(number, "has asked " + question.command().getFirst(), node, 0);
       // A snapshot takes a question for each region, and placement may have made hundreds: the rests would outlast the time to heal.
-      later(stopped ? 1 : cluster.profile().restMillis);
+      later(stopped || workload.isInTransaction(number) ? 1 : cluster.profile().restMillis);
       return question;
     }
   }

@@ -1,0 +1,35 @@
+package io.vertikv.proof.check.range;
+
+import io.vertikv.proof.check.range.RangeTransaction.Ending;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The history of one set of keys. It is kept short, because each unknown outcome can double the checker's work. */
+final class RangeRound {
+  private static final int TRANSACTIONS_MAX = 200;
+  private static final int UNKNOWN_MAX = 5;
+
+  private final RoundKeys keys;
+  private final List<RangeTransaction> history = new ArrayList<>();
+  private long time;
+  private int values;
+  private int unknown;
+
+  RangeRound(int number) { keys = new RoundKeys(number); }
+
+  RoundKeys keys() { return keys; }
+
+  /** A later time at each call. */
+  long now() { return ++time; }
+
+  String newValue() { return "v" + ++values; }
+
+  void add(RangeTransaction transaction) {
+    history.add(transaction);
+    if (transaction.ending() == Ending.UNKNOWN && !new Footprint(transaction).writes().isEmpty()) unknown++;
+  }
+
+  boolean isFull() { return history.size() >= TRANSACTIONS_MAX || unknown >= UNKNOWN_MAX; }
+
+  RangeChecker.Judgement check() { return RangeChecker.check(history, RoundKeys.COUNT); }
+}
