@@ -2,6 +2,7 @@ package io.vertikv.placement.cluster;
 
 import io.vertikv.placement.rule.PlacementRule;
 import io.vertikv.placement.rule.StoreLabels;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.Feature;
 import io.vertikv.store.version.NodeVersion;
 import java.util.Collections;
@@ -52,6 +53,13 @@ public sealed interface ClusterCommand {
   record PutRule(PlacementRule rule) implements ClusterCommand {}
 
   record RemoveRule(String id) implements ClusterCommand {}
+
+  /** Adds keys to the {@link PinnedBoundaries}, or removes them; {@link Feature#MERGES}. */
+  record PinBoundaries(List<Bytes> keys, boolean pinned) implements ClusterCommand {
+    public PinBoundaries {
+      keys = List.copyOf(keys);
+    }
+  }
 
   /** Sets a barrier, or moves the one of that name. @param nowMillis those that have ended by then are struck from the record */
   record PutBarrier(GcBarrier barrier, long nowMillis) implements ClusterCommand {}

@@ -27,6 +27,7 @@ import io.vertikv.store.bytes.MalformedBytes;
  *   14 RAISE_VERSION       to u16 | count u16 | store u64*      programs of cluster version 1 know nothing from here on
  *   15 PUT_VERSION         store u64 | version
  *   16 PUT_NAMED_STORE     id u64 | addresses | labels | name text | replaces u64
+ *   20 PIN_BOUNDARIES      count u32 | key* | pinned u8      a key has a varint length
  * </pre>
  */
 public final class ClusterCommandCodec {
@@ -47,6 +48,7 @@ public final class ClusterCommandCodec {
   private static final int RAISE_VERSION = 14;
   private static final int PUT_VERSION = 15;
   private static final int PUT_NAMED_STORE = 16;
+  private static final int PIN_BOUNDARIES = 20;
 
   private ClusterCommandCodec() {}
 
@@ -68,6 +70,8 @@ public final class ClusterCommandCodec {
       case ClusterCommand.SwitchScheduler turn ->
         out.u8(SWITCH_SCHEDULER).u8(turn.scheduler().code()).u8(turn.runs() ? 1 : 0);
       case ClusterCommand.PutRule put -> RuleCodec.write(put.rule(), out.u8(PUT_RULE));
+      case ClusterCommand.PinBoundaries pin ->
+        StoredRecords.keys(pin.keys(), out.u8(PIN_BOUNDARIES)).u8(pin.pinned() ? 1 : 0);
       case ClusterCommand.RemoveRule remove -> StoredRecords.text(remove.id(), out.u8(REMOVE_RULE));
       case ClusterCommand.PutBarrier put ->
         StoredRecords.write(put.barrier(), out.u8(PUT_BARRIER)).u64(put.nowMillis());
@@ -117,6 +121,7 @@ public final class ClusterCommandCodec {
       case SWITCH_SCHEDULER ->
         new ClusterCommand.SwitchScheduler(StoredRecords.scheduler(in.u8()), StoredRecords.flag(in));
       case PUT_RULE -> new ClusterCommand.PutRule(RuleCodec.read(in));
+      case PIN_BOUNDARIES -> new ClusterCommand.PinBoundaries(StoredRecords.keys(in), StoredRecords.flag(in));
       case REMOVE_RULE -> new ClusterCommand.RemoveRule(StoredRecords.text(in));
       case PUT_BARRIER -> new ClusterCommand.PutBarrier(StoredRecords.barrier(in), in.u64());
       case REMOVE_BARRIER -> new ClusterCommand.RemoveBarrier(StoredRecords.text(in));

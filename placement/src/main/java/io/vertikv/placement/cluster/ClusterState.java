@@ -16,12 +16,12 @@ import java.util.TreeMap;
  * <p>The line of ids is the {@link IdWindow} that stores draw from one by one; a leader draws whole blocks from the same line.
  */
 public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, PlacementConfig config, RuleBook rules,
-    SortedMap<String, GcBarrier> barriers, Versions versions) {
+    SortedMap<String, GcBarrier> barriers, Versions versions, PinnedBoundaries pins) {
   /** Those that were removed count until they are forgotten. */
   public static final int STORES_MAX = 10_000;
   public static final int BARRIERS_MAX = 100;
   public static final ClusterState EMPTY = new ClusterState(IdWindow.EMPTY, new TreeMap<>(), PlacementConfig.STANDARD,
-      RuleBook.EMPTY, new TreeMap<>(), Versions.NONE);
+      RuleBook.EMPTY, new TreeMap<>(), Versions.NONE, PinnedBoundaries.NONE);
 
   /** Nothing is scheduled: what data of earlier versions becomes. */
   public static final ClusterState PAUSED = EMPTY.with(PlacementConfig.PAUSED);
@@ -47,20 +47,24 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
     return config.equals(PlacementConfig.PAUSED) ? with(PlacementConfig.founded(1)) : this;
   }
 
-  public ClusterState with(IdWindow line) { return new ClusterState(line, stores, config, rules, barriers, versions); }
+  public ClusterState with(IdWindow line) { return new ClusterState(line, stores, config, rules, barriers, versions, pins); }
 
   private ClusterState with(PlacementConfig next) {
-    return new ClusterState(ids, stores, next, rules, barriers, versions);
+    return new ClusterState(ids, stores, next, rules, barriers, versions, pins);
   }
 
-  private ClusterState with(RuleBook book) { return new ClusterState(ids, stores, config, book, barriers, versions); }
+  private ClusterState with(RuleBook book) { return new ClusterState(ids, stores, config, book, barriers, versions, pins); }
 
-  private ClusterState with(Versions next) { return new ClusterState(ids, stores, config, rules, barriers, next); }
+  private ClusterState with(Versions next) { return new ClusterState(ids, stores, config, rules, barriers, next, pins); }
+
+  private ClusterState with(PinnedBoundaries next) {
+    return new ClusterState(ids, stores, config, rules, barriers, versions, next);
+  }
 
   private ClusterState with(StoreRecord store) {
     SortedMap<Long, StoreRecord> more = new TreeMap<>(stores);
     more.put(store.id(), store);
-    return new ClusterState(ids, more, config, rules, barriers, versions);
+    return new ClusterState(ids, more, config, rules, barriers, versions, pins);
   }
 
   public Applied apply(ClusterCommand command) {
@@ -82,6 +86,7 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
         case ClusterCommand.ExpelStore expel -> expel(expel.store());
         case ClusterCommand.RaiseVersion raise -> raise(raise);
         case ClusterCommand.PutVersion put -> put(put);
+        case ClusterCommand.PinBoundaries pin -> done(with(pins.with(pin.keys(), pin.pinned())));
       };
     } catch (IllegalArgumentException outOfBounds) {
       return refused(outOfBounds.getMessage());
@@ -160,7 +165,14 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
       if (store.life() != StoreLife.REMOVED && !raise.ready().contains(store.id()))
         return refused("store " + store.id() + " is not known to be ready for cluster version " + raise.to());
     }
-    return done(raise.to() > versions.cluster() ? with(versions.raised(raise.to())) : this);
+    if (raise.to() <= versions.cluster()) return done(this);
+    ClusterState raised = with(versions.raised(raise.to()));
+    return done(beginsWithMerges(raise.to()) ? raised.with(config.merging()) : raised);
+  }
+
+  /** Only a new cluster does. An upgraded one may have manual splits that nobody has pinned. */
+  private boolean beginsWithMerges(int version) {
+    return versions.cluster() == Feature.OLDEST && version >= Feature.MERGES.since() && config.runsAny();
   }
 
   private Applied put(ClusterCommand.PutVersion put) {
@@ -215,7 +227,7 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
       return refused("store " + store.id() + " is " + store.life() + ": only a removed store can be forgotten");
     SortedMap<Long, StoreRecord> fewer = new TreeMap<>(stores);
     fewer.remove(store.id());
-    return done(new ClusterState(ids, fewer, config, rules, barriers, versions.without(store.id())));
+    return done(new ClusterState(ids, fewer, config, rules, barriers, versions.without(store.id()), pins));
   }
 
   private Applied configure(ClusterCommand.Configure change) {
@@ -236,14 +248,14 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
     next.values().removeIf(each -> !each.standsAt(nowMillis));
     next.put(barrier.name(), barrier);
     if (next.size() > BARRIERS_MAX) return refused("there are " + BARRIERS_MAX + " barriers");
-    return done(new ClusterState(ids, stores, config, rules, next, versions));
+    return done(new ClusterState(ids, stores, config, rules, next, versions, pins));
   }
 
   private Applied removeBarrier(String name) {
     if (!barriers.containsKey(name)) return refused("no barrier " + name);
     SortedMap<String, GcBarrier> fewer = new TreeMap<>(barriers);
     fewer.remove(name);
-    return done(new ClusterState(ids, stores, config, rules, fewer, versions));
+    return done(new ClusterState(ids, stores, config, rules, fewer, versions, pins));
   }
 
   /** The least timestamp that a barrier protects; Long.MAX_VALUE: there is none. */

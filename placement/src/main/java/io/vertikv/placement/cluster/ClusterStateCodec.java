@@ -6,6 +6,7 @@ import io.vertikv.placement.rule.RuleBook;
 import io.vertikv.placement.rule.RuleCodec;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.version.NodeVersion;
 import java.util.EnumSet;
@@ -19,16 +20,18 @@ import java.util.TreeMap;
  * The bytes of the state, as kept by a replica and sent in a snapshot; the parts are in {@link StoredRecords}.
  *
  * <pre>
- * version u8 = 4 | ids | count u8 barrier*      version 1: ids | u64
+ * version u8 = 5 | ids | count u8 barrier*      version 1: ids | u64
  *   | config version u64 | settings | count u8 level* | count u8 paused scheduler u8*
  *   | count u16 rule* | count u16 store*
  *   | cluster version u16 | count u16 (store u64 | version)*      not in version 2, which is written until the cluster version rises
  *   | name*      one for each store; not in version 3, which is written while no store has a name
+ *   | count u32 key*      the pinned boundaries; not in version 4, which is written while there are none
  * store        id u64 | addresses | labels | life u8 | draining u8
  * </pre>
  */
 public final class ClusterStateCodec {
-  private static final int VERSION = 4;
+  private static final int VERSION = 5;
+  private static final int WITHOUT_PINS = 4;
   private static final int WITHOUT_NAMES = 3;
   private static final int WITHOUT_VERSIONS = 2;
   private static final int WITHOUT_BARRIERS = 1;
@@ -36,8 +39,7 @@ public final class ClusterStateCodec {
   private ClusterStateCodec() {}
 
   public static byte[] encode(ClusterState state) {
-    boolean named = state.stores().values().stream().anyMatch(store -> !store.name().isEmpty());
-    int version = named ? VERSION : state.versions().equals(Versions.NONE) ? WITHOUT_VERSIONS : WITHOUT_NAMES;
+    int version = oldestVersionFor(state);
     ByteWriter out = new ByteWriter(256 + 128 * state.stores().size()).u8(version);
     state.ids().write(out);
     out.u8(state.barriers().size());
@@ -52,8 +54,15 @@ public final class ClusterStateCodec {
     out.u16(state.stores().size());
     state.stores().values().forEach(store -> StoredRecords.write(store, out));
     if (version >= WITHOUT_NAMES) write(state.versions(), out);
-    if (named) state.stores().values().forEach(store -> StoredRecords.text(store.name(), out));
+    if (version >= WITHOUT_PINS) state.stores().values().forEach(store -> StoredRecords.text(store.name(), out));
+    if (version > WITHOUT_PINS) StoredRecords.keys(state.pins().keys(), out);
     return out.toByteArray();
+  }
+
+  private static int oldestVersionFor(ClusterState state) {
+    if (!state.pins().keys().isEmpty()) return VERSION;
+    if (state.stores().values().stream().anyMatch(store -> !store.name().isEmpty())) return WITHOUT_PINS;
+    return state.versions().equals(Versions.NONE) ? WITHOUT_VERSIONS : WITHOUT_NAMES;
   }
 
   private static void write(Versions versions, ByteWriter out) {
@@ -83,9 +92,10 @@ public final class ClusterStateCodec {
       RuleBook rules = rules(in);
       SortedMap<Long, StoreRecord> stores = stores(in);
       Versions versions = version >= WITHOUT_NAMES ? versions(in) : Versions.NONE;
-      if (version == VERSION) stores.replaceAll((id, store) -> store.named(StoredRecords.text(in)));
+      if (version >= WITHOUT_PINS) stores.replaceAll((id, store) -> store.named(StoredRecords.text(in)));
+      List<Bytes> pins = version > WITHOUT_PINS ? StoredRecords.keys(in) : List.of();
       in.expectEnd();
-      return new ClusterState(ids, stores, config, rules, barriers, versions);
+      return new ClusterState(ids, stores, config, rules, barriers, versions, PinnedBoundaries.NONE.with(pins, true));
     } catch (IllegalArgumentException notAState) {
       throw new MalformedBytes(notAState.getMessage());
     }

@@ -115,6 +115,11 @@ public final class PlacementConfig {
     return new PlacementConfig(version + 1, set, labelLevels, off);
   }
 
+  /** With the scheduler merge running. The version stays, because nobody has changed anything. */
+  PlacementConfig merging() {
+    return new PlacementConfig(version, set, labelLevels, with(SchedulerName.MERGE, true).paused);
+  }
+
   @Override
   public boolean equals(Object other) {
     return other instanceof PlacementConfig that && version == that.version && set.equals(that.set)

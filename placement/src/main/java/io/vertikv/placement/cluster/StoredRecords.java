@@ -4,9 +4,12 @@ import io.vertikv.placement.rule.RuleCodec;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.version.NodeVersion;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -109,5 +112,19 @@ final class StoredRecords {
     int value = in.u8();
     if (value > 1) throw new MalformedBytes("flag " + value);
     return value == 1;
+  }
+
+  static ByteWriter keys(Collection<Bytes> keys, ByteWriter out) {
+    out.u32(keys.size());
+    for (Bytes key : keys) out.sized(key.array());
+    return out;
+  }
+
+  static List<Bytes> keys(ByteReader in) {
+    int count = in.u32();
+    if (count < 0) throw new MalformedBytes(count + " keys");
+    List<Bytes> keys = new ArrayList<>();
+    for (int i = 0; i < count; i++) keys.add(Bytes.of(in.sized()));
+    return keys;
   }
 }

@@ -1,6 +1,5 @@
 package io.vertikv.placement.driver;
 
-import java.util.function.LongPredicate;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.PlacementSetting;
@@ -8,6 +7,7 @@ import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.operator.AddOutcome;
 import io.vertikv.placement.operator.IdPool;
+import io.vertikv.placement.operator.Operator;
 import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.OperatorKind;
 import io.vertikv.placement.operator.OperatorTable;
@@ -21,7 +21,9 @@ import io.vertikv.placement.topology.RegionTable;
 import io.vertikv.placement.topology.ReportOutcome;
 import io.vertikv.placement.topology.StoreEntry;
 import io.vertikv.placement.topology.StoreTable;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -42,6 +44,7 @@ public final class PlacementDriver {
   private final RegionTable regions = new RegionTable(stores);
   private final OperatorTable operators;
   private final StoreTransitions housekeeping = new StoreTransitions();
+  private final ManualSplits manualSplits = new ManualSplits();
   private final RandomGenerator random;
   private final long beganMillis;
   private final SchedulerRounds rounds;
@@ -119,7 +122,8 @@ public final class PlacementDriver {
     if (collecting) rounds.collecting();
     else rounds.turn(view);
     List<Order> orders = operators.tick(record.config(), now);
-    List<ClusterCommand> wishes = housekeeping.wishes(view, !collecting, votes);
+    List<ClusterCommand> wishes = new ArrayList<>(housekeeping.wishes(view, !collecting, votes));
+    wishes.addAll(manualSplits.wishes(view));
     return new TickResult(wishes, orders);
   }
 
@@ -131,7 +135,9 @@ public final class PlacementDriver {
 
   /** Something that an operator wants; limits do not apply, what is unsafe is refused all the same. */
   public AddOutcome submit(long region, OperatorGoal wish, String reason, long now) {
-    return operators.add(new Proposal(region, OperatorKind.ADMIN, wish, reason), record.config(), now);
+    AddOutcome outcome = operators.add(new Proposal(region, OperatorKind.ADMIN, wish, reason), record.config(), now);
+    if (outcome instanceof AddOutcome.Added(Operator operator)) manualSplits.started(operator);
+    return outcome;
   }
 
   /** False when the region has no operator. */

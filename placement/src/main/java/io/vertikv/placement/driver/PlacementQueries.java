@@ -1,6 +1,5 @@
 package io.vertikv.placement.driver;
 
-import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
@@ -9,9 +8,11 @@ import io.vertikv.placement.operator.OperatorKind;
 import io.vertikv.placement.operator.OperatorStatus;
 import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
+import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.rule.Demand;
 import io.vertikv.placement.scheduler.ClusterView;
+import io.vertikv.placement.scheduler.MergeCheck;
 import io.vertikv.placement.scheduler.RegionCheck;
 import io.vertikv.placement.scheduler.SchedulerCounts;
 import io.vertikv.placement.topology.InFlight;
@@ -70,6 +71,16 @@ public final class PlacementQueries {
   public Optional<RegionEntry> region(long id) { return Optional.ofNullable(view.regions().get(id)); }
 
   public Optional<RegionEntry> regionAt(Bytes key) { return Optional.ofNullable(view.regions().at(key)); }
+
+  /** The region that ends where this one starts. */
+  public Optional<RegionEntry> regionBefore(RegionEntry region) {
+    return Optional.ofNullable(view.regions().before(region));
+  }
+
+  /** Why these neighbours must not be merged, even on request; for people. */
+  public Optional<String> mergeObjection(RegionEntry left, RegionEntry right) {
+    return MergeCheck.objection(left, right, view);
+  }
 
   /** In key order, from the region that contains the key. */
   public List<RegionEntry> regionsFrom(Bytes key, int limit) {

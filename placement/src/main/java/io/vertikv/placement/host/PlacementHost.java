@@ -39,7 +39,9 @@ public final class PlacementHost implements ClusterWatcher {
   /** Refused here and not in the record, which all versions must apply alike. */
   private static final ClusterCommand RESUME_MERGE = new ClusterCommand.SwitchScheduler(SchedulerName.MERGE, true);
   private static final ClusterCommand PAUSE_MERGE = new ClusterCommand.SwitchScheduler(SchedulerName.MERGE, false);
-  private static final String NO_MERGE = "regions cannot merge yet, and the operators of the scheduler merge would block repairs";
+  /** Why nothing about merges is accepted during an upgrade. */
+  public static final String NO_MERGE = "regions cannot merge before cluster version " + Feature.MERGES.since()
+      + ": finish the upgrade of all nodes";
 
   private final Loop loop;
   private final ClusterLog log;
@@ -153,8 +155,14 @@ public final class PlacementHost implements ClusterWatcher {
 
   /** For what an operator wants on record. */
   public void propose(ClusterCommand command, Consumer<CommandOutcome> done) {
-    if (command.equals(RESUME_MERGE)) done.accept(new CommandOutcome.Decided(new CommandResult.Refused(NO_MERGE)));
+    boolean early = (command.equals(RESUME_MERGE) || command instanceof ClusterCommand.PinBoundaries) && !canMerge();
+    if (early) done.accept(new CommandOutcome.Decided(new CommandResult.Refused(NO_MERGE)));
     else log.propose(command, done);
+  }
+
+  /** The record has the new version a moment before this store has saved it. */
+  public boolean canMerge() {
+    return version.supports(Feature.MERGES) || record.versions().cluster() >= Feature.MERGES.since();
   }
 
   /** What an operator wants done with a region; empty where the group is not led. */
@@ -172,12 +180,12 @@ public final class PlacementHost implements ClusterWatcher {
     if (driver == null) return;
     PlacementDriver asking = driver;
     // Older programs let it be resumed. Operators live only in the leader's memory, so waiting for the pause leaves none.
-    if (record.config().runs(SchedulerName.MERGE)) {
+    if (record.config().runs(SchedulerName.MERGE) && !canMerge()) {
       log.propose(PAUSE_MERGE, outcome -> LOG.info("{}; pausing it: {}", NO_MERGE, outcome.text()));
       return;
     }
     TickResult turn = driver.tick(voters::votes, nowMillis());
-    for (ClusterCommand wish : turn.commands()) log.propose(wish, outcome -> heardBack(asking, wish, outcome));
+    for (ClusterCommand wish : turn.commands()) propose(wish, outcome -> heardBack(asking, wish, outcome));
     if (!turn.orders().isEmpty()) send.accept(turn.orders());
   }
 

@@ -35,6 +35,8 @@ public final class Operator {
   /** As counted in {@code InFlight}, to be taken out as it was put in. */
   List<Influence> counted = List.of();
   Weight weight;
+  /** The operator of the other region of a merge, or null. The two end together. */
+  Operator partner;
 
   Operator(long id, Proposal proposal, List<Step> steps, RegionEntry region, long now) {
     this.id = id;
@@ -121,13 +123,17 @@ public final class Operator {
     index++;
     stepMillis = now;
     sentMillis = Long.MIN_VALUE;
+    offered = null;
+    if (partner != null) partner.stepMillis = now;
+  }
+
+  /** The other region of a merge has not reached this one's stores. */
+  private boolean waitsForPartner() {
+    return partner != null && partner.index < partner.steps.size() - 1;
   }
 
   private boolean rangeChangeWasTheWish() {
-    return switch (steps.get(index)) {
-      case Step.Split _, Step.AcceptMerge _ -> true;
-      case Step.MergeInto _, Step.ChangePeers _, Step.TransferLeader _ -> false;
-    };
+    return steps.get(index) instanceof Step.Split;
   }
 
   private boolean removesTheLeader(RegionEntry region) {
@@ -150,7 +156,7 @@ public final class Operator {
       case Step.ChangePeers change -> leavesAQuorum(change, region) ? step : null;
       case Step.AcceptMerge nothingToDo -> null;
       case Step.Split split -> step;
-      case Step.MergeInto merge -> region.health().good() ? step : null;
+      case Step.MergeInto merge -> region.health().good() && !waitsForPartner() ? step : null;
     };
   }
 
@@ -174,9 +180,8 @@ public final class Operator {
   }
 
   boolean overdue(PlacementConfig config, long now) {
-    Step step = steps.get(index);
-    boolean slow = step instanceof Step.AddLearner || step instanceof Step.MergeInto
-        || step instanceof Step.AcceptMerge;
+    if (waitsForPartner()) return false;
+    boolean slow = steps.get(index) instanceof Step.AddLearner;
     return now - stepMillis > config
         .get(slow ? PlacementSetting.MOVE_STEP_MILLIS_MAX : PlacementSetting.QUICK_STEP_MILLIS_MAX);
   }
@@ -230,18 +235,17 @@ public final class Operator {
     return steps.get(index) instanceof Step.AddLearner add ? add.store() : 0;
   }
 
-  /** The store that a new replica goes to, or 0. */
-  long addsTo() {
-    for (Step step : steps) if (step instanceof Step.AddLearner add) return add.store();
-    return 0;
+  /** The stores that new replicas go to. */
+  List<Long> addsTo() {
+    List<Long> stores = new ArrayList<>();
+    for (Step step : steps) if (step instanceof Step.AddLearner add) stores.add(add.store());
+    return stores;
   }
 
-  /** The store that a replica leaves, or 0. */
-  long removesFrom(RegionEntry region) {
-    for (RegionPeer peer : region.peers().list()) {
-      for (Step step : steps) if (step.removes(peer.id())) return peer.store();
-    }
-    return 0;
+  /** The stores that replicas leave. */
+  List<Long> removesFrom(RegionEntry region) {
+    return region.peers().list().stream().filter(peer -> steps.stream().anyMatch(step -> step.removes(peer.id())))
+        .map(RegionPeer::store).toList();
   }
 
   @Override

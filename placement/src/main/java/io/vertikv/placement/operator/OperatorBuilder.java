@@ -6,6 +6,7 @@ import io.vertikv.placement.topology.RegionEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongToDoubleFunction;
+import java.util.stream.Collectors;
 
 /**
  * Makes steps of wishes. The order is always the same: first the new replica, as a learner that harms no quorum and catches up;
@@ -23,7 +24,8 @@ final class OperatorBuilder {
     this.leaderCost = leaderCost;
   }
 
-  BuildOutcome build(OperatorGoal wish, RegionEntry region) {
+  /** @param target the neighbour, if the wish is a merge */
+  BuildOutcome build(OperatorGoal wish, RegionEntry region, RegionEntry target) {
     if (!ids.has(idsFor(wish, region))) return new BuildOutcome.NotBuilt(Reason.NO_IDS);
     if (region.peers().isJoint() != wish instanceof OperatorGoal.FinishJoint) {
       return new BuildOutcome.NotBuilt(Reason.REGION_UNHEALTHY);
@@ -37,8 +39,7 @@ final class OperatorBuilder {
       case OperatorGoal.FinishJoint _ -> finishJoint(region);
       case OperatorGoal.SplitRegion split ->
         built(new Step.Split(split.by(), split.keys(), parts(split.pieces() - 1, region)));
-      case OperatorGoal.MergeInto merge -> new BuildOutcome.Built(List.of(new Step.MergeInto(merge.target())),
-          List.of(new Step.AcceptMerge(region.id())));
+      case OperatorGoal.MergeInto _ -> merge(region, target);
     };
   }
 
@@ -53,6 +54,34 @@ final class OperatorBuilder {
   }
 
   private static BuildOutcome built(Step... steps) { return new BuildOutcome.Built(List.of(steps), List.of()); }
+
+  /** The leader's replica moves last, and its successor is the new replica, which stays. */
+  private BuildOutcome merge(RegionEntry region, RegionEntry target) {
+    boolean isLeft = region.region().end().length() > 0 && region.region().end().equals(target.region().start());
+    boolean isRight = target.region().end().length() > 0 && target.region().end().equals(region.region().start());
+    if (!isLeft && !isRight) return new BuildOutcome.NotBuilt(Reason.NOT_MERGEABLE);
+    if (!isWhole(region) || !isWhole(target) || region.peers().size() != target.peers().size())
+      return new BuildOutcome.NotBuilt(Reason.REGION_UNHEALTHY);
+    List<Long> from = storesOnlyOf(region, target);
+    List<Long> to = storesOnlyOf(target, region);
+    if (!ids.has(to.size())) return new BuildOutcome.NotBuilt(Reason.NO_IDS);
+    if (from.remove(Long.valueOf(region.leader().store()))) from.add(region.leader().store());
+    List<Step> steps = new ArrayList<>();
+    for (int i = 0; i < from.size(); i++)
+      steps.addAll(replacement(new OperatorGoal.ReplaceReplica(from.get(i), to.get(i), true), region));
+    steps.add(isRight ? new Step.MergeInto(target.id()) : new Step.AcceptMerge(target.id()));
+    return new BuildOutcome.Built(steps,
+        List.of(isRight ? new Step.AcceptMerge(region.id()) : new Step.MergeInto(region.id())));
+  }
+
+  private static boolean isWhole(RegionEntry region) {
+    return region.health().good() && region.peers().list().stream().allMatch(peer -> peer.role() == PeerRole.VOTER);
+  }
+
+  private static List<Long> storesOnlyOf(RegionEntry region, RegionEntry other) {
+    return region.peers().list().stream().map(RegionPeer::store).filter(store -> other.peers().onStore(store) == null)
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
 
   private BuildOutcome add(OperatorGoal.AddReplica wish, RegionEntry region) {
     if (region.peers().onStore(wish.store()) != null) return UNSAFE;
@@ -89,6 +118,11 @@ final class OperatorBuilder {
   private BuildOutcome replace(OperatorGoal.ReplaceReplica wish, RegionEntry region) {
     RegionPeer old = region.peers().onStore(wish.fromStore());
     if (old == null || region.peers().onStore(wish.toStore()) != null) return UNSAFE;
+    return new BuildOutcome.Built(replacement(wish, region), List.of());
+  }
+
+  private List<Step> replacement(OperatorGoal.ReplaceReplica wish, RegionEntry region) {
+    RegionPeer old = region.peers().onStore(wish.fromStore());
     boolean leads = old.id() == region.leader().id();
     RegionPeer next = leads && !wish.leaderFollows() ? successor(region) : null;
     long peer = ids.take();
@@ -105,7 +139,7 @@ final class OperatorBuilder {
       steps.add(new Step.EnterJoint(peer, old.id()));
       steps.add(new Step.LeaveJoint());
     }
-    return new BuildOutcome.Built(steps, List.of());
+    return steps;
   }
 
   /** Who leads instead of the leader: a healthy voter where a leader costs least; or null. */

@@ -16,7 +16,7 @@ public sealed interface OperatorGoal {
       case MoveLeader move -> "Move the leader to store " + move.toStore();
       case FinishJoint _ -> "Finish a change of members";
       case SplitRegion split -> "Split into " + split.pieces() + " regions";
-      case MergeInto merge -> "Merge into region " + merge.target();
+      case MergeInto merge -> "Merge with region " + merge.target();
     };
   }
 
@@ -49,6 +49,6 @@ public sealed interface OperatorGoal {
     public static SplitRegion at(SplitBy by, List<Bytes> keys) { return new SplitRegion(by, keys, keys.size() + 1); }
   }
 
-  /** The region ends in its neighbour, whose peers are on the same stores. */
+  /** The region's replicas move to the stores of its neighbour's. Then the right one of the two ends in the left one. */
   record MergeInto(long target) implements OperatorGoal {}
 }

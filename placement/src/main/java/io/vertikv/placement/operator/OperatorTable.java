@@ -67,9 +67,10 @@ public final class OperatorTable {
 
   public IdPool ids() { return ids; }
 
-  /** True when as many of the kind are under way as may be. */
+  /** True when as many of the kind are under way as may be. A merge has an operator for each of its regions. */
   public boolean full(OperatorKind kind, PlacementConfig config) {
-    return kind.limit() != null && running(kind) >= config.get(kind.limit());
+    int perChange = kind == OperatorKind.MERGE ? 2 : 1;
+    return kind.limit() != null && running(kind) >= perChange * config.get(kind.limit());
   }
 
   /** Why the store takes no new replica at the moment, or null. */
@@ -90,13 +91,16 @@ public final class OperatorTable {
     RegionEntry target = proposal.wish() instanceof OperatorGoal.MergeInto merge ? regions.get(merge.target()) : null;
     Reason no = refusal(proposal, target, config, now);
     if (no != null) return new AddOutcome.NotAdded(no);
-    return switch (builder.build(proposal.wish(), region)) {
+    return switch (builder.build(proposal.wish(), region, target)) {
       case BuildOutcome.NotBuilt not -> new AddOutcome.NotAdded(not.reason());
       case BuildOutcome.Built built -> {
         Operator operator = begin(proposal, built.steps(), region, now);
-        if (target != null)
-          begin(new Proposal(target.id(), proposal.kind(), proposal.wish(), proposal.reason()),
-              built.forTarget(), target, now);
+        if (target != null) {
+          OperatorGoal back = new OperatorGoal.MergeInto(region.id());
+          operator.partner = begin(new Proposal(target.id(), proposal.kind(), back, "region " + region.id() + ": "
+              + proposal.reason()), built.forTarget(), target, now);
+          operator.partner.partner = operator;
+        }
         spend(operator, region, config, now);
         yield new AddOutcome.Added(operator);
       }
@@ -145,10 +149,9 @@ public final class OperatorTable {
   }
 
   private void spend(Operator operator, RegionEntry region, PlacementConfig config, long now) {
-    long to = operator.addsTo();
-    if (to != 0) inFlight(to).adds().take(config.get(PlacementSetting.STORE_ADDS_PER_MINUTE), now);
-    long from = operator.removesFrom(region);
-    if (from != 0) inFlight(from).removes().take(config.get(PlacementSetting.STORE_REMOVES_PER_MINUTE), now);
+    for (long to : operator.addsTo()) inFlight(to).adds().take(config.get(PlacementSetting.STORE_ADDS_PER_MINUTE), now);
+    for (long from : operator.removesFrom(region))
+      inFlight(from).removes().take(config.get(PlacementSetting.STORE_REMOVES_PER_MINUTE), now);
   }
 
   private void count(Operator operator, RegionEntry region) {
@@ -215,6 +218,9 @@ public final class OperatorTable {
     discount(operator);
     if (history.size() == HISTORY_MAX) history.removeFirst();
     history.addLast(operator);
+    if (operator.partner == null || !operator.partner.runs()) return;
+    operator.partner.end(operator.status(), operator.endedMillis());
+    forget(operator.partner);
   }
 
   private boolean targetLost(Operator operator, PlacementConfig config, long now) {
@@ -229,6 +235,7 @@ public final class OperatorTable {
   public List<Order> tick(PlacementConfig config, long now) {
     List<Order> orders = new ArrayList<>();
     for (Operator operator : List.copyOf(byRegion.values())) {
+      if (!operator.runs()) continue;
       if (operator.overdue(config, now)) {
         operator.end(OperatorStatus.TIMED_OUT, now);
         forget(operator);

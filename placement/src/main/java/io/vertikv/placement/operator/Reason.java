@@ -42,6 +42,8 @@ public enum Reason {
   ONE_HOT_KEY,
   /** Regions that could be merged otherwise: another rule holds, one is hot, has just been split, or both would be too big. */
   NOT_MERGEABLE,
+  /** An administrator has split the region from its neighbour. */
+  PINNED,
   /** Another slow store is being relieved: two at once are rather the network's fault, or the observer's. */
   ANOTHER_SLOW_STORE;
 

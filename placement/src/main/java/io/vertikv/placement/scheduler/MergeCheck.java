@@ -9,26 +9,47 @@ import io.vertikv.placement.operator.Reason;
 import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.topology.RegionEntry;
-import io.vertikv.placement.topology.StoreEntry;
+import java.util.Optional;
 
 /**
- * Merges a small region into a neighbour, the smaller one of the two. First its replicas move to the stores that have the
- * neighbour's, one by one; then they merge. Off until somebody switches it on.
+ * Merges a small, cold region with the smaller of its neighbours, as PD's merge checker does. The result must be far from every
+ * reason for a split, and neither region may come from a recent split, so that the two schedulers do not undo each other's work.
  */
 public final class MergeCheck implements RegionCheck {
   @Override
-  public SchedulerName name() { return SchedulerName.MERGE; }
+  public SchedulerName name() {
+    return SchedulerName.MERGE;
+  }
 
   @Override
   public Proposal check(RegionEntry region, ClusterView view, SchedulerCounts tally) {
-    if (!small(region, view)) return null;
-    if (!ready(region, view)) return none(tally, Reason.NOT_MERGEABLE);
-    RegionEntry before = fitting(region, view.regions().before(region), view);
-    RegionEntry after = fitting(region, view.regions().after(region), view);
-    RegionEntry target = before == null || after != null && after.bytes() < before.bytes() ? after : before;
-    if (target == null) return none(tally, Reason.NOT_MERGEABLE);
+    if (!isSmall(region, view)) return null;
+    if (!isReady(region, view)) return none(tally, Reason.NOT_MERGEABLE);
+    RegionEntry before = view.regions().before(region);
+    RegionEntry after = view.regions().after(region);
+    boolean pinnedBefore = before != null && view.record().pins().contains(region.region().start());
+    boolean pinnedAfter = after != null && view.record().pins().contains(region.region().end());
+    if (before != null && (pinnedBefore || !fit(before, region, view))) before = null;
+    if (after != null && (pinnedAfter || !fit(region, after, view))) after = null;
+    RegionEntry target = before == null || (after != null && after.bytes() < before.bytes()) ? after : before;
+    if (target == null) return none(tally, pinnedBefore || pinnedAfter ? Reason.PINNED : Reason.NOT_MERGEABLE);
     if (view.operators().full(OperatorKind.MERGE, view.config())) return none(tally, Reason.OPERATOR_LIMIT);
-    return together(region, target, view, tally);
+    for (RegionPeer peer : target.peers().list()) {
+      if (region.peers().onStore(peer.store()) != null) continue;
+      Reason refused = view.refusesReplica(view.store(peer.store()), region.bytes());
+      if (refused != null) return none(tally, refused);
+    }
+    return new Proposal(region.id(), OperatorKind.MERGE, new OperatorGoal.MergeInto(target.id()),
+        "it holds " + (region.bytes() >> 20) + " MiB in " + region.keys() + " keys");
+  }
+
+  /** Why these neighbours must not be merged, even on request. */
+  public static Optional<String> objection(RegionEntry left, RegionEntry right, ClusterView view) {
+    if (view.record().rules().edgeWithin(left.region().start(), right.region().end()) != null)
+      return Optional.of("a placement rule begins or ends within them; see `vertikv ctl rules`");
+    if (view.config().runs(SchedulerName.SPLIT) && exceeds(left, right, 1, view))
+      return Optional.of("together they exceed split-region-bytes or split-region-keys, and would be split again");
+    return Optional.empty();
   }
 
   private static Proposal none(SchedulerCounts tally, Reason reason) {
@@ -36,43 +57,31 @@ public final class MergeCheck implements RegionCheck {
     return null;
   }
 
-  private static boolean small(RegionEntry region, ClusterView view) {
+  private static boolean isSmall(RegionEntry region, ClusterView view) {
     return region.bytes() < view.get(PlacementSetting.MERGE_REGION_BYTES)
         && region.keys() < view.get(PlacementSetting.MERGE_REGION_KEYS);
   }
 
-  private static boolean ready(RegionEntry region, ClusterView view) {
-    boolean calm = region.load() < view.get(PlacementSetting.HOT_LOAD_MIN);
+  /** A leader reports a size of 0 until it has measured the region. */
+  private static boolean isReady(RegionEntry region, ClusterView view) {
+    boolean cold = region.load() < view.get(PlacementSetting.HOT_LOAD_MIN);
     boolean settled = view.now() - region.rangeSinceMillis() >= view.get(PlacementSetting.MERGE_AFTER_MILLIS);
-    boolean voters = region.peers().list().stream().allMatch(peer -> peer.role() == PeerRole.VOTER);
-    return calm && settled && voters && region.health().good() && !view.busy(region);
+    boolean well = region.health().good() && region.peers().list().stream()
+        .allMatch(peer -> peer.role() == PeerRole.VOTER && view.state(view.store(peer.store())).takesMore());
+    return region.bytes() > 0 && cold && settled && well && !view.busy(region);
   }
 
-  /** The neighbour, if both together would be far from being split again, and the same rule holds for both; else null. */
-  private static RegionEntry fitting(RegionEntry region, RegionEntry other, ClusterView view) {
-    if (other == null || !ready(other, view)) return null;
-    boolean stays = 2 * (region.bytes() + other.bytes()) <= view.get(PlacementSetting.SPLIT_REGION_BYTES)
-        && 2 * (region.keys() + other.keys()) <= view.get(PlacementSetting.SPLIT_REGION_KEYS);
-    boolean sameRule = !view.hasRules() || view.demands(region) == view.demands(other)
-        && view.record().rules().edgeWithin(region.region().start(), other.region().end()) == null
-        && view.record().rules().edgeWithin(other.region().start(), region.region().end()) == null;
-    return stays && sameRule && region.peers().size() == other.peers().size() ? other : null;
+  private static boolean fit(RegionEntry left, RegionEntry right, ClusterView view) {
+    boolean staysWhole = !exceeds(left, right, 2, view)
+        && 2 * (left.load() + right.load()) <= view.get(PlacementSetting.SPLIT_LOAD)
+        && 2 * (left.busyPermille() + right.busyPermille()) <= SplitCheck.BUSY_PERMILLE;
+    return staysWhole && isReady(left, view) && isReady(right, view) && left.peers().size() == right.peers().size()
+        && objection(left, right, view).isEmpty();
   }
 
-  private static Proposal together(RegionEntry region, RegionEntry target, ClusterView view, SchedulerCounts tally) {
-    RegionPeer stray = null;
-    for (RegionPeer peer : region.peers().list()) if (target.peers().onStore(peer.store()) == null) stray = peer;
-    if (stray == null) {
-      return new Proposal(region.id(), OperatorKind.MERGE, new OperatorGoal.MergeInto(target.id()),
-          "it holds " + (region.bytes() >> 20) + " MiB in " + region.keys() + " keys");
-    }
-    for (RegionPeer peer : target.peers().list()) {
-      StoreEntry to = view.store(peer.store());
-      if (region.peers().onStore(peer.store()) != null || view.refusesReplica(to, region.bytes()) != null) continue;
-      return new Proposal(region.id(), OperatorKind.MERGE,
-          new OperatorGoal.ReplaceReplica(stray.store(), to.id(), false),
-          "to be merged into region " + target.id());
-    }
-    return none(tally, Reason.NO_TARGET);
+  /** Whether a region of so many times their joint size would be split. */
+  private static boolean exceeds(RegionEntry left, RegionEntry right, int times, ClusterView view) {
+    return times * (left.bytes() + right.bytes()) > view.get(PlacementSetting.SPLIT_REGION_BYTES)
+        || times * (left.keys() + right.keys()) > view.get(PlacementSetting.SPLIT_REGION_KEYS);
   }
 }

@@ -16,7 +16,7 @@ import java.util.List;
 /** Splits a region where a placement rule begins or ends, or when it is too big, has too many keys or too much to do. */
 public final class SplitCheck implements RegionCheck {
   /** The share of a loop's time above which a region is split; its apply thread needs about as much again. It rises in proportion if split-load is raised. */
-  private static final int BUSY_PERMILLE = 333;
+  static final int BUSY_PERMILLE = 333;
 
   @Override
   public SchedulerName name() { return SchedulerName.SPLIT; }

@@ -59,12 +59,14 @@ public final class RegionEntry {
    * What the load of the new range is has to be measured anew: a half may have all of it, or nothing. Until then it is taken to
    * bear all that is known of the ranges that it was made of, so that splits and merges do not change what their store seems to bear.
    */
-  void rangeChanged(long now) {
+  void wasSplit(long now) {
     rangeSinceMillis = now;
     watchedMillis = 0;
   }
 
-  void inheritLoad(RegionEntry replaced) {
+  /** A merge does not count as a change of the range, or each of many merges in a row would have to wait. */
+  void inherit(RegionEntry replaced) {
+    rangeSinceMillis = Math.max(rangeSinceMillis, replaced.rangeSinceMillis);
     readLoad += replaced.readLoad;
     writeLoad += replaced.writeLoad;
   }
@@ -127,7 +129,7 @@ public final class RegionEntry {
 
   public long heardMillis() { return heardMillis; }
 
-  /** When this range was first heard of: by a split, a merge, or this leader's beginning. */
+  /** When a part of this range last came from a split, or this leader first heard of it. */
   public long rangeSinceMillis() {
     return rangeSinceMillis;
   }

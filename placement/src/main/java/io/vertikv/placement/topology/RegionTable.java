@@ -47,7 +47,7 @@ public final class RegionTable {
     }
     beneath.forEach(this::remove);
     RegionEntry entry = known == null ? new RegionEntry(report, now) : replace(known, report, now);
-    beneath.forEach(entry::inheritLoad);
+    beneath.forEach(entry::inherit);
     entry.takeLoad(report.flow(), queryCostBytes);
     byId.put(entry);
     byStart.put(said.start(), entry);
@@ -97,7 +97,7 @@ public final class RegionTable {
 
   private RegionEntry replace(RegionEntry known, RegionReport report, long now) {
     count(known, -1, now);
-    if (!sameRange(known.region, report.region())) known.rangeChanged(now);
+    if (!report.region().covers(known.region)) known.wasSplit(now);
     if (!known.region.start().equals(report.region().start())) byStart.remove(known.region.start());
     known.region = report.region();
     known.slots = new int[known.region.peers().size()];

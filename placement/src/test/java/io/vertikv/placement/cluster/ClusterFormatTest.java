@@ -126,6 +126,19 @@ class ClusterFormatTest {
   }
 
   @Test
+  void pinnedBoundariesAreInTheStateOnceThereAreAny() {
+    ClusterCommand pin = new ClusterCommand.PinBoundaries(List.of(Bytes.utf8("ab")), true);
+    pinned("01 14 00000001 026162 01", pin);
+    ClusterState before = ClusterState.EMPTY.apply(new ClusterCommand.PutNamedStore(PUT, "kv", 0)).state();
+    ClusterState after = before.apply(pin).state();
+    String old = HexFormat.of().formatHex(ClusterStateCodec.encode(before));
+    String now = HexFormat.of().formatHex(ClusterStateCodec.encode(after));
+    assertEquals("05" + old.substring(2) + "00000001" + "026162", now);
+    assertEquals(after, ClusterStateCodec.decode(hex(now)));
+    refusesOtherLengths(hex(now), ClusterStateCodec::decode);
+  }
+
+  @Test
   void aStateFromBeforeThereWereBarriersIsRead() {
     String ids = "0000000000000065 0000";
     String rest = "0000000000000002 00 00 00 0000 0000";

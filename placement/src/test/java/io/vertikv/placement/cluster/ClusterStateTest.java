@@ -1,8 +1,7 @@
 package io.vertikv.placement.cluster;
 
-import io.vertikv.store.version.Feature;
-import java.util.TreeSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,10 +13,12 @@ import io.vertikv.placement.rule.Demand;
 import io.vertikv.placement.rule.PlacementRule;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.version.Feature;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class ClusterStateTest {
@@ -77,6 +78,21 @@ class ClusterStateTest {
     serve(1, 2);
     done(new ClusterCommand.RaiseVersion(Feature.STORE_NAMES.since(), new TreeSet<>(List.of(1L, 2L))));
     done(put(1, "host2"));
+  }
+
+  @Test
+  void aNewClusterMergesRegionsAndAnUpgradedOneWaitsForItsAdministrator() {
+    ClusterCommand raise = new ClusterCommand.RaiseVersion(Feature.MERGES.since(), new TreeSet<>());
+    assertTrue(state.apply(raise).state().config().runs(SchedulerName.MERGE));
+    done(new ClusterCommand.RaiseVersion(Feature.MERGES.since() - 1, new TreeSet<>()));
+    done(raise);
+    assertFalse(state.config().runs(SchedulerName.MERGE));
+  }
+
+  @Test
+  void pinnedBoundariesHaveALimit() {
+    done(new ClusterCommand.PinBoundaries(List.of(Bytes.of(new byte[PinnedBoundaries.BYTES_MAX])), true));
+    assertTrue(refused(new ClusterCommand.PinBoundaries(List.of(Bytes.utf8("a")), true)).contains("--unpin"));
   }
 
   @Test

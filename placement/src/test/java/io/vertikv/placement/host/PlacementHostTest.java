@@ -119,12 +119,12 @@ class PlacementHostTest {
   }
 
   @Test
-  void mergeCannotBeResumedAndIsPausedWhereItRuns() {
+  void beforeItsVersionMergeCannotBeResumedAndIsPausedWhereItRuns() {
     HostedCluster cluster = new HostedCluster(4);
     cluster.seconds(5);
     CommandOutcome outcome = cluster.command(new ClusterCommand.SwitchScheduler(SchedulerName.MERGE, true));
     assertTrue(outcome instanceof CommandOutcome.Decided(CommandResult.Refused(String why))
-        && why.startsWith("regions cannot merge yet"), outcome::toString);
+        && why.startsWith("regions cannot merge before cluster version 11"), outcome::toString);
     assertFalse(cluster.overview().record().config().runs(SchedulerName.MERGE));
     cluster.switchOn(SchedulerName.MERGE);
     assertTrue(cluster.overview().record().config().runs(SchedulerName.MERGE));

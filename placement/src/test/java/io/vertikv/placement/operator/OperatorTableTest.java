@@ -260,18 +260,48 @@ class OperatorTableTest {
   }
 
   @Test
-  void aMergeHoldsBothRegionsAndEndsWhenTheTargetLiesUponTheSource() {
-    cluster.region(1, 1, 2, 3);
-    RegionEntry target = cluster.region(2, 1, 2, 3);
-    Operator source = added(OperatorKind.MERGE, new OperatorGoal.MergeInto(2));
+  void aMergeHoldsBothRegionsAndEndsWhenTheLeftLiesUponTheRight() {
+    RegionEntry left = cluster.region(1, 1, 2, 3);
+    RegionEntry right = cluster.region(2, 1, 2, 3);
+    Operator merge = added(OperatorKind.MERGE, new OperatorGoal.MergeInto(2));
     refused(Reason.REGION_BUSY, 2, OperatorKind.ADMIN, new OperatorGoal.MoveLeader(2));
-    assertEquals(new Step.MergeInto(2), orderedBy(cluster.regions.get(1)));
-    assertNull(orderedBy(target));
-    operators.gone(1, target, cluster.now);
-    cluster.heard(cluster.report(2, new RegionEpoch(2, 1), 201, GOOD, peers(target)));
-    assertEquals(OperatorStatus.SUCCEEDED, source.status());
+    assertEquals(new Step.MergeInto(1), orderedBy(right));
+    assertNull(orderedBy(left));
+    operators.gone(2, left, cluster.now);
+    assertEquals(OperatorStatus.SUCCEEDED, merge.status());
     assertEquals(0, operators.running().size());
     assertEquals(2, operators.ended(OperatorKind.MERGE, OperatorStatus.SUCCEEDED));
+  }
+
+  @Test
+  void aMergeThatWasGivenUpFreesBothRegions() {
+    RegionEntry left = cluster.region(1, 1, 2, 3);
+    cluster.region(2, 1, 2, 3);
+    added(OperatorKind.MERGE, new OperatorGoal.MergeInto(2));
+    cluster.heard(cluster.report(1, new RegionEpoch(2, 1), 101, GOOD, peers(left)));
+    assertEquals(2, operators.ended(OperatorKind.MERGE, OperatorStatus.REGION_CHANGED));
+    added(OperatorKind.MERGE, new OperatorGoal.MergeInto(2));
+    cluster.pass(30_001);
+    assertEquals(List.of(), operators.tick(cluster.state.config(), cluster.now));
+    assertEquals(2, operators.ended(OperatorKind.MERGE, OperatorStatus.TIMED_OUT));
+  }
+
+  @Test
+  void aMergeIsOrderedOnlyWhenBothRegionsAreOnTheSameStores() {
+    RegionEntry left = cluster.region(1, 1, 2, 3);
+    RegionEntry right = cluster.region(2, 1, 2, 4);
+    Operator merge = added(OperatorKind.MERGE, new OperatorGoal.MergeInto(2));
+    assertEquals(new Step.AddLearner(9_001, 4), orderedBy(left));
+    cluster.pass(60_000);
+    operators.tick(cluster.state.config(), cluster.now);
+    assertNull(orderedBy(right));
+    cluster.heard(cluster.report(1, new RegionEpoch(1, 2), 101, GOOD, peers(left, SmallCluster.learner(9_001, 4))));
+    assertNull(orderedBy(right));
+    cluster.heard(cluster.report(1, new RegionEpoch(1, 4), 101, GOOD, SmallCluster.voter(101, 1),
+        SmallCluster.voter(102, 2), SmallCluster.voter(9_001, 4)));
+    assertEquals(List.of(new Step.MergeInto(1)),
+        operators.tick(cluster.state.config(), cluster.now).stream().map(Order::step).toList());
+    assertEquals(OperatorStatus.RUNNING, merge.status());
   }
 
   @Test

@@ -22,6 +22,7 @@ import io.vertikv.placement.operator.SplitBy;
 import io.vertikv.placement.report.Leadership;
 import io.vertikv.placement.report.LoadBucket;
 import io.vertikv.placement.report.PeerHealth;
+import io.vertikv.placement.report.RegionDescriptor;
 import io.vertikv.placement.report.RegionFlow;
 import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.RegionSize;
@@ -101,7 +102,7 @@ class SchedulersTest {
   @Test
   void regionsThatLagAreNotTouched() {
     for (int id = 1; id <= 3; id++) {
-      RegionEntry region = cluster.region(id, 1, 2, 3);
+      RegionEntry region = cluster.regions.get(id) != null ? cluster.regions.get(id) : cluster.region(id, 1, 2, 3);
       cluster.report(id, new RegionEpoch(1, 2), region.leader().id(), new PeerHealth(List.of(), List.of(100L * id + 2)),
           peers(region));
     }
@@ -308,19 +309,57 @@ class SchedulersTest {
   }
 
   @Test
-  void smallNeighboursComeTogetherAndThenMerge() {
+  void aSmallRegionMergesWithANeighbourThatIsSettledAndCold() {
     MergeCheck merge = new MergeCheck();
     RegionEntry small = sized(1, MIB, 5);
     RegionEntry big = cluster.region(2, 2, 3, 4);
     assertNull(wish(merge, big));
     nothing(Reason.NOT_MERGEABLE, merge, small);
     cluster.pass(3_600_000);
-    assertEquals(new OperatorGoal.ReplaceReplica(1, 4, false), wish(merge, small));
-    RegionEntry after = cluster.report(2, new RegionEpoch(1, 2), 201, PeerHealth.GOOD,
-        SmallCluster.voter(201, 1), SmallCluster.voter(202, 2), SmallCluster.voter(203, 3));
     assertEquals(new OperatorGoal.MergeInto(2), wish(merge, small));
-    cluster.load(after, 10 * MIB, 0);
+    cluster.load(big, 10 * MIB, 0);
     nothing(Reason.NOT_MERGEABLE, merge, small);
+  }
+
+  @Test
+  void regionsAreNotMergedIfUnmeasuredOrNearASplitOrOnASilentStore() {
+    MergeCheck merge = new MergeCheck();
+    RegionEntry small = sized(1, MIB, 5);
+    sized(2, 0, 0);
+    cluster.pass(3_600_000);
+    nothing(Reason.NOT_MERGEABLE, merge, small);
+    sized(2, 128 * MIB, 5);
+    nothing(Reason.NOT_MERGEABLE, merge, small);
+    sized(2, 127 * MIB, 5);
+    assertNotNull(wish(merge, small));
+    cluster.pass(30_000, 3);
+    nothing(Reason.NOT_MERGEABLE, merge, small);
+  }
+
+  @Test
+  void aPinnedBoundaryStaysUntilItIsUnpinned() {
+    RegionEntry left = sized(1, MIB, 5);
+    RegionEntry right = sized(2, MIB, 5);
+    cluster.pass(3_600_000);
+    cluster.apply(new ClusterCommand.PinBoundaries(List.of(right.region().start()), true));
+    nothing(Reason.PINNED, new MergeCheck(), left);
+    nothing(Reason.PINNED, new MergeCheck(), right);
+    cluster.apply(new ClusterCommand.PinBoundaries(List.of(right.region().start()), false));
+    assertEquals(new OperatorGoal.MergeInto(1), wish(new MergeCheck(), right));
+  }
+
+  @Test
+  void aMergedRegionNeedNotWaitForItsNextMerge() {
+    RegionEntry left = sized(1, MIB, 5);
+    RegionEntry right = sized(2, MIB, 5);
+    sized(3, MIB, 5);
+    cluster.pass(3_600_000);
+    RegionDescriptor both = new RegionDescriptor(1, left.region().start(), right.region().end(),
+        new RegionEpoch(left.epoch().version() + 1, left.epoch().confVersion()), left.peers());
+    RegionEntry merged = cluster.admit(RegionReport.of(both, new Leadership(101, left.term()),
+        new RegionSize(2 * MIB, 10)));
+    assertNull(cluster.regions.get(2));
+    assertEquals(new OperatorGoal.MergeInto(3), wish(new MergeCheck(), merged));
   }
 
   @Test

@@ -23,7 +23,7 @@ public final class ChaosCommand extends ClusterTrialCommand {
   private double minutes;
 
   @Option(names = "--faults", paramLabel = "KINDS", split = ",",
-      description = "Some of kill, pause, partition, slow-network, reset, slow-disk, disk-full, all-down. Default: all but all-down.")
+      description = "Some of kill, pause, partition, slow-network, reset, slow-disk, disk-full, merge, all-down. Default: all but all-down.")
   private List<String> faults = List.of();
 
   @Option(names = "--workloads", paramLabel = "NAMES", split = ",",

@@ -22,6 +22,7 @@ import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.version.ClusterUpgrade;
 import io.vertikv.server.core.StoreGroups;
+import io.vertikv.store.bytes.Bytes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.EnumMap;
@@ -116,7 +117,11 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
       case "stores/keep" -> propose(new ClusterCommand.ChangeLife(question.number("store"), StoreLife.SERVING), reply);
       case "stores/forget" -> propose(new ClusterCommand.ForgetStore(question.number("store")), reply);
       case "stores/expel" -> expel(question.number("store"), record, reply);
-      case "regions/split" -> split(SplitRequest.of(question, overview), reply);
+      case "regions/split" -> pinAndSplit(question, record, reply);
+      case "regions/merge" -> merge(MergeRequest.of(question), overview, reply);
+      case "regions/unpin" -> pin(question.parameter("all").isPresent()
+          ? List.copyOf(record.pins().keys())
+          : MergeRequest.of(question).boundaries(), false, record, reply, () -> reply.accept(progress(List.of())));
       case "regions/transfer" -> reply.accept(transfer(question.number("id"), question.number("store"), overview));
       case "stores/add" -> mayAdd(question.number("store"), overview, reply);
       default -> reply.accept(error(ABSENT, "nothing can be changed at " + question.page()));
@@ -129,6 +134,47 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
     else
       host.bar(question.parameter("name").orElse(""), question.number("ts"), question.number("millis"),
           outcome -> reply.accept(told(outcome)));
+  }
+
+  /** Before the cluster can merge, nothing is pinned: its scheduler merge then stays paused. */
+  private void pinAndSplit(PlacementQuestion question, ClusterState record, Consumer<PlacementQuestion.Answer> reply) {
+    List<Bytes> cuts = host.canMerge() ? SplitRequest.cuts(question) : List.of();
+    pin(cuts, true, record, reply, () -> host.overview().ifPresentOrElse(
+        overview -> split(SplitRequest.of(question, overview), reply),
+        () -> reply.accept(error(UNAVAILABLE, "the leader has changed: ask again"))));
+  }
+
+  /** Runs {@code then} once the record is as wanted; otherwise replies why it is not. */
+  private void pin(List<Bytes> keys, boolean pinned, ClusterState record, Consumer<PlacementQuestion.Answer> reply,
+      Runnable then) {
+    List<Bytes> changed = keys.stream().filter(key -> record.pins().contains(key) != pinned).toList();
+    if (changed.isEmpty()) {
+      then.run();
+      return;
+    }
+    host.propose(new ClusterCommand.PinBoundaries(changed, pinned), outcome -> {
+      PlacementQuestion.Answer said = told(outcome);
+      if (said.status() == OK) then.run();
+      else reply.accept(said);
+    });
+  }
+
+  private void merge(MergeRequest wish, PlacementQueries overview, Consumer<PlacementQuestion.Answer> reply) {
+    if (!host.canMerge()) {
+      reply.accept(error(CONFLICT, PlacementHost.NO_MERGE));
+      return;
+    }
+    ClusterState record = overview.record();
+    switch (wish.advance(host, overview)) {
+      case MergeRequest.Progress.Started(List<Long> operators) ->
+        pin(wish.boundaries(), false, record, reply, () -> reply.accept(progress(operators)));
+      case MergeRequest.Progress.Later(String why) -> reply.accept(error(UNAVAILABLE, "not now: " + why));
+      case MergeRequest.Progress.Refused(String why) -> reply.accept(error(CONFLICT, why));
+    }
+  }
+
+  private static PlacementQuestion.Answer progress(List<Long> operators) {
+    return ok(new JsonObject().put("done", operators.isEmpty()).put("operators", new JsonArray(operators)));
   }
 
   /** Asked again and again until nothing is left to be done. */

@@ -92,7 +92,7 @@ final class PlacementJson {
     int limit = limit(question, ROWS_MAX);
     List<RegionEntry> found = some(question, overview, limit);
     JsonArray rows = new JsonArray();
-    found.forEach(region -> rows.add(region(region)));
+    found.forEach(region -> rows.add(region(region, overview)));
     return Optional.of(new JsonObject().put("known", overview.regionCount()).put("gaps", overview.gaps())
         .put("collecting", overview.collecting())
         .put("more", rows.size() == limit && overview.regionCount() > limit)
@@ -121,10 +121,10 @@ final class PlacementJson {
   }
 
   private static JsonObject one(RegionEntry region, PlacementQueries overview) {
-    return region(region).put("explain", new JsonArray(overview.explain(region.id())));
+    return region(region, overview).put("explain", new JsonArray(overview.explain(region.id())));
   }
 
-  private static JsonObject region(RegionEntry region) {
+  private static JsonObject region(RegionEntry region, PlacementQueries overview) {
     JsonArray peers = new JsonArray();
     for (RegionPeer peer : region.peers().list()) {
       String health = region.health().down().contains(peer.id())
@@ -138,7 +138,8 @@ final class PlacementJson {
         .put("end", hex(region.region().end())).put("version", region.epoch().version())
         .put("confVersion", region.epoch().confVersion()).put("leaderStore", region.leader().store())
         .put("term", region.term()).put("bytes", region.bytes()).put("keys", region.keys())
-        .put("load", region.load()).put("peers", peers);
+        .put("load", region.load()).put("pinned", overview.record().pins().contains(region.region().start()))
+        .put("peers", peers);
   }
 
   /** Those of database 0 that begin there; empty: the region lies within a slot, or is of other databases. */

@@ -5,6 +5,7 @@ import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.SplitBy;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.resp.type.KeyHash;
+import io.vertikv.resp.type.RawKeys;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.Bytes;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which regions have to be split so that some begin where somebody wants them to: {@code slot=N}, {@code key=K}, {@code even=N}
+ * Which regions have to be split so that some begin where somebody wants them to: {@code slot=N}, {@code key=K}, {@code raw=K}, {@code even=N}
  * pieces by slots; or {@code id=R} with {@code pieces=N}, where its leader sees fit. A region that begins there already is left
  * alone, so that asking twice does no harm.
  *
@@ -36,7 +37,11 @@ record SplitRequest(Map<Long, OperatorGoal.SplitRegion> regions, boolean known) 
     return at(cuts(question), overview);
   }
 
-  private static List<Bytes> cuts(PlacementQuestion question) {
+  /** The stored keys at which regions are to begin; none for {@code id=R}. */
+  static List<Bytes> cuts(PlacementQuestion question) {
+    if (question.parameter("id").isPresent()) return List.of();
+    if (question.parameter("raw").isPresent())
+      return List.of(Bytes.of(RawKeys.place(question.parameter("raw").get().getBytes(StandardCharsets.UTF_8))));
     if (question.parameter("key").isPresent()) {
       byte[] key = question.parameter("key").get().getBytes(StandardCharsets.UTF_8);
       return List.of(Bytes.of(RedisKeys.header(0, key)));

@@ -3,6 +3,7 @@ package io.vertikv.server.core;
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.region.Region;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,9 +48,15 @@ final class RegionSizes {
     this.scales = scales;
   }
 
-  RegionSize of(long region) {
-    Measured known = measured.get(region);
-    return known == null ? RegionSize.EMPTY : known.size;
+  /** Empty until the present range has been measured, so that placement takes no large region for a small one. */
+  RegionSize of(Region region) {
+    Measured known = measured.get(region.id());
+    return known == null || !known.range.equals(region.range()) ? RegionSize.EMPTY : known.size;
+  }
+
+  /** Even an empty region has a byte, which tells placement that it was measured. */
+  private static RegionSize asMeasured(RegionSize size) {
+    return new RegionSize(Math.max(1, size.bytes()), size.keys());
   }
 
   void look(Collection<RegionHost.Hosted> regions) {
@@ -80,7 +87,8 @@ final class RegionSizes {
       Map<Long, Measured> found = new HashMap<>();
       List<RegionSize> sizes = scales.weigh(ranges);
       for (int i = 0; i < sizes.size(); i++)
-        found.put(due.get(i).id(), new Measured(sizes.get(i), ranges.get(i), applied.get(i), loop.nanoTime()));
+        found.put(due.get(i).id(), new Measured(asMeasured(sizes.get(i)), ranges.get(i),
+            applied.get(i), loop.nanoTime()));
       loop.execute(() -> {
         measured.putAll(found);
         measuring = false;

@@ -195,7 +195,7 @@ final class Diagnosis {
           "Keep the node running until its state is removed.");
     for (JsonObject scheduler : sight.activity("schedulers")) {
       String name = scheduler.getString("scheduler");
-      if (!scheduler.getBoolean("runs") && !name.equals(SchedulerName.MERGE.label()))
+      if (!scheduler.getBoolean("runs"))
         add("scheduler-paused", name.equals(SchedulerName.REPLICA_REPAIR.label()) ? WARNING : INFO, "operators",
             List.of(),
             "The scheduler " + name + " is paused.", "Run `vertikv ctl schedulers resume " + name + "`.");

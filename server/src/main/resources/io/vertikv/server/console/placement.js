@@ -7,8 +7,6 @@ import { Badge, Card, ChangeButton, Empty, Gaps, Loaded, Notice, Table } from '.
 
 const TONES = { running: 'info', succeeded: 'ok', cancelled: 'plain', 'region-changed': 'plain' };
 
-/** Regions cannot merge, so that scheduler is always paused. */
-const isUsable = each => each.scheduler !== 'merge';
 
 function pause({ scheduler, runs, purpose }) {
   const verb = runs ? 'Pause' : 'Resume';
@@ -51,7 +49,7 @@ export function Placement({ session }) {
     <${Gaps} of=${page} />
     ${page.collecting && html`<${Notice} tone="info">Placement has a new leader, which waits for the regions' reports before it plans.<//>`}
     <${Card} title="Schedulers" hint="they decide what to split and move">
-      <${Table} label="Schedulers" columns=${schedulerColumns(session)} rows=${page.schedulers.filter(isUsable)} rowKey=${each => each.scheduler} />
+      <${Table} label="Schedulers" columns=${schedulerColumns(session)} rows=${page.schedulers} rowKey=${each => each.scheduler} />
     <//>
     <${Card} title="Changes" hint="${count(page.running.length)} running; newest first">
       ${page.running.length + page.recent.length === 0

@@ -11,7 +11,7 @@ const TONES = { good: 'ok', pending: 'info', degraded: 'warning', leaderless: 'c
 function split({ region }) {
   ask({
     title: `Split region ${region}?`,
-    text: 'Its leader cuts it into two halves. No data moves, but regions are never merged again, and a command on keys of both halves '
+    text: 'Its leader cuts it into two halves. No data moves, but the halves stay apart until vertikv ctl merge, and a command on keys of both halves '
       + 'becomes a transaction, which is slower.',
     verb: 'Split',
     async run() {

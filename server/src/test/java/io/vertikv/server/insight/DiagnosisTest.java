@@ -106,7 +106,8 @@ class DiagnosisTest {
     cluster.schedulers.add(JsonObject.of("scheduler", "replica-repair", "runs", false))
         .add(JsonObject.of("scheduler", "merge", "runs", false));
     assertEquals(
-        List.of("warning scheduler-paused", "info store-drained", "info store-removing", "info mixed-versions"),
+        List.of("warning scheduler-paused", "info store-drained", "info store-removing", "info scheduler-paused",
+            "info mixed-versions"),
         found());
   }
 

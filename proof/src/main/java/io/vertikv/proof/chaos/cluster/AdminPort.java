@@ -74,6 +74,11 @@ public final class AdminPort implements AutoCloseable {
     }
   }
 
+  /** Asks placement once for a change, and returns its answer, which may be a refusal. */
+  public String changeOnce(String page) throws IOException, InterruptedException {
+    return ask(request("/placement/" + page).POST(HttpRequest.BodyPublishers.noBody()));
+  }
+
   private HttpRequest.Builder request(String path) {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path));
     byte[] credentials = ("default:" + password).getBytes(StandardCharsets.UTF_8);

@@ -20,11 +20,13 @@ public enum FaultKind {
   /** No room is left on the victim's disk. */
   DISK_FULL(1_000, 6_000),
   /** SIGKILL for all nodes at the same time; all are started again. */
-  ALL_DOWN(100, 2_000);
+  ALL_DOWN(100, 2_000),
+  /** Regions merge and split again all the time, also during the other faults. */
+  MERGE(0, 1);
 
   /** All but the one that stops the whole cluster. */
   public static final List<FaultKind> USUAL = List.of(KILL, PAUSE, PARTITION, SLOW_NETWORK, RESET, SLOW_DISK,
-      DISK_FULL);
+      DISK_FULL, MERGE);
 
   private final int leastMillis;
   private final int mostMillis;

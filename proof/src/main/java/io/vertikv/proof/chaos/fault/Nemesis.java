@@ -26,17 +26,20 @@ public final class Nemesis implements AutoCloseable {
   private final Map<FaultKind, Integer> struck = new EnumMap<>(FaultKind.class);
   private final CountDownLatch leave = new CountDownLatch(1);
   private final Thread thread;
+  private final MergeChurn merges;
   private volatile String present = "";
   private volatile RuntimeException failure;
 
-  private Nemesis(ChaosCluster cluster, Schedule schedule) {
+  private Nemesis(ChaosCluster cluster, Schedule schedule, long seed) {
     this.cluster = cluster;
     this.schedule = schedule;
+    this.merges = new MergeChurn(cluster, seed, failed -> failure = failed);
     this.thread = Thread.ofPlatform().name("nemesis").unstarted(this::run);
   }
 
   public static Nemesis start(ChaosCluster cluster, List<FaultKind> kinds, long seed) {
-    Nemesis nemesis = new Nemesis(cluster, new Schedule(cluster.nodes().size(), kinds, seed));
+    Nemesis nemesis = new Nemesis(cluster, new Schedule(cluster.nodes().size(), kinds, seed), seed);
+    if (kinds.contains(FaultKind.MERGE)) nemesis.merges.start();
     nemesis.thread.start();
     return nemesis;
   }
@@ -61,6 +64,7 @@ public final class Nemesis implements AutoCloseable {
     try {
       if (!thread.join(Duration.ofSeconds(ROUND_SECONDS_MAX)))
         throw new ChaosFailed("the last fault was not undone in " + ROUND_SECONDS_MAX + " s");
+      merges.stop().ifPresent(count -> struck.put(FaultKind.MERGE, count));
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     }
@@ -105,6 +109,7 @@ public final class Nemesis implements AutoCloseable {
       case RESET -> victims.forEach(victim -> victim.proxy().breakConnections());
       case SLOW_DISK -> slowDisk(victims, strike);
       case DISK_FULL -> fillDisk(strike);
+      case MERGE -> {} // A turn in which only the merges run.
     }
   }
 

@@ -20,11 +20,12 @@ record Strike(FaultKind kind, List<Integer> victims, boolean atLeader, Cut cut, 
 
   /** For the progress line, with the victims that it has become. */
   String text(List<Integer> struck, boolean leader) {
+    if (kind == FaultKind.MERGE) return "";
     String nodes = struck.stream().map(each -> Integer.toString(each + 1)).collect(Collectors.joining(" and "));
     String how = switch (kind) {
       case PARTITION -> " " + cut.name().toLowerCase(Locale.ROOT).replace('_', ' ');
       case SLOW_DISK, SLOW_NETWORK -> " by " + slowMillis + " ms";
-      case KILL, PAUSE, RESET, DISK_FULL, ALL_DOWN -> "";
+      case KILL, PAUSE, RESET, DISK_FULL, ALL_DOWN, MERGE -> "";
     };
     return kind.option() + how + " of node " + nodes + (leader ? " (leader)" : "");
   }

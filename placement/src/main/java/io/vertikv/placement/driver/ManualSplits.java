@@ -1,0 +1,41 @@
+package io.vertikv.placement.driver;
+
+import io.vertikv.placement.cluster.ClusterCommand;
+import io.vertikv.placement.operator.Operator;
+import io.vertikv.placement.operator.Step;
+import io.vertikv.placement.scheduler.ClusterView;
+import io.vertikv.placement.topology.RegionEntry;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.version.Feature;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+
+/** Pins the boundaries of manual splits whose keys the region's leader chooses, once the new regions have reported them. */
+final class ManualSplits {
+  /** Parts that are never made are forgotten, the oldest first. */
+  private static final int PARTS_MAX = 1024;
+
+  private final SequencedSet<Long> parts = new LinkedHashSet<>();
+
+  void started(Operator operator) {
+    if (!(operator.steps().getFirst() instanceof Step.Split split) || !split.keys().isEmpty()) return;
+    for (Step.Part part : split.parts()) parts.add(part.region());
+    while (parts.size() > PARTS_MAX) parts.removeFirst();
+  }
+
+  /** Asks again until the record has the boundaries. */
+  List<ClusterCommand> wishes(ClusterView view) {
+    if (view.record().versions().cluster() < Feature.MERGES.since()) parts.clear();
+    List<Bytes> keys = new ArrayList<>();
+    for (Iterator<Long> each = parts.iterator(); each.hasNext();) {
+      RegionEntry part = view.regions().get(each.next());
+      if (part == null) continue;
+      if (view.record().pins().contains(part.region().start())) each.remove();
+      else keys.add(part.region().start());
+    }
+    return keys.isEmpty() ? List.of() : List.of(new ClusterCommand.PinBoundaries(keys, true));
+  }
+}
