@@ -13,8 +13,15 @@ import java.util.TreeSet;
 
 /** A change of what the cluster has on record: an entry of the placement group's log. */
 public sealed interface ClusterCommand {
-  /** A store says where it is: a new one, or one that has moved or changed its labels. */
-  record PutStore(long id, StoreAddresses addresses, StoreLabels labels) implements ClusterCommand {}
+  /**
+   * A store says where it is: a new one, or one that has moved or changed its labels.
+   *
+   * @param gateway it never holds a replica; {@link Feature#GATEWAYS}
+   */
+  record PutStore(long id, StoreAddresses addresses, StoreLabels labels, boolean gateway) implements ClusterCommand {
+    /** Of a store that holds replicas. */
+    public PutStore(long id, StoreAddresses addresses, StoreLabels labels) { this(id, addresses, labels, false); }
+  }
 
   /**
    * The same with the store's name; {@link Feature#STORE_NAMES}.
@@ -30,7 +37,7 @@ public sealed interface ClusterCommand {
   /** No leaders on this store, or leaders again. */
   record DrainStore(long store, boolean drain) implements ClusterCommand {}
 
-  /** Strikes a removed store from the record. */
+  /** Strikes a removed store from the record, or a gateway, which registers again if it still runs. */
   record ForgetStore(long store) implements ClusterCommand {}
 
   /** @param seenVersion of the configuration that the change was made for; 0: whatever it is */

@@ -27,6 +27,8 @@ import io.vertikv.store.bytes.MalformedBytes;
  *   14 RAISE_VERSION       to u16 | count u16 | store u64*      programs of cluster version 1 know nothing from here on
  *   15 PUT_VERSION         store u64 | version
  *   16 PUT_NAMED_STORE     id u64 | addresses | labels | name text | replaces u64
+ *   17 PUT_GATEWAY         as PUT_STORE
+ *   18 PUT_NAMED_GATEWAY   as PUT_NAMED_STORE
  *   20 PIN_BOUNDARIES      count u32 | key* | pinned u8      a key has a varint length
  * </pre>
  */
@@ -48,6 +50,8 @@ public final class ClusterCommandCodec {
   private static final int RAISE_VERSION = 14;
   private static final int PUT_VERSION = 15;
   private static final int PUT_NAMED_STORE = 16;
+  private static final int PUT_GATEWAY = 17;
+  private static final int PUT_NAMED_GATEWAY = 18;
   private static final int PIN_BOUNDARIES = 20;
 
   private ClusterCommandCodec() {}
@@ -55,9 +59,9 @@ public final class ClusterCommandCodec {
   public static byte[] encode(ClusterCommand command) {
     ByteWriter out = new ByteWriter().u8(VERSION);
     switch (command) {
-      case ClusterCommand.PutStore put -> write(put, out.u8(PUT_STORE));
+      case ClusterCommand.PutStore put -> write(put, out.u8(put.gateway() ? PUT_GATEWAY : PUT_STORE));
       case ClusterCommand.PutNamedStore put -> {
-        write(put.store(), out.u8(PUT_NAMED_STORE));
+        write(put.store(), out.u8(put.store().gateway() ? PUT_NAMED_GATEWAY : PUT_NAMED_STORE));
         StoredRecords.text(put.name(), out);
         out.u64(put.replaces());
       }
@@ -92,8 +96,8 @@ public final class ClusterCommandCodec {
     put.labels().write(out);
   }
 
-  private static ClusterCommand.PutStore putStore(ByteReader in) {
-    return new ClusterCommand.PutStore(in.u64(), StoredRecords.addresses(in), StoreLabels.read(in));
+  private static ClusterCommand.PutStore putStore(ByteReader in, boolean gateway) {
+    return new ClusterCommand.PutStore(in.u64(), StoredRecords.addresses(in), StoreLabels.read(in), gateway);
   }
 
   public static ClusterCommand decode(byte[] bytes) {
@@ -111,8 +115,9 @@ public final class ClusterCommandCodec {
 
   private static ClusterCommand ofKind(int kind, ByteReader in) {
     return switch (kind) {
-      case PUT_STORE -> putStore(in);
-      case PUT_NAMED_STORE -> new ClusterCommand.PutNamedStore(putStore(in), StoredRecords.text(in), in.u64());
+      case PUT_STORE, PUT_GATEWAY -> putStore(in, kind == PUT_GATEWAY);
+      case PUT_NAMED_STORE, PUT_NAMED_GATEWAY ->
+        new ClusterCommand.PutNamedStore(putStore(in, kind == PUT_NAMED_GATEWAY), StoredRecords.text(in), in.u64());
       case CHANGE_LIFE -> new ClusterCommand.ChangeLife(in.u64(), StoredRecords.life(in.u8()));
       case DRAIN_STORE -> new ClusterCommand.DrainStore(in.u64(), StoredRecords.flag(in));
       case FORGET_STORE -> new ClusterCommand.ForgetStore(in.u64());

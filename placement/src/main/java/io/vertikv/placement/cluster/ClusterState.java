@@ -121,9 +121,12 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
     if (known == null && stores.size() >= STORES_MAX) return refused("there are " + STORES_MAX + " stores on record");
     if (known != null && known.life() == StoreLife.REMOVED)
       return refused("store " + put.id() + " was removed permanently");
-    StoreLife life = known == null ? StoreLife.PREPARING : known.life();
+    if (known != null && known.gateway() != put.gateway())
+      return refused("store " + put.id() + (known.gateway() ? " is" : " is not") + " a gateway, and keeps its role");
+    StoreLife first = put.gateway() ? StoreLife.SERVING : StoreLife.PREPARING;
+    StoreLife life = known == null ? first : known.life();
     boolean draining = known != null && known.draining();
-    return done(with(new StoreRecord(put.id(), name, put.addresses(), put.labels(), life, draining)));
+    return done(with(new StoreRecord(put.id(), name, put.addresses(), put.labels(), life, draining, put.gateway())));
   }
 
   /**
@@ -138,6 +141,9 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
     if (holders.isEmpty() || stores.containsKey(id) && put.replaces() == 0) return applied;
     if (holders.size() > 1 || holders.getFirst().id() != put.replaces())
       return refused(nameInUse(holders.getLast()));
+    if (put.store().gateway() && !holders.getFirst().gateway())
+      return refused("store " + put.replaces() + " has the name " + put.name()
+          + " and holds data, so a gateway cannot replace it: choose another store.name, or remove that store first");
     StoreRecord successor = applied.state.stores.get(id);
     return done(applied.state.with(holders.getFirst().with(StoreLife.REMOVING))
         .with(successor.life().stays() ? successor : successor.with(StoreLife.SERVING)));
@@ -188,7 +194,7 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
     if (!store.life().mayBecome(change.next())) {
       return refused("store " + store.id() + " is " + store.life() + " and cannot become " + change.next());
     }
-    if (change.next() == StoreLife.REMOVING && staying() - 1 < replicasNeeded()) {
+    if (change.next() == StoreLife.REMOVING && !store.gateway() && staying() - 1 < replicasNeeded()) {
       return refused("without store " + store.id() + " there are " + (staying() - 1) + " stores for " + replicasNeeded()
           + " replicas");
     }
@@ -204,7 +210,7 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
 
   /** Stores that may hold replicas for good. */
   public long staying() {
-    return stores.values().stream().filter(store -> store.life().stays()).count();
+    return stores.values().stream().filter(StoreRecord::keepsData).count();
   }
 
   /** The most that any rule asks for, or the settings. */
@@ -223,7 +229,7 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
   private Applied forget(ClusterCommand.ForgetStore forget) {
     StoreRecord store = stores.get(forget.store());
     if (store == null) return refused("no store " + forget.store());
-    if (store.life() != StoreLife.REMOVED)
+    if (store.life() != StoreLife.REMOVED && !store.gateway())
       return refused("store " + store.id() + " is " + store.life() + ": only a removed store can be forgotten");
     SortedMap<Long, StoreRecord> fewer = new TreeMap<>(stores);
     fewer.remove(store.id());

@@ -20,17 +20,19 @@ import java.util.TreeMap;
  * The bytes of the state, as kept by a replica and sent in a snapshot; the parts are in {@link StoredRecords}.
  *
  * <pre>
- * version u8 = 5 | ids | count u8 barrier*      version 1: ids | u64
+ * version u8 = 6 | ids | count u8 barrier*      version 1: ids | u64
  *   | config version u64 | settings | count u8 level* | count u8 paused scheduler u8*
  *   | count u16 rule* | count u16 store*
  *   | cluster version u16 | count u16 (store u64 | version)*      not in version 2, which is written until the cluster version rises
  *   | name*      one for each store; not in version 3, which is written while no store has a name
  *   | count u32 key*      the pinned boundaries; not in version 4, which is written while there are none
+ *   | gateway u8*      one for each store; not in version 5, which is written while no store is a gateway
  * store        id u64 | addresses | labels | life u8 | draining u8
  * </pre>
  */
 public final class ClusterStateCodec {
-  private static final int VERSION = 5;
+  private static final int VERSION = 6;
+  private static final int WITHOUT_GATEWAYS = 5;
   private static final int WITHOUT_PINS = 4;
   private static final int WITHOUT_NAMES = 3;
   private static final int WITHOUT_VERSIONS = 2;
@@ -56,11 +58,13 @@ public final class ClusterStateCodec {
     if (version >= WITHOUT_NAMES) write(state.versions(), out);
     if (version >= WITHOUT_PINS) state.stores().values().forEach(store -> StoredRecords.text(store.name(), out));
     if (version > WITHOUT_PINS) StoredRecords.keys(state.pins().keys(), out);
+    if (version > WITHOUT_GATEWAYS) state.stores().values().forEach(store -> out.u8(store.gateway() ? 1 : 0));
     return out.toByteArray();
   }
 
   private static int oldestVersionFor(ClusterState state) {
-    if (!state.pins().keys().isEmpty()) return VERSION;
+    if (state.stores().values().stream().anyMatch(StoreRecord::gateway)) return VERSION;
+    if (!state.pins().keys().isEmpty()) return WITHOUT_GATEWAYS;
     if (state.stores().values().stream().anyMatch(store -> !store.name().isEmpty())) return WITHOUT_PINS;
     return state.versions().equals(Versions.NONE) ? WITHOUT_VERSIONS : WITHOUT_NAMES;
   }
@@ -94,6 +98,7 @@ public final class ClusterStateCodec {
       Versions versions = version >= WITHOUT_NAMES ? versions(in) : Versions.NONE;
       if (version >= WITHOUT_PINS) stores.replaceAll((id, store) -> store.named(StoredRecords.text(in)));
       List<Bytes> pins = version > WITHOUT_PINS ? StoredRecords.keys(in) : List.of();
+      if (version > WITHOUT_GATEWAYS) stores.replaceAll((id, store) -> store.asGateway(StoredRecords.flag(in)));
       in.expectEnd();
       return new ClusterState(ids, stores, config, rules, barriers, versions, PinnedBoundaries.NONE.with(pins, true));
     } catch (IllegalArgumentException notAState) {

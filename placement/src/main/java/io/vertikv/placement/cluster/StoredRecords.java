@@ -49,7 +49,7 @@ final class StoredRecords {
   }
 
   static StoreRecord store(ByteReader in) {
-    return new StoreRecord(in.u64(), "", addresses(in), StoreLabels.read(in), life(in.u8()), flag(in));
+    return new StoreRecord(in.u64(), "", addresses(in), StoreLabels.read(in), life(in.u8()), flag(in), false);
   }
 
   static ByteWriter write(GcBarrier barrier, ByteWriter out) {

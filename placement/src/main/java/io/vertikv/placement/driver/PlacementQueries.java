@@ -14,6 +14,7 @@ import io.vertikv.placement.rule.Demand;
 import io.vertikv.placement.scheduler.ClusterView;
 import io.vertikv.placement.scheduler.MergeCheck;
 import io.vertikv.placement.scheduler.RegionCheck;
+import io.vertikv.placement.scheduler.RuleProgress;
 import io.vertikv.placement.scheduler.SchedulerCounts;
 import io.vertikv.placement.topology.InFlight;
 import io.vertikv.placement.topology.RegionBag;
@@ -149,7 +150,8 @@ public final class PlacementQueries {
     return counts;
   }
 
-  private int demanded(RegionEntry region) {
+  /** How many replicas the region shall have, by its rule or the settings. */
+  public int demanded(RegionEntry region) {
     int replicas = 0;
     for (Demand demand : view.demands(region)) replicas += demand.count();
     return replicas;
@@ -176,7 +178,7 @@ public final class PlacementQueries {
     return !state.takesMore() && state != StoreState.DISCONNECTED;
   }
 
-  public List<StoreStatus> stores() { return view.stores().stream().map(this::status).toList(); }
+  public List<StoreStatus> stores() { return view.members().stream().map(this::status).toList(); }
 
   /** Empty when it is not on record. */
   public Optional<StoreStatus> store(long id) {
@@ -188,6 +190,11 @@ public final class PlacementQueries {
     StoreStatus.Share share = new StoreStatus.Share(store.leaders().size(), store.peers(), store.bytes(),
         store.leaderLoad(), view.regionScore(store, 0), new StoreStatus.UnderWay(load.leaders(), load.peers()));
     return new StoreStatus(store.record(), view.state(store), share, store.report(), view.now() - store.heardMillis());
+  }
+
+  /** By id. Visits every region. */
+  public List<RuleProgress> rules() {
+    return RuleProgress.of(view);
   }
 
   public Collection<Operator> operators() { return view.operators().running(); }

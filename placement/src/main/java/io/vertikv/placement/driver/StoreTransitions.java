@@ -1,16 +1,17 @@
 package io.vertikv.placement.driver;
 
-import java.util.function.LongPredicate;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.operator.IdPool;
 import io.vertikv.placement.scheduler.ClusterView;
 import io.vertikv.placement.topology.StoreEntry;
+import io.vertikv.placement.topology.StoreState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongPredicate;
 
 /**
  * Wishes for the log: a new store is serving when it holds nearly its share, a removed one is gone when it holds nothing and has no
@@ -30,8 +31,13 @@ final class StoreTransitions {
     IdPool ids = view.operators().ids();
     if (ids.left() < IDS_LOW && mayAsk(IDS, view))
       wishes.add(new ClusterCommand.ReserveIds(IDS_BLOCK));
+    for (StoreEntry store : view.members()) {
+      // It would hold back upgrades and raise alerts for ever. If it returns, it registers again.
+      if (store.record().gateway() && view.state(store) == StoreState.DOWN && mayAsk(store.id(), view))
+        wishes.add(new ClusterCommand.ForgetStore(store.id()));
+    }
     if (!allRegionsKnown) return wishes;
-    for (StoreEntry store : view.stores()) {
+    for (StoreEntry store : view.members()) {
       StoreLife next = switch (view.state(store)) {
         case PREPARING -> settled(store, view) ? StoreLife.SERVING : null;
         case REMOVING -> empty(store, view) && !votes.test(store.id()) ? StoreLife.REMOVED : null;

@@ -6,6 +6,7 @@ import io.vertikv.placement.operator.Order;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.version.Feature;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -58,6 +59,8 @@ public final class PlacementHandler implements RequestDispatcher.RequestHandler 
   /** For this store's own requests as well. */
   void answer(PlacementRequest request, Consumer<PlacementAnswer> reply) {
     switch (request) {
+      case PlacementRequest.Register register when host.isEarly(register.store()) -> reply.accept(tooEarly());
+      case PlacementRequest.RegisterNamed register when host.isEarly(register.store()) -> reply.accept(tooEarly());
       case PlacementRequest.Register _ when host.leads() && host.knowsNames() ->
         reply.accept(new PlacementAnswer.NameWanted());
       case PlacementRequest.Register register -> host.register(register.store(), said -> reply.accept(told(said)));
@@ -76,6 +79,12 @@ public final class PlacementHandler implements RequestDispatcher.RequestHandler 
         else reply.accept(elsewhere());
       }
     }
+  }
+
+  private PlacementAnswer tooEarly() {
+    if (!host.leads()) return elsewhere();
+    return new PlacementAnswer.NotNow(
+        "gateways need cluster version " + Feature.GATEWAYS.since() + ": finish the upgrade");
   }
 
   private PlacementAnswer orElsewhere(Optional<PlacementAnswer> said) { return said.orElseGet(this::elsewhere); }

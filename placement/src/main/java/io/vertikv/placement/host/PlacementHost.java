@@ -103,6 +103,11 @@ public final class PlacementHost implements ClusterWatcher {
     return version.supports(Feature.STORE_NAMES) || record.versions().cluster() >= Feature.STORE_NAMES.since();
   }
 
+  /** Whether the store must wait, because some member's program would not know its role. Where the group is led. */
+  boolean isEarly(ClusterCommand.PutStore store) {
+    return store.gateway() && record.versions().cluster() < Feature.GATEWAYS.since();
+  }
+
   Optional<PlacementAnswer> heard(PlacementRequest.OfRegions request) {
     if (driver == null) return Optional.empty();
     List<RegionAnswer> answers = new ArrayList<>(request.reports().size());
@@ -138,13 +143,14 @@ public final class PlacementHost implements ClusterWatcher {
   private ClusterCommand.PutStore withLabels(ClusterCommand.PutStore store) {
     StoreRecord known = record.stores().get(store.id());
     return known != null && store.labels().values().isEmpty()
-        ? new ClusterCommand.PutStore(store.id(), store.addresses(), known.labels())
+        ? new ClusterCommand.PutStore(store.id(), store.addresses(), known.labels(), store.gateway())
         : store;
   }
 
   private boolean isOnRecord(ClusterCommand.PutStore store) {
     StoreRecord known = record.stores().get(store.id());
-    return known != null && known.addresses().equals(store.addresses()) && known.labels().equals(store.labels());
+    return known != null && known.addresses().equals(store.addresses()) && known.labels().equals(store.labels())
+        && known.gateway() == store.gateway();
   }
 
   /** Sets a barrier that stands for so long, or moves the one of that name. */

@@ -169,7 +169,7 @@ public final class PlacementRepair implements PlacementVoters {
 
     /** The store that is farthest from those that vote. */
     private Optional<Step> join(LongUnaryOperator peerOn) {
-      return stores.values().stream().filter(store -> store.state().takesMore())
+      return stores.values().stream().filter(store -> store.state().takesMore() && !store.record().gateway())
           .filter(store -> addresses.peerOn(store.record().id(), status.membership()) == 0)
           .filter(store -> peerOn.applyAsLong(store.record().id()) != 0)
           .max(Comparator.comparingLong(this::distance).thenComparing(store -> -store.record().id()))

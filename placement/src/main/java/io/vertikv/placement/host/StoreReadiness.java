@@ -9,8 +9,9 @@ import io.vertikv.placement.driver.StoreStatus;
 record StoreReadiness(PlacementQueries cluster, PlacementVoters placement) {
   /** Empty: nothing. Learners are left out, because no majority depends on them. */
   String waitsFor(long id) {
-    if (cluster.collecting()) return "placement is waiting for the reports of all regions";
     StoreStatus store = cluster.store(id).orElseThrow();
+    if (store.record().gateway()) return "";
+    if (cluster.collecting()) return "placement is waiting for the reports of all regions";
     for (StoreRecord other : cluster.record().stores().values()) {
       String unfinished = other.id() == id || other.life() == StoreLife.REMOVED ? "" : takingOver(store, other);
       if (!unfinished.isEmpty()) return unfinished;

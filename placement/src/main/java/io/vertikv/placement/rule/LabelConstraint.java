@@ -31,6 +31,32 @@ public record LabelConstraint(String label, Test test, List<String> values) {
     return new LabelConstraint(label, Test.IN, List.of(values));
   }
 
+  /**
+   * Reads {@code zone=a}, {@code zone=a,b}, {@code zone!=a}, {@code ssd} or {@code !ssd}.
+   *
+   * @throws IllegalArgumentException if it is none of them
+   */
+  public static LabelConstraint parse(String text) {
+    int at = text.indexOf('=');
+    if (at < 0)
+      return text.startsWith("!")
+          ? new LabelConstraint(text.substring(1), Test.ABSENT, List.of())
+          : new LabelConstraint(text, Test.EXISTS, List.of());
+    boolean not = text.startsWith("!=", at - 1);
+    return new LabelConstraint(text.substring(0, not ? at - 1 : at), not ? Test.NOT_IN : Test.IN,
+        List.of(text.substring(at + 1).split(",", -1)));
+  }
+
+  /** As {@link #parse} reads it. */
+  public String text() {
+    return switch (test) {
+      case IN -> label + "=" + String.join(",", values);
+      case NOT_IN -> label + "!=" + String.join(",", values);
+      case EXISTS -> label;
+      case ABSENT -> "!" + label;
+    };
+  }
+
   public boolean allows(StoreLabels store) {
     String value = store.get(label);
     return switch (test) {

@@ -5,6 +5,8 @@ import io.vertikv.placement.cluster.PlacementConfig;
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.operator.OperatorTable;
 import io.vertikv.placement.operator.Reason;
+import io.vertikv.placement.report.PeerRole;
+import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.rule.Demand;
 import io.vertikv.placement.rule.DemandRole;
@@ -15,7 +17,9 @@ import io.vertikv.placement.topology.RegionTable;
 import io.vertikv.placement.topology.StoreEntry;
 import io.vertikv.placement.topology.StoreState;
 import io.vertikv.placement.topology.StoreTable;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
 
@@ -36,6 +40,8 @@ public final class ClusterView {
   private final long now;
   private final List<Demand> standard;
   private final boolean standardPlacesDiffer;
+  /** By rule. */
+  private final Map<String, List<Demand>> attainable = new HashMap<>();
 
   /** What is soft. */
   public record SoftTables(StoreTable stores, RegionTable regions, OperatorTable operators) {}
@@ -64,7 +70,11 @@ public final class ClusterView {
 
   public OperatorTable operators() { return beliefs.operators(); }
 
+  /** Without the gateways, so that no scheduler can choose one or count it in a mean. */
   public List<StoreEntry> stores() { return beliefs.stores().stores(); }
+
+  /** With the gateways. */
+  public List<StoreEntry> members() { return beliefs.stores().members(); }
 
   /** Null when nobody has spoken of it. */
   public StoreEntry store(long id) {
@@ -89,7 +99,21 @@ public final class ClusterView {
   /** What the region's rule demands, or the settings. */
   public List<Demand> demands(RegionEntry region) {
     PlacementRule rule = record.rules().covering(region.region().start(), region.region().end());
-    return rule == null ? standard : rule.demands();
+    return rule == null ? standard : attainable.computeIfAbsent(rule.id(), id -> attainable(rule));
+  }
+
+  /** While all stores for its leader are lost, another voter takes that replica's place, so that the region is not one short. */
+  private List<Demand> attainable(PlacementRule rule) {
+    Demand leader = rule.leader();
+    if (leader == null) return rule.demands();
+    for (StoreEntry store : stores())
+      if (store.record().keepsData() && !lostLongAgo(store) && leader.allows(store.labels())) return rule.demands();
+    return rule.withLeaderAnywhere();
+  }
+
+  /** A rule begins or ends within the region, so its parts may be under different rules. */
+  public boolean spansRules(RegionEntry region) {
+    return hasRules() && record.rules().edgeWithin(region.region().start(), region.region().end()) != null;
   }
 
   /** Some stores on record stand elsewhere than others: only then is it worth asking how far apart replicas are. */
@@ -113,14 +137,22 @@ public final class ClusterView {
     return acceptsLeaders(store) && (store.report() == null || !store.report().disk().isFull());
   }
 
-  /** The region's rule does not forbid that its peer there leads. */
+  /** The region's rule does not forbid that its peer there leads. If no peer can lead where the rule wants it, others may. */
   public boolean mayLead(RegionEntry region, StoreEntry store) {
     if (!hasRules()) return true;
-    for (Demand demand : demands(region)) {
-      boolean must = demand.role() == DemandRole.LEADER;
-      if (must) return demand.allows(store.labels());
+    List<Demand> demands = demands(region);
+    for (Demand demand : demands)
+      if (demand.role() == DemandRole.LEADER && canLead(region, demand)) return demand.allows(store.labels());
+    return demands.stream().anyMatch(demand -> demand.role().mayLead() && demand.allows(store.labels()));
+  }
+
+  private boolean canLead(RegionEntry region, Demand leader) {
+    for (RegionPeer peer : region.peers().list()) {
+      StoreEntry store = store(peer.store());
+      boolean fit = store != null && peer.role() == PeerRole.VOTER && region.health().good(peer.id());
+      if (fit && leader.allows(store.labels()) && wantsLeaders(store)) return true;
     }
-    return demands(region).stream().anyMatch(demand -> demand.role().mayLead() && demand.allows(store.labels()));
+    return false;
   }
 
   /** Why the store gets no new replica of so many bytes, or null. */

@@ -68,7 +68,8 @@ final class RegionFit {
     boolean leads = peer.id() == region.leader().id();
     long worth = lost(peer) ? 0 : 8;
     if (demand.role().votes() != learns) worth += 4;
-    if (demand.role() == DemandRole.LEADER && leads || demand.role() == DemandRole.FOLLOWER && !leads) worth += 2;
+    if (demand.role() == DemandRole.LEADER && view.wantsLeaders(store) && region.health().good(peer.id())) worth += 2;
+    if (demand.role() == DemandRole.LEADER && leads || demand.role() == DemandRole.FOLLOWER && !leads) worth += 1;
     return (worth << 40) + isolationFromTaken(store, d);
   }
 

@@ -44,6 +44,9 @@ public final class ReplicaRepair implements RegionCheck {
     }
     List<RegionPeer> extra = fit.extra();
     if (fit.missing() != null) return fill(region, fit.missing(), extra, targets);
+    // Until the split, a part of the region may be under a rule that wants the replica.
+    if (!extra.isEmpty() && !fit.lost(extra.getFirst()) && view.spansRules(region))
+      return none(tally, Reason.NOTHING_TO_DO);
     if (!extra.isEmpty()) return removeExtra(region, extra.getFirst(), fit, tally);
     Proposal leader = moveLeader(region, fit, view);
     Proposal better = leader != null ? leader : isolate(region, fit, view, targets);
@@ -155,7 +158,7 @@ public final class ReplicaRepair implements RegionCheck {
         return promote(region, peer);
       }
       boolean better = role == DemandRole.LEADER || wrong && role.mayLead();
-      boolean can = p != leader && region.health().good(peer.id()) && view.acceptsLeaders(view.store(peer.store()));
+      boolean can = p != leader && region.health().good(peer.id()) && view.wantsLeaders(view.store(peer.store()));
       if (better && can) {
         return propose(region, new OperatorGoal.MoveLeader(peer.store()),
             "the placement rule requires the leader on store " + peer.store());

@@ -13,6 +13,7 @@ import java.util.Map;
 public final class StoreTable {
   private final Map<Long, StoreEntry> byId = new HashMap<>();
   private List<StoreEntry> onRecord = List.of();
+  private List<StoreEntry> withData = List.of();
 
   /** The record has changed. */
   public void onRecord(ClusterState state, long now) {
@@ -25,6 +26,7 @@ public final class StoreTable {
     });
     byId.values().removeIf(store -> store.record() == null && store.peers() == 0);
     onRecord = Collections.unmodifiableList(stores);
+    withData = stores.stream().filter(store -> !store.record().gateway()).toList();
   }
 
   /** False when the store is not on record, or was removed: it must not go on as if it were one of the cluster. */
@@ -42,8 +44,13 @@ public final class StoreTable {
 
   StoreEntry named(long id, long now) { return byId.computeIfAbsent(id, absent -> new StoreEntry(id, now)); }
 
-  /** Those on record, by ascending id. */
+  /** Those on record but the gateways, by ascending id. */
   public List<StoreEntry> stores() {
+    return withData;
+  }
+
+  /** All on record, by ascending id. */
+  public List<StoreEntry> members() {
     return onRecord;
   }
 }

@@ -139,6 +139,21 @@ class ClusterFormatTest {
   }
 
   @Test
+  void gatewaysHaveTheirOwnCommandsAndAreInTheStateOnceThereIsOne() {
+    ClusterCommand.PutStore gateway = new ClusterCommand.PutStore(5, PUT.addresses(), PUT.labels(), true);
+    pinned("01 11 0000000000000005" + STORE, gateway);
+    pinned("01 12 0000000000000005" + STORE + "02 6b76 0000000000000003",
+        new ClusterCommand.PutNamedStore(gateway, "kv", 3));
+    ClusterState before = ClusterState.EMPTY.apply(new ClusterCommand.PutNamedStore(PUT, "kv", 0)).state()
+        .apply(new ClusterCommand.ChangeLife(5, StoreLife.SERVING)).state();
+    ClusterState after = ClusterState.EMPTY.apply(new ClusterCommand.PutNamedStore(gateway, "kv", 0)).state();
+    String now = HexFormat.of().formatHex(ClusterStateCodec.encode(after));
+    assertEquals("05" + HexFormat.of().formatHex(ClusterStateCodec.encode(before)).substring(2) + "01", now);
+    assertEquals(after, ClusterStateCodec.decode(hex(now)));
+    refusesOtherLengths(hex(now), ClusterStateCodec::decode);
+  }
+
+  @Test
   void aStateFromBeforeThereWereBarriersIsRead() {
     String ids = "0000000000000065 0000";
     String rest = "0000000000000002 00 00 00 0000 0000";

@@ -172,6 +172,7 @@ final class HostedCluster {
     StoreAddresses address;
     boolean up = true;
     String name = "";
+    boolean gateway;
     ClusterVersion version = ClusterVersion.unheard(new NodeVersion("", Feature.NEWEST));
     /** What a transaction of the front end reads. */
     long oldestRead;
@@ -205,7 +206,8 @@ final class HostedCluster {
           new PlacementClient.LeaderHints(store, replica::leaderStore, TestTransport.inTurn(1, 2, 3)),
           handler);
       reporter = new StoreReporter(loop, client, new StoreReporter.Facts(
-          new ClusterCommand.PutStore(store, address, StoreLabels.NONE), name, version, this::storeReport, this));
+          new ClusterCommand.PutStore(store, address, StoreLabels.NONE, gateway), name, version, this::storeReport,
+          this));
       regionReporter = new RegionReporter(loop, this, reporter::send);
     }
 

@@ -68,7 +68,7 @@ class PlacementRepairTest {
     StoreLabels labels = zones.isEmpty() ? StoreLabels.NONE : StoreLabels.of("zone", zones.get(store));
     return new StoreStatus(
         new StoreRecord(store, "", new StoreAddresses("host" + store, "", ""), labels, StoreLife.SERVING,
-            drained.contains(store)),
+            drained.contains(store), false),
         states.get(store), new StoreStatus.Share(led, 1, 0, 0, 0, null), null, 0);
   }
 

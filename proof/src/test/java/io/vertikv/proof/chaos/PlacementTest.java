@@ -1,6 +1,7 @@
 package io.vertikv.proof.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.chaos.cluster.AdminPort;
@@ -17,8 +18,11 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
@@ -125,6 +129,74 @@ class PlacementTest {
       set(asked, "on the store that had lost its replica");
       awaitPlacing(asked, voters -> voters.contains(dead) && !voters.contains(spare));
       NodeLogs.assertClusterLogsNoRecord(folder);
+    }
+  }
+
+  @Test
+  @Timeout(170)
+  void aGatewayServesWithoutReplicasAndRulesPlaceTheirKeys() throws Exception {
+    try (ChaosCluster cluster = ChaosCluster.of(2, 1, Main.class, folder, List.of())) {
+      ChaosNode first = cluster.node(0);
+      ChaosNode gateway = cluster.node(2);
+      first.configure("--store-labels", "zone=a");
+      cluster.node(1).configure("--store-labels", "zone=b");
+      gateway.configure("--roles", "gateway");
+      cluster.start();
+      awaitReady(gateway);
+      long inZoneA = first.state().orElseThrow().store();
+      long id = await(gateway, "stores", said -> states(said).size() == 3).getJsonArray("stores").getJsonObject(2)
+          .getLong("store");
+      assertTrue(ctl(gateway, "stores").contains("serving, gateway"));
+      assertEquals("done\n", ctl(gateway, "config", "set", "replicas", "3"));
+      assertTrue(ctl(gateway, "rules", "set", "r", "--all").contains("needs 3 stores, and only 2"));
+      assertTrue(ctl(first, "add-peer", Long.toString(id)).contains("is a gateway"));
+      assertEquals("done\n", ctl(gateway, "rules", "set", "users", "--prefix", "user/", "--replicas", "2", "--leader",
+          "zone=a", "--force"));
+      assertEquals("done\n",
+          ctl(gateway, "rules", "set", "cache", "--tag", "c", "--replicas", "1", "--on", "zone=b", "--force"));
+      await(gateway, "rules", said -> said.getJsonArray("rules").stream()
+          .allMatch(rule -> ((JsonObject) rule).getString("state").equals("met")));
+      assertTrue(ctl(gateway, "rules").contains("raw prefix \"user/\""));
+      JsonObject cache = new JsonObject(ctl(gateway, "regions", "--key", "{c}1", "--json"));
+      assertEquals(1, cache.getJsonArray("peers").size());
+      assertNotEquals(inZoneA, cache.getLong("leaderStore"));
+      servesEveryKindOfCommand(gateway, first);
+      assertEquals(0, of(await(gateway, "stores", said -> true), id).getLong("regions"));
+      awaitPlacing(first, voters -> voters.size() == 2 && !voters.contains(id));
+      NodeLogs.assertClusterIsClean(folder);
+
+      first.kill();
+      first.configure("--roles", "gateway");
+      first.start();
+      assertNotEquals(0, first.awaitEnd());
+      assertTrue(Files.readString(first.output()).contains("cannot become a gateway"));
+    }
+  }
+
+  private static void servesEveryKindOfCommand(ChaosNode gateway, ChaosNode other) throws Exception {
+    try (Jedis here = new Jedis("127.0.0.1", gateway.redisPort(), 60_000);
+        Jedis there = new Jedis("127.0.0.1", other.redisPort(), 60_000)) {
+      redis.clients.jedis.Transaction both = here.multi();
+      both.set("{c}1", "1");
+      both.set("a", "2");
+      assertEquals(List.of("OK", "OK"), both.exec());
+      assertEquals("2", here.eval("redis.call('incr', KEYS[1]) return redis.call('get', KEYS[2])", 2, "{c}1", "a"));
+      here.sendCommand(() -> "RAW.MSET".getBytes(StandardCharsets.US_ASCII), "a", "1", "user/1", "2", "z", "3");
+      assertEquals(2, here.dbSize());
+      CompletableFuture<List<String>> popped = CompletableFuture.supplyAsync(() -> here.blpop(30, "queue"));
+      there.rpush("queue", "job");
+      assertEquals(List.of("queue", "job"), popped.get());
+      assertEquals("OK", here.aclSetUser("reader", "on", ">secret", "+get", "~*"));
+      assertTrue(there.aclUsers().contains("reader"));
+      here.subscribe(new redis.clients.jedis.JedisPubSub() {
+        @Override
+        public void onSubscribe(String channel, int count) { there.publish(channel, "news"); }
+
+        @Override
+        public void onMessage(String channel, String message) { unsubscribe(); }
+      }, "channel");
+      assertEquals("OK", here.flushAll());
+      assertEquals(0, there.dbSize());
     }
   }
 

@@ -64,7 +64,7 @@ public final class AdminBackend {
     String added = Stream.concat(readers.keySet().stream(), changers.keySet().stream())
         .map(path -> ", /" + path.split("/", 3)[1]).distinct().sorted().collect(Collectors.joining());
     return AdminPage.text(404, "not found; there are /healthz, /readyz, /metrics, /config, /cluster, /follow" + added
-        + " and /placement/{stores,regions,operators,schedulers,config,barriers}");
+        + " and /placement/{stores,regions,operators,schedulers,config,barriers,rules}");
   }
 
   public void open(ClusterAdmin admin) { this.admin = admin; }

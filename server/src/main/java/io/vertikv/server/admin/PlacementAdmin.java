@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  */
 public final class PlacementAdmin implements PlacementHandler.Questions {
   static final List<String> PAGES = List.of("stores", "regions", "operators", "schedulers", "config", "barriers",
-      "timestamp");
+      "rules", "timestamp");
   private static final int OK = 200;
   private static final int BAD = 400;
   private static final int ABSENT = 404;
@@ -93,6 +93,7 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
       case "schedulers" -> ok(PlacementJson.schedulers(overview));
       case "config" -> ok(PlacementJson.config(overview));
       case "barriers" -> ok(PlacementJson.barriers(overview.record()));
+      case "rules" -> ok(RulePages.list(overview));
       case "timestamp" -> ok(PlacementJson.timestamp(question.number("ts")));
       default -> error(ABSENT, "there are " + PAGES);
     };
@@ -109,6 +110,8 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
       case "barriers/put" -> bar(question, reply);
       case "barriers/remove" ->
         propose(new ClusterCommand.RemoveBarrier(question.parameter("name").orElse("")), reply);
+      case "rules/put" -> propose(RulePages.put(question, record), reply);
+      case "rules/remove" -> propose(RulePages.remove(question, record), reply);
       case "stores/labels" -> propose(labels(question, record), reply);
       case "stores/drain" -> propose(new ClusterCommand.DrainStore(question.number("store"), true), reply);
       case "stores/undrain" -> propose(new ClusterCommand.DrainStore(question.number("store"), false), reply);
@@ -235,7 +238,9 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
     StoreRecord known = overview.record().stores().get(store);
     boolean leaves = known != null && !known.life().stays();
     boolean full = region != null && region.peers().size() >= replicas && region.peers().onStore(store) == null;
-    if (repairs && full && !leaves) {
+    if (known != null && known.gateway()) {
+      reply.accept(error(CONFLICT, "store " + store + " is a gateway, which holds no replicas"));
+    } else if (repairs && full && !leaves) {
       reply
           .accept(error(CONFLICT,
               "there are " + replicas + " replicas, as configured. A new store gets its share automatically; for more "
@@ -271,7 +276,12 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
       if (at < 0 && !label.isEmpty()) throw new IllegalArgumentException("labels are name=value,name=value");
       if (at >= 0) labels.put(label.substring(0, at), label.substring(at + 1));
     }
-    return new ClusterCommand.PutStore(store.id(), store.addresses(), StoreLabels.of(labels));
+    return new ClusterCommand.PutStore(store.id(), store.addresses(), StoreLabels.of(labels), store.gateway());
+  }
+
+  private void propose(RulePages.Change change, Consumer<PlacementQuestion.Answer> reply) {
+    change.objection().ifPresentOrElse(why -> reply.accept(error(CONFLICT, why)),
+        () -> propose(change.command(), reply));
   }
 
   private void propose(ClusterCommand command, Consumer<PlacementQuestion.Answer> reply) {

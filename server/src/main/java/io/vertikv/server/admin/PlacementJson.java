@@ -67,7 +67,7 @@ final class PlacementJson {
     JsonObject labels = new JsonObject();
     record.labels().values().forEach(labels::put);
     JsonObject json = new JsonObject().put("store", record.id()).put("name", record.name())
-        .put("state", word(status.state()))
+        .put("state", word(status.state())).put("gateway", record.gateway())
         .put("draining", record.draining()).put("address", record.addresses().store())
         .put("adminAddress", record.addresses().admin()).put("clientAddress", record.addresses().resp())
         .put("labels", labels).put("leaders", status.share().leaders()).put("regions", status.share().peers())

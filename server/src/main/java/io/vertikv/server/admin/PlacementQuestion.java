@@ -56,6 +56,8 @@ public record PlacementQuestion(boolean change, String page, Map<String, String>
 
   Optional<String> parameter(String name) { return Optional.ofNullable(parameters.get(name)); }
 
+  boolean flag(String name) { return "true".equals(parameters.get(name)); }
+
   /** @throws IllegalArgumentException when it is not given or no number */
   long number(String name) {
     String text = parameter(name).orElseThrow(() -> new IllegalArgumentException(name + "= is missing"));

@@ -128,6 +128,7 @@ public final class ClusterNode implements AutoCloseable {
     ClusterRecord record = found.map(ClusterRecord::startedAgain)
         .orElseGet(() -> new ClusterRecord(Formation.drawId(new SecureRandom()), 1, config.cluster().name(),
             new Unformed(), new TreeMap<>(), false));
+    GatewayMarker.check(data, config.cluster().gateway(), !(record.standing() instanceof Unformed));
     SecretMarker.check(data, config.cluster().secret(), record.standing() instanceof Formed);
     ClusterNode node = new ClusterNode(config, file, record, fatal);
     file.write(record);
@@ -248,6 +249,7 @@ public final class ClusterNode implements AutoCloseable {
 
   private static FoundingRules terms(NodeConfig config) {
     ClusterConfig cluster = config.cluster();
+    if (cluster.gateway()) return FoundingRules.ofGateway(cluster.name());
     if (!cluster.clustered()) return new FoundingRules(cluster.name(), Set.of(), 1); // of use only to nodes without a cluster
     Set<StoreAddress> listed = cluster.foundersListed()
         ? cluster.join().stream().map(ClusterRecordText::address).collect(Collectors.toSet())

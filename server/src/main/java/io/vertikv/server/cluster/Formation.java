@@ -39,7 +39,8 @@ import java.util.stream.Stream;
  * has committed, all get to know.
  * </ul>
  *
- * <p>A node that sees a cluster of its name does not found one but asks to be admitted.
+ * <p>A node that sees a cluster of its name does not found one but asks to be admitted. A gateway is silent until it sees
+ * one, so that no proposer counts it as a founder.
  */
 final class Formation {
   /** Who has not been heard of for so many ticks is not counted on for a new cluster. */
@@ -153,7 +154,8 @@ final class Formation {
         hindrance = rival(ours.manifest());
       }
     }
-    if (!(standing instanceof Formed) || announceSoon) announce();
+    boolean seeks = !(standing instanceof Formed);
+    if (seeks ? terms.takesPart() || memberTicks > 0 || misfit != null : announceSoon) announce();
     return taken();
   }
 
@@ -217,7 +219,7 @@ final class Formation {
 
   /** One reservation at a time: another one, even of the same proposer, has to wait for the release of this one. */
   private void proposed(Manifest manifest) {
-    if (!(standing instanceof Unformed) || mine(manifest)) return;
+    if (!(standing instanceof Unformed) || mine(manifest) || !terms.takesPart()) return;
     Optional<Long> store = manifest.storeOf(self.nodeId());
     if (store.isEmpty() || !manifest.founders().get(store.get()).address().equals(self.address())) return;
     if (!terms.fulfilledBy(manifest.founders().values())) {
@@ -262,7 +264,10 @@ final class Formation {
           + clusters.stream().map(Formation::hex).sorted().collect(Collectors.joining(" and "))
           + ": this node joins neither; rename one of them, or remove its nodes from join";
     else if (clusters.size() == 1) seekAdmission(members);
-    else found();
+    else if (terms.takesPart()) found();
+    else
+      hindrance = "waiting for the cluster " + terms.clusterName()
+          + ": a gateway cannot found it, and must not be in the join of the nodes that do";
   }
 
   private void seekAdmission(List<Announcement> members) {

@@ -57,7 +57,8 @@ public record ClusterConfig(String name, List<String> join, int founders, String
       "Empty: this machine's address in join, otherwise bind, otherwise the machine's own address.");
   static final Setting<List<NodeRole>> ROLES = Setting.of("roles",
       SettingType.list(SettingType.choice(NodeRole.class), 4), "all",
-      "Roles of this node. This release supports only all.");
+      "all: the node serves clients and holds data. gateway: it serves clients, and never holds a replica.",
+      "A gateway joins an existing cluster. A node keeps the role with which it has joined.");
   static final Setting<Integer> VERSION_MAX = Setting.of("cluster-version-max", SettingType.integer(0, 0xFFFF), "0",
       "Highest cluster version that this node allows. 0: the newest that its release supports.",
       "While one node holds the cluster at the old version, all nodes can roll back to the previous release.");
@@ -75,14 +76,15 @@ public record ClusterConfig(String name, List<String> join, int founders, String
   public ClusterConfig {
     join = join.stream().distinct().toList();
     roles = List.copyOf(roles);
-    if (!roles.equals(List.of(NodeRole.ALL)))
-      throw new IllegalArgumentException(
-          "roles = " + ROLES.kind().write(roles)
-              + ": this release supports only all");
+    if (roles.size() != 1)
+      throw new IllegalArgumentException("roles = " + ROLES.kind().write(roles) + ": must be either all or gateway");
+    boolean gateway = roles.contains(NodeRole.GATEWAY);
     for (String address : join) checkPort("join", address);
     if (!advertise.isEmpty()) checkPort("advertise", advertise);
     boolean found = discovery.mode() != DiscoveryMode.JOIN;
-    if (found && founders == 0 && join.isEmpty())
+    if (gateway && !found && join.isEmpty())
+      throw new IllegalArgumentException("roles = gateway: needs a cluster to join; set join or discovery.mode");
+    if (found && founders == 0 && join.isEmpty() && !gateway)
       throw new IllegalArgumentException(
           "founders = 0: must be from 1 to " + FOUNDERS_MAX + " unless join lists the founders");
     if (founders != 0 && founders < join.size() || !found && join.isEmpty() && founders > 0)
@@ -94,6 +96,11 @@ public record ClusterConfig(String name, List<String> join, int founders, String
   static ClusterConfig from(SettingValues values) {
     return new ClusterConfig(values.get(CLUSTER), values.get(JOIN), values.get(FOUNDERS), values.get(ADVERTISE),
         values.get(ROLES), values.get(VERSION_MAX), Secret.from(values), DiscoveryConfig.from(values));
+  }
+
+  /** The node serves clients and never holds a replica. */
+  public boolean gateway() {
+    return roles.contains(NodeRole.GATEWAY);
   }
 
   /** False for a node that is alone and stays so: nothing of what clusters need is even loaded then. */

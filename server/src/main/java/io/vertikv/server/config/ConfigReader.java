@@ -1,5 +1,6 @@
 package io.vertikv.server.config;
 
+import io.vertikv.server.config.choice.NodeRole;
 import io.vertikv.server.config.file.SettingsFile;
 import io.vertikv.server.config.setting.Machine;
 import io.vertikv.server.config.setting.Setting;
@@ -95,8 +96,10 @@ public final class ConfigReader {
 
   private EffectiveConfig resolve() {
     Map<String, SettingValue<?>> values = new LinkedHashMap<>();
+    SettingValue<List<NodeRole>> roles = valueOf(ClusterConfig.ROLES, machine);
+    Machine used = roles != null && roles.value().contains(NodeRole.GATEWAY) ? machine.ofGateway() : machine;
     known.values().forEach(setting -> {
-      SettingValue<?> value = valueOf(setting);
+      SettingValue<?> value = setting.equals(ClusterConfig.ROLES) ? roles : valueOf(setting, used);
       if (value != null) values.put(setting.path(), value);
     });
     if (!problems.isEmpty()) throw new ConfigRefused(problems);
@@ -109,10 +112,10 @@ public final class ConfigReader {
   }
 
   /** Null when refused; the problem is then noted. */
-  private <T> SettingValue<T> valueOf(Setting<T> setting) {
+  private <T> SettingValue<T> valueOf(Setting<T> setting, Machine used) {
     Written found = written.getOrDefault(setting.path(), new Written(setting.defaultText(), SettingOrigin.DEFAULT));
     try {
-      return new SettingValue<>(setting, setting.kind().read(found.text(), machine), found.text(), found.origin());
+      return new SettingValue<>(setting, setting.kind().read(found.text(), used), found.text(), found.origin());
     } catch (IllegalArgumentException refused) {
       String shown = setting.secret() ? "(hidden)" : cutAtSecret(found.text());
       problems.add("%s = %s (%s): %s".formatted(setting.path(), shown, found.origin(), refused.getMessage()));

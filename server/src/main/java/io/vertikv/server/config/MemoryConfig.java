@@ -1,5 +1,6 @@
 package io.vertikv.server.config;
 
+import io.vertikv.server.config.setting.Machine;
 import io.vertikv.server.config.setting.Setting;
 import io.vertikv.server.config.setting.SettingType;
 import io.vertikv.server.config.setting.SettingValues;
@@ -16,11 +17,12 @@ public record MemoryConfig(long blockCacheBytes, long memtableBytes, long versio
   private static final long MOST = 1L << 42;
 
   static final Setting<Long> BLOCK_CACHE = Setting.of("memory.block-cache",
-      SettingType.autoSize(8 * MIB, MOST, machine -> wholeMib(machine.memoryBytes() / 4)), "auto",
-      "RocksDB's block cache, outside the heap. auto: a quarter of the memory of the machine or container.");
+      SettingType.autoSize(8 * MIB, MOST, machine -> wholeMib(forData(machine) / 4)), "auto",
+      "RocksDB's block cache, outside the heap. auto: a quarter of the memory of the machine or container.",
+      "On a gateway, auto is 16MiB here and for the memtables, and 1MiB for the version cache.");
   static final Setting<Long> MEMTABLES = Setting.of("memory.memtables",
       SettingType.autoSize(8 * MIB, 1L << 36,
-          machine -> wholeMib(Math.clamp(machine.memoryBytes() / 16, 16 * MIB, 64 * MIB))),
+          machine -> wholeMib(Math.clamp(forData(machine) / 16, 16 * MIB, 64 * MIB))),
       "auto",
       "RocksDB's memtables, outside the heap. auto: a sixteenth of the "
           + "memory, at most 64MiB, because inserts into larger ones are slower.");
@@ -51,6 +53,9 @@ public record MemoryConfig(long blockCacheBytes, long memtableBytes, long versio
     return new MemoryConfig(values.get(BLOCK_CACHE), values.get(MEMTABLES), values.get(VERSION_CACHE),
         values.get(WORK), values.get(SCRIPTS), values.get(SOCKETS));
   }
+
+  /** A gateway's engine holds only a few records of its own. */
+  private static long forData(Machine machine) { return machine.gateway() ? 64 * MIB : machine.memoryBytes(); }
 
   private static long wholeMib(long bytes) { return bytes / MIB * MIB; }
 }

@@ -68,8 +68,7 @@ record ClusterSight(long wallMillis, ClusterPulse pulse, PlacementCopy.Readings 
     long wanted = activity("settings").stream()
         .filter(each -> each.getString("setting").equals(PlacementSetting.REPLICAS.label()))
         .mapToLong(each -> each.getLong("value")).findFirst().orElse(0);
-    return regions.stream().filter(row -> row.replicas().stream().filter(RegionRow.Replica::votes).count() < wanted)
-        .count();
+    return regions.stream().filter(row -> row.lacksVoters(wanted)).count();
   }
 
   /** The ids of the stores that match and are not removed. */
@@ -84,6 +83,8 @@ record ClusterSight(long wallMillis, ClusterPulse pulse, PlacementCopy.Readings 
     return storesWith(
         store -> pulse.down().contains(store.getLong("store")) || silent.contains(store.getString("state")));
   }
+
+  boolean isGateway(long store) { return stores.get(store).getBoolean("gateway", false); }
 
   /** A list of the pages operators, schedulers and config; empty if placement has never answered. */
   List<JsonObject> activity(String field) {

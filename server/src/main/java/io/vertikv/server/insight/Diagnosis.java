@@ -55,6 +55,7 @@ final class Diagnosis {
       diagnosis.checkCertificate(store, node.number("certificateExpiresAt"));
       node.objects("following").forEach(master -> diagnosis.checkFollowing(store, master));
     });
+    diagnosis.checkGateways();
     diagnosis.checkPlacement();
     diagnosis.checkBackups();
     diagnosis.checkHotKey();
@@ -67,7 +68,7 @@ final class Diagnosis {
 
   /** False: some keys are not served. */
   private boolean checkAvailability() {
-    List<Long> down = sight.unreachable();
+    List<Long> down = sight.unreachable().stream().filter(store -> !sight.isGateway(store)).toList();
     long leaderless = sight.leaderless();
     LastKnown.Reading<JsonObject> placement = sight.placement().stores();
     boolean unplaced = placement.isStale()
@@ -107,12 +108,20 @@ final class Diagnosis {
     long few = sight.underReplicated();
     if (few > 0)
       add("replicas-missing", WARNING, "operators", List.of(),
-          regions(few) + " fewer replicas than the setting `replicas` asks for.",
+          regions(few) + " fewer replicas than the setting `replicas` or a placement rule asks for.",
           "Placement adds them if there are enough stores with room. If there are not, start another node.");
     long pending = sight.count(RegionRow.Health.PENDING);
     if (pending > 0)
       add("regions-pending", INFO, "regions", List.of(), regions(pending) + " a replica that is catching up.",
           "Wait until it has before you restart another node.");
+  }
+
+  private void checkGateways() {
+    List<Long> down = sight.unreachable().stream().filter(sight::isGateway).toList();
+    if (!down.isEmpty())
+      add("gateway-unreachable", INFO, "stores", down,
+          capital(stores(down, "does", "do")) + " not answer. A gateway holds no data.",
+          "Start the node if clients need it. Placement forgets a gateway after `down-after-millis`.");
   }
 
   private void checkReadiness(long store, NodePulse node) {

@@ -11,8 +11,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 
-/** A region in the console's table. Sizes and load are {@link #UNKNOWN} if placement has not told them. */
-record RegionRow(long id, KeyRange range, long leader, long bytes, long keys, long load, List<Replica> replicas) {
+/**
+ * A region in the console's table. Sizes and load are {@link #UNKNOWN} if placement has not told them.
+ *
+ * @param wanted replicas, by its rule or the settings; may be {@link #UNKNOWN} too
+ */
+record RegionRow(long id, KeyRange range, long leader, long bytes, long keys, long load, List<Replica> replicas,
+    long wanted) {
   static final long UNKNOWN = -1;
 
   /** Best first. */
@@ -34,12 +39,12 @@ record RegionRow(long id, KeyRange range, long leader, long bytes, long keys, lo
     KeyRange range = new KeyRange(HexFormat.of().parseHex(json.getString("start")),
         HexFormat.of().parseHex(json.getString("end")));
     return new RegionRow(json.getLong("region"), range, json.getLong("leaderStore"), json.getLong("bytes"),
-        json.getLong("keys"), json.getLong("load"), replicas);
+        json.getLong("keys"), json.getLong("load"), replicas, json.getLong("replicas", UNKNOWN));
   }
 
   static RegionRow of(RegionRoute route) {
     return new RegionRow(route.region(), route.range(), route.leaderStore(), UNKNOWN, UNKNOWN, UNKNOWN,
-        route.stores().stream().map(store -> new Replica(store, "voter", "good")).toList());
+        route.stores().stream().map(store -> new Replica(store, "voter", "good")).toList(), UNKNOWN);
   }
 
   /**
@@ -58,7 +63,13 @@ record RegionRow(long id, KeyRange range, long leader, long bytes, long keys, lo
     // A leader that this store's replica hears from may reach stores that this one does not.
     boolean ledElsewhere = localLeader != 0 && !down.contains(localLeader) && lost < voters - 1;
     boolean none = leaderless || voters > 0 && 2 * lost >= voters && !ledElsewhere;
-    return new RegionRow(id, range, none ? 0 : localLeader != 0 ? localLeader : leader, bytes, keys, load, now);
+    return new RegionRow(id, range, none ? 0 : localLeader != 0 ? localLeader : leader, bytes, keys, load, now,
+        wanted);
+  }
+
+  /** @param standard the setting {@code replicas} */
+  boolean lacksVoters(long standard) {
+    return replicas.stream().filter(Replica::votes).count() < (wanted == UNKNOWN ? standard : wanted);
   }
 
   Health health() {

@@ -22,7 +22,9 @@ final class PlacementMetrics {
   private static final double MILLIS_PER_SECOND = 1e3;
 
   static final List<MetricFamily<?>> ALL = List.of(
-      gauges("vertikv_placement_stores", "Stores in each state.", "state", atLeader(PlacementMetrics::states)),
+      gauges("vertikv_placement_stores", "Stores in each state, without gateways.", "state",
+          atLeader(now -> states(now, false))),
+      gauges("vertikv_placement_gateways", "Gateways in each state.", "state", atLeader(now -> states(now, true))),
       gauges("vertikv_placement_store_silence_seconds",
           "Time since the store's last heartbeat, or since this leader's election.", "store",
           atLeader(now -> byStore(now, store -> store.silentMillis() / MILLIS_PER_SECOND))),
@@ -45,18 +47,20 @@ final class PlacementMetrics {
     return now -> now.store().placement().map(read).orElse(Map.of());
   }
 
-  private static Map<String, Double> states(PlacementReadings now) {
+  private static Map<String, Double> states(PlacementReadings now, boolean gateways) {
     Map<StoreState, Integer> counts = new EnumMap<>(StoreState.class);
     for (StoreState state : StoreState.values()) if (state != StoreState.UNKNOWN) counts.put(state, 0);
-    for (StoreStatus store : now.stores()) counts.merge(store.state(), 1, Integer::sum);
+    for (StoreStatus store : now.stores())
+      if (store.record().gateway() == gateways) counts.merge(store.state(), 1, Integer::sum);
     return byWord(counts);
   }
 
-  /** Removed stores stay on record, and are silent for ever. */
+  /** Removed stores stay on record, and are silent for ever. A silent gateway puts no data at risk. */
   private static Map<String, Double> byStore(PlacementReadings now, ToDoubleFunction<StoreStatus> figure) {
     Map<String, Double> all = new LinkedHashMap<>();
     for (StoreStatus store : now.stores())
-      if (store.state() != StoreState.REMOVED) all.put(Long.toString(store.record().id()), figure.applyAsDouble(store));
+      if (store.state() != StoreState.REMOVED && !store.record().gateway())
+        all.put(Long.toString(store.record().id()), figure.applyAsDouble(store));
     return all;
   }
 

@@ -164,7 +164,8 @@ public final class StoreService implements Service {
     RouteConfig route = ModuleConfigs.route(config).withRequestIds(!member.isAlone());
     return new CoreConfig(ProductVersion.number(), TICK_MILLIS, RaftConfig.defaults(), GroupLimits.defaults(),
         ModuleConfigs.region(config), StoreGroups::peerOn, RedisUnits.INSTANCE, RedisChanges.FORMAT,
-        new ClusterCommand.PutStore(member.store(), addresses(config), config.store().storeLabels()),
+        new ClusterCommand.PutStore(member.store(), addresses(config), config.store().storeLabels(),
+            config.cluster().gateway()),
         config.store().name(),
         Optional.of(new CoreConfig.Front(ModuleConfigs.resp(config), route, config.cleaning())));
   }

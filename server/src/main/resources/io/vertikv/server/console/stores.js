@@ -24,7 +24,7 @@ export const StoreSummary = ({ store }) => html`
     <div><strong>Store ${store.store}</strong><span class="hint mono">${title(store)}</span><${State} store=${store} /></div>
     <div class="hint">
       ${store.answers ? html`
-        <span>leads <strong>${count(store.leaders)}</strong> of ${count(store.regions)}</span>
+        ${store.gateway ? html`<span>gateway</span>` : html`<span>leads <strong>${count(store.leaders)}</strong> of ${count(store.regions)}</span>`}
         <span><strong>${short(live(store).commands)}</strong> commands/s</span>
         <span><strong>${bytes(store.disk?.available)}</strong> free</span>` : lastHeard(store)}
     </div>
@@ -52,7 +52,7 @@ function drain({ store, draining }) {
 
 function columns(session, page) {
   const labels = store => Object.entries(store.labels ?? {}).map(([name, value]) => `${name}=${value}`);
-  const notes = store => [store.name, store.clientAddress && `clients ${store.clientAddress}`,
+  const notes = store => [store.gateway && 'gateway', store.name, store.clientAddress && `clients ${store.clientAddress}`,
     page.stores.length > 1 && `nodes ${store.address}`, ...labels(store), store.store === page.placementLeader && 'leads placement'].filter(Boolean);
   const age = store => (store.answers ? store.node && `up ${duration(page.now - store.node.startedAt)}` : lastHeard(store));
   const link = (filter, store, number) => html`<a href="#/regions?${filter}=${store.store}">${count(number)}</a>`;
@@ -69,7 +69,7 @@ function columns(session, page) {
     { title: 'p99', class: 'number', cell: store => millis(live(store).p99Millis) },
     { title: 'Busy', class: 'number', cell: store => percent(live(store).busy) },
     { title: 'Disk', cell: store => html`<${Disk} disk=${store.disk} />` },
-    { title: 'Actions', class: 'actions', cell: store => page.stores.length > 1 && store.state !== 'removed' && html`
+    { title: 'Actions', class: 'actions', cell: store => page.stores.length > 1 && store.state !== 'removed' && !store.gateway && html`
       <${ChangeButton} session=${session} label="${store.draining ? 'End drain of' : 'Drain'} store ${store.store}"
         onClick=${() => drain(store)}>${store.draining ? 'End drain' : 'Drain'}<//>` },
   ];

@@ -214,6 +214,19 @@ class FormationTest {
     assertInstanceOf(Formed.class, alone.standing());
   }
 
+  @Test
+  void aGatewayFoundsNothingAndIsSilentUntilItSeesACluster() {
+    Formation gateway = new Formation(FoundingRules.ofGateway("test"), SECOND, 1, new Unformed(), new Random(1));
+    gateway.on(new ClusterMessage.Proposal(Manifest.of(7, FIRST.nodeId(), List.of(SECOND))));
+    for (int i = 0; i < 3 * Formation.FRESH_TICKS; i++) assertEquals(List.of(), gateway.tick().send());
+    assertInstanceOf(Unformed.class, gateway.standing());
+    assertTrue(gateway.hindrance().contains("a gateway cannot found it"), gateway.hindrance());
+    gateway.on(announced(FIRST, new Formed(1, Manifest.of(7, FIRST.nodeId(), List.of(FIRST)))));
+    List<ClusterMessage> sent = new ArrayList<>();
+    for (int i = 0; i < 4; i++) sent.addAll(gateway.tick().send());
+    assertTrue(sent.contains(new ClusterMessage.AdmissionAsked(SECOND.nodeId(), A, FIRST.nodeId())), sent.toString());
+  }
+
   private static Formation formation(Founder self, FormationState standing) {
     return new Formation(TWO, self, 1, standing, new Random(1));
   }

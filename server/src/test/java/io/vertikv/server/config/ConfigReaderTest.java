@@ -65,7 +65,7 @@ class ConfigReaderTest {
           data                 | ~~         | must be the path of a folder
           cluster              | My Cluster | must be 1 to 63 lower-case letters, digits and hyphens, beginning with a letter or digit
           join                 | nowhere    | must be at most 64 values separated by commas, each host:port or [address]:port
-          roles                | king       | must be at most 4 values separated by commas, each one of all, placement, store, frontend
+          roles                | king       | must be at most 4 values separated by commas, each one of all, gateway
           limits.bulk-length   | 65MiB      | must be a size from 1KiB to 64MiB, such as 512KiB or 16MiB
           limits.bulk-length   | 16m        | must be a size from 1KiB to 64MiB, such as 512KiB or 16MiB
           limits.bulk-length   | -1         | must be a size from 1KiB to 64MiB, such as 512KiB or 16MiB
@@ -185,7 +185,7 @@ class ConfigReaderTest {
           founders                   | 3      | founders = 3: must be 0 or at least the number of nodes in join, which is 0
           discovery.mode             | multicast | founders = 0: must be from 1 to 64 unless join lists the founders
           discovery.mode             | kubernetes | discovery.kubernetes-service = "": must name the service with discovery.mode = kubernetes
-          roles                      | store  | roles = store: this release supports only all
+          roles                      | gateway | roles = gateway: needs a cluster to join; set join or discovery.mode
           log.total-size             | 64MiB  | log.total-size = 64MiB: must be at least twice log.segment-size, which is 64MiB
           memory.block-cache         | 32MiB  | memory.memtables = 64MiB: must not exceed memory.block-cache = 32MiB
           limits.pipeline-bytes      | 8MiB   | limits.pipeline-bytes = 8MiB: must be at least limits.bulk-length, which is 16MiB

@@ -81,8 +81,6 @@ public enum Feature {
   PUSH_DOWN(11),
   /** A region takes over its right neighbour. */
   MERGES(11),
-  /** The placement group stores rules for ranges of keys. */
-  PLACEMENT_RULES(11),
   /** A store may be a gateway, which holds no replicas. */
   GATEWAYS(11);
 

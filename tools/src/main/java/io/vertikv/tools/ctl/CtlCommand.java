@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
     subcommands = {MembersCommand.class, StoresCommand.class, RegionsCommand.class, SplitCommand.class,
         MergeCommand.class,
         OperatorsCommand.class,
-        SchedulersCommand.class, PlacementConfigCommand.class, BarriersCommand.class, TimestampCommand.class,
-        FollowCommand.class, LogLevelCommand.class, UnsafeRecoverCommand.class})
+        SchedulersCommand.class, PlacementConfigCommand.class, RulesCommand.class, BarriersCommand.class,
+        TimestampCommand.class, FollowCommand.class, LogLevelCommand.class, UnsafeRecoverCommand.class})
 public final class CtlCommand implements Callable<Integer> {
   private static final long PAUSE_MILLIS = 300;
   /** How long a store that was just started may take to become known to the others. */

@@ -77,6 +77,7 @@ final class StoresCommand implements Callable<Integer> {
 
   private static String state(JsonObject store) {
     StringBuilder state = new StringBuilder(store.getString("state"));
+    if (store.getBoolean("gateway", false)) state.append(", gateway");
     if (store.getBoolean("draining")) state.append(", drained");
     int broken = store.getInteger("broken", 0);
     if (broken > 0) state.append(", ").append(broken).append(" broken");
@@ -187,7 +188,7 @@ final class StoresCommand implements Callable<Integer> {
     return change("keep", store, "");
   }
 
-  @Command(name = "forget", description = "Delete the record of a removed store.")
+  @Command(name = "forget", description = "Delete the record of a removed store, or of a gateway that has stopped.")
   int forget(@Parameters(paramLabel = "STORE", description = STORE) String store,
       @Option(names = "--yes", description = "Do it.") boolean yes) throws InterruptedException {
     return ctl.run(client -> {

@@ -1,6 +1,9 @@
 package io.vertikv.server.config.choice;
 
-/** What a node does in its cluster; ALL is every other one. */
+/** What a node does in its cluster. */
 public enum NodeRole {
-  ALL, PLACEMENT, STORE, FRONTEND
+  /** It serves clients and holds replicas. */
+  ALL,
+  /** It only serves clients. */
+  GATEWAY
 }

@@ -4,9 +4,9 @@ import java.lang.management.ManagementFactory;
 
 /**
  * What "auto" is computed from. {@code memoryBytes} is what this process may use (container limit or machine),
- * {@code heapBytes} the most that the Java heap may grow to.
+ * {@code heapBytes} the most that the Java heap may grow to. A {@code gateway} needs no memory for data.
  */
-public record Machine(int processors, long memoryBytes, long heapBytes) {
+public record Machine(int processors, long memoryBytes, long heapBytes, boolean gateway) {
   /** Set by the launcher, which has already read the limits of machine and container to choose the heap. */
   public static final String MEMORY_PROPERTY = "vertikv.memory.bytes";
 
@@ -14,6 +14,10 @@ public record Machine(int processors, long memoryBytes, long heapBytes) {
     if (processors < 1 || memoryBytes < 1 || heapBytes < 1)
       throw new IllegalArgumentException("a machine has processors and memory: " + processors + ", " + memoryBytes);
   }
+
+  public Machine(int processors, long memoryBytes, long heapBytes) { this(processors, memoryBytes, heapBytes, false); }
+
+  public Machine ofGateway() { return new Machine(processors, memoryBytes, heapBytes, true); }
 
   public MemoryBudget budget() { return new MemoryBudget(this); }
 

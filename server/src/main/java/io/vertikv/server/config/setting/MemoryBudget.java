@@ -5,7 +5,8 @@ package io.vertikv.server.config.setting;
  * memory even when all are reached at once. Immutable.
  *
  * <p>The limits on one command ({@link #work}, {@link #replies}) come first, since a command beyond them can never run. The others only delay, evict or
- * refuse for a while: they share the rest, and the cache gets what they leave.
+ * refuse for a while: they share the rest, and the cache gets what they leave. A gateway caches no rows, and gives that share to
+ * its clients' commands.
  */
 public record MemoryBudget(Machine machine) {
   /** Measured: 7.5 KB for an idle connection, 8.5 KB with a transaction or a blocked command. */
@@ -25,9 +26,9 @@ public record MemoryBudget(Machine machine) {
 
   public long replies() { return heap() / 8; }
 
-  public long input() { return share(15); }
+  public long input() { return share(machine.gateway() ? 32 : 15); }
 
-  public long pipelines() { return share(6); }
+  public long pipelines() { return share(machine.gateway() ? 15 : 6); }
 
   /** One connection's commands, block or request; a value of the default's longest length always fits. */
   public long pipeline() {
@@ -57,6 +58,7 @@ public record MemoryBudget(Machine machine) {
   }
 
   public long cache() {
+    if (machine.gateway()) return MIB;
     return wholeMib(shared() - input() - pipelines() - 5 * pendingWrites() / 2 - 3 * subscribers() - scripts()
         - connections() * CONNECTION_HEAP_BYTES);
   }

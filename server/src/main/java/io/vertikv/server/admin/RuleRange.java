@@ -1,0 +1,97 @@
+package io.vertikv.server.admin;
+
+import io.vertikv.resp.type.KeyHash;
+import io.vertikv.resp.type.RawKeys;
+import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.split.KeyUnits;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The keys of a placement rule, between the words of users and the keys of regions. Slots are those of database 0.
+ *
+ * @param end exclusive; empty: to the end of the key space
+ */
+record RuleRange(Bytes start, Bytes end) {
+  private static final RuleRange ALL = new RuleRange(Bytes.EMPTY, Bytes.EMPTY);
+  private static final Pattern SLOTS = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");
+  private static final Pattern ESCAPE = Pattern.compile("\\\\(?:x(\\p{XDigit}{2}))?");
+  private static final int SHOWN_BYTES_MAX = 256;
+
+  /** @throws IllegalArgumentException unless the parameters name exactly one range */
+  static RuleRange of(PlacementQuestion question) {
+    List<RuleRange> named = new ArrayList<>();
+    if (question.flag("all")) named.add(ALL);
+    question.parameter("prefix").map(text -> KeyRange.prefix(key(text)))
+        .ifPresent(keys -> named.add(raw(keys.start(), keys.end())));
+    if (question.parameter("from").isPresent() || question.parameter("to").isPresent())
+      named.add(raw(key(question.parameter("from").orElse("")), key(question.parameter("to").orElse(""))));
+    question.parameter("tag").map(tag -> KeyHash.slot(key(tag))).ifPresent(slot -> named.add(slots(slot, slot)));
+    question.parameter("slots").ifPresent(text -> named.add(slots(text)));
+    if (named.size() != 1)
+      throw new IllegalArgumentException("name the keys by exactly one of all, prefix, from and to, tag, or slots");
+    return named.getFirst();
+  }
+
+  /** No key lies behind the raw ones, so no region needs to begin there. */
+  private static RuleRange raw(byte[] from, byte[] to) {
+    return new RuleRange(Bytes.of(RawKeys.place(from)), to.length == 0 ? Bytes.EMPTY : Bytes.of(RawKeys.place(to)));
+  }
+
+  private static RuleRange slots(String text) {
+    Matcher range = SLOTS.matcher(text);
+    if (range.matches()) {
+      int first = Integer.parseInt(range.group(1));
+      int last = range.group(2) == null ? first : Integer.parseInt(range.group(2));
+      if (first <= last && last < KeyHash.SLOTS) return slots(first, last);
+    }
+    throw new IllegalArgumentException("slots must be N or FIRST-LAST, from 0 to " + (KeyHash.SLOTS - 1));
+  }
+
+  /** No key lies before slot 0. */
+  private static RuleRange slots(int first, int last) {
+    return new RuleRange(first == 0 ? Bytes.EMPTY : Bytes.of(RedisKeys.slot(0, first).start()),
+        Bytes.of(RedisKeys.slot(0, last + 1).start()));
+  }
+
+  /** UTF-8, with {@code \xNN} for any byte. */
+  private static byte[] key(String text) {
+    ByteWriter key = new ByteWriter();
+    Matcher escape = ESCAPE.matcher(text);
+    int done = 0;
+    while (escape.find()) {
+      if (escape.group(1) == null)
+        throw new IllegalArgumentException("a backslash in a key must begin \\xNN; write \\x5c for a backslash");
+      key.raw(text.substring(done, escape.start()).getBytes(StandardCharsets.UTF_8))
+          .u8(HexFormat.fromHexDigits(escape.group(1)));
+      done = escape.end();
+    }
+    return key.raw(text.substring(done).getBytes(StandardCharsets.UTF_8)).toByteArray();
+  }
+
+  boolean isAll() { return equals(ALL); }
+
+  /** For a range that {@link #of} has made. */
+  String text() {
+    if (isAll()) return "all";
+    if (!RawKeys.isRaw(start.array())) {
+      int first = RedisKeys.firstSlotFrom(start.array());
+      int last = RedisKeys.firstSlotFrom(end.array()) - 1;
+      return first == last ? "slot " + first : "slots " + first + "-" + last;
+    }
+    byte[] from = RawKeys.keyOf(start.array());
+    byte[] to = end.length() == 0 ? new byte[0] : RawKeys.keyOf(end.array());
+    if (Arrays.equals(KeyRange.prefix(from).end(), to)) return "raw prefix " + shown(from);
+    return "raw from " + shown(from) + (to.length == 0 ? "" : " to " + shown(to));
+  }
+
+  private static String shown(byte[] key) { return KeyUnits.printable(key, SHOWN_BYTES_MAX); }
+}
