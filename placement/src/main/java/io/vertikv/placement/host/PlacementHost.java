@@ -105,7 +105,8 @@ public final class PlacementHost implements ClusterWatcher {
 
   /** Whether the store must wait, because some member's program would not know its role. Where the group is led. */
   boolean isEarly(ClusterCommand.PutStore store) {
-    return store.gateway() && record.versions().cluster() < Feature.GATEWAYS.since();
+    return store.gateway() && !version.supports(Feature.GATEWAYS)
+        && record.versions().cluster() < Feature.GATEWAYS.since();
   }
 
   Optional<PlacementAnswer> heard(PlacementRequest.OfRegions request) {

@@ -148,7 +148,7 @@ class ClusterFormatTest {
         .apply(new ClusterCommand.ChangeLife(5, StoreLife.SERVING)).state();
     ClusterState after = ClusterState.EMPTY.apply(new ClusterCommand.PutNamedStore(gateway, "kv", 0)).state();
     String now = HexFormat.of().formatHex(ClusterStateCodec.encode(after));
-    assertEquals("05" + HexFormat.of().formatHex(ClusterStateCodec.encode(before)).substring(2) + "01", now);
+    assertEquals("06" + HexFormat.of().formatHex(ClusterStateCodec.encode(before)).substring(2) + "0000000001", now);
     assertEquals(after, ClusterStateCodec.decode(hex(now)));
     refusesOtherLengths(hex(now), ClusterStateCodec::decode);
   }

@@ -11,7 +11,9 @@ import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.topology.StoreState;
+import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
+import io.vertikv.store.version.NodeVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,7 +28,12 @@ class GatewayRecordTest {
   @BeforeEach
   void startThreeStoresAndAGateway() {
     gateway.gateway = true;
-    for (int store = 1; store <= 4; store++) cluster.start(store, "kv-" + store);
+    for (int store = 1; store <= 4; store++) {
+      cluster.node(store).name = "kv-" + store;
+      cluster.node(store).version = new ClusterVersion(new NodeVersion("", Feature.NEWEST), Feature.STORE_NAMES.since());
+      cluster.node(store).boot();
+    }
+    cluster.elect(2);
     cluster.seconds(5);
   }
 

@@ -92,7 +92,7 @@ final class PlacementJson {
     int limit = limit(question, ROWS_MAX);
     List<RegionEntry> found = some(question, overview, limit);
     JsonArray rows = new JsonArray();
-    found.forEach(region -> rows.add(region(region, overview)));
+    found.forEach(region -> rows.add(region(region, overview).put("replicas", overview.demanded(region))));
     return Optional.of(new JsonObject().put("known", overview.regionCount()).put("gaps", overview.gaps())
         .put("collecting", overview.collecting())
         .put("more", rows.size() == limit && overview.regionCount() > limit)

@@ -89,7 +89,7 @@ public final class PlacementFaults {
 
   /** An operator gives it one more replica. */
   private void join(SimNode node, long store) {
-    if (!node.store().replicas().oracle().group().leads()) return;
+    if (!node.store().replicas().oracle().group().leads() || cluster.isGateway(store)) return;
     // One that the cluster has no record of does not hold its upgrade back, and may run an earlier program.
     boolean known = node.store().replicas().oracle().oracle().cluster().stores().containsKey(store);
     if (cluster.programs().present() && !known) return;

@@ -10,6 +10,7 @@ import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.profile.PlacementProfile;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.quorum.PeerSet;
+import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.GroupRecord;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,8 +25,21 @@ public final class PlacementChecks {
   public static List<Check> all(PlacementProfile profile) {
     if (!profile.present()) return List.of();
     return profile.alone()
-        ? List.of(new OneOperatorPerRegion(), new VotersAreReplacedByTheirLike())
+        ? List.of(new OneOperatorPerRegion(), new VotersAreReplacedByTheirLike(), new GatewaysHoldNothing())
         : List.of(new OneOperatorPerRegion());
+  }
+
+  /** Neither a replica of a region, nor one of the placement group. */
+  static final class GatewaysHoldNothing implements Check {
+    @Override
+    public void look(SimCluster cluster) {
+      for (SimNode node : cluster.nodes()) {
+        if (!node.up() || !cluster.isGateway(node.id())) continue;
+        RaftGroup placing = node.store().replicas().oracle().group();
+        check(node.store().replicas().all().isEmpty() && !placing.membership().contains(placing.peer()),
+            "gateway %s has a replica", node.id());
+      }
+    }
   }
 
   /** Of one driver. Two that both believe to lead are told apart by the epochs that their orders carry. */

@@ -1,19 +1,28 @@
 package io.vertikv.proof.sim.invariant;
 
+import io.vertikv.placement.cluster.ClusterState;
+import io.vertikv.placement.cluster.StoreRecord;
+import io.vertikv.placement.driver.PlacementQueries;
+import io.vertikv.placement.rule.PlacementRule;
+import io.vertikv.placement.rule.RuleBook;
 import io.vertikv.proof.sim.ledger.ReferenceStore;
 import io.vertikv.proof.sim.ledger.RegionLedger;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.quorum.PeerSet;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.PeerAddresses;
+import io.vertikv.store.region.RegionRecord;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
  * In the end, where replicas are repaired, every region has as many voters as it shall have, each on a store of its own that lives and
- * stays; so has the placement group, at least.
+ * stays, and its leader where a rule wants it; so has the placement group, at least.
  */
 public record ReplicaCount(SimCluster cluster) {
   public static final int REPLICAS = 3;
@@ -30,9 +39,33 @@ public record ReplicaCount(SimCluster cluster) {
     ReferenceStore reference = cluster.ledger().reference();
     Membership members = reference.membership(region);
     Set<Long> stores = stores(members, reference.addresses(region));
-    boolean right = members.voters().size() == REPLICAS && members.peers().size() == REPLICAS && !members.isJoint()
-        && stores.size() == REPLICAS && staying.containsAll(stores);
+    KeyRange range = RegionRecord.read(reference.engine(), region).orElseThrow().range();
+    RuleBook rules = record().rules();
+    if (rules.edgeWithin(Bytes.of(range.start()), Bytes.of(range.end())) != null)
+      return " region " + region + " is not split at a rule's boundary";
+    PlacementRule rule = rules.covering(Bytes.of(range.start()), Bytes.of(range.end()));
+    int wanted = rule == null ? REPLICAS : rule.replicas();
+    if (rule != null && !isLedAsWanted(region, rule, stores, staying))
+      return " region " + region + " on stores " + stores + " is not led where its rule demands";
+    boolean right = members.voters().size() == wanted && members.peers().size() == wanted && !members.isJoint()
+        && stores.size() == wanted && staying.containsAll(stores);
     return right ? "" : " region " + region + " has " + members + " on stores " + stores;
+  }
+
+  /** If its zone has a store, a replica is there, and leads unless it is drained. */
+  private boolean isLedAsWanted(long region, PlacementRule rule, Set<Long> stores, Set<Long> staying) {
+    if (rule.leader() == null) return true;
+    List<StoreRecord> zone = record().stores().values().stream()
+        .filter(store -> staying.contains(store.id()) && rule.leader().allows(store.labels())).toList();
+    List<StoreRecord> holders = zone.stream().filter(store -> stores.contains(store.id())).toList();
+    if (holders.isEmpty()) return zone.isEmpty();
+    return holders.stream().allMatch(StoreRecord::draining) || holders.stream()
+        .map(store -> cluster.replica(store.id(), region)).anyMatch(each -> each != null && each.group().leads());
+  }
+
+  private ClusterState record() {
+    return cluster.living().stream().filter(SimNode::up).flatMap(node -> node.store().placement().overview().stream())
+        .map(PlacementQueries::record).findFirst().orElse(ClusterState.EMPTY);
   }
 
   /** Operators may have given it more. */
@@ -60,7 +93,7 @@ public record ReplicaCount(SimCluster cluster) {
     for (SimNode node : cluster.living()) {
       if (node.up())
         node.store().placement().overview().ifPresent(driver -> driver.record().stores().values()
-            .stream().filter(store -> store.life().stays()).forEach(store -> staying.add(store.id())));
+            .stream().filter(StoreRecord::keepsData).forEach(store -> staying.add(store.id())));
     }
     staying.removeIf(store -> cluster.node(store).lost());
     return staying;

@@ -1,7 +1,6 @@
 package io.vertikv.proof.sim.node;
 
-import io.vertikv.store.rpc.StoreAddress;
-import java.util.Map;
+import io.vertikv.placement.rule.PlacementRule;
 import io.vertikv.proof.sim.kernel.SimRandom;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimTrace;
@@ -21,9 +20,12 @@ import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.resp.change.RedisChanges;
 import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.raftlog.LogPoisoned;
+import io.vertikv.store.rpc.StoreAddress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -63,6 +65,9 @@ public final class SimCluster implements MutatedReplica.Finder {
   private final SimRandom random;
   private long lastId;
   private final boolean broadcasts;
+  /** Its store; 0: there is none. */
+  private final long gateway;
+  private final Optional<PlacementRule> rule;
   private boolean calm;
 
   public SimCluster(SimRandom random, SimScheduler time, SimTrace trace, Mutation mutation) {
@@ -95,6 +100,13 @@ public final class SimCluster implements MutatedReplica.Finder {
     programs = new SimPrograms(this, random.of("programs"));
     // Drawn by itself: all other seeds do what they did without it.
     broadcasts = mutation == Mutation.NONE && profile.front() && random.of("broadcasts").nextInt(3) == 0;
+    boolean plain = mutation == Mutation.NONE && profile.placement().alone() && !programs.present();
+    gateway = plain && profile.front() && random.of("gateway").nextBoolean() ? nodes.size() + 1 : 0;
+    if (gateway != 0) {
+      add(newNode(new SimClock(time, 1, clocks.nextLong(CLOCK_ORIGIN_MAX))));
+      trace.note(gateway, "is a gateway", 0, 0);
+    }
+    rule = plain ? profile.placement().rule(random.of("rule"), profile.stores, profile.front()) : Optional.empty();
     network.greetWith(programs::greet);
     nodes.forEach(node -> node.start(this));
   }
@@ -176,6 +188,16 @@ public final class SimCluster implements MutatedReplica.Finder {
   /** Some clients publish, and some listen. */
   public boolean broadcasts() {
     return broadcasts;
+  }
+
+  /** The machine of a lost gateway returns as one. */
+  public boolean isGateway(long store) {
+    return gateway != 0 && (store == gateway || node(store).predecessor() == gateway);
+  }
+
+  /** What an operator sets once there are enough stores. */
+  Optional<PlacementRule> rule() {
+    return rule;
   }
 
   public SimNode node(long id) { return nodes.get((int) id - 1); }

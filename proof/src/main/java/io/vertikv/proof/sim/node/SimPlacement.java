@@ -62,7 +62,18 @@ public final class SimPlacement {
   /** Proposes the settings of the fault profile until they are stored. */
   void configure() {
     host.overview().flatMap(overview -> cluster.profile().placement().next(overview.record().config()))
-        .ifPresent(command -> host.propose(command, outcome -> {}));
+        .or(this::missingRule).ifPresent(command -> host.propose(command, outcome -> {}));
+  }
+
+  /** Not before it can be met, even if a store is yet to be lost. */
+  private Optional<ClusterCommand> missingRule() {
+    int spare = cluster.profile().placement().losesAStore() ? 1 : 0;
+    return host.overview().map(PlacementQueries::record).filter(record -> record.rules().rules().isEmpty())
+        .flatMap(record -> cluster.rule().filter(rule -> record.staying() >= rule.replicas() + spare))
+        .map(rule -> {
+          store.trace("proposes a placement rule", rule.replicas(), 0);
+          return new ClusterCommand.PutRule(rule);
+        });
   }
 
   /** One step of {@code ctl transfer-leader}, which this store forwards to the leader of a group. */

@@ -108,7 +108,7 @@ public final class SimStore {
         (group, store) -> store, profile.front() ? RedisUnits.INSTANCE : new WorkUnits(),
         mutation.format(RedisChanges.FORMAT),
         new ClusterCommand.PutStore(id(), new StoreAddresses(node.name(), "", ""),
-            profile.placement().labels(id())),
+            profile.placement().labels(id()), cluster.isGateway(id())),
         node.name(),
         profile.front()
             ? Optional.of(new CoreConfig.Front(resp, mutation.route(profile.route()), CLEANING))

@@ -4,9 +4,16 @@ import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.PlacementConfig;
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
+import io.vertikv.placement.rule.Demand;
+import io.vertikv.placement.rule.LabelConstraint;
+import io.vertikv.placement.rule.PlacementRule;
 import io.vertikv.placement.rule.StoreLabels;
+import io.vertikv.resp.type.KeyHash;
+import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.store.bytes.Bytes;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -113,6 +120,24 @@ public final class PlacementProfile {
   /** Replicas are to be as far apart as there are zones for. */
   public StoreLabels labels(long store) {
     return zones == 1 ? StoreLabels.NONE : StoreLabels.of("zone", "z" + store % zones);
+  }
+
+  /**
+   * A rule for three or four replicas, perhaps with the leaders in one zone; empty in half of the runs.
+   *
+   * @param slots the keys are Redis keys, so the rule can be for some slots, if regions split
+   */
+  public Optional<PlacementRule> rule(RandomGenerator random, int stores, boolean slots) {
+    if (random.nextBoolean()) return Optional.empty();
+    int replicas = stores - (losesAStore ? 1 : 0) > 3 ? 3 + random.nextInt(2) : 3;
+    List<LabelConstraint> leader = zones == 1 ? List.of() : List.of(LabelConstraint.in("zone", "z1"));
+    List<Demand> demands = PlacementRule.demands(replicas, List.of(), leader, List.of("zone"));
+    if (!slots || !schedulers.contains(SchedulerName.SPLIT))
+      return Optional.of(new PlacementRule("all", Bytes.EMPTY, Bytes.EMPTY, 0, demands));
+    int first = 1 + random.nextInt(KeyHash.SLOTS - 1);
+    int behind = first + 1 + random.nextInt(KeyHash.SLOTS - first);
+    return Optional.of(new PlacementRule("slots", Bytes.of(RedisKeys.slot(0, first).start()),
+        Bytes.of(RedisKeys.slot(0, behind).start()), 1, demands));
   }
 
   /** What is to be said next so that the record becomes what it shall be; empty: it is. */
