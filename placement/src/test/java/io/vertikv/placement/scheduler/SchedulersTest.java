@@ -225,9 +225,9 @@ class SchedulersTest {
   }
 
   private RegionEntry sized(long id, long bytes, long keys) {
-    return cluster.report(id, new RegionEpoch(1, 2 + bytes / MIB), 100 * id + 1, PeerHealth.GOOD,
-        new RegionSize(bytes, keys),
-        peers(cluster.region(id, 1, 2, 3)));
+    RegionEntry region = cluster.regions.get(id) != null ? cluster.regions.get(id) : cluster.region(id, 1, 2, 3);
+    return cluster.report(id, new RegionEpoch(1, region.epoch().confVersion() + 1), 100 * id + 1, PeerHealth.GOOD,
+        new RegionSize(bytes, keys), peers(region));
   }
 
   @Test

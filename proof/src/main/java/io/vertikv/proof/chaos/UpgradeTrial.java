@@ -8,6 +8,7 @@ import io.vertikv.proof.chaos.cluster.NodeState;
 import io.vertikv.proof.run.Program;
 import io.vertikv.server.shell.ExitCode;
 import io.vertikv.store.version.Feature;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ import java.util.function.Predicate;
 /**
  * A cluster is upgraded as operators do it: drain a node, stop it, start it with the new program, go on with the next. Meanwhile
  * regions split, a further node joins and is given its share, and nodes of both programs lead everything in turn. Then the cluster's
- * version must rise by itself, and the earlier program is refused.
+ * version must rise by itself, regions merge, and the earlier program is refused.
  */
 final class UpgradeTrial {
   private static final int REPLICAS = 3;
@@ -30,6 +31,7 @@ final class UpgradeTrial {
       SchedulerName.HOT_REGIONS);
   private static final long GOAL_MINUTES = 5;
   private static final String VERSION = "vertikv_cluster_version";
+  private static final String MERGE = "regions/merge?even=" + REGIONS;
   private static final String REFUSAL = "use the version that wrote it";
 
   private final TrialRun stage;
@@ -73,6 +75,7 @@ final class UpgradeTrial {
       leadEverything(node);
       leadEverything(last);
       expectVersion(node, before);
+      if (before < Feature.MERGES.since()) expectNoMerge(node);
     }
     if (downgrade) {
       for (ChaosNode node : founders.subList(0, founders.size() - 1)) restart(node, older, "downgraded");
@@ -83,6 +86,7 @@ final class UpgradeTrial {
       await(node.name() + " knows of cluster version " + Feature.NEWEST,
           () -> version(node) == Feature.NEWEST);
     stage.say("the cluster's version has risen from %d to %d", before, Feature.NEWEST);
+    merge(last);
     if (before < Feature.NEWEST) refuse(founders.getFirst());
     else restart(founders.getFirst(), older, "downgraded: no format is new");
   }
@@ -150,6 +154,28 @@ final class UpgradeTrial {
     EvenSplit.into(regions, stage.cluster(), REPLICAS);
     stage.say("there are %d regions; %s", regions, failures());
     regions += 2;
+  }
+
+  /** An older placement leader does not know the request, and a newer one refuses it. */
+  private void expectNoMerge(ChaosNode node) throws IOException, InterruptedException {
+    try (AdminPort admin = node.admin()) {
+      String refusal = new JsonObject(admin.changeOnce(MERGE)).getString("error");
+      if (refusal == null) throw new ChaosFailed("a merge was accepted, and not all nodes are upgraded");
+      stage.say("a merge is refused: %s", refusal);
+    }
+  }
+
+  /** Removes the boundaries that the earlier program has made. */
+  private void merge(ChaosNode node) throws InterruptedException {
+    await("the first regions have merged", () -> {
+      try (AdminPort admin = node.admin()) {
+        return new JsonObject(admin.changeOnce(MERGE)).getBoolean("done", false);
+      } catch (IOException unanswered) {
+        return false;
+      }
+    });
+    stage.awaitWrite(System.nanoTime());
+    stage.say("regions have merged at %d boundaries; %s", REGIONS - 1, failures());
   }
 
   private void leadEverything(ChaosNode node) throws InterruptedException {

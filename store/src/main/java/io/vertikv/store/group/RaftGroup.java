@@ -94,6 +94,7 @@ public final class RaftGroup implements AckTarget {
   /** Where the log begins once everything queued for it is written. */
   private long compacted;
   private volatile boolean mayCompact = true;
+  private final LogRetention retention = new LogRetention();
   private long activeNanos;
 
   private long turns;
@@ -322,17 +323,18 @@ public final class RaftGroup implements AckTarget {
     if (restoring()) return;
     long unwanted = pressed
         ? pinned
-        : Math.min(pinned, LogRetention.until(node.status(), node.isLeader(), host.limits()));
+        : Math.min(pinned, retention.until(node.status(), node.isLeader(), applyFeed.applied(), host.limits(),
+            host.loop().nanoTime()));
     long upTo = Math.min(applyFeed.applied(), Math.min(flushed, unwanted));
     if (upTo <= compacted) {
-      if (flushed >= applyFeed.applied()) mayCompact = false;
+      if (compacted >= applyFeed.applied()) mayCompact = false;
       return;
     }
     compacted = upTo;
     logFeed.compact(upTo);
   }
 
-  /** False: since {@link #compact} last found nothing to forget, nothing was applied. Any thread. */
+  /** False: the log has forgotten all that was applied. Any thread. */
   public boolean mayCompact() {
     return mayCompact;
   }

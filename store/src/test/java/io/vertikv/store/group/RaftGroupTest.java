@@ -47,6 +47,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -266,6 +267,25 @@ class RaftGroupTest {
     group.tick();
     disk();
     assertEquals(4, log.group(GROUP).lastIndex());
+  }
+
+  @Test
+  void anIdleFollowerForgetsItsLogAfterAWhile() {
+    open(THREE);
+    step(12, new AppendRequest(2, 1, LogMark.ZERO, entries(1, 2, 3), 3, 5));
+    disk();
+    lanes.run("apply");
+    loop.run();
+    group.compact(3, Long.MAX_VALUE, false);
+    disk();
+    assertEquals(1, log.group(GROUP).firstIndex());
+    assertTrue(group.mayCompact());
+    loop.advance(TimeUnit.NANOSECONDS.toMillis(LogRetention.FOLLOWER_NANOS));
+    group.compact(3, Long.MAX_VALUE, false);
+    disk();
+    assertEquals(4, log.group(GROUP).firstIndex());
+    group.compact(3, Long.MAX_VALUE, false);
+    assertFalse(group.mayCompact());
   }
 
   /** Found by the simulator, seed 1724907312: the replica waited for good, and took neither entries nor another snapshot. */

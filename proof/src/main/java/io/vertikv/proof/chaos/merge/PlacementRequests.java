@@ -1,0 +1,67 @@
+package io.vertikv.proof.chaos.merge;
+
+import io.vertikv.proof.chaos.cluster.AdminPort;
+import io.vertikv.proof.chaos.cluster.ChaosCluster;
+import io.vertikv.proof.chaos.cluster.ChaosFailed;
+import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/** Asks placement through the first node that is up, as an administrator does. */
+final class PlacementRequests {
+  private static final int LOOK_MILLIS = 100;
+  private static final long GOAL_SECONDS = 90;
+
+  interface Goal {
+    boolean reached() throws IOException, InterruptedException;
+  }
+
+  private final ChaosCluster cluster;
+
+  PlacementRequests(ChaosCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** An empty list while placement has no leader. */
+  List<JsonObject> rows(String page, String name) throws IOException, InterruptedException {
+    try (AdminPort admin = admin()) {
+      JsonArray rows = new JsonObject(admin.page("/placement/" + page)).getJsonArray(name, new JsonArray());
+      return IntStream.range(0, rows.size()).mapToObj(rows::getJsonObject).toList();
+    }
+  }
+
+  List<JsonObject> regions() throws IOException, InterruptedException {
+    return rows("regions", "regions");
+  }
+
+  /** Asks for a change until it is accepted, and does not wait for its end. */
+  void change(String page) throws IOException, InterruptedException {
+    try (AdminPort admin = admin()) {
+      admin.change(page);
+    }
+  }
+
+  /** Asks for a change until it is done. */
+  void reach(String page) throws IOException, InterruptedException {
+    try (AdminPort admin = admin()) {
+      await(page, () -> new JsonObject(admin.changeOnce(page)).getBoolean("done", false));
+    }
+  }
+
+  private AdminPort admin() {
+    return cluster.nodes().stream().filter(ChaosNode::isUp).findFirst()
+        .orElseThrow(() -> new ChaosFailed("no node is up")).admin();
+  }
+
+  static void await(String what, Goal goal) throws IOException, InterruptedException {
+    long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(GOAL_SECONDS);
+    while (!goal.reached()) {
+      if (System.nanoTime() - untilNanos > 0) throw new ChaosFailed("not reached in " + GOAL_SECONDS + " s: " + what);
+      Thread.sleep(LOOK_MILLIS);
+    }
+  }
+}
