@@ -2,6 +2,7 @@ package io.vertikv.raft;
 
 import io.vertikv.raft.invariant.Invariant;
 import io.vertikv.raft.log.AppendAck;
+import io.vertikv.raft.log.LogMark;
 import io.vertikv.raft.log.Payload;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.MembershipChange;
@@ -169,6 +170,18 @@ public final class RaftNode {
   public void onAppended(AppendAck ack) {
     replica.ballot.onDurable(ack.term());
     if (replica.log.onAppended(ack)) transitions.role().onStable();
+  }
+
+  /**
+   * The host knows from elsewhere that this entry is committed. A leader finds that out by itself.
+   *
+   * @return false: the log does not have the entry
+   */
+  public boolean reportCommitted(LogMark entry) {
+    if (entry.index() <= commitIndex()) return true;
+    if (!replica.log.matches(entry)) return false;
+    if (!isLeader() && replica.restoring() == null) replica.commitTo(entry.index());
+    return true;
   }
 
   public void onApplied(long index) { replica.log.onApplied(index); }

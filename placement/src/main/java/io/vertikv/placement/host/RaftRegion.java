@@ -22,10 +22,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * A region over its Raft group. A merge is refused: no region is merged yet in this version.
+ * A region over its Raft group.
  *
  * <p>A peer whose log is behind by more than {@link #LAG_MAX} entries, that does not answer, or that is being sent a snapshot is
  * reported as pending. Down are only those whose own stores have put them out of service: how long one may be silent is for
@@ -42,6 +43,7 @@ public final class RaftRegion implements RegionReplica {
   private final Supplier<RegionSize> size;
   private final FlowMeter flow;
   private final RegionSplitter splitter;
+  private final LongFunction<String> merger;
   /** When {@link #reported} was made. A group that sleeps, and has not been awake in between, changes in nothing else. */
   private Seen seen;
   private Optional<RegionReport> reported = Optional.empty();
@@ -49,9 +51,12 @@ public final class RaftRegion implements RegionReplica {
   private record Seen(boolean sleeps, long turns, boolean leads, long term, Region region, PeerAddresses addresses,
       RegionSize size, Set<Long> broken) {}
 
-  /** @param region as it is now, but for its membership, which is the group's */
+  /**
+   * @param region as it is now, but for its membership, which is the group's
+   * @param merger begins a merge into the left neighbour with this id, and returns null; or why not
+   */
   public RaftRegion(Supplier<Region> region, RaftGroup group, GroupMembers members, GroupMembers.HandOver handOver,
-      Supplier<RegionSize> size, FlowMeter flow, RegionSplitter splitter) {
+      Supplier<RegionSize> size, FlowMeter flow, RegionSplitter splitter, LongFunction<String> merger) {
     this.region = region;
     this.group = group;
     this.members = members;
@@ -59,6 +64,7 @@ public final class RaftRegion implements RegionReplica {
     this.size = size;
     this.flow = flow;
     this.splitter = splitter;
+    this.merger = merger;
   }
 
   @Override
@@ -120,8 +126,14 @@ public final class RaftRegion implements RegionReplica {
       case Step.RemovePeer remove -> remove(remove);
       case Step.TransferLeader transfer -> transfer(transfer);
       case Step.Split split -> splitter.split(split, RegionPeers.of(group.membership(), group.addresses()));
-      case Step.MergeInto _, Step.AcceptMerge _ -> "refused: not yet in this version";
+      case Step.MergeInto merge -> merge(merge.target());
+      case Step.AcceptMerge _ -> "the right region asks by itself";
     };
+  }
+
+  private String merge(long left) {
+    String refusal = merger.apply(left);
+    return refusal == null ? "the merge has begun" : "not now: " + refusal;
   }
 
   private String addLearner(Step.AddLearner add) {

@@ -179,6 +179,11 @@ public final class SimRun {
         wanted.append(" region ").append(region.region()).append(" is at ").append(region.highest())
             .append(" and belongs to ").append(reference().addresses(region.region()));
     }
+    for (SimReplica each : cluster.replicas()) {
+      if (cluster.ledger().isMerged(each.region()))
+        wanted.append(" store ").append(each.store().id()).append(" still has merged region ").append(each.region());
+      else if (each.executor().isMerging()) wanted.append(" region ").append(each.region()).append(" is still merging");
+    }
     return wanted.toString();
   }
 
@@ -188,6 +193,7 @@ public final class SimRun {
   private boolean same() {
     for (RegionLedger region : cluster.ledger().all()) if (!isEverywhere(region)) return false;
     for (SimReplica each : cluster.replicas()) {
+      if (cluster.ledger().isMerged(each.region()) || each.executor().isMerging()) return false;
       if (!reference().membership(each.region()).contains(each.group().peer())) return false;
     }
     return cluster.living().stream().allMatch(node -> node.up() && node.store().replicas().isSettled());

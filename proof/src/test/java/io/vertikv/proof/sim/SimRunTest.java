@@ -33,6 +33,7 @@ class SimRunTest {
       "has its clock set back",
       "has its clock set forward",
       "has no room for its log", "is going to fail a write", "finds no room to start", "refuses its damaged log",
+      "applies the merge of", "asks CANCEL of a merge and hears Cancelled", "gets a snapshot from after a merge",
       "splits a region", "moves a replica", "has destroyed its replica of",
       "gives timestamps to others", "hands placement to", "sends a snapshot of placement to", "is lost",
       "obeys placement: AddLearner", "obeys placement: EnterJoint", "obeys placement: Split",

@@ -21,10 +21,9 @@ import java.util.List;
 import java.util.PrimitiveIterator;
 import java.util.function.Consumer;
 
-/** How many keys the databases have: the sums of what each region says, one after the other. When databases are swapped meanwhile, it begins anew. */
+/** How many keys the databases have: the sums of what each region says, one after the other. When databases are swapped or regions merge meanwhile, it begins anew. */
 final class KeyspaceFigures extends RegionWalk<TaskRun> {
-  /** Before all keys that anybody stores. */
-  private static final byte[] LEAST = {0};
+  private static final byte[] LEAST = KeyCounts.LEAST;
 
   private final Consumer<List<Database>> then;
   private final ReplyPromise otherwise;

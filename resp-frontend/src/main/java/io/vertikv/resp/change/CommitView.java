@@ -112,7 +112,7 @@ final class CommitView extends BufferedTx {
   public void resetCounter(int counter) { throw onlyKeys(); }
 
   @Override
-  public Cursor changes(long afterTs) { throw onlyKeys(); }
+  public Cursor changes(byte[] from, long afterTs) { throw onlyKeys(); }
 
   /** The change feed is not a client's command, so its memory is not limited here. */
   @Override

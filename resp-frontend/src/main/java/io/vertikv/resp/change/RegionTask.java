@@ -42,8 +42,11 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
     return false;
   }
 
-  /** @throws CommandError it is refused */
-  RespReply run(Tx tx);
+  /**
+   * @param from where the walk has come to. After a merge that lies inside the region, and the keys before it were visited.
+   * @throws CommandError it is refused
+   */
+  RespReply run(Tx tx, byte[] from);
 
   void writeTo(ByteWriter out);
 
@@ -67,9 +70,9 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
     public boolean writes() { return true; }
 
     @Override
-    public RespReply run(Tx tx) {
+    public RespReply run(Tx tx, byte[] from) {
       RetentionLeases leases = tx.region().leases();
-      if (tx.region().range().start().length == 0) {
+      if (from.length == 0) {
         if (leases.find(lease.name()).filter(other -> other.fromTs() != lease.fromTs()).isPresent())
           throw new CommandError("BUSYLEASE there is a lease of this name");
         if (leases.all().size() >= LEASES_MAX)
@@ -88,7 +91,7 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
     public boolean writes() { return true; }
 
     @Override
-    public RespReply run(Tx tx) {
+    public RespReply run(Tx tx, byte[] from) {
       LeaderDuties.of(tx).retain(tx.region().leases()
           .with(tx.region().leases().find(name).orElseThrow(() -> NO_LEASE).renewed(ts, tx.nowMillis())));
       return RespReply.OK;
@@ -104,7 +107,7 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
     public boolean writes() { return true; }
 
     @Override
-    public RespReply run(Tx tx) {
+    public RespReply run(Tx tx, byte[] from) {
       if (tx.region().leases().find(name).isEmpty()) return RespReply.integer(0);
       LeaderDuties.of(tx).retain(tx.region().leases().without(name));
       return RespReply.integer(1);
@@ -116,7 +119,7 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
 
   record ListLeases() implements RegionTask {
     @Override
-    public RespReply run(Tx tx) {
+    public RespReply run(Tx tx, byte[] from) {
       return RespReply.array(tx.region().leases().all().stream().map(lease -> shown(lease, tx)).toList());
     }
 
@@ -139,9 +142,9 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
    */
   record ReadChanges(long afterTs, long commitsMax, long bytesMax) implements RegionTask {
     @Override
-    public RespReply run(Tx tx) {
+    public RespReply run(Tx tx, byte[] from) {
       List<RespReply> found = new ArrayList<>();
-      try (Cursor log = tx.region().changes(afterTs)) {
+      try (Cursor log = tx.region().changes(from, afterTs)) {
         for (long bytes = 0, lastTs = 0; log.next();) {
           long ts = new ByteReader(log.key()).u64();
           found.add(RespReply.integer(ts));
@@ -162,7 +165,7 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
   /** As of a timestamp: a {@link SnapshotPage}. */
   record Scan(SnapshotCursor cursor) implements RegionTask {
     @Override
-    public RespReply run(Tx tx) { return SnapshotPage.read(tx, cursor); }
+    public RespReply run(Tx tx, byte[] from) { return SnapshotPage.read(tx, cursor); }
 
     @Override
     public void writeTo(ByteWriter out) { cursor.writeTo(out.u8(6)); }

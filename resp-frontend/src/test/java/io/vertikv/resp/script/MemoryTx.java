@@ -454,7 +454,7 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
   public boolean settingsMayBeStale() { return false; }
 
   @Override
-  public Cursor changes(long afterTs) { throw new IllegalStateException("changes are read up to a timestamp"); }
+  public Cursor changes(byte[] from, long afterTs) { throw new IllegalStateException("changes are read up to a timestamp"); }
 
   @Override
   public RetentionLeases leases() { return RetentionLeases.NONE; }

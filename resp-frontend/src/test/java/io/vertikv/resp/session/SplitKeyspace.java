@@ -269,7 +269,7 @@ public final class SplitKeyspace implements RegionGateway {
     public RetentionLeases leases() { return RetentionLeases.NONE; }
 
     @Override
-    public Cursor changes(long afterTs) { return data.changes(afterTs); }
+    public Cursor changes(byte[] from, long afterTs) { return data.changes(from, afterTs); }
 
     @Override
     public long uniqueId() { return data.uniqueId(); }

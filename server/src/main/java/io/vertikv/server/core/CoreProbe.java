@@ -15,6 +15,7 @@ import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.apply.RegionMachine;
 import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.merge.MergeHost;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.ReplicaGuard;
 import io.vertikv.txn.route.CrossRegionExecutor;
@@ -35,7 +36,8 @@ public interface CoreProbe {
 
   /** Work that a simulation can leave out. */
   enum Duty {
-    RECOVER_SPLITS, CHECK_LIVENESS, NOTIFY_REMOVED_PEERS, CREATE_PEERS, UPGRADE, HOLD_HISTORY, HOUSEKEEPING
+    RECOVER_SPLITS, CHECK_LIVENESS, NOTIFY_REMOVED_PEERS, CREATE_PEERS, REMOVE_MERGED_REPLICAS,
+    UPGRADE, HOLD_HISTORY, HOUSEKEEPING
   }
 
   default boolean performs(Duty duty) { return true; }
@@ -58,6 +60,8 @@ public interface CoreProbe {
   default RaftGroup.Identity identity(RaftGroup.Identity identity) { return identity; }
 
   default RegionMachine machine(RegionExecutor executor) { return executor; }
+
+  default MergeHost mergeHost(MergeHost host) { return host; }
 
   /** Called before the replica's group starts. */
   default void starting(RegionHost.Hosted replica) {}

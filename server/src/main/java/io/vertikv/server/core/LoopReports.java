@@ -113,7 +113,8 @@ final class LoopReports implements RegionReporter.Regions {
     FlowMeter flow = new FlowMeter(new HostedLoad(hosted, ports.config().units(), this::busyNanosDueTo),
         TimeUnit.NANOSECONDS.toMillis(loop.nanoTime()));
     return ports.probe().placedRegion(new RaftRegion(hosted::region, hosted.group(), peer.membersOf(hosted),
-        hosted.executor()::transferLeader, () -> sizes.of(hosted.region()), flow, splits.of(hosted)));
+        hosted.executor()::transferLeader, () -> sizes.of(hosted.region()), flow, splits.of(hosted),
+        hosted.executor()::mergeInto));
   }
 
   /** An older placement leader refuses a report that has a busy time. */

@@ -4,8 +4,11 @@ import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.rpc.LoopPlacement;
+import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.txn.region.replica.EmptyReplicas;
+import io.vertikv.txn.region.replica.MergeQuestions;
 import io.vertikv.txn.region.replica.RegionHost;
+import io.vertikv.txn.region.replica.ReplicaAbsorber;
 import io.vertikv.txn.region.replica.ReplicaDestroyer;
 import io.vertikv.txn.region.replica.ReplicaFactory;
 import io.vertikv.txn.region.replica.ReplicaMover;
@@ -30,6 +33,7 @@ public final class RegionLoops implements LoopPlacement {
   private final Lifecycle lifecycle = new Lifecycle();
   private final ReplicaDestroyer destroyer;
   private final ReplicaMover mover;
+  private final ReplicaAbsorber absorber;
   private final LoopBalancer balancer;
   /** By loop: its replicas, including those that are being opened. */
   private final int[] assigned;
@@ -38,8 +42,14 @@ public final class RegionLoops implements LoopPlacement {
     this.store = store;
     host = store.host();
     destroyer = new ReplicaDestroyer(host, store.tombstones(), lifecycle);
-    for (Loop loop : store.ports().links().loops()) {
-      loops.add(new StoreLoop(store, loops.size(), loop, destroyer));
+    absorber = new ReplicaAbsorber(host, destroyer, lifecycle, store.tombstones(), store.quarantine()::holds);
+    NodePorts ports = store.ports();
+    MergeQuestions questions = new MergeQuestions(new MergeQuestions.Environment(ports.store(), ports.links().home(),
+        ports.links()::transport, () -> ports.member().addresses().get().keySet()), host);
+    store.handle(RequestKind.MERGE, questions);
+    host.mergeThrough(replica -> ports.probe().mergeHost(questions.hostOf(replica, absorber)));
+    for (Loop loop : ports.links().loops()) {
+      loops.add(new StoreLoop(store, loops.size(), loop, destroyer, absorber, questions));
       byLoop.put(loop, loops.getLast());
     }
     assigned = new int[loops.size()];
@@ -72,9 +82,9 @@ public final class RegionLoops implements LoopPlacement {
     task.accept(home());
   }
 
-  /** Whether no replica is being destroyed or moved. */
+  /** Whether no replica is being destroyed, moved or taken over. */
   public boolean isIdle() {
-    return destroyer.isIdle() && mover.isIdle();
+    return destroyer.isIdle() && mover.isIdle() && absorber.isIdle();
   }
 
   /** Tries to move a leader to the loop with that index. Call it on the replica's loop. */

@@ -7,6 +7,7 @@ import io.vertikv.store.group.member.Tombstones;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.txn.region.replica.RegionHost;
+import io.vertikv.txn.region.replica.ReplicaAbsorber;
 import io.vertikv.txn.region.replica.ReplicaDestroyer;
 import io.vertikv.txn.region.replica.ReplicaQuarantine;
 import io.vertikv.txn.region.split.SplitRecovery;
@@ -29,6 +30,7 @@ public final class SharedStore {
     StoreStorage storage = ports.storage();
     Engine engine = storage.engine();
     CoreConfig config = ports.config();
+    ReplicaAbsorber.removeCovered(engine);
     tombstones = Tombstones.read(engine);
     groups = new StoreGroups(ports, tombstones);
     StoreGroups.describeFirstRegion(engine);

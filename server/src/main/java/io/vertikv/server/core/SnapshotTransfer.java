@@ -12,7 +12,7 @@ public interface SnapshotTransfer extends RequestDispatcher.RequestHandler {
 
   /** Opens the transfer for a loop. */
   interface Factory {
-    /** @param bounds the range that a snapshot of each region may cover */
+    /** @param bounds what each region is, by which its snapshots are judged */
     SnapshotTransfer open(Loop loop, LoopGroups groups, GroupSnapshots.Bounds bounds);
   }
 

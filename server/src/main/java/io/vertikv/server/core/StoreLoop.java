@@ -1,7 +1,6 @@
 package io.vertikv.server.core;
 
 import io.vertikv.placement.tso.TimestampSource;
-import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.group.GroupClock;
 import io.vertikv.store.group.GroupWire;
 import io.vertikv.store.group.LogCompactor;
@@ -20,8 +19,11 @@ import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.region.replica.EmptyReplicas;
 import io.vertikv.txn.region.replica.GarbagePasses;
+import io.vertikv.txn.region.replica.MergeQuestions;
+import io.vertikv.txn.region.replica.MergedReplicas;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.RegionSnapshotSource;
+import io.vertikv.txn.region.replica.ReplicaAbsorber;
 import io.vertikv.txn.region.replica.ReplicaDestroyer;
 import io.vertikv.txn.region.replica.ReplicaFactory;
 import io.vertikv.txn.region.replica.ReplicaRestore;
@@ -49,6 +51,8 @@ public final class StoreLoop {
   private final int index;
   private final Loop loop;
   private final ReplicaDestroyer destroyer;
+  private final ReplicaAbsorber absorber;
+  private final MergedReplicas merged;
   private final RequestDispatcher dispatcher;
   private final Transport raftTransport;
   private final GroupWire wire;
@@ -68,11 +72,13 @@ public final class StoreLoop {
   /** Null if the node has no front end. */
   private StoreReplicas replicas;
 
-  StoreLoop(SharedStore store, int index, Loop loop, ReplicaDestroyer destroyer) {
+  StoreLoop(SharedStore store, int index, Loop loop, ReplicaDestroyer destroyer, ReplicaAbsorber absorber,
+      MergeQuestions questions) {
     this.store = store;
     this.index = index;
     this.loop = loop;
     this.destroyer = destroyer;
+    this.absorber = absorber;
     ports = store.ports();
     host = store.host();
     dispatcher = index == 0 ? store.dispatcher() : new RequestDispatcher();
@@ -81,12 +87,13 @@ public final class StoreLoop {
     wire = newWire();
     groups = new LoopGroups(dispatcher, this::unknownGroup);
     groups.onBreakdown(this::broke);
-    snapshots = ports.snapshots().open(loop, groups, this::range);
+    snapshots = ports.snapshots().open(loop, groups, this::region);
     clock = new GroupClock(loop, ports.config().tickMillis());
     notices = new RemovalNotices(loop, transport, groups, new Removal());
     groups.tellDeparted(notices);
     newPeers = new NewPeers(new NewPeers.Environment(loop, transport, groups), host::known, this::createPeer);
     garbage = new GarbagePasses(loop, host);
+    merged = new MergedReplicas(loop, host, questions, absorber, destroyer);
     busyTime = new BusyTime(loop, () -> ports.links().busyNanos(loop), ports.timings().apply(loop));
     handle(RequestKind.SNAPSHOT, snapshots);
     handle(RequestKind.DEPARTURE, notices);
@@ -121,7 +128,7 @@ public final class StoreLoop {
   /** Any thread. */
   ReplicaFactory.Assignment assign(Region region, RaftGroup.Identity identity) {
     SnapshotPort port = snapshots.port(new RegionSnapshotSource(region, identity.addresses()),
-        new ReplicaRestore(ports.storage().engine(), host, region.id()));
+        new ReplicaRestore(ports.storage().engine(), host, absorber, region.id()));
     return new ReplicaFactory.Assignment(
         new RegionHost.Environment(ports.probe().identity(identity), loop, wire, port, timestamps), busyTime,
         ports.fastRandom().get());
@@ -162,9 +169,9 @@ public final class StoreLoop {
     ports.probe().closed(replica.id());
   }
 
-  private KeyRange range(long region) {
-    RegionHost.Hosted hosted = regions.get(region);
-    return hosted == null ? null : hosted.region().range();
+  private Region region(long id) {
+    RegionHost.Hosted hosted = regions.get(id);
+    return hosted == null ? null : hosted.region();
   }
 
   /** Tells the sender of a message if its addressee was removed or is broken. A message never creates a replica. */
@@ -203,6 +210,9 @@ public final class StoreLoop {
     if (ports.probe().performs(CoreProbe.Duty.CHECK_LIVENESS)) groups.look(some, reaches);
     if (ports.probe().performs(CoreProbe.Duty.NOTIFY_REMOVED_PEERS)) notices.tick(some);
     if (ports.probe().performs(CoreProbe.Duty.CREATE_PEERS)) newPeers.tick(some, reaches);
+    if (ports.probe().performs(CoreProbe.Duty.REMOVE_MERGED_REPLICAS)) merged.look(due);
+    if (index == 0) merged.lookAtBroken(store.quarantine().all());
+    for (RegionHost.Hosted region : due) region.guard().run(region.executor()::gatherReminders);
     garbage.look(due, regions.size());
     return due;
   }

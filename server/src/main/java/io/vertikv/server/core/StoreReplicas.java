@@ -1,6 +1,7 @@
 package io.vertikv.server.core;
 
 import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RegionWatcher;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -10,10 +11,12 @@ import io.vertikv.txn.route.RoutedGateway;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -37,6 +40,7 @@ public final class StoreReplicas implements Replicas {
 
   private static final int REGIONS_PER_MILLI = 100;
 
+  private static final int SUCCESSORS_MAX = 1024;
   private static final Listener NOBODY = new Listener() {
     @Override
     public void begins(RegionHost.Hosted region) {}
@@ -49,6 +53,8 @@ public final class StoreReplicas implements Replicas {
   private final RouteCache routes;
   private final Access entrance;
   private final Map<Long, Held> held = new ConcurrentHashMap<>();
+  /** Of the regions that were merged here last, for stores whose routes still name them. */
+  private final SequencedMap<Long, RegionFailure> successors = new LinkedHashMap<>();
   private Listener listener = NOBODY;
   private Consumer<List<RegionHost.Hosted>> heard = changed -> {};
   private Consumer<RegionHost.Hosted> leaves = region -> {};
@@ -85,7 +91,19 @@ public final class StoreReplicas implements Replicas {
 
   void remove(long region) {
     Held replica = held.remove(region);
-    if (replica != null) leaves.accept(replica.hosted);
+    if (replica == null) return;
+    replica.hosted.executor().successor().ifPresent(successor -> remember(region, successor));
+    leaves.accept(replica.hosted);
+  }
+
+  private synchronized void remember(long region, RegionFailure successor) {
+    successors.put(region, successor);
+    if (successors.size() > SUCCESSORS_MAX) successors.pollFirstEntry();
+  }
+
+  @Override
+  public synchronized RegionFailure absence(long region) {
+    return successors.getOrDefault(region, Replicas.super.absence(region));
   }
 
   @Override

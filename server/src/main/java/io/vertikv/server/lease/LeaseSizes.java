@@ -20,8 +20,8 @@ public final class LeaseSizes {
   /** The automatic limit is never lower: a disk that others have filled does not end a lease that would free next to nothing. */
   private static final long AUTO_BYTES_MIN = 64 << 20;
 
-  /** A replica that has leases. */
-  public record Replica(KeyRange range, RetentionLeases leases) {}
+  /** A replica that has leases. @param changeLogs the keys at which they lie */
+  public record Replica(KeyRange range, List<byte[]> changeLogs, RetentionLeases leases) {}
 
   private final ToLongFunction<KeyRange> historyBytes;
   /** For each snapshot lease, the least that replaced versions have taken during its life. */
@@ -51,7 +51,7 @@ public final class LeaseSizes {
           : 0;
       for (RetentionLease lease : replica.leases.all()) {
         from.merge(lease.name(), lease.fromTs(), Math::min);
-        bytes.merge(lease.name(), changeBytes(replica.range, lease), Long::sum);
+        bytes.merge(lease.name(), changeBytes(replica, lease), Long::sum);
         if (lease.kinds().contains(RetentionLease.Kind.SNAPSHOT)) versions.merge(lease.name(), versionBytes, Long::sum);
       }
     }
@@ -61,9 +61,9 @@ public final class LeaseSizes {
         .sorted(Comparator.comparingLong(LeaseReadings.Usage::bytes).reversed()).toList();
   }
 
-  private long changeBytes(KeyRange region, RetentionLease lease) {
-    return lease.kinds().contains(RetentionLease.Kind.CHANGES)
-        ? historyBytes.applyAsLong(ChangeLog.between(region, lease.fromTs(), Long.MAX_VALUE - 1))
-        : 0;
+  private long changeBytes(Replica replica, RetentionLease lease) {
+    if (!lease.kinds().contains(RetentionLease.Kind.CHANGES)) return 0;
+    return replica.changeLogs.stream()
+        .mapToLong(log -> historyBytes.applyAsLong(ChangeLog.between(log, lease.fromTs(), Long.MAX_VALUE - 1))).sum();
   }
 }

@@ -42,7 +42,8 @@ final class StoreLeases {
     List<LeaseSizes.Replica> leased = new ArrayList<>();
     for (RegionHost.Hosted region : regions) {
       RetentionLeases leases = region.executor().leases().at(nowMillis);
-      if (!leases.isEmpty()) leased.add(new LeaseSizes.Replica(region.region().range(), leases));
+      if (!leases.isEmpty())
+        leased.add(new LeaseSizes.Replica(region.region().range(), region.executor().changeLogs(), leases));
     }
     disk.workers().execute(() -> measure(leased));
   }

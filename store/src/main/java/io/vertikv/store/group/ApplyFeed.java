@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /**
  * Hands committed entries to the state machine, in order and each once, and only as many as it may have under way. Those
  * still held go from memory; the others (found at the start, or dropped to save memory) are read from the log by the
- * apply worker.
+ * apply worker. An {@link ApplyGate} can hold an entry back.
  *
  * <pre>
  *   applied ≤ handed ≤ committed
@@ -32,7 +32,7 @@ final class ApplyFeed {
   private final ArrayDeque<Task> underWay = new ArrayDeque<>();
   private final Consumer<List<LogEntry>> recorded;
   private final ApplyTarget recorder = new Recorder();
-  private final ApplyTarget replayer = new Replayer();
+  private final Replayer replayer = new Replayer();
   private long bytesUnderWay;
   private long committed;
   private long handed;
@@ -40,6 +40,12 @@ final class ApplyFeed {
   /** Up to here the worker was told to hurry. */
   private long hurried;
   private boolean stopped;
+  private ApplyGate gate = ApplyGate.NONE;
+  /** The next entry, which waits at the gate; null: none does. */
+  private LogEntry gated;
+  private boolean preparing;
+  /** The worker may stop at the gate anywhere up to here, so nothing is handed over behind it. */
+  private long replayedUntil;
 
   /** @param recorded hears of committed entries with memberships among them, once these are in the engine; on the loop */
   ApplyFeed(long group, GroupHost host, RaftGroup.Machine machine, ApplyWorker.Past log, HeldEntries held,
@@ -54,10 +60,12 @@ final class ApplyFeed {
     restart(machine.appliedIndex());
   }
 
+  void gate(ApplyGate before) { gate = before; }
+
   long applied() { return applied; }
 
   /** Nothing is under way in the state machine. */
-  boolean idle() { return underWay.isEmpty(); }
+  boolean idle() { return underWay.isEmpty() && (gated == null || stopped); }
 
   /** The state machine is so far behind that what waits for it should not grow. */
   boolean full() {
@@ -94,17 +102,46 @@ final class ApplyFeed {
 
   private void feed() {
     GroupLimits limits = host.limits();
-    while (!stopped && handed < committed && underWay.size() < limits.applyTasksMax()
-        && bytesUnderWay < limits.applyBytesMax()) {
+    while (!stopped && handed < committed && gated == null && applied >= replayedUntil
+        && underWay.size() < limits.applyTasksMax() && bytesUnderWay < limits.applyBytesMax()) {
       if (handed + 1 < held.firstIndex()) replay(Math.min(committed, held.firstIndex() - 1));
       else handOver(limits.applyBytesMax());
     }
     if (full()) hurry();
+    if (gated == null || preparing || !underWay.isEmpty()) return;
+    preparing = true;
+    // In a task of its own, so that the state machine has taken up all earlier entries.
+    host.loop().execute(() -> {
+      if (!stopped) gate.prepare(gated, this::pass);
+    });
+  }
+
+  private void pass() {
+    if (stopped) return;
+    LogEntry entry = gated;
+    gated = null;
+    preparing = false;
+    if (held.firstIndex() == entry.index()) held.removeFirst();
+    hand(List.of(entry), entry.sizeBytes());
+    hurry();
+    feed();
+  }
+
+  /** A replay has ended before this entry. */
+  private void replayStopped(LogEntry entry) {
+    underWay.clear();
+    bytesUnderWay = 0;
+    handed = entry.index() - 1;
+    hurried = handed;
+    replayedUntil = handed;
+    gated = entry;
+    feed();
   }
 
   private void replay(long last) {
     long first = handed + 1;
     handed = last;
+    replayedUntil = last;
     // Read piece by piece by the worker: nothing of it is in memory now.
     underWay.add(new Task(last, 0));
     host.apply().replay(replayer, host.loop(), log, first, last);
@@ -115,10 +152,19 @@ final class ApplyFeed {
     List<LogEntry> entries = new ArrayList<>(count);
     long bytes = 0;
     for (int i = 0; i < count && bytes < bytesMax; i++) {
-      LogEntry entry = held.removeFirst();
+      LogEntry entry = held.at(held.firstIndex());
+      if (gate.stopsAt(entry)) {
+        gated = entry;
+        break;
+      }
+      held.removeFirst();
       bytes += entry.sizeBytes();
       entries.add(entry);
     }
+    if (!entries.isEmpty()) hand(entries, bytes);
+  }
+
+  private void hand(List<LogEntry> entries, long bytes) {
     handed += entries.size();
     bytesUnderWay += bytes;
     underWay.add(new Task(handed, bytes));
@@ -129,7 +175,13 @@ final class ApplyFeed {
   }
 
   /** The worker, which has the entries, writes memberships too; who hears of them is told here. */
-  private final class Replayer implements ApplyTarget {
+  private final class Replayer implements ApplyWorker.Replay {
+    @Override
+    public boolean stopsAt(LogEntry entry) { return gate.stopsAt(entry); }
+
+    @Override
+    public void stopped(LogEntry before) { replayStopped(before); }
+
     @Override
     public void apply(List<LogEntry> entries, EngineBatch batch) { target.apply(entries, batch); }
 

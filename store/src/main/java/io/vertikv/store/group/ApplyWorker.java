@@ -65,6 +65,24 @@ public final class ApplyWorker {
   /** What a group's log holds, as its members are to know it. */
   record Past(GroupLog log, LostPeers lost) {}
 
+  /** The target of entries that are read from the log. */
+  interface Replay extends ApplyTarget {
+    /** On the apply thread. True: the replay ends before this entry. */
+    boolean stopsAt(LogEntry entry);
+
+    /** On the loop, after {@link #applied} for all earlier entries. */
+    void stopped(LogEntry before);
+  }
+
+  /** Tells of the end of a replay, in order with what was applied. */
+  private record Stopped(Replay replay) implements ApplyTarget {
+    @Override
+    public void apply(List<LogEntry> entries, EngineBatch batch) {}
+
+    @Override
+    public void applied(List<LogEntry> entries) { replay.stopped(entries.getFirst()); }
+  }
+
   /** Why the lane sleeps. After each pause it comes back by itself. */
   private enum Pause {
     NONE, GATHERING, RESTING
@@ -74,7 +92,7 @@ public final class ApplyWorker {
 
   private record Applied(ApplyTarget target, Loop loop, List<LogEntry> entries) implements Task {}
 
-  private record Replayed(ApplyTarget target, Loop loop, Past past, long next, long last) implements Task {}
+  private record Replayed(Replay target, Loop loop, Past past, long next, long last) implements Task {}
 
   private record Stop() implements Task {}
 
@@ -111,7 +129,7 @@ public final class ApplyWorker {
   }
 
   /** Reads committed entries from the log and applies them. */
-  void replay(ApplyTarget target, Loop loop, Past past, long first, long last) {
+  void replay(Replay target, Loop loop, Past past, long first, long last) {
     add(new Replayed(target, loop, past, first, last));
   }
 
@@ -192,12 +210,24 @@ public final class ApplyWorker {
   private void replay(Replayed task) {
     List<LogEntry> entries = new ArrayList<>();
     GroupLog log = task.past().log();
+    LogEntry stop = null;
     for (StoredEntry stored : log.entries(task.next(), task.last() + 1, REPLAY_BYTES)) {
-      entries.add(task.past().lost().entry(stored));
+      LogEntry entry = task.past().lost().entry(stored);
+      if (task.target().stopsAt(entry)) {
+        stop = entry;
+        break;
+      }
+      entries.add(entry);
     }
-    GroupRecord.put(log.id(), entries, batch);
-    task.target().apply(entries, batch);
-    done.add(new Applied(task.target(), task.loop(), entries));
+    if (!entries.isEmpty()) {
+      GroupRecord.put(log.id(), entries, batch);
+      task.target().apply(entries, batch);
+      done.add(new Applied(task.target(), task.loop(), entries));
+    }
+    if (stop != null) {
+      done.add(new Applied(new Stopped(task.target()), task.loop(), List.of(stop)));
+      return;
+    }
     long next = entries.getLast().index() + 1;
     if (next <= task.last()) replaying = new Replayed(task.target(), task.loop(), task.past(), next, task.last());
   }

@@ -1,14 +1,16 @@
 package io.vertikv.store.group;
 
 import io.vertikv.raft.RaftStatus;
+import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.MembershipCodec;
 import io.vertikv.raft.message.InstallSnapshot;
 import io.vertikv.raft.message.SnapshotMark;
 import io.vertikv.raft.ready.SnapshotNeed;
-import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.region.Region;
+import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.snapshot.RegionPoint;
@@ -46,6 +48,13 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
 
   /** What a state machine does while its state in the engine is replaced; on the loop but where it says otherwise. */
   public interface Replica {
+    /**
+     * First: frees the part of the snapshot's range that other replicas of this store have.
+     *
+     * @param made told once; false: it cannot be done now, and nothing else follows
+     */
+    default void makeRoom(RegionRecord wanted, Consumer<Boolean> made) { made.accept(true); }
+
     /** Stops using the state in the engine; {@code quiet} runs once nothing is under way there either. */
     void suspend(Runnable quiet);
 
@@ -59,10 +68,10 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
     void resume();
   }
 
-  /** Which part of the key space a replica of this store may fill. */
+  /** The regions of this store. */
   public interface Bounds {
     /** Null: the group is no region's, or is not here. */
-    KeyRange of(long group);
+    Region of(long group);
   }
 
   /**
@@ -196,9 +205,21 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
     if (group.leads()) return Optional.of("the replica here leads");
     if (offered.manifest().point().last().index() <= group.commitIndex())
       return Optional.of("the replica here knows what is committed up to " + group.commitIndex());
-    KeyRange own = bounds.of(id);
-    if (own != null && !own.contains(offered.manifest().point().range()))
-      return Optional.of("the replica here has " + own + " and not " + offered.manifest().point().range());
+    Region own = bounds.of(id);
+    RegionPoint point = offered.manifest().point();
+    return own == null
+        ? Optional.empty()
+        : misfit(group, own, new RegionRecord(point.range(), point.epoch()), mark(point).membership());
+  }
+
+  /** Why a region's replica must not take a snapshot of this range and membership; empty: it may. */
+  public static Optional<String> misfit(RaftGroup group, Region own, RegionRecord offered, Membership members) {
+    // Only a merge makes a range larger. What a split has taken away may belong to another replica by now.
+    if (!own.range().contains(offered.range()) && offered.epoch().version() <= own.epoch().version())
+      return Optional.of("the replica here has " + own.range() + " and not " + offered.range());
+    // The log between such a snapshot and the peer's arrival may hold a merge with a region that was never here.
+    if (group.isEmpty() && !members.contains(group.peer()))
+      return Optional.of("the snapshot is from before peer " + group.peer() + " joined");
     return Optional.empty();
   }
 
@@ -254,7 +275,21 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
     public void restore(RaftGroup group, SnapshotMark mark, RestoreListener done) {
       sender.cancelRegion(group.id());
       SnapshotId id = new SnapshotId(group.id(), mark.last());
-      replica.suspend(() -> receiver.restore(id, outcome -> ended(id, outcome, done)));
+      Runnable restore = () -> replica.suspend(() -> receiver.restore(id, outcome -> ended(id, outcome, done)));
+      Optional<RegionPoint> point = receiver.point(id);
+      if (point.isEmpty()) {
+        restore.run();
+        return;
+      }
+      replica.makeRoom(new RegionRecord(point.get().range(), point.get().epoch()), made -> {
+        if (made) restore.run();
+        else place.loop().execute(() -> lacksRoom(id, done));
+      });
+    }
+
+    private void lacksRoom(SnapshotId id, RestoreListener done) {
+      receiver.discard(id);
+      ended(id, new RestoreOutcome.Unchanged("other replicas of this store have some of its range"), done);
     }
 
     private void arrived(RaftGroup group, long peer, long index) {

@@ -6,6 +6,7 @@ import io.vertikv.raft.RestoredState;
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.HardState;
 import io.vertikv.raft.log.LogEntry;
+import io.vertikv.raft.log.LogMark;
 import io.vertikv.raft.log.Payload;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.MembershipChange;
@@ -51,6 +52,14 @@ import java.util.random.RandomGenerator;
  */
 public final class RaftGroup implements AckTarget {
   private static final long NANOS_PER_MILLI = 1_000_000;
+  /** A question to all peers, for the commit index that it carries. */
+  private static final GroupRead NOBODY = new GroupRead() {
+    @Override
+    public void readable() {}
+
+    @Override
+    public void failed() {}
+  };
 
   /**
    * Identity and place of a replica.
@@ -103,6 +112,9 @@ public final class RaftGroup implements AckTarget {
   private BooleanSupplier needsEngine = () -> true;
   /** Null: nobody waits for copies. */
   private Runnable copied;
+  /** Null: nobody watches the turns. */
+  private Runnable turned;
+  private BooleanSupplier mayChangeMembers = () -> true;
 
   /** @param log the group's part of the store's log; read here, so call this where blocking is allowed */
   public RaftGroup(GroupHost host, Identity identity, Machine machine, GroupLog log, RandomGenerator random) {
@@ -147,6 +159,12 @@ public final class RaftGroup implements AckTarget {
    * @param unless true while the state machine waits for them; asked at each {@link #pump}
    */
   public void writeBehind(BooleanSupplier unless) { needsEngine = unless; }
+
+  /** Before the start. */
+  public void gate(ApplyGate gate) { applyFeed.gate(gate); }
+
+  /** Before the start: the state machine can keep the membership as it is for a while. */
+  public void changeMembersOnly(BooleanSupplier when) { mayChangeMembers = when; }
 
   /** True until its first snapshot is in place. */
   public boolean isEmpty() { return awaitsSnapshot; }
@@ -247,7 +265,7 @@ public final class RaftGroup implements AckTarget {
   public ProposeOutcome proposeMembership(List<PeerChange> steps, PeerAddresses after) {
     stir();
     used();
-    if (node.isLeader() && !peers.isCommitted(node.membership()))
+    if (node.isLeader() && !(peers.isCommitted(node.membership()) && mayChangeMembers.getAsBoolean()))
       return new ProposeOutcome.Dropped(DropReason.CHANGE_IN_PROGRESS);
     PeerAddresses named = peers.withoutStrangers(after, node.membership(), steps);
     if (!named.fits()) return new ProposeOutcome.Dropped(DropReason.INVALID_CHANGE);
@@ -265,6 +283,17 @@ public final class RaftGroup implements AckTarget {
     stir();
     used();
     node.readIndex(read);
+  }
+
+  /** The leader tells its followers now what is committed. Call {@link #pump} at the end of the turn. */
+  public void announceCommit() { read(NOBODY); }
+
+  /** See {@link RaftNode#reportCommitted}. */
+  public boolean reportCommitted(LogMark entry) {
+    stir();
+    boolean has = node.reportCommitted(entry);
+    pump();
+    return has;
   }
 
   /** Begins to hand leadership to a voter; false when this replica does not lead or cannot do it now. */
@@ -421,6 +450,23 @@ public final class RaftGroup implements AckTarget {
     copied = task;
   }
 
+  /** The task runs at the end of each turn; it must not {@link #pump}. Null: nobody wants to know. */
+  public void onTurn(Runnable task) {
+    turned = task;
+  }
+
+  /** Whether this replica leads and every peer has the log up to this committed index. */
+  public boolean allHave(long index) {
+    return node.copies(index) == node.membership().peers().size() && brokenPeers().isEmpty();
+  }
+
+  /** Whether this replica leads and knows that a peer is unreachable. */
+  public boolean missesAPeer() {
+    PeerSet members = node.membership().peers();
+    for (int i = 0; i < members.size(); i++) if (members.at(i) != peer() && node.misses(members.at(i))) return true;
+    return false;
+  }
+
   public Membership membership() { return node.membership(); }
 
   public RaftStatus status() { return node.status(); }
@@ -453,6 +499,7 @@ public final class RaftGroup implements AckTarget {
     while (!retired && node.hasReady()) handle(node.ready());
     if (!applyFeed.idle() && (!reads.isEmpty() || restoring() || needsEngine.getAsBoolean())) applyFeed.hurry();
     if (copied != null) copied.run();
+    if (turned != null) turned.run();
   }
 
   /**

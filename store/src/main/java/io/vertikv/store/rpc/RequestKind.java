@@ -20,7 +20,9 @@ public enum RequestKind {
   /** Whether all that a store has acknowledged is on its disk. */
   SYNCED(16),
   /** Who the users are. */
-  USERS(17);
+  USERS(17),
+  /** Whether a region is merged into its left neighbour, or shall be. */
+  MERGE(25);
 
   private final int code;
 

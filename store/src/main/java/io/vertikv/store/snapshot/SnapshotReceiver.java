@@ -85,6 +85,12 @@ public final class SnapshotReceiver {
     else place.loop().execute(() -> done.accept(new RestoreOutcome.Unchanged("there is no " + snapshot)));
   }
 
+  /** What a snapshot that waits to be restored holds; empty: there is none. */
+  public Optional<RegionPoint> point(SnapshotId snapshot) {
+    return Optional.ofNullable(byRegion.get(snapshot.region())).filter(known -> known.isReady(snapshot))
+        .map(known -> known.manifest().point());
+  }
+
   /** The replica does not want it. */
   public void discard(SnapshotId snapshot) {
     IncomingSnapshot known = byRegion.get(snapshot.region());

@@ -58,8 +58,14 @@ class ApplyWorkerTest {
         });
   }
 
-  private ApplyTarget target(int value) {
-    return new ApplyTarget() {
+  private ApplyWorker.Replay target(int value) {
+    return new ApplyWorker.Replay() {
+      @Override
+      public boolean stopsAt(LogEntry entry) { return false; }
+
+      @Override
+      public void stopped(LogEntry before) { throw new AssertionError(before); }
+
       @Override
       public void apply(List<LogEntry> entries, EngineBatch batch) {
         batch.put(Family.META, KEY, new byte[]{(byte) value});

@@ -568,7 +568,7 @@ final class GatheredTx extends BufferedTx {
   public long expiryMillis() { return nowMillis(); }
 
   @Override
-  public Cursor changes(long afterTs) { throw new IllegalStateException("changes are read up to a timestamp"); }
+  public Cursor changes(byte[] from, long afterTs) { throw new IllegalStateException("changes are read up to a timestamp"); }
 
   @Override
   public RetentionLeases leases() { return RetentionLeases.NONE; }

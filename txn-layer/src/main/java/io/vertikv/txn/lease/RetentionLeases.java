@@ -48,6 +48,12 @@ public record RetentionLeases(List<RetentionLease> all) {
     return new RetentionLeases(Stream.concat(without(lease.name()).all.stream(), Stream.of(lease)).toList());
   }
 
+  /** Of a region and its right neighbour together. Commands on leases go from left to right, so of two namesakes the left one is newer. */
+  public RetentionLeases with(RetentionLeases right) {
+    return new RetentionLeases(
+        Stream.concat(all.stream(), right.all.stream().filter(lease -> find(lease.name()).isEmpty())).toList());
+  }
+
   public RetentionLeases without(Bytes name) {
     return new RetentionLeases(all.stream().filter(lease -> !lease.name().equals(name)).toList());
   }

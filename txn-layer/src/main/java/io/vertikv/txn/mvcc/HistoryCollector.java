@@ -1,6 +1,7 @@
 package io.vertikv.txn.mvcc;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.OrderedBytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.EngineReader;
@@ -35,6 +36,10 @@ public final class HistoryCollector {
       boolean found = versions.seek(next);
       for (int i = 0; found && i < versionsMax && drops.sizeBytes() < DROPPED_BYTES_MAX; i++) {
         byte[] version = versions.key();
+        if (HistoryKeys.isChange(version)) {
+          found = versions.seek(HistoryKeys.of(OrderedBytes.unescape(version, 0), 1));
+          continue;
+        }
         if (HistoryKeys.untilTs(version) <= safePoint) drops.delete(Family.HISTORY, version);
         found = versions.next();
       }

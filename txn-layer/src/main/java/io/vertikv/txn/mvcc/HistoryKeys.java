@@ -26,6 +26,11 @@ public final class HistoryKeys {
     return new ByteReader(historyKey, historyKey.length - TS_BYTES, TS_BYTES).u64();
   }
 
+  /** True for a record of a change log, which lies among the versions once its region was merged. */
+  static boolean isChange(byte[] historyKey) {
+    return OrderedBytes.endOf(historyKey, 0) + TS_BYTES < historyKey.length;
+  }
+
   /** The versions of a key that are seen at this timestamp or later. */
   static KeyRange seenSince(byte[] key, long ts) {
     return new KeyRange(of(key, ts + 1), of(key, -1));

@@ -72,12 +72,14 @@ public final class PastCursor implements Cursor {
     private final EngineCursor entries;
     private final UnaryOperator<byte[]> keyOf;
     private final byte[] end;
+    private final boolean history;
     private boolean started;
     private byte[] key;
 
     Keys(Family family, KeyRange range, UnaryOperator<byte[]> keyOf) {
       this.entries = reader.cursor(family, range, ReadTier.DISK);
       this.keyOf = keyOf;
+      this.history = family == Family.HISTORY;
       this.end = range.unbounded() ? MvccCursor.BEHIND_ALL : range.end();
     }
 
@@ -93,7 +95,20 @@ public final class PastCursor implements Cursor {
           ? entries.next()
           : started ? entries.previous() : entries.seekBack(end);
       started = true;
+      if (there && history && HistoryKeys.isChange(entries.key())) there = passChanges();
       key = there ? keyOf.apply(entries.key()) : null;
+    }
+
+    /** A change log may be long, and holds no version. */
+    private boolean passChanges() {
+      boolean there = true;
+      while (there && HistoryKeys.isChange(entries.key())) {
+        byte[] start = OrderedBytes.unescape(entries.key(), 0);
+        there = direction == Direction.FORWARD
+            ? entries.seek(HistoryKeys.of(start, 1))
+            : entries.seekBack(HistoryKeys.of(start, 0));
+      }
+      return there;
     }
 
     void close() { entries.close(); }

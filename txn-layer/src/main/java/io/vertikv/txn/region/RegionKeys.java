@@ -14,6 +14,8 @@ import java.util.Arrays;
  * META  r | region u64 | 02                 floors of forgotten requests
  * META  r | region u64 | 03 | index u64     remembered requests of a log entry
  * META  r | region u64 | 04                 partitions of its reminders, where it has several
+ * META  r | region u64 | 05                 what its log says about merges
+ * META  r | region u64 | 06                 change logs of regions that it has taken over
  * TTL   esc(partition) | due ms u64 | key   reminder; empty value
  * </pre>
  *
@@ -46,6 +48,10 @@ public final class RegionKeys {
   }
 
   public static byte[] partitions(long region) { return new ByteWriter(16).u8('r').u64(region).u8(4).toByteArray(); }
+
+  public static byte[] mergeState(long region) { return new ByteWriter(16).u8('r').u64(region).u8(5).toByteArray(); }
+
+  public static byte[] inheritedLogs(long region) { return new ByteWriter(16).u8('r').u64(region).u8(6).toByteArray(); }
 
   /** All reminders of the keys of a region. */
   public static KeyRange reminders(KeyRange region) {

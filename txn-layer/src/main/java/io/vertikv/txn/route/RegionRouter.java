@@ -320,7 +320,9 @@ public final class RegionRouter implements RegionGateway {
       boolean resettled = lane != null && lane.underWay() > 1 && lane.settings() != pending.settings;
       // Who names the first and the last key means all between them, those that are known too.
       boolean lost = many && owner == null;
-      alone = several || lost || resettled || pending.mayNeedOtherKeys();
+      // After a merge, keys between those that it names may still stand in the line of the region that they were in.
+      boolean spansOldLine = (none || many) && !leaving.isEmpty();
+      alone = several || lost || resettled || spansOldLine || pending.mayNeedOtherKeys();
     }
 
     @Override

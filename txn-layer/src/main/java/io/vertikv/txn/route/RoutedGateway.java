@@ -537,6 +537,8 @@ public final class RoutedGateway implements RegionGateway {
   private void tick() {
     timer = null;
     expire();
+    // A merged region has no leader to wait for, and another loop may have learned that.
+    if (moves != null && state == State.RESTING) moves.learned(List.of());
     if (state == State.RESTING) trackLeader(true);
     if (state != State.FLOWING && line.count() > 0 && timer == null) arm();
     flushSender();

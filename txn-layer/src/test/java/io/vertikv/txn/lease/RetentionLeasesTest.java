@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
-import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.change.ChangeLog;
 import java.util.HexFormat;
 import java.util.Set;
@@ -28,7 +27,7 @@ class RetentionLeasesTest {
         HexFormat.of().formatHex(out.toByteArray()));
     assertEquals(TWO, RetentionLeases.readFrom(new ByteReader(out.toByteArray())));
     assertEquals("6b0001" + "0000000000000000" + "0000000000000005" + "0000000000000002",
-        HexFormat.of().formatHex(ChangeLog.key(new KeyRange(new byte[]{'k'}, new byte[0]), 5, 2)));
+        HexFormat.of().formatHex(ChangeLog.key(new byte[]{'k'}, 5, 2)));
   }
 
   @Test

@@ -133,6 +133,7 @@ public final class SimNemesis {
     if (chance(profile.change)) change(group);
     if (chance(profile.split())) split(leader);
     if (chance(profile.move())) move(leader);
+    if (profile.merge() > 0 && chance(profile.merge())) merge(leader);
     if (group.status().quiesced()) cluster.trace().note(store, "sleeps", group.term(), 0);
   }
 
@@ -170,6 +171,15 @@ public final class SimNemesis {
 
       @Override
       public void unknown() { cluster.trace().note(store, "does not know whether it has split", region, 0); }
+    });
+  }
+
+  /** Whatever else is happening to the two regions. */
+  private void merge(SimReplica leader) {
+    long left = cluster.ledger().reference().leftOf(leader.executor().region().range());
+    if (left == 0) return;
+    leader.loop().execute(() -> {
+      if (leader.executor().mergeInto(left) == null) leader.store().trace("begins a merge", leader.region(), left);
     });
   }
 

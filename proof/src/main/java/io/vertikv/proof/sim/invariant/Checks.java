@@ -133,6 +133,7 @@ public final class Checks {
         RegionLedger agreed = ledger.of(replica.region());
         check(agreed.hasBeenApplied(index), "the engine of store %s has applied %s of region %s, nobody else has",
             replica.store().id(), index, replica.region());
+        if (!ledger.reference().hasDigestAt(replica.region(), index)) continue;
         KeyRange range = RegionRecord.read(engine, replica.region()).orElseThrow().range();
         check(RegionDigest.of(engine, replica.region(), range) == ledger.reference().digestAt(replica.region(), index),
             "the engine of store %s does not hold what the log of region %s makes of nothing up to %s",

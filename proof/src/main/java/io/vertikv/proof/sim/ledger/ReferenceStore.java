@@ -50,6 +50,7 @@ public final class ReferenceStore {
   private final RegionConfig config;
   private final ChangeFormat format;
   private final Map<Long, Copy> copies = new TreeMap<>();
+  private final Map<Long, Copy> merged = new TreeMap<>();
   private final Set<SharedSettings> settings = new HashSet<>(Set.of(SharedSettings.NONE));
 
   private final class Copy {
@@ -110,7 +111,12 @@ public final class ReferenceStore {
 
   private List<Long> born() {
     List<Long> born = new ArrayList<>();
-    RegionRecord.all(engine).forEach((id, record) -> {
+    Map<Long, RegionRecord> all = RegionRecord.all(engine);
+    copies.forEach((id, copy) -> {
+      if (!all.containsKey(id)) merged.put(id, copy);
+    });
+    copies.keySet().retainAll(all.keySet());
+    all.forEach((id, record) -> {
       if (copies.containsKey(id)) return;
       copies.put(id, new Copy(id, record));
       born.add(id);
@@ -135,12 +141,28 @@ public final class ReferenceStore {
 
   /** What a region's replicas begin with: everything up to here is its parent's. */
   long base(long region) {
-    return copies.get(region).base;
+    return copy(region).base;
+  }
+
+  private Copy copy(long region) { return copies.getOrDefault(region, merged.get(region)); }
+
+  boolean isMerged(long region) { return merged.containsKey(region); }
+
+  /** False for entries of a region that were applied only after it was merged. */
+  public boolean hasDigestAt(long region, long index) {
+    return index - copy(region).base < copy(region).digests.size();
+  }
+
+  /** The region that ends where this one begins; 0: there is none. */
+  public long leftOf(KeyRange range) {
+    for (Copy each : copies.values())
+      if (range.start().length > 0 && Arrays.equals(each.record.range().end(), range.start())) return each.region;
+    return 0;
   }
 
   /** What an engine must hold of the region that has applied that far; somebody has. */
   public long digestAt(long region, long index) {
-    Copy copy = copies.get(region);
+    Copy copy = copy(region);
     return copy.digests.get((int) (index - copy.base));
   }
 

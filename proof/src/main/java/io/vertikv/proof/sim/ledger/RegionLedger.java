@@ -11,6 +11,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.raftlog.GroupLog;
+import io.vertikv.txn.region.merge.MergeEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,6 +53,17 @@ public final class RegionLedger {
     child.lastCommitTs = lastCommitTs;
     child.lastClockMillis = lastClockMillis;
     return child;
+  }
+
+  void takeOver(RegionLedger right) {
+    lastCommitTs = Math.max(lastCommitTs, right.lastCommitTs);
+    lastClockMillis = Math.max(lastClockMillis, right.lastClockMillis);
+  }
+
+  /** A frozen region may still get leaders, and refuse to take over its own right neighbour. */
+  static boolean leavesFrozen(LogEntry entry) {
+    return entry.kind() == EntryKind.NO_OP
+        || entry.kind() == EntryKind.COMMAND && bytes(entry).array()[0] == MergeEntry.CANCEL;
   }
 
   public long region() { return region; }
@@ -125,12 +137,13 @@ public final class RegionLedger {
 
   /**
    * R1: log order is timestamp order; and the region's clock, by which keys expire, stands still rather than going back.
-   * Every write of a region begins with its version, its commit timestamp and that clock; a split and what prepares it have none.
+   * Every write of a region begins with its version, its commit timestamp and that clock; splits and merges have none.
    */
   private void mustBeLater(LogEntry entry) {
     ByteReader in = new ByteReader(bytes(entry).array());
     int version = in.u8();
     if (version == SPLIT || version == DIVISION || version == WEIGHED_DIVISION) return;
+    if (MergeEntry.isOne(bytes(entry).array())) return;
     if (version == WITH_REGION_VERSION) in.varint();
     long commitTs = in.u64();
     check(commitTs > lastCommitTs, "entry %s has timestamp %s, an earlier one %s", entry.index(), commitTs,

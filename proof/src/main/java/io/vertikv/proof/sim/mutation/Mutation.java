@@ -15,6 +15,7 @@ import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.merge.MergeHost;
 import io.vertikv.txn.route.RouteConfig;
 import io.vertikv.txn.route.wire.OperationReader;
 import java.util.List;
@@ -332,6 +333,46 @@ public enum Mutation {
     @Override
     public FaultProfile.Need needs() { return FaultProfile.Need.CRASHED_SPLITS; }
   },
+  /** A region is merged though one of its replicas has not logged the freeze. */
+  MERGE_WITHOUT_ALL_REPLICAS {
+    @Override
+    public MergeHost merges(MergeHost host) { return new MergeSabotage(host, MergeSabotage.Fault.ALWAYS_COMMITS); }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
+  },
+  /** A frozen region thaws when the left one does not answer. */
+  THAW_WITHOUT_ANSWER {
+    @Override
+    public MergeHost merges(MergeHost host) { return new MergeSabotage(host, MergeSabotage.Fault.THAWS_UNASKED); }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
+  },
+  /** A store applies a merge without waiting for its right replica, or closing it. */
+  MERGED_REPLICA_LEFT_OPEN {
+    @Override
+    public MergeHost merges(MergeHost host) { return new MergeSabotage(host, MergeSabotage.Fault.RIGHT_LEFT_OPEN); }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
+  },
+  /** A replica that has missed the merge of its region never asks. */
+  MERGED_REPLICAS_KEPT {
+    @Override
+    public boolean keepsMergedReplicas() { return true; }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
+  },
+  /** A snapshot from after a merge is installed beside the replicas that it covers. */
+  SNAPSHOT_OVER_OPEN_REPLICAS {
+    @Override
+    public boolean snapshotsIgnoreCoveredReplicas() { return true; }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
+  },
   /** Nobody tells a replica that it was removed. */
   DEPARTED_NEVER_TOLD {
     @Override
@@ -536,6 +577,12 @@ public enum Mutation {
   public LogSink sink(LogSink sink, SegmentedLog log) { return sink; }
 
   public LogDevice device(LogDevice device) { return device; }
+
+  public MergeHost merges(MergeHost host) { return host; }
+
+  public boolean keepsMergedReplicas() { return false; }
+
+  public boolean snapshotsIgnoreCoveredReplicas() { return false; }
 
   public Transport transport(Transport transport, long self, MutatedReplica.Finder cluster) { return transport; }
 

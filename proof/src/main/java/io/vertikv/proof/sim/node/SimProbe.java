@@ -28,6 +28,10 @@ import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.apply.RegionMachine;
 import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.merge.MergeAnswer;
+import io.vertikv.txn.region.merge.MergeEntry;
+import io.vertikv.txn.region.merge.MergeHost;
+import io.vertikv.txn.region.merge.MergeQuestion;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.ReplicaGuard;
 import io.vertikv.txn.route.CrossRegionExecutor;
@@ -66,6 +70,7 @@ final class SimProbe implements CoreProbe {
       case CHECK_LIVENESS -> !mutation.leavesSleepersAlone();
       case NOTIFY_REMOVED_PEERS -> !mutation.tellsNobodyThatHeLeft();
       case CREATE_PEERS -> !mutation.makesNoPeers();
+      case REMOVE_MERGED_REPLICAS -> !mutation.keepsMergedReplicas();
       case UPGRADE -> cluster.programs().present() && !cluster.programs().earlier(store.id());
       // Each store would drop old versions at its own time, but the checks compare replicas byte for byte.
       case HOLD_HISTORY -> false;
@@ -109,6 +114,9 @@ final class SimProbe implements CoreProbe {
   public RegionMachine machine(RegionExecutor executor) { return store.replicas().watch(executor); }
 
   @Override
+  public MergeHost mergeHost(MergeHost host) { return mutation.merges(new TracedMerges(host)); }
+
+  @Override
   public void starting(RegionHost.Hosted replica) { store.replicas().add(replica); }
 
   @Override
@@ -117,7 +125,7 @@ final class SimProbe implements CoreProbe {
   @Override
   public void closed(long region) {
     boolean stays = RegionRecord.read(store.held(), region).isPresent();
-    store.trace(stays ? "moves to another loop its replica of" : "has destroyed its replica of", region, 0);
+    store.trace(stays ? "closes its replica of" : "has destroyed its replica of", region, 0);
   }
 
   // ---- placement
@@ -174,6 +182,29 @@ final class SimProbe implements CoreProbe {
 
   @Override
   public RegionGateway housekeeping(RegionGateway gateway) { return BackgroundRound.checked(gateway); }
+
+  private final class TracedMerges implements MergeHost {
+    private final MergeHost host;
+
+    TracedMerges(MergeHost host) { this.host = host; }
+
+    @Override
+    public void ask(MergeQuestion question, int attempt, Consumer<MergeAnswer> answer) {
+      host.ask(question, attempt, said -> {
+        store.trace("asks " + question.wish() + " of a merge and hears " + said.getClass().getSimpleName(),
+            question.right(), question.merge().left());
+        answer.accept(said);
+      });
+    }
+
+    @Override
+    public void closeRight(MergeEntry.TakeOver entry, Consumer<Runnable> closed) {
+      host.closeRight(entry, release -> {
+        store.trace("applies the merge of", entry.right(), 0);
+        closed.accept(release);
+      });
+    }
+  }
 
   /** During an upgrade, refuses scripts with an error that the simulated clients retry. */
   private final class RetriedScript implements CommandSpec.BeforeSend {

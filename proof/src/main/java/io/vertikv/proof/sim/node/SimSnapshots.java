@@ -26,11 +26,11 @@ import io.vertikv.store.group.SnapshotPort;
 import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.snapshot.RegionSource;
-import io.vertikv.txn.region.apply.LoadedRegion;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.ReplicaData;
 import java.util.HashMap;
@@ -43,14 +43,15 @@ import java.util.function.Consumer;
  *
  * <pre>
  * kind u8 | region u64 | to peer u64 | from peer u64 | term u64 | applied index u64 | its term u64 | start sized | end sized
+ *     | version u64 | conf version u64
  *     | membership sized | (family u8, key sized, value sized)*
  * </pre>
  */
-final class SimSnapshots implements SnapshotTransfer, SnapshotPort {
+final class SimSnapshots implements SnapshotTransfer {
   private static final long DEADLINE_NANOS = 400 * SimScheduler.MILLI;
   private static final byte[] TAKEN = {1};
 
-  private record Arrived(SnapshotMark mark, KeyRange range, MembershipPayload membership, byte[] rows) {}
+  private record Arrived(SnapshotMark mark, RegionRecord record, MembershipPayload membership, byte[] rows) {}
 
   private final SimStore store;
   private final Loop loop;
@@ -66,7 +67,7 @@ final class SimSnapshots implements SnapshotTransfer, SnapshotPort {
 
   @Override
   public SnapshotPort port(RegionSource source, GroupSnapshots.Replica replica) {
-    if (!(source instanceof PlacementSnapshotSource ofPlacement)) return this;
+    if (!(source instanceof PlacementSnapshotSource ofPlacement)) return new Port(replica);
     placement = new PlacementSnapshots(store, ofPlacement, replica);
     return placement;
   }
@@ -85,8 +86,47 @@ final class SimSnapshots implements SnapshotTransfer, SnapshotPort {
   @Override
   public void stop() {}
 
-  @Override
-  public void send(RaftGroup group, SnapshotNeed need, long toStore) {
+  private final class Port implements SnapshotPort {
+    private final GroupSnapshots.Replica replica;
+
+    Port(GroupSnapshots.Replica replica) { this.replica = replica; }
+
+    @Override
+    public void send(RaftGroup group, SnapshotNeed need, long toStore) { SimSnapshots.this.send(group, need, toStore); }
+
+    @Override
+    public void restore(RaftGroup group, SnapshotMark mark, RestoreListener done) {
+      Arrived snapshot = arrived.get(group.id());
+      SimReplica here = replicas.find(group.id());
+      if (snapshot == null || !snapshot.mark.equals(mark) || here == null || !fits(here, snapshot)) {
+        loop.execute(() -> done.restored(false));
+        return;
+      }
+      boolean grows = !here.executor().region().range().contains(snapshot.record.range());
+      if (grows) store.trace("gets a snapshot from after a merge", group.id(), 0);
+      if (store.mutation().snapshotsIgnoreCoveredReplicas()) install(group.id(), snapshot, done);
+      else replica.makeRoom(snapshot.record, made -> {
+        if (made) install(group.id(), snapshot, done);
+        else loop.execute(() -> done.restored(false));
+      });
+    }
+
+    private void install(long region, Arrived snapshot, RestoreListener done) {
+      replica.suspend(() -> store.workers().execute(() -> {
+        put(region, snapshot);
+        // A crash may come in between, as it may for the real receiver.
+        store.workers().execute(() -> {
+          Runnable install = replica.reread();
+          loop.execute(() -> {
+            install.run();
+            done.restored(true);
+          });
+        });
+      }));
+    }
+  }
+
+  private void send(RaftGroup group, SnapshotNeed need, long toStore) {
     byte[] bytes = encode(group, need);
     store.trace("sends a snapshot to", toStore, need.atLeast());
     long deadline = loop.nanoTime() + DEADLINE_NANOS;
@@ -105,10 +145,12 @@ final class SimSnapshots implements SnapshotTransfer, SnapshotPort {
         .u64(group.peer()).u64(need.term());
     out.u64(RegionHost.appliedIndex(store.engine(), region)).u64(RegionHost.appliedTerm(store.engine(), region));
     try (EngineSnapshot engine = store.engine().snapshot()) {
-      KeyRange range = RegionRecord.read(engine, region).orElseThrow().range();
+      RegionRecord record = RegionRecord.read(engine, region).orElseThrow();
+      KeyRange range = record.range();
       MembershipPayload members = new MembershipPayload(GroupRecord.membership(engine, region).orElseThrow(),
           GroupRecord.addresses(engine, region).orElse(PeerAddresses.NONE).attachment());
-      out.sized(range.start()).sized(range.end()).sized(MembershipCodec.encode(members));
+      out.sized(range.start()).sized(range.end()).u64(record.epoch().version()).u64(record.epoch().confVersion())
+          .sized(MembershipCodec.encode(members));
       for (FamilyRange part : ReplicaData.copied(region, range)) {
         try (EngineCursor cursor = engine.cursor(part.family(), part.range(), ReadTier.DISK)) {
           while (cursor.next()) {
@@ -140,19 +182,20 @@ final class SimSnapshots implements SnapshotTransfer, SnapshotPort {
     long peer = in.u64();
     long term = in.u64();
     LogMark last = new LogMark(in.u64(), in.u64());
-    KeyRange range = new KeyRange(in.sized(), in.sized());
-    if (!fits(replica, range)) return;
+    RegionRecord record = new RegionRecord(new KeyRange(in.sized(), in.sized()), new RegionEpoch(in.u64(), in.u64()));
     MembershipPayload membership = MembershipCodec.decode(in.sized());
     SnapshotMark mark = new SnapshotMark(last, membership.membership());
-    arrived.put(group.id(), new Arrived(mark, range, membership, in.rest()));
+    Arrived snapshot = new Arrived(mark, record, membership, in.rest());
+    if (!fits(replica, snapshot)) return;
+    arrived.put(group.id(), snapshot);
     group.step(fromStore, new InstallSnapshot(peer, term, mark));
     group.pump();
     answer.accept(TAKEN);
   }
 
-  /** What the replica has given up may belong to another one by now. */
-  private static boolean fits(SimReplica replica, KeyRange range) {
-    return replica.executor().region().range().contains(range);
+  private static boolean fits(SimReplica replica, Arrived snapshot) {
+    return GroupSnapshots.misfit(replica.group(), replica.executor().region(), snapshot.record, snapshot.mark.membership())
+        .isEmpty();
   }
 
   /** The replica is being destroyed. */
@@ -161,30 +204,9 @@ final class SimSnapshots implements SnapshotTransfer, SnapshotPort {
     arrived.remove(region);
   }
 
-  @Override
-  public void restore(RaftGroup group, SnapshotMark mark, RestoreListener done) {
-    Arrived snapshot = arrived.get(group.id());
-    SimReplica replica = replicas.find(group.id());
-    boolean fits = snapshot != null && snapshot.mark.equals(mark) && replica != null && fits(replica, snapshot.range);
-    if (!fits) {
-      loop.execute(() -> done.restored(false));
-      return;
-    }
-    KeyRange before = replica.executor().region().range();
-    replica.executor().suspend(() -> store.workers().execute(() -> {
-      put(group.id(), before, snapshot);
-      LoadedRegion memory = replica.executor().reread();
-      loop.execute(() -> {
-        replica.executor().replaced(memory);
-        done.restored(true);
-      });
-    }));
-  }
-
-  /** What the region has given up since goes with what it had: nobody else can have it here yet. */
-  private void put(long region, KeyRange before, Arrived snapshot) {
+  private void put(long region, Arrived snapshot) {
     EngineBatch batch = new EngineBatch();
-    for (FamilyRange part : ReplicaData.copied(region, before)) {
+    for (FamilyRange part : ReplicaData.copied(region, snapshot.record.range())) {
       try (EngineCursor cursor = store.engine().cursor(part.family(), part.range(), ReadTier.DISK)) {
         while (cursor.next()) batch.delete(part.family(), cursor.key());
       }

@@ -219,6 +219,7 @@ public final class SimStore {
   public void moveToAnotherLoop(SimReplica leader, RandomGenerator random) {
     if (loops.size() == 1) return;
     int target = (loops.indexOf(leader.loop()) + 1 + random.nextInt(loops.size() - 1)) % loops.size();
+    trace("moves to another loop its replica of", leader.region(), 0);
     leader.loop().execute(() -> core.loops().move(leader.hosted(), target));
   }
 

@@ -91,6 +91,7 @@ public final class FaultProfile {
   private final int founders;
   private final double split;
   private final double move;
+  private final double merge;
   private final int regionsMax;
   private final RouteConfig route;
   private final PlacementProfile placement;
@@ -120,6 +121,8 @@ public final class FaultProfile {
     PREDICATES,
     /** Many splits, frequent crashes of single stores, and logs that are cut without waiting for them. */
     CRASHED_SPLITS,
+    /** Regions that split and merge all the time. */
+    MERGES,
     /** Libraries of functions that somebody loads. */
     LIBRARIES,
     /** Keyspace events that somebody hears. */
@@ -217,14 +220,15 @@ public final class FaultProfile {
     reset = sometimes(random, 0.1);
     fullDisk = sometimes(random, 0.02);
     clientPatienceMillis = 500 + random.nextInt(6_000);
-    boolean several = need == Need.REGIONS || splits || need == Need.PREDICATES || placement.present()
+    boolean merges = need == Need.MERGES;
+    boolean several = need == Need.REGIONS || merges || splits || need == Need.PREDICATES || placement.present()
         || need == Need.NOTHING && entrance == Entrance.ANY && random.nextBoolean();
     boolean meddles = several && !placement.alone();
     stores = (placement.losesAStore() ? 1 : 0)
         + (several ? 3 + random.nextInt(3) : random.nextInt(3) == 0 ? 5 : 3);
     founders = several ? 3 : stores;
     // Transactions over several regions want them from the beginning.
-    boolean early = splits || need == Need.NOTHING && random.nextBoolean();
+    boolean early = splits || merges || need == Need.NOTHING && random.nextBoolean();
     split = !meddles ? 0 : early ? 0.2 : 0.002 + random.nextDouble() * 0.02;
     move = meddles && random.nextInt(3) != 0 ? random.nextDouble() * 0.05 : 0;
     regionsMax = splits ? 9 : 2 + random.nextInt(8);
@@ -252,6 +256,7 @@ public final class FaultProfile {
     users = front && quick && (odd && regionsMax % 4 == 3 || need == Need.USERS);
     writeBehind = new WriteBehind(random.nextInt(20_000), random.nextInt(4) * random.nextInt(10) * SimScheduler.MILLI);
     copies = front && quick && (!odd && regionsMax % 2 == 1 || need == Need.COPIES);
+    merge = merges ? 0.2 : meddles && need == Need.NOTHING && random.nextInt(4) != 0 ? random.nextDouble() * 0.3 : 0;
   }
 
   /**
@@ -345,6 +350,8 @@ public final class FaultProfile {
   }
 
   public double split() { return split; }
+
+  public double merge() { return merge; }
 
   public double move() { return move; }
 

@@ -82,6 +82,10 @@ final class KeyspaceWalk extends RegionWalk<ShareRun> {
       end(reply);
       return null;
     }
+    if (reply.equals(ShareRun.MERGED)) {
+      startAgain();
+      return null;
+    }
     if (reply instanceof RespReply.Failure) {
       // Where only its own names are in the way, it is of no use to ask again.
       boolean alone = bytes > 0 && session.frontEnd().replyMemory().bytes() == bytes;
@@ -109,14 +113,18 @@ final class KeyspaceWalk extends RegionWalk<ShareRun> {
   protected void fail(RegionFailure failure) {
     if (failure instanceof RegionFailure.OtherSettings(SharedSettings current)) {
       session.frontEnd().databases().learn(current);
-      session.frontEnd().replyMemory().use(-bytes);
-      start(session, command, over);
+      startAgain();
       return;
     }
     boolean half = someDone && command.route().mayWrite();
     end(RespReply.error(Errors.text(half
         ? new RegionFailure.Unknown("It was done in some regions before it failed: " + failure)
         : failure)));
+  }
+
+  private void startAgain() {
+    session.frontEnd().replyMemory().use(-bytes);
+    start(session, command, over);
   }
 
   private void end(RespReply reply) {

@@ -8,7 +8,8 @@ import io.vertikv.txn.route.wire.PortableOperation;
 
 /**
  * Asks regions one after the other, in the order of their keys. Each region reports its own end when it runs, so a split during the walk
- * neither hides keys nor shows them twice. Runs on the session's loop.
+ * neither hides keys nor shows them twice. After a merge the next region may begin before the key that it is asked for,
+ * which each kind of walk allows for. Runs on the session's loop.
  */
 public abstract class RegionWalk<V extends RegionVisit> {
   protected final Session session;

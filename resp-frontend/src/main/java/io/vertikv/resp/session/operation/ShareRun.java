@@ -9,6 +9,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.Arrays;
 import java.util.function.Consumer;
 
 /** One region's share of a command on the whole key space: the command itself, run on what the region has. */
@@ -20,6 +21,8 @@ final class ShareRun extends RegionVisit {
 
   /** Of a flush where changes are logged: their readers could not repeat one that goes region by region. Nothing was done here. */
   static final RespReply ONLY_AT_ONCE = RespReply.simple("ATONCE");
+  /** Of a region whose share would repeat an earlier one, because it has taken over the region that was to be asked next. */
+  static final RespReply MERGED = RespReply.simple("MERGED");
 
   private final CommandRun command;
   private final long database;
@@ -52,6 +55,9 @@ final class ShareRun extends RegionVisit {
     enter(tx);
     if (command.route().mode == Mode.EXCLUSIVE && tx.region().leases().keep(RetentionLease.Kind.CHANGES))
       command.says(ONLY_AT_ONCE);
+    else if (database == AS_STORED && Shares.addsUp(command.route())
+        && !Arrays.equals(from(), tx.region().range().start()))
+      command.says(MERGED);
     else command.runShare(tx, databases, events, replyBytesMax);
   }
 

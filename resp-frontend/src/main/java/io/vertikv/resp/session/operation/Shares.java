@@ -27,6 +27,11 @@ abstract class Shares {
 
   static boolean serves(BoundCommand route) { return route.onSlot || route.wholeKeyspace && !route.settles; }
 
+  /** Whether a share that is taken twice would show in the reply. */
+  static boolean addsUp(BoundCommand route) {
+    return route.onSlot || route.name.equals("dbsize") || route.name.equals("keys");
+  }
+
   /** @param db the stored one */
   static Shares of(BoundCommand route, Args args, int db, RegionFacts regions) {
     return switch (route.name) {

@@ -57,7 +57,7 @@ public final class TaskRun extends RegionVisit {
   public void run(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax) {
     enter(tx);
     try {
-      reply = task.run(tx);
+      reply = task.run(tx, from());
     } catch (CommandError error) {
       reply = RespReply.error(error.text());
     }

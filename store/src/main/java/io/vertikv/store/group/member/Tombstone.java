@@ -17,11 +17,13 @@ import java.util.Set;
  * has its own stone and keeps it: the store may hold another peer of the group again, and never takes part as this one.
  *
  * <pre>
- * META d | group u64 | peer u64      version u8 = 2
+ * META d | group u64 | peer u64      version u8 = 2      peer 0: all of them, since the region was merged
  * META d | group u64                 version u8 = 1 | peer u64      written by builds in which a group was left only once
  * </pre>
  */
 public record Tombstone(long group, long peer) {
+  /** In place of a peer: the group has ended, and so have all its peers. */
+  private static final long ALL_PEERS = 0;
   private static final int VERSION = 2;
   private static final int LONELY = 1;
   private static final int KEY_BYTES = 17;
@@ -36,7 +38,10 @@ public record Tombstone(long group, long peer) {
     return found;
   }
 
-  void put(EngineBatch batch) {
+  public static Tombstone ofMerged(long region) { return new Tombstone(region, ALL_PEERS); }
+
+  /** A running store learns of it only by {@link Tombstones#put}. */
+  public void put(EngineBatch batch) {
     byte[] key = new ByteWriter(KEY_BYTES).raw(PREFIX).u64(group).u64(peer).toByteArray();
     batch.put(Family.META, key, new ByteWriter(1).u8(VERSION).toByteArray());
   }

@@ -26,7 +26,9 @@ public final class Tombstones {
     return new Tombstones(engine, Tombstone.all(engine));
   }
 
-  public boolean has(long group, long peer) { return stones.contains(new Tombstone(group, peer)); }
+  public boolean has(long group, long peer) {
+    return stones.contains(new Tombstone(group, peer)) || stones.contains(Tombstone.ofMerged(group));
+  }
 
   /** True when some peer of the group is dead here. */
   public boolean of(long group) {

@@ -28,8 +28,12 @@ final class ChangeRecorder {
   private final ChangeFormat format;
   private final AppliedState state;
   private final UnwrittenRows before;
+  private final long id;
+  private volatile InheritedLogs inherited;
 
-  ChangeRecorder(ChangeFormat format, AppliedState state, UnwrittenRows before) {
+  ChangeRecorder(long id, ChangeFormat format, AppliedState state, InheritedLogs inherited, UnwrittenRows before) {
+    this.id = id;
+    this.inherited = inherited;
     this.format = format;
     this.state = state;
     this.before = before;
@@ -50,7 +54,7 @@ final class ChangeRecorder {
           part.settings == null ? state.settings : part.settings, part.deleted, part.rows, before));
       if (described == null) return false;
       if (described.length == 0) continue;
-      out.put(Family.HISTORY, ChangeLog.key(region, part.ts, state.index), described);
+      out.put(Family.HISTORY, ChangeLog.key(region.start(), part.ts, state.index), described);
       state.lastChangeTs = Math.max(state.lastChangeTs, part.ts);
     }
     return true;
@@ -72,10 +76,34 @@ final class ChangeRecorder {
   /** Drops the changes up to and with the timestamp. */
   void dropUpTo(long ts, KeyRange region, EngineBatch out) {
     if (ts <= state.changesFloor) return;
-    if (state.lastChangeTs > state.changesFloor)
-      out.deleteRange(Family.HISTORY, ChangeLog.between(region, state.changesFloor, ts));
+    if (state.lastChangeTs > state.changesFloor) {
+      for (byte[] start : inherited.starts(region))
+        out.deleteRange(Family.HISTORY, ChangeLog.between(start, state.changesFloor, ts));
+      inherit(inherited.after(ts), out);
+    }
     state.changesFloor = ts;
     if (state.lastChangeTs <= ts) state.lastChangeTs = 0;
+  }
+
+  /** Any thread. */
+  InheritedLogs inherited() { return inherited; }
+
+  void inherit(InheritedLogs now, EngineBatch out) {
+    if (now.equals(inherited)) return;
+    inherited = now;
+    now.put(id, out);
+  }
+
+  /** The logs of both regions are complete from the higher of their floors on. */
+  void takeOver(LoadedRegion right, KeyRange own, EngineBatch out) {
+    AppliedState other = right.applied();
+    KeyRange range = right.record().range();
+    dropUpTo(other.changesFloor, own, out);
+    if (other.lastChangeTs <= other.changesFloor) return;
+    for (byte[] start : right.logs().starts(range))
+      out.deleteRange(Family.HISTORY, ChangeLog.between(start, other.changesFloor, state.changesFloor));
+    inherit(inherited.with(right.logs(), range.start(), other.lastChangeTs).after(state.changesFloor), out);
+    state.lastChangeTs = Math.max(state.lastChangeTs, inherited.greatestTs());
   }
 
   /** What an entry writes at one timestamp. */

@@ -80,6 +80,12 @@ final class DueIndex {
     out.delete(Family.META, RegionKeys.partitions(region));
   }
 
+  /** The right region's reminders stay in its partitions, until {@code ReminderGathering} has moved them. */
+  void takeOver(DuePartitions right, EngineBatch out) {
+    partitions = partitions.with(right);
+    out.put(Family.META, RegionKeys.partitions(region), partitions.encode());
+  }
+
   private DuePartitions move(DueDivision.Portion most, EngineBatch out) {
     KeyRange all = new KeyRange(partitions.next(), RegionKeys.partition(partitions.before().last().array()).end());
     TreeMap<byte[], byte[]> unwritten = unwritten(out, all);

@@ -39,10 +39,7 @@ public record DuePartitions(NavigableSet<Bytes> now, NavigableSet<Bytes> before,
 
   /** Where any may lie. */
   NavigableSet<Bytes> all() {
-    if (before.isEmpty()) return now;
-    NavigableSet<Bytes> all = new TreeSet<>(now);
-    all.addAll(before);
-    return all;
+    return before.isEmpty() ? now : union(now, before);
   }
 
   /** All lie where they belong, and the partitions begin with these keys, the region's own start apart. */
@@ -54,6 +51,20 @@ public record DuePartitions(NavigableSet<Bytes> now, NavigableSet<Bytes> before,
     NavigableSet<Bytes> wanted = new TreeSet<>(keys);
     wanted.add(now.first());
     return new DuePartitions(wanted, now, FIRST);
+  }
+
+  /** Of a region and its right neighbour together. A move that was under way in either begins again. */
+  DuePartitions with(DuePartitions right) {
+    if (before.isEmpty() && right.before.isEmpty()) return settled(union(now, right.now));
+    return new DuePartitions(union(now, right.now), union(formerly(), right.formerly()), FIRST);
+  }
+
+  private NavigableSet<Bytes> formerly() { return before.isEmpty() ? now : before; }
+
+  private static NavigableSet<Bytes> union(NavigableSet<Bytes> one, NavigableSet<Bytes> other) {
+    NavigableSet<Bytes> all = new TreeSet<>(one);
+    all.addAll(other);
+    return all;
   }
 
   DuePartitions from(byte[] reminder) { return new DuePartitions(now, before, reminder); }

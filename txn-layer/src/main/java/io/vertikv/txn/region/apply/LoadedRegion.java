@@ -9,8 +9,10 @@ import io.vertikv.store.region.RegionRecord;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.region.lock.EndedTransactions;
+import io.vertikv.txn.region.merge.MergeState;
 import io.vertikv.txn.region.once.RequestCodec;
 import io.vertikv.txn.region.once.RequestWindow;
+import java.util.Optional;
 
 /**
  * What a replica keeps in memory beside its engine, as the engine has it: taken when the replica is opened, and again when a
@@ -25,6 +27,8 @@ public final class LoadedRegion {
   private int transactions;
   private final EndedTransactions ended = new EndedTransactions();
   private DuePartitions partitions;
+  private InheritedLogs logs;
+  private Optional<MergeState> merge;
 
   private LoadedRegion(AppliedState applied, RegionRecord record, RequestLimits limits) {
     this.applied = applied;
@@ -53,6 +57,8 @@ public final class LoadedRegion {
     }
     memory.partitions = DuePartitions.read(engine, region, record.range(), ReadTier.DISK);
     memory.transactions = LockRecovery.count(engine, memory.partitions, memory.ended);
+    memory.logs = InheritedLogs.read(engine, region);
+    memory.merge = MergeState.read(engine, region);
     return memory;
   }
 
@@ -76,6 +82,11 @@ public final class LoadedRegion {
   EndedTransactions ended() { return ended; }
 
   DuePartitions partitions() { return partitions; }
+
+  InheritedLogs logs() { return logs; }
+
+  /** Empty: the region has no such record. */
+  public Optional<MergeState> merge() { return merge; }
 
   /** For the apply thread. */
   RequestWindow appliers() { return appliers; }

@@ -3,6 +3,8 @@ package io.vertikv.txn.region.apply;
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
+import io.vertikv.raft.log.LogMark;
+import io.vertikv.raft.membership.Membership;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.Span;
@@ -10,6 +12,7 @@ import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.group.entry.EntryBytes;
+import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.change.ChangeFormat;
@@ -19,8 +22,11 @@ import io.vertikv.txn.mvcc.CommitRecord;
 import io.vertikv.txn.mvcc.HistoryKeys;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionKeys;
+import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.region.batch.RequestGroup;
 import io.vertikv.txn.region.lock.EndedTransactions;
+import io.vertikv.txn.region.merge.MergeEntry;
+import io.vertikv.txn.region.merge.MergeState;
 import io.vertikv.txn.region.once.RequestCodec;
 import io.vertikv.txn.region.once.RequestWindow;
 import io.vertikv.txn.region.split.RegionSplit;
@@ -44,7 +50,12 @@ public final class RegionApplier implements RegionWrite.Visitor {
   private final SafePoint safePoint;
   private final AppliedState state;
   private final RequestWindow requests;
+  private final EngineReader engine;
+  private final RequestLimits limits;
   private RegionRecord record;
+  private MergeState merge;
+  /** The region has a {@link MergeState} in the engine, so its children get one too. */
+  private volatile boolean tracksMerges;
   /** Applied, for the region's loop to take up. */
   private final Queue<RequestWindow.Entry> done = new ConcurrentLinkedQueue<>();
   private final Queue<RegionChange> changes = new ConcurrentLinkedQueue<>();
@@ -75,11 +86,15 @@ public final class RegionApplier implements RegionWrite.Visitor {
     this.stateKey = RegionKeys.appliedState(region);
     this.state = memory.applied();
     this.requests = memory.appliers();
+    this.engine = engine;
+    this.limits = config.requests();
     this.record = memory.record();
+    this.merge = memory.merge().orElse(MergeState.NONE);
+    this.tracksMerges = memory.merge().isPresent();
     this.transactions = memory.transactions();
     this.ended = memory.ended();
     this.unwritten = new UnwrittenRows(engine);
-    this.recorder = new ChangeRecorder(format, state, unwritten);
+    this.recorder = new ChangeRecorder(region, format, state, memory.logs(), unwritten);
     this.safePoint = safePoint;
     this.garbage = new HistoryGarbage(config.garbageEntriesMax());
     this.dues = new DueIndex(region, engine, memory.partitions());
@@ -156,7 +171,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   public static boolean isWrite(LogEntry entry) {
     if (entry.kind() != EntryKind.COMMAND) return false;
     byte[] command = ((EntryBytes) entry.payload()).bytes().array();
-    return !RegionSplit.isSplit(command) && !DueDivision.isDivision(command);
+    return !RegionSplit.isSplit(command) && !DueDivision.isDivision(command) && !MergeEntry.isOne(command);
   }
 
   private void command(byte[] command) {
@@ -164,6 +179,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     if (command.length > LARGE_BYTES) out.expect(command.length + command.length / 8);
     if (RegionSplit.isSplit(command)) split(RegionSplit.decode(command));
     else if (DueDivision.isDivision(command)) divide(DueDivision.decode(command));
+    else if (MergeEntry.isOne(command)) merge(MergeEntry.decode(command));
     else write(command);
   }
 
@@ -174,7 +190,8 @@ public final class RegionApplier implements RegionWrite.Visitor {
   }
 
   private void divide(DueDivision division) {
-    if (division.regionVersion() == record.epoch().version()) dues.divide(division.at(), division.most(), out);
+    if (division.regionVersion() == record.epoch().version() && !merge.isFrozen())
+      dues.divide(division.at(), division.most(), out);
   }
 
   /** Any thread: where reminders lie once the last entry is in the engine. */
@@ -184,8 +201,8 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   /** One that was made for another epoch is nothing, at every replica. */
   private void split(RegionSplit split) {
-    if (!split.fits(record)) {
-      changes.add(new RegionChange(index, record, List.of()));
+    if (!split.fits(record) || merge.isFrozen()) {
+      tell(List.of(), null);
       return;
     }
     RegionRecord before = record;
@@ -193,20 +210,89 @@ public final class RegionApplier implements RegionWrite.Visitor {
     dropChanges(out);
     raiseFloor();
     dues.split(split.starts(), out);
-    become(split.parentAfter(before), SplitEffects.make(split, before, state, requests, out));
+    if (tracksMerges) trackEnds(split);
+    become(split.parentAfter(before), SplitEffects.make(split, before, state, requests, recorder.inherited(), out));
+    recorder.inherit(recorder.inherited().within(record.range()), out);
     garbage.confine(HistoryKeys.of(record.range()));
     ended.confine(record.range());
   }
 
+  /** The last child keeps the region's end; all other ends are new. */
+  private void trackEnds(RegionSplit split) {
+    MergeState cut = new MergeState(split.parentAfter(record).epoch().version(), null);
+    for (RegionSplit.Child child : split.children()) {
+      MergeState its = child.region() == split.children().getLast().region() ? merge : cut;
+      its.put(child.region(), out);
+    }
+    track(cut);
+  }
+
+  private void track(MergeState now) {
+    merge = now;
+    tracksMerges = true;
+    now.put(region, out);
+  }
+
+  private void merge(MergeEntry entry) {
+    switch (entry) {
+      case MergeEntry.Freeze freeze -> {
+        if (freeze.epoch().equals(record.epoch()) && !merge.isFrozen())
+          track(merge.with(new MergeState.Frozen(freeze.left(), freeze.leftEpoch(), new LogMark(index, state.term))));
+        tell(List.of(), null);
+      }
+      case MergeEntry.Thaw thaw -> {
+        if (merge.isFrozen() && merge.frozen().entry().index() == thaw.freezeIndex()) track(merge.with(null));
+        tell(List.of(), null);
+      }
+      case MergeEntry.TakeOver over -> {
+        if (over.fits(record.epoch(), merge)) takeOver(over);
+        else tell(List.of(), null);
+      }
+      case MergeEntry.Cancel cancel -> become(cancel.epoch().equals(record.epoch()) ? record.reconfigured() : record, List.of());
+    }
+  }
+
+  /** The group's {@code ApplyGate} has seen to it that the right replica is frozen and closed. */
+  private void takeOver(MergeEntry.TakeOver entry) {
+    MergeState its = MergeState.read(engine, entry.right()).orElse(MergeState.NONE);
+    if (!new MergeState.Frozen(region, entry.epoch(), entry.freeze()).equals(its.frozen()))
+      throw new IllegalStateException("region " + entry.right() + " is not frozen here for " + entry + ": " + its);
+    RegionRecord other = RegionRecord.read(engine, entry.right()).orElseThrow();
+    LoadedRegion right = LoadedRegion.read(engine,
+        new Region(entry.right(), other.range(), other.epoch(), Membership.UNINITIALISED), limits);
+    recorder.takeOver(right, record.range(), out);
+    MergeEffects.join(state, right.applied());
+    MergeEffects.joinRequests(region, state, requests, right.appliers(), out);
+    MergeEffects.remove(entry.right(), out);
+    dues.takeOver(right.partitions(), out);
+    right.ended().in(other.range()).forEach(ended::add);
+    transactions = transactions + right.transactions();
+    track(its.with(null));
+    record = MergeEntry.TakeOver.joined(record, other);
+    record.put(region, out);
+    tell(List.of(), requests.copy());
+  }
+
+  /** Any thread: whether the region or an ancestor has taken part in a merge. */
+  public boolean tracksMerges() { return tracksMerges; }
+
+  /** Any thread. */
+  public InheritedLogs inheritedLogs() { return recorder.inherited(); }
+
   private void become(RegionRecord now, List<RegionChange.NewRegion> children) {
     record = now;
     record.put(region, out);
-    changes.add(new RegionChange(index, record, children));
+    tell(children, null);
+  }
+
+  private void tell(List<RegionChange.NewRegion> children, RequestWindow joined) {
+    changes.add(new RegionChange(index, record, children, merge, joined));
   }
 
   /** A leader writes nothing while a split of its own is under way, and nothing before it has applied those of others. */
   @Override
   public void regionVersion(long version) {
+    if (merge.isFrozen()) throw new IllegalStateException("a write at entry " + index + " of a frozen region");
     if (version != record.epoch().version()) {
       throw new IllegalStateException("a write of version " + version + " of the region at entry " + index
           + ", which is " + record.epoch());
@@ -353,7 +439,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   @Override
   public void deleteRange(KeyRange range) {
     out.deleteRange(Family.WRITE, range);
-    out.deleteRange(Family.HISTORY, HistoryKeys.versionsOf(range));
+    for (KeyRange part : recorder.inherited().versionsOf(range)) out.deleteRange(Family.HISTORY, part);
     // A transaction over several regions ends here later than it was committed: who reads the moment after that finds nothing missing.
     state.historyFloor = Math.max(state.historyFloor, writtenTs);
     unwritten.deleteAll(range);

@@ -27,12 +27,12 @@ final class SplitEffects {
   /**
    * @param state    of the parent, the split's entry included
    * @param requests what the parent remembers
+   * @param logs     the parent's, of which each child gets those in its range
    */
   static List<RegionChange.NewRegion> make(RegionSplit split, RegionRecord before, AppliedState state,
-      RequestWindow requests, EngineBatch out) {
+      RequestWindow requests, InheritedLogs logs, EngineBatch out) {
     List<RegionChange.NewRegion> made = new ArrayList<>();
     byte[] floors = RequestCodec.floors(requests);
-    byte[] applied = state.ofChild().encode();
     SortedMap<Long, byte[]> remembered = new TreeMap<>();
     for (RequestWindow.Entry done : requests.entries()) {
       remembered.put(done.index(), RequestCodec.record(done.clockMillis(), done.groups()));
@@ -42,7 +42,11 @@ final class SplitEffects {
       RegionRecord record = split.child(i, before);
       record.put(child.region(), out);
       GroupRecord.put(child.region(), new MembershipPayload(child.members(), child.homes().attachment()), out);
-      out.put(Family.META, RegionKeys.appliedState(child.region()), applied);
+      InheritedLogs its = logs.within(record.range());
+      AppliedState applied = state.ofChild();
+      applied.lastChangeTs = its.greatestTs();
+      if (applied.lastChangeTs != 0) its.put(child.region(), out);
+      out.put(Family.META, RegionKeys.appliedState(child.region()), applied.encode());
       out.put(Family.META, RegionKeys.floors(child.region()), floors);
       remembered.forEach(
           (index, done) -> out.put(Family.META, RegionKeys.requests(child.region(), index), done));

@@ -315,6 +315,13 @@ public final class KeyTable {
   /** Every row of the region is in the table. */
   public void complete() { complete = true; }
 
+  /** The region has got keys that the table knows nothing of. Its rows stay, but it counts as cleared. */
+  public void grown() {
+    complete = false;
+    evicted.clear();
+    clears++;
+  }
+
   /** Of a key of the region that has no row. False: only the engine knows. */
   public boolean isAbsent(byte[] key) {
     return complete && isAbsent(hash(key));

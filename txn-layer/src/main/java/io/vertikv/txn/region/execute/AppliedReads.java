@@ -24,6 +24,7 @@ final class AppliedReads {
   private boolean running;
   private boolean pumping;
   private boolean suspended;
+  private boolean frozen;
   /** What this replica has is no older than this; of use once {@link #proven}. */
   private long provenNanos;
   private boolean proven;
@@ -39,6 +40,9 @@ final class AppliedReads {
   void suspend(boolean replacing) {
     suspended = replacing;
   }
+
+  /** A frozen replica may not know yet that another region has its keys, and has changed them. */
+  void freeze(boolean now) { frozen = now; }
 
   /**
    * A read whose answer may be so old. A read of {@link Freshness#LINEARIZABLE} proves when it was asked for that this replica
@@ -86,10 +90,9 @@ final class AppliedReads {
     running = false;
     List<RegionOperation> all = readable;
     readable = new ArrayList<>();
-    if (suspended) {
-      for (RegionOperation operation : all) {
-        operation.failed(new RegionFailure.Unavailable("the replica is taking a snapshot"));
-      }
+    if (suspended || frozen) {
+      String reason = frozen ? "the region is being merged" : "the replica is taking a snapshot";
+      for (RegionOperation operation : all) operation.failed(new RegionFailure.Unavailable(reason));
       return;
     }
     for (int from = 0; from < all.size(); from += CHUNK) {

@@ -132,7 +132,7 @@ final class DetachedRuns {
   private RegionFailure readPast(RegionOperation operation, EngineReader snapshot, AppliedState state,
       DetachedTx.Moment moment) {
     return run(operation,
-        new HistoricalTx(snapshot, moment.region().range(), state, operation.asOf(), moment.random()), state.settings);
+        new HistoricalTx(snapshot, moment.region(), state, operation.asOf(), moment.random()), state.settings);
   }
 
   /** The apply thread may be ahead of what the loop knows. */

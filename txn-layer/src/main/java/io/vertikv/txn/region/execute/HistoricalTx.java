@@ -4,6 +4,7 @@ import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.region.Region;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.Cursor;
@@ -17,6 +18,9 @@ import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.mvcc.PastCursor;
 import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.apply.AppliedState;
+import io.vertikv.txn.region.apply.InheritedLogs;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -30,15 +34,17 @@ final class HistoricalTx extends BufferedTx {
   }
 
   private final EngineReader engine;
+  private final long region;
   private final KeyRange range;
   private final AppliedState state;
   private final long ts;
   private final RandomGenerator random;
 
   /** @param state as the engine has it */
-  HistoricalTx(EngineReader engine, KeyRange range, AppliedState state, long ts, RandomGenerator random) {
+  HistoricalTx(EngineReader engine, Region region, AppliedState state, long ts, RandomGenerator random) {
     this.engine = engine;
-    this.range = range;
+    this.region = region.id();
+    this.range = region.range();
     this.state = state;
     this.ts = ts;
     this.random = random;
@@ -52,9 +58,11 @@ final class HistoricalTx extends BufferedTx {
   private void requireHistory() { if (ts < state.historyFloor) throw new Gone(); }
 
   @Override
-  public Cursor changes(long afterTs) {
+  public Cursor changes(byte[] from, long afterTs) {
     if (afterTs < state.changesFloor) throw new Gone();
-    return ChangeLog.read(engine, range, afterTs, ts);
+    List<byte[]> logs = InheritedLogs.read(engine, region).starts(range).stream()
+        .filter(start -> Arrays.compareUnsigned(start, from) >= 0).toList();
+    return ChangeLog.read(engine, logs, afterTs, ts);
   }
 
   @Override

@@ -32,6 +32,9 @@ final class LeaderActivation {
 
   void opened(long term) { openedTerm = term; }
 
+  /** Whether the entries of all earlier terms are applied. */
+  boolean hasOpened(long term) { return openedTerm == term; }
+
   void lost() { heldTerm = 0; }
 
   /** False: something is missing, and the runner was not touched. */

@@ -27,6 +27,7 @@ import io.vertikv.txn.region.cache.UnappliedBatches;
 import io.vertikv.txn.region.lock.EndedTransactions;
 import io.vertikv.txn.region.lock.LockTable;
 import io.vertikv.txn.region.lock.UnitLocked;
+import io.vertikv.txn.region.merge.MergeIntake;
 import io.vertikv.txn.region.once.RequestMemory;
 import io.vertikv.txn.region.once.RequestWindow;
 import io.vertikv.txn.region.wait.ParkedOperation;
@@ -41,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * The inbox of a region and what becomes of it at the leader: {@link #turn} runs what waits against the pending layer, ends
  * the batch, and completes what rests on nothing pending. Active from {@link #begin} to {@link #drop}: one reign.
  */
-public final class OperationRunner {
+public final class OperationRunner implements MergeIntake {
   private static final Logger LOG = LoggerFactory.getLogger(OperationRunner.class);
 
   /** What an operation writes may take so many times its entry's bytes: short keys and values do. */
@@ -196,12 +197,26 @@ public final class OperationRunner {
     refuseAll(elsewhere);
   }
 
+  @Override
   public void fence(boolean closed) { fenced = closed; }
 
   /** No transaction over several regions begins here any more, or may again. True when none is under way. */
+  @Override
   public boolean admitTransactions(boolean admitted) {
     tx.locks().close(!admitted);
     return tx.locks().isEmpty();
+  }
+
+  @Override
+  public boolean hasLocks() { return tx.locks().hasLocks(); }
+
+  @Override
+  public boolean isClosed() { return tx.locks().isClosed(); }
+
+  /** The region has taken over another one, whose rows are not in memory and were not committed in this era. */
+  void grown() {
+    table.grown();
+    tx.locks().endEra();
   }
 
   // ---- intake
@@ -211,6 +226,7 @@ public final class OperationRunner {
     inbox.add(operation);
   }
 
+  @Override
   public void flush() { flush.run(); }
 
   /** Something could be done if it were not for what is pending. */
@@ -678,6 +694,7 @@ public final class OperationRunner {
   }
 
   /** True when all that was run is proposed. */
+  @Override
   public boolean nothingRuns() {
     return batches.open().isEmpty() && !batches.blocked() && !exclusive.busy();
   }

@@ -6,8 +6,10 @@ import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.message.SnapshotMark;
 import io.vertikv.raft.ready.RoleName;
 import io.vertikv.raft.ready.SoftState;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.group.ApplyGate;
 import io.vertikv.store.group.ApplyTarget;
 import io.vertikv.store.group.GroupClock;
 import io.vertikv.store.group.RaftGroup;
@@ -39,13 +41,27 @@ import io.vertikv.txn.region.apply.RegionMachine;
 import io.vertikv.txn.region.apply.SafePoint;
 import io.vertikv.txn.region.cache.CacheBudget;
 import io.vertikv.txn.region.lock.LockTable;
+import io.vertikv.txn.region.merge.Freezer;
+import io.vertikv.txn.region.merge.MergeAnswer;
+import io.vertikv.txn.region.merge.MergeCounters;
+import io.vertikv.txn.region.merge.MergeDecider;
+import io.vertikv.txn.region.merge.MergeEntry;
+import io.vertikv.txn.region.merge.MergeHost;
+import io.vertikv.txn.region.merge.MergeIntake;
+import io.vertikv.txn.region.merge.MergeQuestion;
+import io.vertikv.txn.region.merge.MergeState;
+import io.vertikv.txn.region.merge.MergingReplica;
 import io.vertikv.txn.region.once.RequestMemory;
 import io.vertikv.txn.region.split.SplitChild;
 import io.vertikv.txn.region.split.SplitListener;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -99,6 +115,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   private final AppliedReads appliedReads;
   private final LeaderActivation activation;
   private final VersionCollector garbage;
+  private final ReminderGathering gathering;
+  private final Merging merging = new Merging();
   private final List<Runnable> awaitingService = new ArrayList<>();
   /** Of the apply thread; another one after a snapshot, while nothing is being applied. */
   private volatile RegionApplier applier;
@@ -106,6 +124,9 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   private SplitHandler splitHandler = SplitHandler.NONE;
   private RegionWatcher watcher = RegionWatcher.NONE;
   private RaftGroup group;
+  private volatile MergeState mergeState;
+  /** The answer to all operations once the region is known to be merged; null before. */
+  private volatile RegionFailure successor;
   /**
    * It does not split before. Each child remembers what its parent does of requests; if it could hand that on at once, a thousand would have
    * more than there is memory for.
@@ -150,6 +171,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
     this.appliedReads = runner.appliedReads();
     this.activation = new LeaderActivation(parts, () -> leadingTerm, this::activate);
     this.garbage = new VersionCollector(parts, () -> applier, target -> applies.accept(target, List.of()));
+    this.gathering = new ReminderGathering(loop, this::remindersToGather, this::gatherReminders);
     take(reread());
   }
 
@@ -159,9 +181,24 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
         : DueDivision.Portion.counted(config.remindersPerEntry());
   }
 
+  /** A split that has failed leaves partitions too, but will be tried again. */
+  private DueDivision remindersToGather() {
+    NavigableSet<Bytes> whole = Collections.emptyNavigableSet();
+    boolean due = applier.tracksMerges() && !splitting.busy() && !isMerging() && !applier.partitions().beginAt(whole);
+    return due ? new DueDivision(region().epoch().version(), remindersPerEntry(), whole) : null;
+  }
+
+  /** Now and then: goes on with moving the reminders of regions that this one has taken over. */
+  public void gatherReminders() {
+    if (serving) gathering.advance();
+  }
+
   private void take(LoadedRegion memory) {
     applier = new RegionApplier(parts.region().id(), parts.engine(), memory, config, parts.safePoint(), parts.format());
     bounds.become(memory.record());
+    mergeState = memory.merge().orElse(MergeState.NONE);
+    appliedReads.freeze(mergeState.isFrozen());
+    merging.decider.epochSince(memory.appliedIndex());
     RequestMemory requests = new RequestMemory(memory.loops());
     runner.remember(requests);
     splitsFromNanos = loop.nanoTime() + (requests.isLarge() ? requests.keptNanos() : 0);
@@ -174,6 +211,10 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
     runner.bind(raft);
     handover.bind(raft);
     splitting.bind(raft);
+    gathering.bind(raft);
+    raft.gate(merging);
+    // Both regions of a merge must stay on the same stores, and a new leader does not know yet whether it is in one.
+    raft.changeMembersOnly(() -> activation.hasOpened(raft.term()) && !isMerging());
   }
 
   /** Before the group starts. */
@@ -236,6 +277,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
     if (serving) {
       runner.turn();
       advance();
+    } else if (successor != null) {
+      runner.refuseAll(successor);
     } else if (group.isRetired()) {
       runner.refuseAll(new RegionFailure.NotLeader(0));
     } else if (!leading && group.leader() != 0) {
@@ -260,7 +303,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
    * False when this replica does not serve, the peer cannot lead or another transfer is under way.
    */
   public boolean transferLeader(long peer) {
-    return serving && !splitting.isClosing() && handover.begin(peer);
+    return serving && !splitting.isClosing() && !isMerging() && handover.begin(peer);
   }
 
   /**
@@ -270,7 +313,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
    * @param close runs on the loop once it is quiet, and calls {@link #end}
    */
   public void closeWhenQuiet(Runnable close) {
-    if (serving && !splitting.busy() && !handover.busy()) handover.beginMove(close);
+    if (serving && !splitting.busy() && !handover.busy() && !isMerging()) handover.beginMove(close);
   }
 
   /**
@@ -291,9 +334,160 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
 
   private String splitRefusal() {
     if (!serving) return "it is not served here";
+    if (isMerging()) return "it is being merged";
     if (loop.nanoTime() - splitsFromNanos < 0)
       return "the region has inherited many request ids, which its children would inherit too";
     return handover.busy() ? "its leadership is being handed over" : null;
+  }
+
+  // ---- merges
+
+  /** Before the group starts. */
+  public void mergeThrough(MergeHost host, MergeCounters counters) { merging.serve(host, counters); }
+
+  /**
+   * Begins to merge this region into its left neighbour. The outcome is logged, and shows in the regions' ranges.
+   *
+   * @return null: it has begun; or why not
+   */
+  public String mergeInto(long left) { return merging.freezer.begin(left); }
+
+  /** For the region that has, or ends at, the first key of the one that asks. The answer is given on the loop, now or later. */
+  public void asked(MergeQuestion question, Consumer<MergeAnswer> answer) { merging.decider.asked(question, answer); }
+
+  /** As applied; any thread. */
+  public MergeState mergeState() { return mergeState; }
+
+  /** This replica is frozen, or leads one side of a merge. */
+  public boolean isMerging() { return mergeState.isFrozen() || merging.freezer.busy() || merging.decider.busy(); }
+
+  /** The region has ended: operations that wait here or come later are sent on to this one. */
+  public void mergedInto(RegionRoute route) {
+    successor = new RegionFailure.EpochNotMatch(List.of(route));
+    if (serving) loseLeadership();
+    else runner.refuseAll(successor);
+  }
+
+  /** Empty unless the region is known to be merged. Any thread. */
+  public Optional<RegionFailure> successor() { return Optional.ofNullable(successor); }
+
+  /** The keys at which the region's change logs lie. Any thread. */
+  public List<byte[]> changeLogs() { return applier.inheritedLogs().starts(region().range()); }
+
+  /** This replica's part in merges. */
+  private final class Merging implements MergingReplica, ApplyGate {
+    private MergeHost host;
+    private Freezer freezer;
+    private MergeDecider decider;
+    /** Removes or reopens the right replica, which is closed for the entry that is being applied; null: none is. */
+    private Runnable releaseRight;
+
+    Merging() { serve(MergeHost.NONE, new MergeCounters()); }
+
+    void serve(MergeHost through, MergeCounters counters) {
+      host = through;
+      freezer = new Freezer(this, counters);
+      decider = new MergeDecider(this, counters);
+      if (applier != null) decider.epochSince(appliedIndex());
+    }
+
+    @Override
+    public Loop loop() { return loop; }
+
+    @Override
+    public RaftGroup group() { return group; }
+
+    @Override
+    public Region region() { return bounds.region(); }
+
+    @Override
+    public MergeState mergeState() { return mergeState; }
+
+    @Override
+    public MergeIntake intake() { return runner; }
+
+    @Override
+    public MergeHost host() { return host; }
+
+    @Override
+    public String obstacle() {
+      if (!parts.version().supports(Feature.MERGES)) return "the cluster's version does not know merges";
+      if (!serving) return "it is not served here";
+      if (isMerging()) return "it is being merged";
+      if (splitting.busy()) return "it is being split";
+      if (handover.busy()) return "its leadership is being handed over";
+      return group.membership().isJoint() ? "its peers are being changed" : null;
+    }
+
+    @Override
+    public void mergedInto(RegionRoute route) { RegionExecutor.this.mergedInto(route); }
+
+    /** R4, R5: the right region may have been read at any timestamp that was given out before it froze. */
+    @Override
+    public void serveGrown(Runnable then) {
+      long term = leadingTerm;
+      Runnable attempt = () -> {
+        if (serving && leadingTerm == term) serveGrown(then);
+      };
+      long fresh = parts.timestamps().next();
+      if (fresh == 0) {
+        parts.timestamps().whenAvailable(attempt);
+        return;
+      }
+      runner.begin(applier.state(), fresh, applier.ended());
+      watcher.begins();
+      then.run();
+    }
+
+    @Override
+    public boolean stopsAt(LogEntry entry) { return MergeEntry.takeOverIn(entry) != null; }
+
+    @Override
+    public void prepare(LogEntry entry, Runnable ready) {
+      MergeEntry.TakeOver over = MergeEntry.takeOverIn(entry);
+      if (!over.fits(region().epoch(), mergeState)) {
+        ready.run();
+        return;
+      }
+      host.closeRight(over, release -> {
+        releaseRight = release;
+        if (group.isRetired()) release();
+        else ready.run();
+      });
+    }
+
+    void release() {
+      Runnable release = releaseRight;
+      releaseRight = null;
+      if (release != null) release.run();
+    }
+
+    void changed(RegionChange change, boolean otherEpoch) {
+      if (change.merge().isFrozen() && !mergeState.isFrozen())
+        LOG.info("region {} is frozen here for its merge into region {}", group.id(), change.merge().frozen().left());
+      mergeState = change.merge();
+      appliedReads.freeze(mergeState.isFrozen());
+      if (otherEpoch) decider.epochSince(change.index());
+      if (change.isMerge()) {
+        runner.remember(new RequestMemory(change.requests()));
+        runner.grown();
+        garbage.inherited();
+        release();
+      }
+      decider.applied(change.index(), change.isMerge());
+    }
+
+    /** A frozen region's leader does not serve, and still has to end the merge. */
+    void advance() {
+      if (!leading || successor != null || !activation.hasOpened(leadingTerm)) return;
+      freezer.advance();
+      decider.advance();
+    }
+
+    void drop() {
+      freezer.drop();
+      decider.drop();
+    }
   }
 
   /** Before the group starts: what is applied comes here by way of this. */
@@ -312,6 +506,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   public void committed(long commitIndex) {
     runner.committed(commitIndex);
     splitting.committed(commitIndex);
+    merging.decider.committed(commitIndex);
     handover.advance();
   }
 
@@ -319,6 +514,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   private void advance() {
     handover.advance();
     if (!handover.busy()) splitting.advance();
+    merging.advance();
   }
 
   @Override
@@ -351,12 +547,15 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
     for (LogEntry entry : entries) if (entry.kind() == EntryKind.NO_OP) activation.opened(entry.term());
     activate();
     splitting.applied(appliedIndex);
+    gathering.applied(appliedIndex);
     advance();
     if (runner.hasWork()) flush();
   }
 
   private void changed(RegionChange change) {
+    boolean otherEpoch = !change.now().epoch().equals(region().epoch());
     bounds.become(change.now());
+    merging.changed(change, otherEpoch);
     if (!change.children().isEmpty()) {
       // Everything is applied. To look for what lies outside now would take a while; the children remember nothing either.
       runner.forgetRows();
@@ -378,7 +577,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   }
 
   private void activate() {
-    if (!leading || serving || !activation.tryBegin(group.term(), applier, runner)) return;
+    if (!leading || serving || mergeState.isFrozen() || successor != null) return;
+    if (!activation.tryBegin(group.term(), applier, runner)) return;
     watcher.begins();
     parts.changes().unsure();
     serving = true;
@@ -396,7 +596,10 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
     watcher.ends();
     parts.changes().unsure();
     splitting.drop();
-    runner.drop(new RegionFailure.NotLeader(handover.leaderStore()));
+    merging.drop();
+    gathering.drop();
+    RegionFailure elsewhere = new RegionFailure.NotLeader(handover.leaderStore());
+    runner.drop(successor == null ? elsewhere : successor);
   }
 
   // ---- a snapshot in place of the state
@@ -422,6 +625,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
    * @param quiet runs on the loop once nothing from before is under way either
    */
   public void suspend(Runnable quiet) {
+    merging.release();
     appliedReads.suspend(true);
     garbage.suspend(quiet);
   }
@@ -459,22 +663,26 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   /** False: everything that happens here begins with the group, or with an operation, and both wake. */
   @Override
   public boolean wantsTicks() {
-    boolean fenced = splitting.busy() || handover.busy();
+    boolean fenced = splitting.busy() || handover.busy() || leading && isMerging();
     return group.wantsTicks() || runner.hasWork() || fenced || leading && !serving || serving && runner.isHeld();
   }
 
   /** A few times per heartbeat interval, for as long as it {@link #wantsTicks}. */
   @Override
   public void tick() {
+    if (mergeState.isFrozen()) group.used();
     group.tick();
     if (serving) {
       advance();
       runner.refuseHeld(config.leaderWaitNanos());
       runner.refuseBusy();
+      if (isMerging() && runner.waitedNanos() >= config.leaderWaitNanos())
+        runner.refuseAll(new RegionFailure.Unavailable("the region is being merged"));
       if (runner.hasWork()) flush();
       return;
     }
     activate();
+    merging.advance();
     // Nobody leads, or the leader does not know yet what it may answer: nothing has been done for those who wait.
     if (!serving && runner.waitedNanos() >= config.leaderWaitNanos()) {
       runner.refuseAll(new RegionFailure.Unavailable("no leader serves the region"));

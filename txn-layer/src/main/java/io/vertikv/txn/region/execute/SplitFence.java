@@ -2,7 +2,6 @@ package io.vertikv.txn.region.execute;
 
 import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.store.bytes.Bytes;
-import io.vertikv.store.group.GroupRead;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.loop.Loop;
@@ -34,15 +33,6 @@ import java.util.function.Supplier;
  * </pre>
  */
 final class SplitFence {
-  /** A question to all, for what it tells them. */
-  private static final GroupRead NOBODY = new GroupRead() {
-    @Override
-    public void readable() {}
-
-    @Override
-    public void failed() {}
-  };
-
   private final Loop loop;
   private final OperationRunner runner;
   private final RegionBounds bounds;
@@ -171,7 +161,7 @@ final class SplitFence {
   void committed(long commitIndex) {
     if (asker == null || index == 0 || spread || commitIndex < index) return;
     spread = true;
-    group.read(NOBODY);
+    group.announceCommit();
   }
 
   /** An entry that was a split is applied here. */

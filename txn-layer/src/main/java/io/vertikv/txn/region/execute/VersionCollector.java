@@ -70,6 +70,9 @@ final class VersionCollector {
     forgottenBefore = forgotten() + 1;
   }
 
+  /** The replaced versions of a region that was taken over are work for a scan too. */
+  void inherited() { forgottenBefore = forgottenBefore + 1; }
+
   /** Any thread. */
   long forgotten() { return forgottenBefore + applier.get().garbageForgotten(); }
 

@@ -187,6 +187,9 @@ public final class LockTable implements Participant {
   /** Nothing is prepared; there may be locks. */
   public boolean isEmpty() { return remembered == 0; }
 
+  /** A transaction that is not prepared has locked something, or closed the region. */
+  public boolean hasLocks() { return all.size() > remembered; }
+
   /** Nothing is held or locked, and nobody waits. */
   public boolean isIdle() {
     return all.isEmpty() && wantEmpty.isEmpty();

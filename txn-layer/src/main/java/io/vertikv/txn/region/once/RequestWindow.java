@@ -104,6 +104,28 @@ public final class RequestWindow {
     }
   }
 
+  /** Replaces the content by what two regions remember together, as far as it fits. @param both in the order of their clocks */
+  public void join(RequestWindow right, List<Entry> both, long nowMillis) {
+    entries.clear();
+    counts.clear();
+    count = 0;
+    bytes = 0;
+    both.forEach(this::add);
+    unsure |= right.unsure;
+    right.floors.forEach((stream, floor) -> floors.merge(stream, floor, Math::max));
+    forget(nowMillis);
+    for (int extra = floors.size() - limits.streamsMax(); extra > 0; extra--) forgetOneStream();
+  }
+
+  /** One that goes through the same steps from here on. */
+  public RequestWindow copy() {
+    RequestWindow copy = new RequestWindow(limits);
+    entries.forEach(copy::add);
+    copy.floors.putAll(floors);
+    copy.unsure = unsure;
+    return copy;
+  }
+
   /** The highest sequence forgotten of each stream of which one was. */
   public Map<Long, Long> floors() {
     return floors;

@@ -14,8 +14,6 @@ import io.vertikv.store.raftlog.GroupLog;
 import io.vertikv.store.raftlog.StoredState;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionRecord;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -29,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * <p>What counts is what the loop and the engine say. The engine is ahead: a region that has split off a moment ago is there before
  * its replica is opened. The loop is behind: a replica that takes a snapshot from after a split shows its smaller range when it
  * has cleared away what it gave up ({@link ReplicaRestore}), and not before. So the engine is asked first, and then the loop: whoever is not opened yet
- * when the loop is asked had not given up anything when the engine was. Ranges only become smaller, and two that are made at
- * the same time must not touch each other; so what was found free by both stays free.
+ * when the loop is asked had not given up anything when the engine was. A range grows only over another replica, or under a claim
+ * ({@link RangeClaims}) as a new replica does; so what was found free by both stays free.
  *
  * <p><b>Crashes.</b> The range is erased first, whatever an older build may have left there. Descriptor and peer are one write,
  * and flushed before the answer: a start finds them and opens the replica, as empty as it was. Used on the home loop.
@@ -43,7 +41,6 @@ public final class EmptyReplicas implements NewPeers.PeerFactory {
   private final ReplicaFactory replicaFactory;
   private final Tombstones tombstones;
   private final Loop loop;
-  private final List<CreatePeer> underWay = new ArrayList<>();
 
   public EmptyReplicas(RegionHost host, ReplicaFactory replicaFactory, Tombstones tombstones, Loop loop) {
     this.shared = host.shared;
@@ -64,12 +61,12 @@ public final class EmptyReplicas implements NewPeers.PeerFactory {
       return;
     }
     CreatePeerAnswer known = known(request);
-    if (known == null) known = besideOthers(request);
+    if (known == null && !host.claims.claim(request.region(), request.record().range()))
+      known = refused("a replica of the region or of its range is being created");
     if (known != null) {
       answer.accept(known);
       return;
     }
-    underWay.add(request);
     shared.workers().execute(() -> {
       String obstacle = obstacle(request);
       loop.execute(() -> {
@@ -81,7 +78,7 @@ public final class EmptyReplicas implements NewPeers.PeerFactory {
   }
 
   private void finish(CreatePeer request, CreatePeerAnswer outcome, Consumer<CreatePeerAnswer> answer) {
-    underWay.remove(request);
+    host.claims.release(request.region());
     answer.accept(outcome);
   }
 
@@ -92,15 +89,6 @@ public final class EmptyReplicas implements NewPeers.PeerFactory {
     if (host.region(id) != null) return refused("a replica of the region has just been opened");
     for (RegionHost.Hosted other : host.overlapping(request.record().range()))
       return refused("region " + other.id() + " has " + other.region().range() + " here");
-    return null;
-  }
-
-  private CreatePeerAnswer besideOthers(CreatePeer request) {
-    for (CreatePeer other : underWay) {
-      boolean apart = other.region() != request.region()
-          && !other.record().range().overlaps(request.record().range());
-      if (!apart) return refused("peer " + other.peer() + " of region " + other.region() + " is being created");
-    }
     return null;
   }
 

@@ -34,6 +34,8 @@ import io.vertikv.txn.region.cache.CacheBudget;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.execute.SplitHandler;
 import io.vertikv.txn.region.execute.WorkBudget;
+import io.vertikv.txn.region.merge.MergeCounters;
+import io.vertikv.txn.region.merge.MergeHost;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -105,6 +107,9 @@ public final class RegionHost {
   private final ChangeFormat format;
   private final CommittedChanges changes = new CommittedChanges();
   private final RegionIndex index = new RegionIndex();
+  private final MergeCounters mergeCounters = new MergeCounters();
+  final RangeClaims claims = new RangeClaims();
+  private Function<Hosted, MergeHost> mergeHosts = replica -> MergeHost.NONE;
 
   public RegionHost(Shared shared, ChangeFormat format) {
     this.format = format;
@@ -133,6 +138,14 @@ public final class RegionHost {
   public CommittedChanges changes() {
     return changes;
   }
+
+  /** Of all regions here. */
+  public MergeCounters mergeCounters() {
+    return mergeCounters;
+  }
+
+  /** Before anything is opened. */
+  public void mergeThrough(Function<Hosted, MergeHost> hosts) { mergeHosts = hosts; }
 
   /** Opens every replica that was {@link #found}, except those that are quarantined or turn out to be broken. Blocks. */
   public List<Hosted> openFound(ReplicaFactory replicaFactory, ReplicaQuarantine quarantine) {
@@ -230,7 +243,9 @@ public final class RegionHost {
     executor.bind(group);
     if (!group.membership().isInitialised()) executor.awaitSnapshot();
     executor.onSplit(splitHandler);
-    return new Hosted(place.loop(), executor, group, guard);
+    Hosted hosted = new Hosted(place.loop(), executor, group, guard);
+    executor.mergeThrough(mergeHosts.apply(hosted), mergeCounters);
+    return hosted;
   }
 
   private void record(Region region) {
@@ -248,6 +263,9 @@ public final class RegionHost {
   public Hosted regionOf(byte[] key) {
     return index.regionOf(key);
   }
+
+  /** The replica with the greatest first key below this one; null: there is none. */
+  Hosted before(byte[] key) { return index.before(key); }
 
   /** Null: not on this store. */
   public Hosted region(long id) {

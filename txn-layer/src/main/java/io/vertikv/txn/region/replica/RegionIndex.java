@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * A store's regions by key and by id. Any thread. A region's end may move meanwhile, its
- * start does not: the parent of a split keeps the left part. There may be ten thousand, so one more must not cost a look at all.
+ * start does not: the parent of a split keeps the left part, and the left region of a merge stays. There may be ten thousand, so one more must not cost a look at all.
  */
 final class RegionIndex {
   private record Entry(byte[] start, RegionHost.Hosted hosted) {}
@@ -35,6 +35,11 @@ final class RegionIndex {
   RegionHost.Hosted regionOf(byte[] key) {
     Map.Entry<byte[], RegionHost.Hosted> floor = byStart.floorEntry(key);
     return floor != null && floor.getValue().region().range().contains(key) ? floor.getValue() : null;
+  }
+
+  RegionHost.Hosted before(byte[] key) {
+    Map.Entry<byte[], RegionHost.Hosted> lower = byStart.lowerEntry(key);
+    return lower == null ? null : lower.getValue();
   }
 
   RegionHost.Hosted region(long id) {

@@ -31,7 +31,16 @@ public final class ReplicaData {
    * everything. Durable when it returns. Blocks.
    */
   static void erase(Engine engine, long region, KeyRange range) {
-    List<FamilyRange> all = new ArrayList<>(copied(region, range));
+    erase(engine, region, copied(region, range));
+  }
+
+  /** Of a replica whose keys are another's. Durable when it returns. Blocks. */
+  static void eraseRecords(Engine engine, long region) {
+    erase(engine, region, copied(region, KeyRange.ALL).stream().filter(part -> part.family() == Family.META).toList());
+  }
+
+  private static void erase(Engine engine, long region, List<FamilyRange> copied) {
+    List<FamilyRange> all = new ArrayList<>(copied);
     all.add(new FamilyRange(Family.META, ReplicaRecord.record(region)));
     all.add(new FamilyRange(Family.META, QuarantineRecord.record(region)));
     all.add(new FamilyRange(Family.META, LostPeers.record(region)));

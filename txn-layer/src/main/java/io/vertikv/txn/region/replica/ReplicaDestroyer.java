@@ -156,7 +156,7 @@ public final class ReplicaDestroyer {
     });
   }
 
-  private void removeLog(long region, Loop loop, Runnable gone) {
+  void removeLog(long region, Loop loop, Runnable gone) {
     LogAdmission admission = shared.writer().append(new LogOperation.Remove(region), loop, removed -> gone.run());
     if (admission != LogAdmission.ACCEPTED) loop.schedule(RETRY_MILLIS, () -> removeLog(region, loop, gone));
   }

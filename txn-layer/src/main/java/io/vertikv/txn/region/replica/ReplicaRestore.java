@@ -6,22 +6,40 @@ import io.vertikv.store.group.GroupSnapshots;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.txn.region.apply.LoadedRegion;
 import io.vertikv.txn.region.execute.RegionExecutor;
+import java.util.function.Consumer;
 
 /**
  * What a snapshot does to a region's replica while it takes the place of its state. When the region has split since, the keys
  * that it has given up go with the old state: no other replica of this store can have them yet, since none may overlap the
- * range that this one had. A crash in between leaves them, in nobody's way, until a replica is made there.
+ * range that this one had. A crash in between leaves them, in nobody's way, until a replica is made there. When the region has taken over
+ * others since, their replicas go ({@link ReplicaAbsorber}).
  */
 public final class ReplicaRestore implements GroupSnapshots.Replica {
   private final Engine engine;
   private final RegionHost host;
   private final long region;
+  private final ReplicaAbsorber absorber;
   private KeyRange before;
+  /** Removes or reopens the replicas that were closed for the snapshot; null: it covers none. */
+  private Runnable releaseRoom;
 
-  public ReplicaRestore(Engine engine, RegionHost host, long region) {
+  public ReplicaRestore(Engine engine, RegionHost host, ReplicaAbsorber absorber, long region) {
+    this.absorber = absorber;
     this.engine = engine;
     this.host = host;
     this.region = region;
+  }
+
+  @Override
+  public void makeRoom(RegionRecord wanted, Consumer<Boolean> made) {
+    if (executor().region().range().contains(wanted.range())) {
+      made.accept(true);
+      return;
+    }
+    absorber.makeRoom(host.region(region), wanted, release -> {
+      releaseRoom = release;
+      made.accept(release != null);
+    });
   }
 
   @Override
@@ -32,17 +50,30 @@ public final class ReplicaRestore implements GroupSnapshots.Replica {
 
   @Override
   public Runnable reread() {
-    KeyRange now = RegionRecord.read(engine, region).orElseThrow().range();
+    RegionRecord record = RegionRecord.read(engine, region).orElseThrow();
+    if (releaseRoom != null) ReplicaAbsorber.removeCovered(engine, record);
+    KeyRange now = record.range();
     KeyRange left = new KeyRange(before.start(), now.start());
     KeyRange right = new KeyRange(now.end(), before.end());
     if (now.start().length > 0 && !left.isEmpty()) ReplicaData.eraseKeys(engine, left);
     if (!now.unbounded() && !right.isEmpty()) ReplicaData.eraseKeys(engine, right);
     LoadedRegion memory = executor().reread();
-    return () -> executor().replaced(memory);
+    return () -> {
+      executor().replaced(memory);
+      releaseRoom();
+    };
   }
 
   @Override
-  public void resume() { executor().resume(); }
+  public void resume() {
+    executor().resume();
+    releaseRoom();
+  }
+
+  private void releaseRoom() {
+    if (releaseRoom != null) releaseRoom.run();
+    releaseRoom = null;
+  }
 
   private RegionExecutor executor() { return host.region(region).executor(); }
 }

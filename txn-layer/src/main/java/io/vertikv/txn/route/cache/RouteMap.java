@@ -17,8 +17,8 @@ import java.util.random.RandomGenerator;
  * Routes that do not overlap, by their start: where each key was when somebody last said so. What nobody has told of is a
  * gap. Immutable.
  *
- * <p>Of two routes that overlap, the one with the higher version is the later one: a split gives all its parts a version above
- * their parent's, so for one key versions rise. The later one takes the other's place as a whole: half of an old range says
+ * <p>Of two routes that overlap, the one with the higher version is the later one: a split or a merge gives its regions a version above
+ * those of before, so for one key versions rise. The later one takes the other's place as a whole: half of an old range says
  * nothing about the other half.
  */
 public final class RouteMap {

@@ -4,7 +4,6 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
-import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.route.Replicas;
 import io.vertikv.txn.route.RouteConfig;
 import io.vertikv.txn.route.RoutedGateway;
@@ -23,8 +22,6 @@ import java.util.function.Supplier;
  * that loop.
  */
 public final class OperationDispatcher implements RequestDispatcher.RequestHandler {
-  private static final byte[] NOT_HERE = OperationResponse.failed(new RegionFailure.NotLeader(0));
-
   private final Loop loop;
   private final Transport transport;
   private final Replicas replicas;
@@ -71,7 +68,7 @@ public final class OperationDispatcher implements RequestDispatcher.RequestHandl
     if (replica != null && replica.loop().equals(loop)) {
       server(replica).asked(fromStore, payload, answer);
     } else {
-      answer.accept(NOT_HERE);
+      answer.accept(OperationResponse.failed(replicas.absence(groupOf(payload))));
       transport.flush();
     }
   }

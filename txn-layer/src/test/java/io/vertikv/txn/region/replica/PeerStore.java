@@ -179,6 +179,8 @@ final class PeerStore {
     final EmptyReplicas peerFactory;
     final ReplicaDestroyer destroyer;
     final ReplicaQuarantine quarantine;
+    final ReplicaAbsorber absorber;
+    private final MergedReplicas merged;
     private final RemovalNotices notices;
     private final NewPeers newPeers;
     private final GroupWire wire = new GroupWire(this, this);
@@ -188,6 +190,7 @@ final class PeerStore {
       SegmentedLog log = SegmentedLog.open(device, LOG);
       SnapshotStore files = new SnapshotStore(DiskSnapshots.open(folder));
       if (!SnapshotRecovery.run(engine, files).broken().isEmpty()) throw new AssertionError("a broken snapshot");
+      ReplicaAbsorber.removeCovered(engine);
       tombstones = Tombstones.read(engine);
       ReplicaDestroyer.resume(engine, log, tombstones, id);
       quarantine = ReplicaQuarantine
@@ -224,7 +227,13 @@ final class PeerStore {
       groups.onBreakdown((group, evidence) -> host.region(group.id()).guard().broke(evidence));
       destroyer = new ReplicaDestroyer(host, tombstones, this);
       peerFactory = new EmptyReplicas(host, this, tombstones, this);
-      snapshots.confine(region -> host.region(region) == null ? null : host.region(region).region().range());
+      absorber = new ReplicaAbsorber(host, destroyer, this, tombstones, quarantine::holds);
+      MergeQuestions questions = new MergeQuestions(new MergeQuestions.Environment(id, this, loop -> this,
+          () -> all.all().stream().map(store -> store.id).toList()), host);
+      dispatcher.place(RequestKind.MERGE, questions);
+      host.mergeThrough(replica -> questions.hostOf(replica, absorber));
+      merged = new MergedReplicas(this, host, questions, absorber, destroyer);
+      snapshots.confine(region -> host.region(region) == null ? null : host.region(region).region());
       notices = new RemovalNotices(this, this, groups, this);
       groups.tellDeparted(notices);
       quarantine.serve(new ReplicaQuarantine.Store(host, destroyer, tombstones, notices::broken));
@@ -262,6 +271,9 @@ final class PeerStore {
       snapshots.tick();
       notices.tick(groups.all());
       quarantine.everySecond();
+      merged.look(host.all());
+      merged.lookAtBroken(quarantine.all());
+      for (RegionHost.Hosted each : List.copyOf(host.all())) each.executor().gatherReminders();
       newPeers.tick(groups.all(), store -> all.reaches(id, store));
       schedule(SECOND_MILLIS, this::everySecond);
     }
@@ -279,8 +291,8 @@ final class PeerStore {
     public Assignment assign(Region region, RaftGroup.Identity identity) {
       RegionSnapshotSource source = new RegionSnapshotSource(region, identity.addresses());
       return new Assignment(new RegionHost.Environment(identity, this, wire,
-          snapshots.port(source, new ReplicaRestore(engine, host, region.id())), all.clock), RegionTimings.NONE,
-          new SplittableRandom(31 * id + identity.group()));
+          snapshots.port(source, new ReplicaRestore(engine, host, absorber, region.id())), all.clock),
+          RegionTimings.NONE, new SplittableRandom(31 * id + identity.group()));
     }
 
     @Override

@@ -1,0 +1,38 @@
+package io.vertikv.proof.sim.mutation;
+
+import io.vertikv.txn.region.merge.MergeAnswer;
+import io.vertikv.txn.region.merge.MergeEntry;
+import io.vertikv.txn.region.merge.MergeHost;
+import io.vertikv.txn.region.merge.MergeQuestion;
+import java.util.function.Consumer;
+
+/** A way to the other region of a merge that does something wrong; see {@link Mutation}. */
+record MergeSabotage(MergeHost host, Fault fault) implements MergeHost {
+  enum Fault {
+    /** The merge is asked for when its cancellation should be. */
+    ALWAYS_COMMITS,
+    /** No answer counts as a cancellation. */
+    THAWS_UNASKED,
+    /** The entry is applied whatever the right replica is doing. */
+    RIGHT_LEFT_OPEN
+  }
+
+  @Override
+  public void ask(MergeQuestion asked, int attempt, Consumer<MergeAnswer> answer) {
+    boolean frozen = asked.wish() == MergeQuestion.Wish.COMMIT || asked.wish() == MergeQuestion.Wish.CANCEL;
+    MergeQuestion question = frozen && fault == Fault.ALWAYS_COMMITS
+        ? new MergeQuestion(MergeQuestion.Wish.COMMIT, asked.right(), asked.rightVersion(), asked.start(),
+            asked.stores(), asked.merge())
+        : asked;
+    host.ask(question, attempt, said -> {
+      boolean thaws = frozen && fault == Fault.THAWS_UNASKED && said instanceof MergeAnswer.Unknown;
+      answer.accept(thaws ? new MergeAnswer.Cancelled() : said);
+    });
+  }
+
+  @Override
+  public void closeRight(MergeEntry.TakeOver entry, Consumer<Runnable> closed) {
+    if (fault == Fault.RIGHT_LEFT_OPEN) closed.accept(() -> {});
+    else host.closeRight(entry, closed);
+  }
+}

@@ -1,0 +1,73 @@
+package io.vertikv.txn.region.apply;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.group.member.GroupRecord;
+import io.vertikv.store.group.member.LostPeers;
+import io.vertikv.store.group.member.ReplicaRecord;
+import io.vertikv.store.group.member.Tombstone;
+import io.vertikv.txn.region.RegionKeys;
+import io.vertikv.txn.region.batch.RequestGroup;
+import io.vertikv.txn.region.once.RequestCodec;
+import io.vertikv.txn.region.once.RequestWindow;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * What a merge makes of two regions' records, on the apply thread of every replica of the left one. The right replica is closed, and all that it
+ * has applied is in the engine. Versions, reminders and logged changes stay where they are.
+ */
+final class MergeEffects {
+  /** Remembered requests are stored by log index, and the left log may have few. So both regions' records are packed into at most so many. */
+  private static final int REQUEST_RECORDS_MAX = 64;
+
+  private MergeEffects() {}
+
+  /** All but the change logs. */
+  static void join(AppliedState left, AppliedState right) {
+    left.commitTs = Math.max(left.commitTs, right.commitTs);
+    left.clockMillis = Math.max(left.clockMillis, right.clockMillis);
+    left.historyFloor = Math.max(left.historyFloor, right.historyFloor);
+    if (right.settings.number() > left.settings.number()) left.settings = right.settings;
+    left.leases = left.leases.at(left.clockMillis).with(right.leases.at(left.clockMillis));
+    for (int i = 0; i < right.counters.length; i++) if (right.counters[i] != 0) left.count(i, right.counters[i]);
+  }
+
+  /** @param state of the merged region */
+  static void joinRequests(long region, AppliedState state, RequestWindow left, RequestWindow right, EngineBatch out) {
+    List<RequestWindow.Entry> both = new ArrayList<>();
+    left.entries().forEach(both::add);
+    right.entries().forEach(both::add);
+    both.sort(Comparator.comparingLong(RequestWindow.Entry::clockMillis));
+    left.join(right, packed(region, both, state.index), state.clockMillis);
+    out.deleteRange(Family.META, RegionKeys.requests(region));
+    for (RequestWindow.Entry done : left.entries())
+      out.put(Family.META, RegionKeys.requests(region, done.index()), RequestCodec.record(done.clockMillis(), done.groups()));
+    out.put(Family.META, RegionKeys.floors(region), RequestCodec.floors(left));
+  }
+
+  private static List<RequestWindow.Entry> packed(long region, List<RequestWindow.Entry> all, long lastIndex) {
+    long count = Math.min(lastIndex, Math.min(all.size(), REQUEST_RECORDS_MAX));
+    List<RequestWindow.Entry> packed = new ArrayList<>();
+    for (long i = 0; i < count; i++) {
+      List<RequestWindow.Entry> some = all.subList((int) (i * all.size() / count), (int) ((i + 1) * all.size() / count));
+      List<RequestGroup> groups = some.stream().flatMap(done -> done.groups().stream()).toList();
+      long index = lastIndex - count + 1 + i;
+      long clockMillis = some.getLast().clockMillis();
+      int bytes = RegionKeys.requests(region, index).length + RequestCodec.record(clockMillis, groups).length;
+      packed.add(new RequestWindow.Entry(index, clockMillis, groups, bytes));
+    }
+    return packed;
+  }
+
+  /** Its Raft log is still needed until this write is flushed; the tombstone lets the next start remove it. */
+  static void remove(long right, EngineBatch out) {
+    for (KeyRange records : List.of(RegionKeys.records(right), GroupRecord.records(right), ReplicaRecord.record(right),
+        LostPeers.record(right))) {
+      out.deleteRange(Family.META, records);
+    }
+    Tombstone.ofMerged(right).put(out);
+  }
+}
