@@ -3,6 +3,7 @@ package io.vertikv.proof.chaos.fault;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
+import io.vertikv.proof.check.range.RoundKeys;
 import io.vertikv.resp.type.RawKeys;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
@@ -18,7 +19,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Merges two neighbours that the seed chooses, splits them again where they met, and so on. Has a thread of its own. */
+/**
+ * Divides the keys of the range workload. Then it merges two neighbours that the seed chooses, splits them again where they met, and so
+ * on. Has a thread of its own.
+ */
 final class MergeChurn {
   private static final int PAUSE_MILLIS = 200;
   private static final Duration STOP_MAX = Duration.ofMinutes(1);
@@ -50,6 +54,7 @@ final class MergeChurn {
 
   private void run() {
     try {
+      for (String cut : RoundKeys.CUTS) reach("regions/split?raw=" + cut);
       while (!left()) mergeAndSplit();
     } catch (InterruptedException stopped) {
       failure.accept(new ChaosFailed("stopped while merging", stopped));

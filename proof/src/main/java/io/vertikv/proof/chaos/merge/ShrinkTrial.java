@@ -71,7 +71,9 @@ final class ShrinkTrial {
     configure();
     ThinnedData data = new ThinnedData(cluster.node(0).redisPort(), plan.megabytes);
     data.write();
-    PlacementRequests.await("the regions have split", () -> placement.regions().size() >= plan.regions * 3 / 4);
+    PlacementRequests.await("the regions have split", () -> placement.regions().size() >= plan.regions * 3 / 4
+        && placement.rows("regions?state=oversized", "regions").isEmpty()
+        && placement.rows("operators?limit=1", "running").isEmpty());
     List<String> problems = new ArrayList<>();
     try (CountingWriters writers = new CountingWriters(cluster, plan.rate)) {
       writers.awaitCheck();
@@ -99,7 +101,7 @@ final class ShrinkTrial {
   private void configure() throws IOException, InterruptedException {
     long splitBytes = ((long) plan.megabytes << 20) / plan.regions * 5 / 4;
     String settings = "split-region-bytes=" + splitBytes + "&merge-region-bytes=" + splitBytes / 4
-        + "&merge-after-millis=20000&hot-load-min=" + (4 << 20) + "&low-space-permille=0";
+        + "&merge-after-millis=20000&hot-load-min=" + (4 << 20) + "&resend-millis=1000&low-space-permille=0";
     placement.change("config?" + settings);
     out.println("settings: " + settings.replace("&", ", "));
   }
