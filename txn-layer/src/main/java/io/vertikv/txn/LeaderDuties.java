@@ -40,6 +40,9 @@ public interface LeaderDuties {
   /** True if old versions are retained for a while; then a transaction's writes have one commit_ts in all regions. */
   boolean keepsHistory();
 
+  /** False if this key, which is absent, was certainly not deleted after the timestamp. Only on the loop. */
+  boolean mayHaveDeleted(byte[] key, long afterTs);
+
   /** Later writes of the operation became visible at this timestamp, which precedes that of its batch; 0: with its batch. */
   void writeAsOf(long commitTs);
 

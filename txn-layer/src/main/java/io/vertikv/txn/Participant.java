@@ -1,5 +1,6 @@
 package io.vertikv.txn;
 
+import io.vertikv.store.bytes.KeyRange;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -63,6 +64,16 @@ public interface Participant {
   /** False while the region waits to be rid of transactions, to be split or to run an operation alone, and while another transaction has closed it. */
   boolean admits();
 
+  /**
+   * From here on the leader notes writes to the range. Takes effect at once.
+   *
+   * @param random draws the name of a new series of positions
+   */
+  WatchedRange watch(KeyRange range, LongSupplier random);
+
+  /** True if certainly no key of the range was written, or prepared to be, since it was watched. False does not prove a change. */
+  boolean isUnchanged(WatchedRange watched);
+
   /** True when no other transaction stands in the way of holding these. */
   boolean isFree(List<Held> units);
 
@@ -72,6 +83,12 @@ public interface Participant {
    * @param record the key under which the region remembers the transaction
    */
   void hold(byte[] record, List<Held> units, Reach reach);
+
+  /** After {@link #hold}: until the transaction ends, no other client writes a key of these ranges. */
+  void holdRanges(byte[] record, List<KeyRange> ranges);
+
+  /** Instead of {@link #hold}: the operation writes the units that are to change, and the transaction's locks are released. */
+  void commitAtOnce(List<Held> units);
 
   /** True when no other transaction has written in the region since this one closed it, see {@link LeaderDuties#close}. */
   boolean isClosedSince(long since);

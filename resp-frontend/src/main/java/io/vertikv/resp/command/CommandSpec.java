@@ -60,6 +60,8 @@ public final class CommandSpec {
     SWAPS_DATABASES,
     /** Has the same effect whichever database is selected. */
     ANY_DATABASE,
+    /** Runs only in an open transaction, and makes that pessimistic. */
+    LOCKS_KEYS,
     /** May read keys that it names only by patterns. */
     READS_BY_PATTERN,
     /** Carries the text of a script that may write. */

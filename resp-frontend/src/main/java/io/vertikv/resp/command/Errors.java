@@ -8,6 +8,7 @@ import java.util.Locale;
 /** The error texts of the front end, Redis' own wherever it has one (server.c, multi.c). */
 public final class Errors {
   public static final CommandError NO_AUTH = new CommandError("NOAUTH Authentication required.");
+  public static final CommandError NOT_OPEN = new CommandError("ERR no transaction is open: BEGIN one first");
   public static final CommandError IN_TRANSACTION = new CommandError(
       "ERR Commands on the whole key space are not allowed between BEGIN and COMMIT");
   public static final CommandError REPLICA = new CommandError("READONLY You can't write against a read only replica.");

@@ -16,6 +16,8 @@ public final class SessionState {
   /** Null outside of BEGIN. */
   private OpenTransaction transaction;
   private boolean spoiled;
+  /** Null: the transaction has set none. */
+  private Savepoints savepoints;
   /** Null: none. */
   private Subscriptions subscriptions;
   private SessionTracking tracking;
@@ -105,12 +107,26 @@ public final class SessionState {
   void open(OpenTransaction begun) {
     transaction = begun;
     spoiled = false;
+    savepoints = null;
+  }
+
+  /** Of the open transaction. */
+  public Savepoints savepoints() {
+    if (savepoints == null) savepoints = new Savepoints();
+    return savepoints;
+  }
+
+  /** Commands that were refused since then no longer keep the transaction from committing. */
+  public void rollBackTo(Savepoints.Named savepoint) {
+    savepoint.point().rollBack();
+    spoiled = savepoint.spoiled();
   }
 
   /** Nothing of the open transaction takes effect, if there is one. */
   void dropTransaction() {
     if (transaction != null) transaction.rollBack();
     transaction = null;
+    savepoints = null;
   }
 
   /** A command of the open transaction was refused: it cannot be committed any more. */
@@ -123,7 +139,7 @@ public final class SessionState {
   /** What the client has begun and not ended keeps so much in memory. */
   long bytes() {
     return (block == null ? 0 : block.bytes()) + (transaction == null ? 0 : transaction.bytes()) + watches.bytes()
-        + (tracking == null ? 0 : tracking.prefixBytes());
+        + (savepoints == null ? 0 : savepoints.bytes()) + (tracking == null ? 0 : tracking.prefixBytes());
   }
 
   public Lane lane() { return lane; }

@@ -17,6 +17,8 @@ public final class RawKeys {
   private static final byte RAW = 'r';
   private static final byte[] FIRST = {RAW};
   private static final byte[] BEHIND = {RAW + 1};
+  /** All raw keys, and the place behind them at which a backward scan begins. */
+  public static final KeyRange ALL = new KeyRange(FIRST, new byte[]{RAW + 1, 0});
   /** So many bytes are before the escaped key. */
   public static final int TAG_BYTES = 1;
 

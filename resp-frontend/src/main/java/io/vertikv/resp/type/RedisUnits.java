@@ -42,6 +42,9 @@ public final class RedisUnits implements KeyUnits {
   @Override
   public KeyRange walkable() { return RedisKeys.databases(); }
 
+  @Override
+  public KeyRange ordered() { return RawKeys.ALL; }
+
   /** A header without its body, unless that says whether the key exists. */
   @Override
   public byte[] outline(byte[] value) {

@@ -18,6 +18,7 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.Waiter;
+import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Origin;
@@ -131,6 +132,9 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
   @Override
   public long close(long since, boolean patient) { return 1; }
 
+  @Override
+  public boolean mayHaveDeleted(byte[] key, long afterTs) { return false; }
+
   /** There is nobody else. */
   @Override
   public Participant participant() {
@@ -152,6 +156,18 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
 
       @Override
       public void hold(byte[] record, List<Held> units, Reach reach) {}
+
+      @Override
+      public WatchedRange watch(KeyRange range, LongSupplier random) { return new WatchedRange(range, 1, writes); }
+
+      @Override
+      public boolean isUnchanged(WatchedRange watched) { return watched.position() == writes; }
+
+      @Override
+      public void holdRanges(byte[] record, List<KeyRange> ranges) {}
+
+      @Override
+      public void commitAtOnce(List<Held> units) {}
 
       @Override
       public boolean isClosedSince(long since) { return true; }

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * kind u8 | body
  * </pre>
  */
-public abstract sealed class Action permits ReadUnits, RegionScan, Lock, TransactionHeartbeat, Prewrite, Decision {
+public abstract sealed class Action permits ReadUnits, ReadRange, CheckRanges, RegionScan, Lock, TransactionHeartbeat, Prewrite, Decision {
   static final int READ_UNITS = 1;
   static final int PREWRITE = 2;
   static final int DECISION = 3;
@@ -31,6 +31,10 @@ public abstract sealed class Action permits ReadUnits, RegionScan, Lock, Transac
   static final int PREWRITE_BLIND = 10;
   /** A reading with a {@link Participant.ReadMark}. */
   static final int READ_MARKED = 11;
+  static final int READ_RANGE = 12;
+  static final int CHECK_RANGES = 13;
+  /** A prewrite of an open transaction that has read ranges, or that commits at once. */
+  static final int PREWRITE_OPEN = 14;
 
   /** False: it only reads. */
   public abstract boolean writes();
@@ -67,6 +71,9 @@ public abstract sealed class Action permits ReadUnits, RegionScan, Lock, Transac
       case READ_PAGES -> ReadUnits.readFrom(in, true);
       case PREWRITE -> Prewrite.readFrom(in, false);
       case PREWRITE_BLIND -> Prewrite.readBlindFrom(in, units);
+      case PREWRITE_OPEN -> Prewrite.readOpenFrom(in);
+      case READ_RANGE -> ReadRange.readFrom(in, units);
+      case CHECK_RANGES -> CheckRanges.readFrom(in);
       case DECISION -> Decision.readFrom(in);
       case LOCK -> Lock.readFrom(in);
       case HEARTBEAT -> TransactionHeartbeat.readFrom(in, false);

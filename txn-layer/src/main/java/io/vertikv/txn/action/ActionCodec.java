@@ -2,7 +2,9 @@ package io.vertikv.txn.action;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.WatchedRange;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,6 +23,30 @@ final class ActionCodec {
   static void keys(List<byte[]> keys, ByteWriter out) {
     out.varint(keys.size());
     for (byte[] key : keys) out.sized(key);
+  }
+
+  static void ranges(List<KeyRange> ranges, ByteWriter out) {
+    out.varint(ranges.size());
+    for (KeyRange range : ranges) out.sized(range.start()).sized(range.end());
+  }
+
+  static List<KeyRange> ranges(ByteReader in) {
+    int count = count(in);
+    List<KeyRange> ranges = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) ranges.add(new KeyRange(in.sized(), in.sized()));
+    return ranges;
+  }
+
+  static void watched(List<WatchedRange> ranges, ByteWriter out) {
+    out.varint(ranges.size());
+    for (WatchedRange range : ranges) range.writeTo(out);
+  }
+
+  static List<WatchedRange> watched(ByteReader in) {
+    int count = count(in);
+    List<WatchedRange> ranges = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) ranges.add(WatchedRange.readFrom(in));
+    return ranges;
   }
 
   static List<byte[]> keys(ByteReader in) {

@@ -2,12 +2,14 @@ package io.vertikv.txn.action;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.action.TransactionRecord.State;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.ArrayList;
@@ -25,6 +27,7 @@ import java.util.function.Consumer;
  *
  * <pre>
  * body:    locker, 16 bytes | closed since u64, 0: it was not | record key sized | record ({@link TransactionRecord}) | (per held unit: there u8 | commit_ts u64)*
+ * of an open transaction, before the body: at once u8 | snapshot u64 | count varint | watched range*
  * there:   0 absent, 1 present; only in a blind prewrite: 2 not read
  * outcome: verdict u8
  * </pre>
@@ -39,8 +42,19 @@ public final class Prewrite extends Action {
     /** Nothing was done: the region takes part in nothing new for a moment. */
     CLOSED,
     /** A blind prewrite has found a unit that is not plain, or a clock far ahead; the transaction is rolled back here. */
-    MUST_READ
+    MUST_READ,
+    /** A unit of an open transaction has changed, so another attempt is of no use; the transaction is rolled back here. */
+    CHANGED
   }
+
+  /**
+   * What an open transaction adds.
+   *
+   * @param atOnce     this is its only region: it commits here, and leaves no record
+   * @param snapshotTs at which its units were read; 0: they were read as of now
+   * @param ranges     that it has read here
+   */
+  public record Open(boolean atOnce, long snapshotTs, List<WatchedRange> ranges) {}
 
   /** How a held unit was when the transaction read it. @param commitTs 0: it was never there, as far as is known */
   public record Expected(boolean there, long commitTs, boolean read) {
@@ -58,6 +72,8 @@ public final class Prewrite extends Action {
   private final List<Expected> expected;
   /** Null: all units were read. */
   private KeyUnits blind;
+  /** Null: it is of a single operation, or of a cluster that does not know this yet. */
+  private Open open;
   private Verdict verdict;
 
   /**
@@ -88,7 +104,18 @@ public final class Prewrite extends Action {
     return prewrite;
   }
 
+  /** One of an open transaction; it has closed no region, and has read all its units. */
+  public static Prewrite of(Open open, TransactionId locker, byte[] key, TransactionRecord record,
+      List<Expected> expected) {
+    Prewrite prewrite = new Prewrite(locker, key, record, expected);
+    prewrite.open = open;
+    return prewrite;
+  }
+
   public byte[] key() { return key; }
+
+  /** If so, {@link Verdict#PREPARED} means committed, and no verdict leaves anything to roll back. */
+  public boolean commitsAtOnce() { return open != null && open.atOnce(); }
 
   public Verdict verdict() { return verdict; }
 
@@ -109,6 +136,10 @@ public final class Prewrite extends Action {
     TransactionId id = TransactionRecord.idOf(key);
     Participant region = LeaderDuties.of(tx).participant();
     LeaderDuties.of(tx).actFor(locker.name());
+    if (commitsAtOnce()) {
+      commit(tx, region);
+      return;
+    }
     TransactionRecord known = TransactionRecord.find(tx, key);
     if (known != null) {
       verdict = known.state() == State.ROLLED_BACK ? Verdict.CONFLICT : Verdict.PREPARED;
@@ -117,11 +148,25 @@ public final class Prewrite extends Action {
       verdict = blind == null ? Verdict.CONFLICT : Verdict.MUST_READ;
     } else if (!region.admits()) {
       verdict = Verdict.CLOSED;
-    } else if (isClosed(region) && region.isFree(record.held()) && isAsExpected(tx)) {
-      prepare(tx, region);
     } else {
-      refuse(tx, region, Verdict.CONFLICT);
+      Verdict checked = check(tx, region);
+      if (checked == Verdict.PREPARED) prepare(tx, region);
+      else refuse(tx, region, checked);
     }
+  }
+
+  private Verdict check(Tx tx, Participant region) {
+    if (!isClosed(region) || !region.isFree(record.held())) return Verdict.CONFLICT;
+    if (!isAsExpected(tx)) return open == null ? Verdict.CONFLICT : Verdict.CHANGED;
+    return open == null || open.ranges().stream().allMatch(region::isUnchanged) ? Verdict.PREPARED : Verdict.CONFLICT;
+  }
+
+  /** Like any write in one region, it runs only once because of its request id. */
+  private void commit(Tx tx, Participant region) {
+    verdict = region.admits() ? check(tx, region) : Verdict.CLOSED;
+    if (verdict != Verdict.PREPARED) return;
+    record.effects().applyTo(tx, region);
+    region.commitAtOnce(record.held());
   }
 
   private void prepare(Tx tx, Participant region) {
@@ -131,8 +176,10 @@ public final class Prewrite extends Action {
       return;
     }
     verdict = Verdict.PREPARED;
-    complete.put(tx, key, null);
+    List<KeyRange> ranges = open == null ? List.of() : open.ranges().stream().map(WatchedRange::range).toList();
+    complete.restingOn(ranges).put(tx, key, null);
     region.hold(key, record.held(), record.reach());
+    if (!ranges.isEmpty()) region.holdRanges(key, ranges);
   }
 
   private void refuse(Tx tx, Participant region, Verdict why) {
@@ -164,14 +211,18 @@ public final class Prewrite extends Action {
       if (!then.read()) continue;
       boolean there = tx.get(unit) != null;
       if (there != then.there() || there && tx.version(unit).commitTs() != then.commitTs()) return false;
+      // An absent unit has no version. If it came and went since the snapshot, another transaction has written it first.
+      if (!there && open != null && open.snapshotTs() != 0 && LeaderDuties.of(tx).mayHaveDeleted(unit, open.snapshotTs()))
+        return false;
     }
     return true;
   }
 
   @Override
   public void writeTo(ByteWriter out) {
-    int kind = blind != null ? PREWRITE_BLIND : record.clears() ? PREWRITE_CLEARING : PREWRITE;
-    out.u8(kind).raw(locker.toByteArray()).u64(closedSince).sized(key);
+    if (open == null) out.u8(blind != null ? PREWRITE_BLIND : record.clears() ? PREWRITE_CLEARING : PREWRITE);
+    else ActionCodec.watched(open.ranges(), out.u8(PREWRITE_OPEN).u8(open.atOnce() ? 1 : 0).u64(open.snapshotTs()));
+    out.raw(locker.toByteArray()).u64(closedSince).sized(key);
     record.writeTo(out);
     for (Expected unit : expected) out.u8(!unit.read() ? NOT_READ : unit.there() ? 1 : 0).u64(unit.commitTs());
   }
@@ -179,6 +230,13 @@ public final class Prewrite extends Action {
   static Prewrite readFrom(ByteReader in, boolean clears) { return readFrom(in, clears, null); }
 
   static Prewrite readBlindFrom(ByteReader in, KeyUnits units) { return readFrom(in, false, units); }
+
+  static Prewrite readOpenFrom(ByteReader in) {
+    Open open = new Open(in.u8() != 0, in.u64(), ActionCodec.watched(in));
+    Prewrite prewrite = readFrom(in, false);
+    prewrite.open = open;
+    return prewrite;
+  }
 
   private static Prewrite readFrom(ByteReader in, boolean clears, KeyUnits blind) {
     TransactionId locker = TransactionId.read(in);

@@ -33,18 +33,15 @@ public record RegionWideChange(List<KeyRange> ranges, List<Integer> counters, Sh
   }
 
   void writeTo(ByteWriter out) {
-    out.varint(ranges.size());
-    for (KeyRange range : ranges) out.sized(range.start()).sized(range.end());
+    ActionCodec.ranges(ranges, out);
     out.varint(counters.size());
     for (int counter : counters) out.varint(counter);
     settings.writeTo(out);
   }
 
   static RegionWideChange readFrom(ByteReader in) {
+    List<KeyRange> ranges = ActionCodec.ranges(in);
     int count = ActionCodec.count(in);
-    List<KeyRange> ranges = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) ranges.add(new KeyRange(in.sized(), in.sized()));
-    count = ActionCodec.count(in);
     List<Integer> counters = new ArrayList<>(count);
     for (int i = 0; i < count; i++) counters.add((int) in.varint());
     return new RegionWideChange(ranges, counters, SharedSettings.readFrom(in));

@@ -2,6 +2,7 @@ package io.vertikv.txn.action;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.Participant.Reach;
@@ -28,20 +29,21 @@ import java.util.List;
  * has that of a rollback.
  *
  * <pre>
- * version u8 = 3, or 4 when the transaction clears the region | state u8 | primary sized | others count varint, sized* | held count varint, (key sized | alone u8)* | all u8 | effects
- *     | clearance | commit_ts u64
+ * version u8 = 3, 4 when the transaction clears the region, 5 when it has read ranges | state u8 | primary sized | others count varint, sized* | held count varint, (key sized | alone u8)* | all u8 | effects
+ *     | clearance | ranges count varint, (start sized | end sized)* | commit_ts u64
  * primary: empty in the primary itself. held, all and effects: only while PREPARED; all not in versions 1 and 2.
- * clearance ({@link RegionWideChange}): only in version 4.
+ * clearance ({@link RegionWideChange}): only in version 4. ranges: only in version 5.
  * commit_ts: only when COMMITTED, and not in version 1
  * </pre>
  *
  * @param primary the record that decides; empty: this one
  * @param others  the records of the other regions; only in the primary
  * @param all     the transaction has gone through the whole region, and nobody else may write there; only while PREPARED
+ * @param ranges  that the transaction has read, and in which no other client may write; only while PREPARED
  * @param commitTs from which on readers of the past see its writes; 0: nobody has agreed on one, since no history is kept
  */
 public record TransactionRecord(State state, byte[] primary, List<byte[]> others, List<Held> held, boolean all,
-    Effects effects, long commitTs) {
+    Effects effects, List<KeyRange> ranges, long commitTs) {
   /** The order is on the disk. */
   public enum State {
     /** Locks are held, writes are kept: everything that a commit needs is here. */
@@ -66,6 +68,7 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
 
   /** A prewrite that comes so late is refused, whatever is remembered: its coordinator has given up long before. */
   static final long PREWRITE_MILLIS_MAX = 60_000;
+  private static final int WITH_RANGES = 5;
   private static final int CLEARING = 4;
   private static final int VERSION = 3;
   private static final int WITHOUT_ALL = 2;
@@ -74,25 +77,30 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
 
   /** What a prewrite leaves; see the record for the parts. */
   public static TransactionRecord prepared(byte[] primary, List<byte[]> others, List<Held> held, Effects effects) {
-    return new TransactionRecord(State.PREPARED, primary, others, held, false, effects, 0);
+    return new TransactionRecord(State.PREPARED, primary, others, held, false, effects, List.of(), 0);
   }
 
   /** The same of a transaction that has gone through the whole region. */
   public TransactionRecord restingOnAll() {
-    return new TransactionRecord(state, primary, others, held, true, effects, commitTs);
+    return new TransactionRecord(state, primary, others, held, true, effects, ranges, commitTs);
+  }
+
+  /** The same of an open transaction that has read ranges. */
+  TransactionRecord restingOn(List<KeyRange> read) {
+    return new TransactionRecord(state, primary, others, held, all, effects, read, commitTs);
   }
 
   static TransactionRecord rolledBack() {
-    return new TransactionRecord(State.ROLLED_BACK, ITSELF, List.of(), List.of(), false, null, 0);
+    return new TransactionRecord(State.ROLLED_BACK, ITSELF, List.of(), List.of(), false, null, List.of(), 0);
   }
 
   TransactionRecord committed(long at) {
-    return new TransactionRecord(State.COMMITTED, primary, others, List.of(), false, null, at);
+    return new TransactionRecord(State.COMMITTED, primary, others, List.of(), false, null, List.of(), at);
   }
 
   /** Of a primary that is committed, and so are all others. */
   static TransactionRecord ended(long at) {
-    return new TransactionRecord(State.COMMITTED, ITSELF, List.of(), List.of(), false, null, at);
+    return new TransactionRecord(State.COMMITTED, ITSELF, List.of(), List.of(), false, null, List.of(), at);
   }
 
   private long dueMillis() {
@@ -134,18 +142,20 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
   }
 
   byte[] encode() {
-    ByteWriter out = new ByteWriter().u8(clears() ? CLEARING : VERSION);
+    ByteWriter out = new ByteWriter().u8(clears() ? CLEARING : ranges.isEmpty() ? VERSION : WITH_RANGES);
     writeTo(out);
+    if (!ranges.isEmpty()) ActionCodec.ranges(ranges, out);
     return out.toByteArray();
   }
 
   public static TransactionRecord decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     int version = in.u8();
-    if (version > CLEARING || version < WITHOUT_COMMIT_TS) {
+    if (version > WITH_RANGES || version < WITHOUT_COMMIT_TS) {
       throw new MalformedBytes("a transaction's record of version " + version);
     }
     TransactionRecord record = readFrom(in, version);
+    if (version == WITH_RANGES) record = record.restingOn(ActionCodec.ranges(in));
     in.expectEnd();
     return record;
   }
@@ -172,9 +182,9 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
     byte[] primary = in.sized();
     List<byte[]> others = ActionCodec.keys(in);
     if (state != State.PREPARED) {
-      if (version == CLEARING) throw new MalformedBytes("a transaction that clears a region in state " + state);
+      if (version >= CLEARING) throw new MalformedBytes("a transaction that has ranges in state " + state);
       long commitTs = state == State.COMMITTED && version != WITHOUT_COMMIT_TS ? in.u64() : 0;
-      return new TransactionRecord(state, primary, others, List.of(), false, null, commitTs);
+      return new TransactionRecord(state, primary, others, List.of(), false, null, List.of(), commitTs);
     }
     int count = ActionCodec.count(in);
     List<Held> held = new ArrayList<>(count);
@@ -182,6 +192,6 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
     boolean all = version > WITHOUT_ALL && in.u8() != 0;
     Effects effects = Effects.readFrom(in);
     if (version == CLEARING) effects = effects.after(RegionWideChange.readFrom(in));
-    return new TransactionRecord(state, primary, others, held, all, effects, 0);
+    return new TransactionRecord(state, primary, others, held, all, effects, List.of(), 0);
   }
 }

@@ -109,6 +109,12 @@ public final class Coordinator implements CrossRegionExecutor {
         || failure instanceof RegionFailure.EpochNotMatch;
   }
 
+  /** Counts it. */
+  RegionFailure conflict() {
+    counters.conflicts.increment();
+    return new RegionFailure.Conflict();
+  }
+
   Loop loop() { return loop; }
 
   boolean mayLeaveLoop(RegionOperation operation) { return workers != null && operation.mayRunLong(); }

@@ -14,6 +14,7 @@ import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Version;
+import io.vertikv.txn.action.ReadRange;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.RegionScan;
 import io.vertikv.txn.action.RegionWideChange;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -97,6 +99,8 @@ final class GatheredTx extends BufferedTx {
   /** Null: the operations must not go through regions. */
   private ScannedKeyspace overview;
   private final Map<Bytes, Unit> known = new LinkedHashMap<>();
+  /** Null: the operations cannot read ranges. */
+  private RangeReads ranges;
   /** By unit. */
   private final Map<Bytes, ReadUnits.Wanted> wanted = new LinkedHashMap<>();
   private final long seed;
@@ -108,6 +112,11 @@ final class GatheredTx extends BufferedTx {
   private long uniqueIdsFrom;
   private long uniqueIds;
   private long readBytes;
+  private long writtenBytes;
+  /** The latest of the regions' clocks; {@link #nowMillis} stands still in a snapshot. */
+  private long clockMillis;
+  /** It writes, although it reads a snapshot. */
+  private boolean writesOnSnapshot;
   private long largestBytes;
   /** Of the state that is read; 0: the newest. */
   private long asOf;
@@ -164,6 +173,35 @@ final class GatheredTx extends BufferedTx {
   void readAsOf(long ts) {
     asOf = ts;
     nowMillis = Timestamps.millis(ts);
+    if (ranges != null) ranges.checkNothing();
+  }
+
+  /** With {@link #readAsOf}: snapshot isolation. */
+  void writeOnSnapshot() { writesOnSnapshot = true; }
+
+  boolean writesOnSnapshot() { return writesOnSnapshot; }
+
+  /** Before anything is read: the operations may scan the {@linkplain KeyUnits#ordered ordered keys}. */
+  void readRanges() { ranges = new RangeReads(this::miss, seed); }
+
+  /** Null: see {@link #readRanges}. */
+  RangeReads ranges() { return ranges; }
+
+  /** Of a transaction that only reads a snapshot, between operations: nothing will be compared. */
+  void forgetReads() {
+    known.clear();
+    cached.clear();
+    cachedBytes = 0;
+    readBytes = 0;
+    largestBytes = 0;
+  }
+
+  /** For snapshot isolation, before the commit: of the units that it has only read, it rests on these alone. */
+  void restOnlyOn(Predicate<byte[]> locked) {
+    // A rollback to a savepoint may have undone a write.
+    for (Unit unit : known.values()) unit.written = false;
+    for (OverlayCursor.Entry entry : written()) known.get(Bytes.of(units.startOf(entry.key()))).written = true;
+    for (Unit unit : known.values()) unit.touched &= unit.written || locked.test(unit.start);
   }
 
   long asOf() { return asOf; }
@@ -248,11 +286,12 @@ final class GatheredTx extends BufferedTx {
     int before = known.size();
     evictIfFull();
     offLoop.fetch();
-    offLoop.memory().write((long) UNIT_BYTES * (known.size() - before));
+    offLoop.memory().write((long) UNIT_BYTES * Math.max(1, known.size() - before));
   }
 
   /** Versions stay, so a unit that is read again is still compared with what the operation saw. */
   void evictIfFull() {
+    if (ranges != null) ranges.dropPages();
     if (cachedBytes <= CACHED_BYTES_MAX) return;
     for (Unit unit : cached) {
       unit.value = null;
@@ -302,10 +341,23 @@ final class GatheredTx extends BufferedTx {
       unit.rows.learn(seen.covered(), seen.rows());
       largestBytes = Math.max(largestBytes, unit.rows.bytes());
     }
-    nowMillis = Math.max(nowMillis, reading.clockMillis());
-    uniqueIdsFrom = Math.max(uniqueIdsFrom, reading.uniqueId());
+    learnClock(reading);
     return same;
   }
+
+  /** Takes up only the region's clock and unique ids. */
+  void learnClock(ReadUnits reading) {
+    advanceClock(reading.clockMillis());
+    uniqueIdsFrom = Math.max(uniqueIdsFrom, reading.uniqueId());
+  }
+
+  void learn(ReadRange page) {
+    ranges.learn(page);
+    advanceClock(page.clockMillis());
+  }
+
+  /** Names its records: regions refuse a prewrite that is old by their clocks. */
+  long clockMillis() { return Math.max(clockMillis, nowMillis()); }
 
   /** How often a unit was read again and found changed. */
   long changes() { return changes; }
@@ -322,13 +374,7 @@ final class GatheredTx extends BufferedTx {
   }
 
   /** What was ever read and is written, roughly. */
-  long bytes() {
-    long written = 0;
-    for (OverlayCursor.Entry entry : written()) {
-      written += entry.key().length + (entry.value() == null ? 0 : entry.value().length);
-    }
-    return readBytes + written;
-  }
+  long bytes() { return readBytes + writtenBytes + (ranges == null ? 0 : ranges.bytes()); }
 
   /** What was read of the unit of which most was. */
   long largestBytes() { return largestBytes; }
@@ -336,6 +382,7 @@ final class GatheredTx extends BufferedTx {
   /** The operation begins from its start. */
   void begin() {
     clear();
+    writtenBytes = 0;
     resetCounters.clear();
     if (overview != null) overview.begin();
     for (Unit unit : known.values()) {
@@ -361,7 +408,8 @@ final class GatheredTx extends BufferedTx {
 
   /** After a run on the loop has thrown {@link NotInMemory}: whether the next one belongs on a worker. */
   boolean leavesLoop() {
-    return leavesLoop || loopRowsMax != Long.MAX_VALUE && cachedBytes > CACHED_BYTES_MAX;
+    return leavesLoop || loopRowsMax != Long.MAX_VALUE
+        && cachedBytes + (ranges == null ? 0 : ranges.pageBytes()) > CACHED_BYTES_MAX;
   }
 
   /** On the worker, right before the operation starts. */
@@ -376,7 +424,10 @@ final class GatheredTx extends BufferedTx {
     busy = null;
   }
 
-  void advanceClock(long millis) { if (asOf == 0) nowMillis = Math.max(nowMillis, millis); }
+  void advanceClock(long millis) {
+    if (asOf == 0) nowMillis = Math.max(nowMillis, millis);
+    else clockMillis = Math.max(clockMillis, millis);
+  }
 
   @Override
   public boolean hasTime() { return offLoop != null; }
@@ -470,6 +521,7 @@ final class GatheredTx extends BufferedTx {
   @Override
   protected Cursor storedIn(KeyRange range, Direction direction) {
     if (range.isEmpty()) return NOTHING;
+    if (ranges != null && units.ordered().contains(range)) return ranges.cursor(range, direction);
     byte[] start = units.startOf(range.start());
     KeyRange unit = new KeyRange(start, units.endOf(start));
     if (!unit.contains(range)) return walk(range, direction);
@@ -483,13 +535,14 @@ final class GatheredTx extends BufferedTx {
   }
 
   private Cursor walk(KeyRange range, Direction direction) {
-    if (direction == Direction.BACKWARD || !range().contains(range)) throw SpansUnits.INSTANCE;
+    if (direction == Direction.BACKWARD || overview == null || !range().contains(range)) throw SpansUnits.INSTANCE;
     return overview.scan(range);
   }
 
   @Override
   protected void writes(byte[] key, byte[] value) {
     touch(units.startOf(key)).written = true;
+    writtenBytes += key.length + value.length;
     if (offLoop != null) offLoop.memory().write(KeyState.sizeBytes(key, value));
   }
 
@@ -500,7 +553,7 @@ final class GatheredTx extends BufferedTx {
   }
 
   @Override
-  public KeyRange range() { return overview == null ? NOWHERE : units.walkable(); }
+  public KeyRange range() { return overview != null ? units.walkable() : ranges != null ? units.ordered() : NOWHERE; }
 
   @Override
   public boolean supports(Feature feature) { return version.supports(feature); }

@@ -2,6 +2,7 @@ package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.ReadUnits;
@@ -24,11 +25,10 @@ import java.util.function.Predicate;
  * <p>One that locks first ({@link #lockFirst}) keeps others off what its writing operations name, before it reads that. As long as its {@link AcquiredLocks}
  * are not lost, nobody can change it, and the comparison at the end finds nothing.
  *
- * <p>One that reads the past ({@link #readAsOf}) sees what does not change any more: there is nothing to compare.
+ * <p>One that reads the past ({@link #readAsOf}) sees what does not change any more: there is nothing to compare. One that also
+ * writes ({@link #isolateOnSnapshot}) compares only what it has written or locked.
  */
 final class InteractiveTransaction implements OpenTransaction {
-  private static final int PAUSE_MILLIS_MAX = 64;
-
   private final Coordinator home;
   private final GatheredTx tx;
   private final TransactionId id;
@@ -57,6 +57,7 @@ final class InteractiveTransaction implements OpenTransaction {
     this.tx = home.gather(0);
     this.id = new TransactionId(tx.nowMillis(), home.random().nextLong());
     this.locks = new AcquiredLocks(home, id, tx::busy);
+    if (home.supports(Feature.RANGE_TRANSACTIONS)) tx.readRanges();
     tx.begin();
   }
 
@@ -79,7 +80,19 @@ final class InteractiveTransaction implements OpenTransaction {
   public boolean onlyRawKeys() { return snapshot != null && snapshot.scope() == HistoryScope.RAW; }
 
   @Override
-  public boolean onlyReads() { return tx.asOf() != 0; }
+  public void isolateOnSnapshot(HistoryScope scope, LongConsumer told) {
+    tx.writeOnSnapshot();
+    readAsOf(scope, 0, told);
+  }
+
+  @Override
+  public Savepoint savepoint() { return new QueuedSavepoint(this, tx); }
+
+  @Override
+  public boolean readsRanges() { return tx.ranges() != null; }
+
+  @Override
+  public boolean onlyReads() { return tx.asOf() != 0 && !tx.writesOnSnapshot(); }
 
   @Override
   public long bytes() { return bytesBeforeWorker >= 0 ? bytesBeforeWorker : tx.bytes(); }
@@ -125,6 +138,7 @@ final class InteractiveTransaction implements OpenTransaction {
   // ---- one operation
 
   private void start() {
+    if (readsRanges()) tx.ranges().expect(running.expectedRows());
     SharedSettings current = home.settings();
     boolean isCurrent = current.number() == tx.settingsNumber() || tx.adopt(current);
     // Else it says where its keys lie by now, and not where they were when the transaction began: the run will tell.
@@ -151,10 +165,10 @@ final class InteractiveTransaction implements OpenTransaction {
   }
 
   private void read(List<ReadUnits.Wanted> wanted) {
-    gather(wanted, home.loop().nanoTime(), same -> {
-      if (same) run();
-      else answer(conflict());
-    }, this::refused);
+    gather(wanted, failure -> {
+      if (failure == null) run();
+      else refused(failure);
+    });
   }
 
   private void refused(RegionFailure failure) {
@@ -165,33 +179,14 @@ final class InteractiveTransaction implements OpenTransaction {
   /** What it has read so far was found by settings that have changed since. */
   private RegionFailure outcome(RegionFailure failure) {
     if (!(failure instanceof RegionFailure.OtherSettings)) return failure;
-    return onlyReads() ? new RegionFailure.TooOld() : conflict();
+    return onlyReads() ? new RegionFailure.TooOld() : home.conflict();
   }
 
-  private RegionFailure conflict() {
-    home.counters().conflicts.increment();
-    return new RegionFailure.Conflict();
-  }
-
-  /**
-   * Regions that move are asked again, for as long as anybody waits for a leader.
-   *
-   * @param then once all of it is there: whether what was known before is still the same
-   */
-  private void gather(List<ReadUnits.Wanted> wanted, long sinceNanos, Consumer<Boolean> then,
-      Consumer<RegionFailure> refused) {
-    ReadPhase.of(home, tx, id, wanted, new ReadPhase.Listener() {
-      @Override
-      public void gathered(boolean same) { then.accept(same); }
-
-      @Override
-      public void refused(RegionFailure failure) {
-        boolean patient = home.loop().nanoTime() - sinceNanos < home.patienceNanos();
-        if (!Coordinator.hasMoved(failure)) refused.accept(failure);
-        else if (patient)
-          home.loop().schedule(Coordinator.MOVED_MILLIS, () -> gather(wanted, sinceNanos, then, refused));
-        else refused.accept(Coordinator.MOVING);
-      }
+  /** Reads the units, and the page that the last run has missed. @param then null: all is there, and nothing that was known has changed */
+  private void gather(List<ReadUnits.Wanted> wanted, Consumer<RegionFailure> then) {
+    ReadPhase.patiently(home, told -> ReadPhase.of(home, tx, id, wanted, told), failure -> {
+      if (failure == null && readsRanges()) new RangePhase(home, tx).fetch(then);
+      else then.accept(failure);
     });
   }
 
@@ -205,6 +200,7 @@ final class InteractiveTransaction implements OpenTransaction {
     } catch (NotInMemory missing) {
       tx.rollbackTo(savepoint);
       tx.following().subList(following, tx.following().size()).clear();
+      if (readsRanges()) tx.ranges().undoRun();
       if (tx.leavesLoop()) runOffLoop();
       else fetch(tx.wanted());
       return;
@@ -230,13 +226,15 @@ final class InteractiveTransaction implements OpenTransaction {
     List<ReadUnits.Wanted> wanted = tx.wanted();
     lock(wanted, failure -> {
       if (failure != null) then.accept(failure);
-      else gather(wanted, home.loop().nanoTime(), same -> then.accept(same ? null : conflict()), then);
+      else gather(wanted, then);
     });
   }
 
   /** One that could not be run spoils all: who has sent a commit behind it means everything or nothing. */
   private void answer(RegionFailure failure) {
     if (failure != null) spoil(failure);
+    if (readsRanges()) tx.ranges().endOperation();
+    if (onlyReads()) tx.forgetReads();
     RegionOperation answered = running;
     running = null;
     if (failure == null) answered.completed();
@@ -264,57 +262,7 @@ final class InteractiveTransaction implements OpenTransaction {
   }
 
   private void finish(Consumer<RegionFailure> told) {
-    if (spoiled != null) told.accept(spoiled);
-    else if (tx.wrote()) write(told, home.loop().nanoTime(), 0);
-    else if (onlyReads()) told.accept(null);
-    else prove(told);
-  }
-
-  private void write(Consumer<RegionFailure> told, long sinceNanos, int losses) {
-    PrewritePhase.of(home, tx, id, new PrewritePhase.Listener() {
-      @Override
-      public void committed() { told.accept(null); }
-
-      @Override
-      public void lost(boolean conflict) {
-        boolean patient = home.loop().nanoTime() - sinceNanos < home.patienceNanos();
-        if (conflict) {
-          writeUnlessChanged(told, sinceNanos, losses + 1);
-        } else if (patient) {
-          // Regions that had prepared it have dropped its locks.
-          locks.beat();
-          home.loop().schedule(Coordinator.MOVED_MILLIS, () -> write(told, sinceNanos, losses));
-        } else {
-          told.accept(Coordinator.MOVING);
-        }
-      }
-
-      @Override
-      public void failed(RegionFailure failure) { told.accept(outcome(failure)); }
-    });
-  }
-
-  /**
-   * What it has read may be held by a transaction whose client was told that it is committed, and which ends there some round trips later. That client
-   * may be ours. So it tries again, as long as nothing has changed, and anybody would wait for a leader.
-   */
-  private void writeUnlessChanged(Consumer<RegionFailure> told, long sinceNanos, int losses) {
-    if (home.loop().nanoTime() - sinceNanos > home.patienceNanos()) {
-      told.accept(new RegionFailure.Conflict());
-      return;
-    }
-    locks.beat();
-    int longest = Math.min(PAUSE_MILLIS_MAX, 1 << Math.min(losses, Integer.SIZE - 2));
-    home.loop().schedule(1 + home.random().nextInt(longest), () -> prove(failure -> {
-      if (failure == null) write(told, sinceNanos, losses);
-      else told.accept(failure);
-    }));
-  }
-
-  /** That was one moment if all is still as it was. */
-  private void prove(Consumer<RegionFailure> told) {
-    List<ReadUnits.Wanted> all = tx.touched().stream().map(unit -> ReadUnits.Wanted.first(unit.start)).toList();
-    gather(all, home.loop().nanoTime(), same -> told.accept(same ? null : conflict()),
-        failure -> told.accept(outcome(failure)));
+    if (spoiled != null || onlyReads()) told.accept(spoiled);
+    else new InteractiveCommit(home, tx, id, locks, failure -> told.accept(outcome(failure))).start();
   }
 }

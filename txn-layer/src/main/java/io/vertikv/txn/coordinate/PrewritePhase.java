@@ -40,6 +40,8 @@ final class PrewritePhase {
   private int open;
   private boolean all = true;
   private boolean conflict;
+  /** No later attempt can succeed. */
+  private boolean changed;
   private RegionFailure refusal;
 
   private PrewritePhase(Coordinator home, List<Prewrite> parts, long settings, Listener told) {
@@ -65,7 +67,7 @@ final class PrewritePhase {
 
   static List<Prewrite> plan(Coordinator home, List<GatheredTx> all, TransactionId locker, long unique) {
     // Regions refuse what is old by their clocks, which are known only now.
-    long nowMillis = all.stream().mapToLong(GatheredTx::nowMillis).max().orElseThrow();
+    long nowMillis = all.stream().mapToLong(GatheredTx::clockMillis).max().orElseThrow();
     return new PrewritePlan(home, all, locker, new TransactionId(nowMillis, unique)).prewrites();
   }
 
@@ -76,6 +78,11 @@ final class PrewritePhase {
 
   private void prewritten(Prewrite part, RegionFailure failure) {
     if (failure != null) refusal = failure;
+    if (failure == null && part.verdict() == Verdict.CHANGED) changed = true;
+    if (part.commitsAtOnce()) {
+      committedAtOnce(part.verdict(), failure);
+      return;
+    }
     all &= failure == null && part.verdict() == Verdict.PREPARED;
     conflict |= failure == null && part.verdict() == Verdict.CONFLICT;
     if (failure == null ? part.verdict() == Verdict.PREPARED : failure instanceof RegionFailure.Unknown)
@@ -84,7 +91,7 @@ final class PrewritePhase {
     if (--open > 0) return;
     byte[] primary = parts.getFirst().key();
     List<byte[]> others = parts.subList(1, parts.size()).stream().map(Prewrite::key).toList();
-    if (conflict) home.counters().conflicts.increment();
+    if (conflict || changed) home.counters().conflicts.increment();
     if (all) {
       committed();
       home.settlement().commit(primary, others, told::released);
@@ -94,6 +101,17 @@ final class PrewritePhase {
     } else {
       home.settlement().rollBack(primary, others, this::rolledBack);
     }
+  }
+
+  private void committedAtOnce(Verdict verdict, RegionFailure failure) {
+    if (failure == null && verdict == Verdict.PREPARED) {
+      committed();
+      told.released();
+      return;
+    }
+    conflict = failure == null && verdict == Verdict.CONFLICT;
+    if (conflict || changed) home.counters().conflicts.increment();
+    rolledBack(failure instanceof RegionFailure.Unknown ? null : State.ROLLED_BACK);
   }
 
   private void committed() {
@@ -106,6 +124,7 @@ final class PrewritePhase {
     if (state == null) told.failed(new RegionFailure.Unknown("it is not known whether the transaction was committed"));
     // Somebody else has found all parts prepared before they were rolled back.
     else if (state == State.COMMITTED) committed();
+    else if (changed) told.failed(new RegionFailure.Conflict());
     else if (isFinal(refusal)) told.failed(refusal);
     else told.lost(conflict);
     told.released();

@@ -5,6 +5,7 @@ import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.action.Effects;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.RegionWideChange;
@@ -44,6 +45,7 @@ final class PrewritePlan {
     /** Of the region, when the operation has gone through it; 0: it has not. */
     final long closedSince;
     final RegionWideChange clearance;
+    final List<WatchedRange> ranges = new ArrayList<>(0);
     final List<Effects.Write> writes = new ArrayList<>();
     final List<Effects.Reminder> reminders = new ArrayList<>();
 
@@ -96,10 +98,32 @@ final class PrewritePlan {
       // Where no unit can be nobody writes.
       if (place != null) parts.add(new Part(record(place), units, region.closedSince, tx.clearanceOf(region.range)));
     });
-    for (List<GatheredTx.Unit> units : home.byRegion(elsewhere, unit -> unit.start)) {
-      parts.add(new Part(record(units.getFirst().start), units, 0, RegionWideChange.NONE));
+    for (List<Read> reads : home.byRegion(reads(elsewhere), Read::place)) {
+      Part part = new Part(record(reads.getFirst().place()), new ArrayList<>(reads.size()), 0, RegionWideChange.NONE);
+      for (Read read : reads) {
+        if (read.unit() != null) part.units.add(read.unit());
+        else part.ranges.add(read.range());
+      }
+      parts.add(part);
     }
     return parts;
+  }
+
+  /** A unit or a range. @param place the first key of a unit beside which a record can lie */
+  private record Read(byte[] place, GatheredTx.Unit unit, WatchedRange range) {}
+
+  /** A range whose region has been split since needs no cutting: its prewrite fails, and it is read again in parts. */
+  private List<Read> reads(List<GatheredTx.Unit> units) {
+    List<Read> reads = new ArrayList<>(units.size());
+    for (GatheredTx.Unit unit : units) reads.add(new Read(unit.start, unit, null));
+    if (tx.ranges() == null) return reads;
+    for (RangeReads.Span span : tx.ranges().spans()) {
+      for (WatchedRange part : span.parts) {
+        byte[] place = home.units().possibleIn(part.range());
+        if (place != null) reads.add(new Read(place, null, part));
+      }
+    }
+    return reads;
   }
 
   /**
@@ -137,6 +161,11 @@ final class PrewritePlan {
       }
       TransactionRecord record = TransactionRecord.prepared(decides ? new byte[0] : primary,
           decides ? others : List.of(), held, effects);
+      if (tx.ranges() != null) {
+        Prewrite.Open open = new Prewrite.Open(parts.size() == 1, tx.asOf(), part.ranges);
+        prewrites.add(Prewrite.of(open, locker, part.key, record, expected));
+        continue;
+      }
       prewrites.add(expected.contains(Prewrite.Expected.NOT_READ)
           ? Prewrite.blind(locker, part.key, record, expected, home.units())
           : new Prewrite(locker, part.closedSince, part.key,

@@ -5,6 +5,7 @@ import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** One reading of units from their leaders, all at once, into a transaction. */
 final class ReadPhase {
@@ -53,10 +54,55 @@ final class ReadPhase {
     }
   }
 
+  /** Reads units as of now, but only for the clocks and unique ids of their regions. */
+  static void clocks(Coordinator home, GatheredTx tx, TransactionId reader, List<ReadUnits.Wanted> wanted,
+      Listener told) {
+    ReadPhase phase = new ReadPhase(tx, told);
+    Collection<List<ReadUnits.Wanted>> parts = home.byRegion(wanted, ReadUnits.Wanted::unit);
+    phase.open = parts.size();
+    if (parts.isEmpty()) told.gathered(true);
+    for (List<ReadUnits.Wanted> part : parts) phase.askClock(home, part, reader);
+  }
+
+  /**
+   * Starts a phase again while its regions move, for as long as a client waits for a leader.
+   *
+   * @param then null: it has succeeded; {@link RegionFailure.Conflict}: something that was known has changed
+   */
+  static void patiently(Coordinator home, Consumer<Listener> phase, Consumer<RegionFailure> then) {
+    long sinceNanos = home.loop().nanoTime();
+    phase.accept(new Listener() {
+      @Override
+      public void gathered(boolean same) { then.accept(same ? null : home.conflict()); }
+
+      @Override
+      public void refused(RegionFailure failure) {
+        boolean patient = home.loop().nanoTime() - sinceNanos < home.patienceNanos();
+        if (!Coordinator.hasMoved(failure)) then.accept(failure);
+        else if (patient) home.loop().schedule(Coordinator.MOVED_MILLIS, () -> phase.accept(this));
+        else then.accept(Coordinator.MOVING);
+      }
+    });
+  }
+
+  private void askClock(Coordinator home, List<ReadUnits.Wanted> part, TransactionId reader) {
+    ReadUnits reading = new ReadUnits(reader, List.of(ReadUnits.Wanted.first(part.getFirst().unit())));
+    home.steps().ask(reading, tx.settingsNumber(), failure -> {
+      if (failure == null) tx.learnClock(reading);
+      else refusal = failure;
+      end();
+    });
+  }
+
   private void ask(Coordinator home, Collection<List<ReadUnits.Wanted>> parts, TransactionId reader) {
     open = parts.size();
     if (open == 0) told.gathered(true);
     for (List<ReadUnits.Wanted> part : parts) {
+      // A read of the past brings no unique id, which a new collection needs.
+      if (tx.writesOnSnapshot() && !part.stream().allMatch(unit -> home.units().ordered().contains(unit.unit()))) {
+        open++;
+        askClock(home, part, reader);
+      }
       ReadUnits reading = new ReadUnits(reader, tx.asOf(), part);
       home.steps().ask(reading, tx.settingsNumber(), failure -> read(reading, failure));
     }
@@ -69,6 +115,10 @@ final class ReadPhase {
     if (tx.largestBytes() > ReadUnits.BYTES_MAX)
       refusal = new RegionFailure.TooLarge(tx.largestBytes(), ReadUnits.BYTES_MAX);
     stable &= failure == null && reading.stable();
+    end();
+  }
+
+  private void end() {
     if (--open > 0) return;
     tx.readStable(stable);
     if (refusal == null) told.gathered(same);

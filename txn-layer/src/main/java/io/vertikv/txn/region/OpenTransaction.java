@@ -33,10 +33,28 @@ public interface OpenTransaction extends RegionGateway {
    */
   void readAsOf(HistoryScope scope, long moment, LongConsumer told);
 
+  /**
+   * Before anything is submitted: snapshot isolation. It reads as after {@link #readAsOf} of this moment, and may write. The commit checks only
+   * that no other client has written, since then, what it has written or locked.
+   */
+  void isolateOnSnapshot(HistoryScope scope, LongConsumer told);
+
+  /** Returns to a state of the transaction. Its reads and locks since then stay, because the client has seen their results. */
+  interface Savepoint {
+    /** In the order of the operations. Savepoints that were set after this one must not be used any more. */
+    void rollBack();
+  }
+
+  /** The state after all that was submitted so far. */
+  Savepoint savepoint();
+
   /** True if its snapshot covers only raw keys; the caller refuses commands on others. */
   boolean onlyRawKeys();
 
   boolean onlyReads();
+
+  /** True if its operations may scan the {@linkplain io.vertikv.txn.split.KeyUnits#ordered ordered keys}: all nodes knew of that when it began. */
+  boolean readsRanges();
 
   /**
    * Ends it, when all that was submitted has been answered. An operation that was refused has spoiled it: then nothing is done, and the failure is that

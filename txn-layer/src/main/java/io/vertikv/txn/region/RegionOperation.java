@@ -133,6 +133,11 @@ public interface RegionOperation {
     return false;
   }
 
+  /** How many rows its scan will probably pass; 0: not known. Sizes the first page that an open transaction fetches. */
+  default int expectedRows() {
+    return 0;
+  }
+
   /** Null: nobody's in particular. */
   default Origin origin() {
     return null;

@@ -8,6 +8,7 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.action.Action;
 import io.vertikv.txn.action.Prewrite;
+import io.vertikv.txn.action.ReadRange;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.route.wire.PortableOperation;
 import io.vertikv.txn.split.KeyUnits;
@@ -63,7 +64,13 @@ public final class ActionOperation implements PortableOperation {
   public Mode mode() { return action.writes() ? Mode.WRITE : Mode.READ; }
 
   @Override
-  public void keys(Consumer<byte[]> each) { action.keys(each); }
+  public void keys(Consumer<byte[]> each) {
+    // A range read names none: at a timestamp it has to wait for all prepared transactions, not for one key.
+    if (!(action instanceof ReadRange)) action.keys(each);
+  }
+
+  @Override
+  public void routingKeys(Consumer<byte[]> each) { action.keys(each); }
 
   @Override
   public void run(Tx tx) {

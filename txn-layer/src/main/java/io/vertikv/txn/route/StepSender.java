@@ -76,7 +76,7 @@ final class StepSender implements RegionGateway {
     RegionRoute[] its = new RegionRoute[1];
     byte[][] lost = new byte[1][];
     boolean[] several = new boolean[1];
-    pending.keys(key -> {
+    pending.routingKeys(key -> {
       RegionRoute route = map.find(key);
       if (route == null) lost[0] = key;
       several[0] |= its[0] != null && route != its[0];

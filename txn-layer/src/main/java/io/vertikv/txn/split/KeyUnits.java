@@ -22,6 +22,11 @@ public interface KeyUnits {
   /** What transactions over several regions may go through: all keys in it are parts of units. */
   KeyRange walkable();
 
+  /** Where open transactions may read ranges: each unit there is one row. It has an end. */
+  default KeyRange ordered() {
+    return new KeyRange(new byte[]{0}, new byte[]{0});
+  }
+
   /** What whoever goes through units wants to see of the value under a first key. */
   byte[] outline(byte[] value);
 

@@ -68,7 +68,9 @@ public final class DividedRegion {
   }
 
   /** The coordinator is not told. */
-  public void split(String key) {
+  public void split(String key) { split(bytes(key)); }
+
+  private void split(byte[] key) {
     SplitOutcome outcome = new SplitOutcome();
     split(leader, key, outcome);
     replicas.loop.until(() -> outcome.told != null);
@@ -76,12 +78,16 @@ public final class DividedRegion {
     replicas.loop.until(() -> replicas.serving(CHILD) != null);
   }
 
-  public static void split(TestReplica leader, String key, SplitListener told) {
+  public static void split(TestReplica leader, String key, SplitListener told) { split(leader, bytes(key), told); }
+
+  private static void split(TestReplica leader, byte[] key, SplitListener told) {
     leader.region.split(leader.region.region().epoch(),
-        List.of(new SplitChild(CHILD, bytes(key), Map.of(1L, 11L, 2L, 12L, 3L, 13L))), told);
+        List.of(new SplitChild(CHILD, key, Map.of(1L, 11L, 2L, 12L, 3L, 13L))), told);
   }
 
-  public void splitKnown(String key) {
+  public void splitKnown(String key) { splitKnown(bytes(key)); }
+
+  public void splitKnown(byte[] key) {
     split(key);
     routes.put(List.of(leader.region.route(), replicas.serving(CHILD).route()));
   }

@@ -27,6 +27,9 @@ public record SingleKeys() implements KeyUnits {
   public KeyRange walkable() { return KeyRange.ALL; }
 
   @Override
+  public KeyRange ordered() { return new KeyRange(new byte[]{'a'}, new byte[]{'z' + 1}); }
+
+  @Override
   public byte[] outline(byte[] value) { return value; }
 
   @Override

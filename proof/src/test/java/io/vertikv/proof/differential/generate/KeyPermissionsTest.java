@@ -51,7 +51,7 @@ class KeyPermissionsTest {
       "REPLAY n  1 0 4 COPY s1 s2 REPLACE", "REPLAY n  1 0 2 DEL h1 1 3 SET s1 x", "DEBUG OBJECT s1", "DEBUG JMAP",
       "CLIENT KILL ID 99999999", "CLIENT PAUSE 0", "CONFIG SET slowlog-max-len 10", "CLIENT TRACKING ON BCAST",
       "CLIENT REPLY ON", "REPLCONF capa eof", "WAIT 0 1", "WAITAOF 0 0 1", "ACL SETUSER u3", "SWAPDB 14 15",
-      "SCRIPT DEBUG NO");
+      "SCRIPT DEBUG NO", "SAVEPOINT a", "RELEASE a", "ROLLBACK", "ROLLBACK TO a");
   /** Cases that are tried beside the drawn ones, because a draw seldom succeeds. */
   private static final List<String> HARD_CASES = List.of("SORT l1 BY w_* ALPHA", "SORT l1 ALPHA GET w_* STORE l2",
       "SORT l1 ALPHA GET h*->f1", "SORT l1 ALPHA STORE l2 STORE {a}l", "SORT_RO l1 BY nosort GET w_*",
@@ -62,9 +62,10 @@ class KeyPermissionsTest {
       "EVALSHA SHA 0 GET s1", "EVALSHA_RO SHA 0 GET s1", "EVAL_RO SCRIPT 0 GET s1", "FUNCTION DELETE fixed",
       "XSETID x1 9-9", "XGROUP CREATE x1 g2 0", "HELLO 3", "CLUSTER GETKEYSINSLOT 15495 9", "ACL DRYRUN reader GET s1",
       "ACL CAT", "COMMAND GETKEYS GET s1", "COMMAND GETKEYSANDFLAGS GET s1");
-  /** What has to come before a command. */
+  /** What has to come before a command; commas separate commands. */
   private static final Map<String, String> BEFORE = Map.of("EXEC", "MULTI", "DISCARD", "MULTI", "LOCK", "BEGIN",
-      "COMMIT", "BEGIN", "ROLLBACK", "BEGIN", "CLIENT|CACHING", "CLIENT TRACKING ON OPTIN");
+      "COMMIT", "BEGIN", "ROLLBACK", "BEGIN,SAVEPOINT a", "SAVEPOINT", "BEGIN", "RELEASE", "BEGIN,SAVEPOINT a",
+      "RAW.LOCK", "BEGIN", "CLIENT|CACHING", "CLIENT TRACKING ON OPTIN");
 
   /** They send all data. Only a whole node can run them, so they have to be refused as soon as one key may not be read. */
   private static final List<String> SENDING_ALL = List.of("SYNC", "PSYNC ? -1", "CHANGES 1", "SNAPSHOT SCAN 1 0");
@@ -138,11 +139,12 @@ class KeyPermissionsTest {
   /** @param shapes already tried with limited users */
   private boolean attempt(CommandLine line, TestCommand command, Set<String> shapes) {
     List<TestCommand> alone = new ArrayList<>(List.of(command));
-    if (BEFORE.containsKey(line.name())) alone.addFirst(parse(BEFORE.get(line.name())));
+    if (BEFORE.containsKey(line.name()))
+      alone.addAll(0, Stream.of(BEFORE.get(line.name()).split(",")).map(KeyPermissionsTest::parse).toList());
     if (line.name().startsWith("EVALSHA")) alone.addFirst(TestCommand.of("SCRIPT", "LOAD", SCRIPT));
     Outcome free = server.run("default", alone);
     lastReply = free.replies();
-    boolean failed = free.replies().matches("(?s)(\\+OK\r\n|\\$40\r\n\\w+\r\n)?-.*");
+    boolean failed = free.replies().matches("(?s)((\\+OK\r\n)+|\\$40\r\n\\w+\r\n)?-.*");
     List<String> shape = new ArrayList<>();
     free.touched().forEach((key, how) -> shape.add(command.words().indexOf(key) + "" + how));
     if (!failed && shapes.size() < SHAPES_MAX && shapes.add(shape.stream().sorted().toList().toString()))

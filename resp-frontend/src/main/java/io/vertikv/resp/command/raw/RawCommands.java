@@ -48,6 +48,10 @@ public final class RawCommands {
       CommandSpec.write("RAW.DEL", -2, raw(Keys.range(1, -1, 1)), RawCommands::delete).uses(KeyUse.REMOVE)
           .syntax("key...")
           .doc(RAW, SINCE, "O(N) with N keys", "Removes raw keys."),
+      CommandSpec.write("RAW.LOCK", -2, raw(Keys.range(1, -1, 1)), RawCommands::getMany).syntax("key...")
+          .with(CommandSpec.Trait.LOCKS_KEYS).with(CommandSpec.Flag.NOSCRIPT, CommandSpec.Flag.NO_MULTI)
+          .doc(RAW, SINCE, "O(N) with N keys",
+              "Locks raw keys until the transaction ends, returns their values, and makes the transaction pessimistic."),
       CommandSpec.read("RAW.PTTL", 2, raw(Keys.at(1)), RawCommands::timeLeft).tips(Tip.NONDETERMINISTIC).syntax("key")
           .fast()
           .doc(RAW, SINCE, "O(1)",

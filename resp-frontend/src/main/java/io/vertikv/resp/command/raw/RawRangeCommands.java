@@ -13,6 +13,7 @@ import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.RawKeys;
 import io.vertikv.resp.type.Slice;
+import io.vertikv.resp.type.raw.RawRemoval;
 import io.vertikv.resp.type.raw.RawScan;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Direction;
@@ -127,6 +128,7 @@ public final class RawRangeCommands {
   }
 
   private static RespReply delete(Tx tx, Args args) {
+    if (tx.region().leader().isEmpty()) return RespReply.bulk(RawRemoval.removeFirst(tx, args.bytes(1), args.bytes(2)));
     return RespReply.bulk(RawScan.clear(tx, args.bytes(1), args.bytes(2)));
   }
 }

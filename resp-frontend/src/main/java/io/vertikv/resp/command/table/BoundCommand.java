@@ -40,6 +40,8 @@ public final class BoundCommand {
   public final boolean settles;
   public final boolean onSlot;
   public final boolean onRange;
+  /** Only for open transactions, which it makes pessimistic. */
+  public final boolean locks;
   /** Probably reads one element of a hash, set or sorted set. */
   public final boolean onElement;
   /** May read keys that it does not name, by patterns. */
@@ -79,6 +81,7 @@ public final class BoundCommand {
     settles = command.is(Trait.CHANGES_SETTINGS);
     onSlot = command.scope() == Scope.SLOT;
     onRange = command.scope() == Scope.RANGE;
+    locks = command.is(Trait.LOCKS_KEYS);
     sorts = command.is(Trait.READS_BY_PATTERN);
     blocks = command.waits() != null;
     departure = command.departure();

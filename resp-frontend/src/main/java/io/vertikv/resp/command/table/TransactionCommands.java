@@ -16,7 +16,7 @@ public final class TransactionCommands {
   private static final String OURS = "VertiKV";
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.session("BEGIN", -1).syntax("[PESSIMISTIC | OPTIMISTIC | READONLY [RAW | AT moment]]")
+      CommandSpec.session("BEGIN", -1).syntax("[PESSIMISTIC | OPTIMISTIC | SNAPSHOT [RAW] | READONLY [RAW | AT moment]]")
           .with(Flag.NOSCRIPT, Flag.FAST)
           .doc(TRANSACTIONS, OURS, "O(1)",
               "Starts a transaction whose commands are answered at once and take effect with COMMIT."),
@@ -37,8 +37,12 @@ public final class TransactionCommands {
       CommandSpec.session("MULTI", 1).with(Trait.NEVER_QUEUED)
           .with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.ALLOW_BUSY)
           .doc(TRANSACTIONS, "1.2.0", "O(1)", "Starts a transaction."),
-      CommandSpec.session("ROLLBACK", 1).with(Flag.NOSCRIPT, Flag.FAST)
-          .doc(TRANSACTIONS, OURS, "O(1)", "Discards a transaction that was started by BEGIN."),
+      CommandSpec.session("RELEASE", 2).syntax("savepoint").with(Flag.NOSCRIPT, Flag.FAST, Flag.NO_MULTI)
+          .doc(TRANSACTIONS, OURS, "O(N) with N savepoints", "Forgets a savepoint and all later ones, and keeps the writes."),
+      CommandSpec.session("ROLLBACK", -1).syntax("[TO savepoint]").with(Flag.NOSCRIPT, Flag.FAST)
+          .doc(TRANSACTIONS, OURS, "O(1)", "Discards a transaction that was started by BEGIN, or its writes since a savepoint."),
+      CommandSpec.session("SAVEPOINT", 2).syntax("savepoint").with(Flag.NOSCRIPT, Flag.FAST, Flag.NO_MULTI)
+          .doc(TRANSACTIONS, OURS, "O(1)", "Names the present state of an open transaction, for ROLLBACK TO."),
       CommandSpec.session("UNWATCH", 1).with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.ALLOW_BUSY)
           .doc(TRANSACTIONS, "2.2.0", "O(1)", "Forgets about watched keys of a transaction."),
       CommandSpec.session("WATCH", -2, Keys.range(1, -1, 1)).uses(KeyUse.INSPECT).with(Trait.NEVER_QUEUED)

@@ -104,6 +104,8 @@ final class Dispatcher implements Dispatch {
       answer(session, route, args);
     } else if (session.state().transaction() != null) {
       inTransaction(session, route, args);
+    } else if (route.locks) {
+      refuse(session, route, Errors.NOT_OPEN);
     } else if (waits && !session.intake().mayKeep(BlockingOperation.bytesOf(args))) {
       refuse(session, route, Errors.OVERLOADED);
     } else if (waits) {
@@ -125,14 +127,18 @@ final class Dispatcher implements Dispatch {
 
   private void inTransaction(Session session, BoundCommand route, Args args) {
     CommandError refusal = refusalInTransaction(session, route);
-    if (refusal != null) refuse(session, route, refusal);
-    else
-      session.submit(session.enqueue(new DataOperation(session, route, session.login().sign(route, args)),
-          args.totalBytes() + COMMAND_BYTES));
+    if (refusal != null) {
+      refuse(session, route, refusal);
+      return;
+    }
+    if (route.locks) session.state().transaction().lockFirst();
+    session.submit(session.enqueue(new DataOperation(session, route, session.login().sign(route, args)),
+        args.totalBytes() + COMMAND_BYTES));
   }
 
   private CommandError refusalInTransaction(Session session, BoundCommand route) {
-    if (route.wholeKeyspace || route.onSlot || route.onRange) return Errors.IN_TRANSACTION;
+    if (route.wholeKeyspace || route.onSlot) return Errors.IN_TRANSACTION;
+    if (route.onRange && !session.state().transaction().readsRanges()) return Errors.UNKNOWN_TO_SOME;
     if (route.mode != Mode.READ && session.state().transaction().onlyReads()) return Errors.ONLY_READS;
     if (session.state().transaction().onlyRawKeys() && route.command.doc().group() != CommandSpec.Group.RAW)
       return Errors.ONLY_RAW_KEYS;

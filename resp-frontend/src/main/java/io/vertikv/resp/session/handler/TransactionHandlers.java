@@ -6,6 +6,7 @@ import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.command.table.MultiBlock;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.Savepoints;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.client.WatchedKey;
@@ -15,6 +16,8 @@ import io.vertikv.resp.session.operation.LockOperation;
 import io.vertikv.resp.session.operation.WatchOperation;
 import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.type.Key;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.OpenTransaction;
 import java.time.Duration;
@@ -24,7 +27,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
-/** MULTI, EXEC, DISCARD, WATCH, UNWATCH; BEGIN, LOCK, COMMIT, ROLLBACK. */
+/** MULTI, EXEC, DISCARD, WATCH, UNWATCH; BEGIN, LOCK, SAVEPOINT, RELEASE, COMMIT, ROLLBACK. */
 public final class TransactionHandlers {
   private static final CommandError NESTED = new CommandError("ERR MULTI calls can not be nested");
   private static final CommandError EXEC_ALONE = new CommandError("ERR EXEC without MULTI");
@@ -32,30 +35,35 @@ public final class TransactionHandlers {
   private static final CommandError WATCH_INSIDE = new CommandError("ERR WATCH inside MULTI is not allowed");
 
   private static final CommandError OPEN = new CommandError("ERR a transaction is open: COMMIT or ROLLBACK it first");
-  private static final CommandError NOT_OPEN = new CommandError("ERR no transaction is open: BEGIN one first");
 
   private static final CommandError TOO_LONG_AGO = new CommandError("ERR that time is more than a year ago");
+  private static final CommandError NO_SAVEPOINT = new CommandError("ERR no such savepoint");
+  private static final CommandError SAVEPOINT_LIMIT = new CommandError("ERR a transaction may have "
+      + Savepoints.COUNT_MAX + " savepoints, with names of up to " + Savepoints.NAME_BYTES_MAX + " bytes");
   private static final String NOT_YET = "ERR that time is in the future";
   private static final long AGO_MILLIS_MAX = Duration.ofDays(365).toMillis();
 
   private TransactionHandlers() {}
 
   public static Map<String, SessionCommand> all() {
-    return Map.of(
-        "MULTI", TransactionHandlers::multi,
-        "EXEC", TransactionHandlers::exec,
-        "DISCARD", TransactionHandlers::discard,
-        "WATCH", TransactionHandlers::watch,
-        "UNWATCH", TransactionHandlers::unwatch,
-        "BEGIN", TransactionHandlers::begin,
-        "LOCK", TransactionHandlers::lock,
-        "COMMIT", TransactionHandlers::commit,
-        "ROLLBACK", TransactionHandlers::rollBack);
+    return Map.ofEntries(
+        Map.entry("MULTI", TransactionHandlers::multi),
+        Map.entry("EXEC", TransactionHandlers::exec),
+        Map.entry("DISCARD", TransactionHandlers::discard),
+        Map.entry("WATCH", TransactionHandlers::watch),
+        Map.entry("UNWATCH", TransactionHandlers::unwatch),
+        Map.entry("BEGIN", TransactionHandlers::begin),
+        Map.entry("LOCK", TransactionHandlers::lock),
+        Map.entry("SAVEPOINT", TransactionHandlers::savepoint),
+        Map.entry("RELEASE", TransactionHandlers::release),
+        Map.entry("COMMIT", TransactionHandlers::commit),
+        Map.entry("ROLLBACK", TransactionHandlers::rollBack));
   }
 
   private static RespReply begin(Session session, Args args) {
     if (session.state().transaction() != null) throw OPEN;
     if (args.count() > 1 && args.is(1, "READONLY")) return beginReading(session, args);
+    if (args.count() > 1 && args.is(1, "SNAPSHOT")) return beginIsolated(session, scope(args));
     boolean locksFirst = args.count() == 2 && args.is(1, "PESSIMISTIC");
     if (args.count() > 1 && !locksFirst && !(args.count() == 2 && args.is(1, "OPTIMISTIC"))) throw CommandError.SYNTAX;
     if (!session.hasUnanswered()) return open(session, locksFirst);
@@ -80,6 +88,14 @@ public final class TransactionHandlers {
     // AT 0 is how tools read the cluster's clock, which must not make writes slower.
     HistoryScope scope = !at ? scope(args) : moment == 0 ? HistoryScope.NONE : HistoryScope.ALL;
     return beginAtSnapshot(session, (begun, told) -> begun.readAsOf(scope, moment, told));
+  }
+
+  private static RespReply beginIsolated(Session session, HistoryScope scope) {
+    if (!session.frontEnd().supports(Feature.RANGE_TRANSACTIONS)) throw Errors.UNKNOWN_TO_SOME;
+    return beginAtSnapshot(session, (begun, told) -> {
+      begun.lockOnly(session.login()::mayLock);
+      begun.isolateOnSnapshot(scope, told);
+    });
   }
 
   /** Parses the optional RAW after the kind of transaction. */
@@ -108,9 +124,10 @@ public final class TransactionHandlers {
 
   private static RespReply lock(Session session, Args args) {
     OpenTransaction open = session.state().transaction();
-    if (open == null) throw NOT_OPEN;
+    if (open == null) throw Errors.NOT_OPEN;
     if (open.bytes() > session.frontEnd().config().limits().blockBytesMax()) throw Errors.TRANSACTION_TOO_LARGE;
     if (open.onlyReads()) throw Errors.ONLY_READS;
+    if (open.onlyRawKeys()) throw spoiling(session, Errors.ONLY_RAW_KEYS);
     open.lockFirst();
     session.submit(new LockOperation(session, args, session.later()));
     return SessionCommand.LATER;
@@ -118,7 +135,7 @@ public final class TransactionHandlers {
 
   private static RespReply commit(Session session, Args args) {
     OpenTransaction open = session.state().transaction();
-    if (open == null) throw NOT_OPEN;
+    if (open == null) throw Errors.NOT_OPEN;
     if (session.state().isSpoiled()) return session.dropTransaction(RespReply.error(Errors.EXEC_ABORTED.text()));
     session.open(null);
     ReplyPromise answer = session.later();
@@ -127,8 +144,40 @@ public final class TransactionHandlers {
   }
 
   private static RespReply rollBack(Session session, Args args) {
-    if (session.state().transaction() == null) throw NOT_OPEN;
-    return session.dropTransaction(RespReply.OK);
+    if (session.state().transaction() == null) throw Errors.NOT_OPEN;
+    if (args.count() == 1) return session.dropTransaction(RespReply.OK);
+    if (args.count() != 3 || !args.is(1, "TO")) throw spoiling(session, CommandError.SYNTAX);
+    session.state().rollBackTo(unwindTo(session, args.bytes(2)));
+    return RespReply.OK;
+  }
+
+  private static RespReply savepoint(Session session, Args args) {
+    OpenTransaction open = session.state().transaction();
+    if (open == null) throw Errors.NOT_OPEN;
+    if (args.length(1) > Savepoints.NAME_BYTES_MAX || session.state().savepoints().isFull())
+      throw spoiling(session, SAVEPOINT_LIMIT);
+    session.state().savepoints()
+        .add(new Savepoints.Named(Bytes.of(args.bytes(1)), open.savepoint(), session.state().isSpoiled()));
+    return RespReply.OK;
+  }
+
+  private static RespReply release(Session session, Args args) {
+    if (session.state().transaction() == null) throw Errors.NOT_OPEN;
+    unwindTo(session, args.bytes(1));
+    session.state().savepoints().removeLast();
+    return RespReply.OK;
+  }
+
+  private static Savepoints.Named unwindTo(Session session, byte[] name) {
+    Savepoints.Named savepoint = session.state().savepoints().unwindTo(Bytes.of(name));
+    if (savepoint == null) throw spoiling(session, NO_SAVEPOINT);
+    return savepoint;
+  }
+
+  /** A COMMIT that was sent behind the refused command must not take effect. */
+  private static CommandError spoiling(Session session, CommandError error) {
+    session.state().spoil();
+    return error;
   }
 
   private static RespReply multi(Session session, Args args) {

@@ -98,6 +98,8 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
 
   @Override
   public void routingKeys(Consumer<byte[]> each) {
+    // An open transaction would read and lock the start of the range as a key.
+    if (inTransaction && route.onRange) return;
     if (!run.routingKeys(session.frontEnd().databases().latest(), each)) each.accept(RedisKeys.first());
   }
 

@@ -20,6 +20,7 @@ import io.vertikv.txn.region.batch.UnconfirmedReads;
 import io.vertikv.txn.region.cache.PendingIndex;
 import io.vertikv.txn.region.cache.UnappliedBatches;
 import java.util.List;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +47,7 @@ public final class BatchQueue {
   private final ReadConfirmation reads;
   private final OutcomeNotifier outcomes;
   private final Runnable flush;
+  private final Consumer<Batch> onProposed;
   private ByteWriter encoder = new ByteWriter();
   private RaftGroup group;
   private Batch open;
@@ -67,7 +69,8 @@ public final class BatchQueue {
    * @param flush lets the region run again
    */
   BatchQueue(RegionExecutor.Parts parts, RegionBounds bounds, RegionConfig config, ReadConfirmation reads,
-      UnappliedBatches pending, PendingIndex index, Runnable flush) {
+      UnappliedBatches pending, PendingIndex index, Runnable flush, Consumer<Batch> onProposed) {
+    this.onProposed = onProposed;
     this.pending = pending;
     this.index = index;
     this.loop = parts.loop();
@@ -216,6 +219,7 @@ public final class BatchQueue {
     held.index = atIndex;
     held.proposedNanos = loop.nanoTime();
     pending.add(held);
+    onProposed.accept(held);
     held = null;
     return true;
   }

@@ -275,6 +275,9 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   public void writeAsOf(long commitTs) { throw onlyOnLoop(); }
 
   @Override
+  public boolean mayHaveDeleted(byte[] key, long afterTs) { throw onlyOnLoop(); }
+
+  @Override
   public void retain(RetentionLeases next) { throw onlyOnLoop(); }
 
   @Override

@@ -33,6 +33,7 @@ final class LockWaiters {
     if (tx.locks().isIdle()) return;
     long nowNanos = loop.nanoTime();
     long lateSinceNanos = nowNanos - PATIENCE * leaderWaitNanos;
+    tx.locks().endIdleWatch(nowNanos);
     unlock(nowNanos - SILENCE_NANOS_MAX);
     tx.locks().takeWaitersOfBusy()
         .forEach((waiter, error) -> parking.refuse(waiter.operation, new RegionFailure.Busy(error)));

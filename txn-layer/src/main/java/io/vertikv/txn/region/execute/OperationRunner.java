@@ -115,7 +115,7 @@ public final class OperationRunner implements MergeIntake {
     this.memory = new WorkMemory(parts.work());
     this.tx = new RegionTx(parts, config, bounds, table, index, unapplied, memory);
     this.detached = new DetachedRuns(parts, bounds, index);
-    this.batches = new BatchQueue(parts, bounds, config, reads, unapplied, index, flush);
+    this.batches = new BatchQueue(parts, bounds, config, reads, unapplied, index, flush, this::noteDeletes);
     this.once = new Deduplicator(batches, outcomes);
     this.parking = new ParkedOperations(tx, new ColdReader(parts.engine(), parts.workers(), loop),
         config.loadRoundsMax(),
@@ -165,6 +165,7 @@ public final class OperationRunner implements MergeIntake {
   void begin(AppliedState state, long freshTs, EndedTransactions ended) {
     steps++;
     batches.raiseMaxTs(Math.max(freshTs, state.commitTs));
+    tx.deletes().forget(batches.maxTs());
     clockMillis = Math.max(clockMillis, state.clockMillis);
     tx.restoreCounters(state.counters);
     tx.restoreEnded(ended);
@@ -217,6 +218,7 @@ public final class OperationRunner implements MergeIntake {
   void grown() {
     table.grown();
     tx.locks().endEra();
+    tx.deletes().forget(batches.maxTs());
   }
 
   // ---- intake
@@ -401,6 +403,11 @@ public final class OperationRunner implements MergeIntake {
     cut();
     reads.settle();
     group.pump();
+  }
+
+  private void noteDeletes(Batch proposed) {
+    if (tx.keepsHistory()) tx.deletes().note(proposed);
+    else tx.deletes().forget(proposed.commitTs);
   }
 
   private void cut() {

@@ -33,6 +33,7 @@ import io.vertikv.txn.region.apply.DueCursor;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.batch.KeyState.Knowledge;
+import io.vertikv.txn.region.batch.RecentDeletes;
 import io.vertikv.txn.region.cache.KeyTable;
 import io.vertikv.txn.region.cache.PendingIndex;
 import io.vertikv.txn.region.cache.RowCache;
@@ -112,7 +113,8 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   private final boolean keepsHistory;
   private final WorkMemory memory;
   private final ClusterVersion version;
-  private final LockTable locks = new LockTable(this::row, this::raiseUniqueId);
+  private final LockTable locks;
+  private final RecentDeletes deletes = new RecentDeletes();
   /** From {@link #undoCount} on they hold nothing. */
   private final ArrayList<Undo> undo = new ArrayList<>();
   private int undoCount;
@@ -162,6 +164,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     this.memory = memory;
     this.keepsHistory = config.retentionMillis() > 0;
     this.bounds = bounds;
+    this.locks = new LockTable(this::row, this::raiseUniqueId, () -> bounds.region().epoch().version());
     this.table = table;
     this.index = index;
     this.unapplied = unapplied;
@@ -476,6 +479,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
       gateOnWriter(state);
       return;
     }
+    if (locks.guardsRanges()) locks.passRanges(key);
     remember(state, value);
     if (state.batch != batch) {
       enter(state);
@@ -577,6 +581,14 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     return keepsHistory || leasesNow().keep(RetentionLease.Kind.SNAPSHOT)
         || leasesNow().keep(RetentionLease.Kind.CHANGES);
   }
+
+  @Override
+  public boolean mayHaveDeleted(byte[] key, long afterTs) {
+    KeyState state = read(row(key));
+    return state.batch == batch || deletes.mayHave(state.hash, afterTs);
+  }
+
+  RecentDeletes deletes() { return deletes; }
 
   @Override
   public RetentionLeases leases() {
@@ -802,6 +814,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
    */
   void dropRange(KeyRange range) {
     cutAfter = true;
+    locks.rangeDeleted();
     nextUndo(Kind.RANGE);
     batch.deletedRanges.add(bounds.range().intersect(range));
     batch.deletedAsOf = asOf;

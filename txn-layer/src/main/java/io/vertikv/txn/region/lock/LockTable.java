@@ -3,6 +3,7 @@ package io.vertikv.txn.region.lock;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Participant;
+import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.action.TransactionRecord.State;
 import io.vertikv.txn.region.lock.UnitLock.Mode;
@@ -54,6 +55,8 @@ public final class LockTable implements Participant {
   private boolean tookAll;
   private final LongConsumer uniqueIds;
   private final RegionLock region = new RegionLock();
+  private final HeldRanges ranges = new HeldRanges();
+  private final RangeWatch watch;
   private boolean closed;
   /** The greatest at which all of the region was read. */
   private long readTs;
@@ -75,8 +78,10 @@ public final class LockTable implements Participant {
   /**
    * @param rows      finds or makes the row of a key
    * @param uniqueIds raises what the region gives out next
+   * @param version   of the region's range
    */
-  public LockTable(Function<byte[], LockableKey> rows, LongConsumer uniqueIds) {
+  public LockTable(Function<byte[], LockableKey> rows, LongConsumer uniqueIds, LongSupplier version) {
+    this.watch = new RangeWatch(version);
     this.rows = rows;
     this.uniqueIds = uniqueIds;
   }
@@ -95,6 +100,7 @@ public final class LockTable implements Participant {
     noted.clear();
     taken.clear();
     tookAll = false;
+    watch.beginOperation();
   }
 
   /** For the operation that has just begun: it was alone, and its effects are installed. */
@@ -128,6 +134,22 @@ public final class LockTable implements Participant {
   public void passClosed() {
     if (!acts()) stopAt(region.closer());
   }
+
+  /** True while writes have to {@link #passRanges}. */
+  public boolean guardsRanges() { return watch.isActive() || !ranges.isEmpty(); }
+
+  /** For a write. Those of steps were checked and noted by their prewrites, or are records, which no range read sees. */
+  public void passRanges(byte[] key) {
+    if (acts()) return;
+    stopAt(ranges.holderOf(key));
+    watch.written(key);
+  }
+
+  /** A range is deleted as a whole. */
+  public void rangeDeleted() { watch.clear(); }
+
+  /** Ends the watching of ranges if none was read for some time. */
+  public void endIdleWatch(long nanos) { watch.clearIfIdle(nanos); }
 
   public boolean isClosed() { return region.closer() != null; }
 
@@ -190,9 +212,9 @@ public final class LockTable implements Participant {
   /** A transaction that is not prepared has locked something, or closed the region. */
   public boolean hasLocks() { return all.size() > remembered; }
 
-  /** Nothing is held or locked, and nobody waits. */
+  /** Nothing is held, locked or watched, and no operation waits. */
   public boolean isIdle() {
-    return all.isEmpty() && wantEmpty.isEmpty();
+    return all.isEmpty() && wantEmpty.isEmpty() && !watch.isActive();
   }
 
   // ---- as a participant
@@ -251,14 +273,21 @@ public final class LockTable implements Participant {
 
   /** True when somebody else keeps the unit, or all of the region, from being changed. */
   public boolean keepsFromChange(byte[] unit) {
-    return region.keepsOut(actors) || obstacle(List.of(unit)) != null;
+    return region.keepsOut(actors) || ranges.holderOf(unit) != null || obstacle(List.of(unit)) != null;
   }
+
+  @Override
+  public WatchedRange watch(KeyRange range, LongSupplier random) { return watch.watch(range, random, nowNanos); }
+
+  @Override
+  public boolean isUnchanged(WatchedRange watched) { return watch.isUnchanged(watched); }
 
   @Override
   public boolean isFree(List<Held> units) {
     for (Held unit : units) {
       UnitLock lock = rows.apply(unit.key()).lock;
       if (lock != null && lock.inTheWay(actors, unit.alone() ? Use.CHANGE : Use.REST) != null) return false;
+      if (unit.alone() && ranges.holderOf(unit.key()) != null) return false;
     }
     return true;
   }
@@ -266,13 +295,34 @@ public final class LockTable implements Participant {
   @Override
   public void hold(byte[] record, List<Held> units, Reach reach) {
     LockHolder locked = actors;
-    for (Held unit : units) if (unit.alone()) taken.add(unit.key());
+    announce(units);
     tookAll = reach == Reach.ALL_ALONE;
+    if (tookAll) watch.clear();
     noted.add(() -> {
       if (locked != null) remove(locked);
       remember(record, units, reach).prepared = true;
       prepared++;
     });
+  }
+
+  /** A range read that comes later waits for these units, so the commit need not note them again. */
+  private void announce(List<Held> units) {
+    for (Held unit : units) {
+      if (!unit.alone()) continue;
+      taken.add(unit.key());
+      watch.written(unit.key());
+    }
+  }
+
+  @Override
+  public void holdRanges(byte[] record, List<KeyRange> read) {
+    noted.add(() -> ranges.add(all.get(Bytes.of(record)), read));
+  }
+
+  @Override
+  public void commitAtOnce(List<Held> units) {
+    announce(units);
+    forget();
   }
 
   private LockHolder remember(byte[] record, List<Held> units, Reach reach) {
@@ -351,6 +401,7 @@ public final class LockTable implements Participant {
 
   private void free(LockHolder hold) {
     region.free(hold);
+    ranges.remove(hold);
     if (hold.prepared && --prepared == 0) wakeWantEmpty();
     hold.prepared = false;
     for (LockableKey row : hold.rows) {
@@ -488,6 +539,7 @@ public final class LockTable implements Participant {
     nowNanos = nanos;
     for (Found each : found) {
       LockHolder hold = remember(each.key(), each.record().held(), each.record().reach());
+      ranges.add(hold, each.record().ranges());
       long ageMillis = Math.max(0, clockMillis - TransactionRecord.idOf(each.key()).millis());
       hold.silentSinceNanos -= TimeUnit.MILLISECONDS.toNanos(ageMillis);
       hold.prepared = each.record().state() == State.PREPARED;
@@ -530,6 +582,7 @@ public final class LockTable implements Participant {
     remembered = 0;
     readTs = 0;
     endEra();
+    watch.clear();
     alone.clear();
     wantEmpty.clear();
     closed = false;

@@ -1,0 +1,34 @@
+package io.vertikv.resp.type.raw;
+
+import io.vertikv.resp.type.RawKeys;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.Tx;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Deletes a range of raw keys one by one, as an open transaction has to: its writes stay apart from the regions until it commits. */
+public final class RawRemoval {
+  /** Of one call. */
+  public static final int KEYS_MAX = 1_000;
+  private static final int BYTES_MAX = 1 << 20;
+
+  private RawRemoval() {}
+
+  /** Removes the first keys of a range. @return where the range goes on; null: that was all */
+  public static byte[] removeFirst(Tx tx, byte[] from, byte[] to) {
+    List<byte[]> places = new ArrayList<>();
+    long bytes = 0;
+    byte[] next;
+    try (RawScan scan = RawScan.of(tx, from, to, Direction.FORWARD)) {
+      boolean more;
+      while ((more = scan.next()) && places.size() < KEYS_MAX && bytes < BYTES_MAX) {
+        places.add(RawKeys.place(scan.key()));
+        bytes += places.getLast().length + scan.value().length();
+      }
+      next = more ? scan.key() : scan.beyond();
+    }
+    tx.prefetch(places);
+    for (byte[] place : places) RawEntry.at(tx, place).remove();
+    return next;
+  }
+}

@@ -1,0 +1,103 @@
+package io.vertikv.txn.coordinate;
+
+import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.action.ReadUnits;
+import io.vertikv.txn.region.RegionFailure;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The commit of an {@link InteractiveTransaction} that may write. One that has written is prewritten; one that has only read looks at all
+ * its reads a second time.
+ */
+final class InteractiveCommit implements PrewritePhase.Listener {
+  private static final int PAUSE_MILLIS_MAX = 64;
+
+  private final Coordinator home;
+  private final GatheredTx tx;
+  private final TransactionId id;
+  private final AcquiredLocks locks;
+  private final Consumer<RegionFailure> told;
+  private final long sinceNanos;
+  private int losses;
+
+  /** @param told once; null: it is committed */
+  InteractiveCommit(Coordinator home, GatheredTx tx, TransactionId id, AcquiredLocks locks,
+      Consumer<RegionFailure> told) {
+    this.home = home;
+    this.tx = tx;
+    this.id = id;
+    this.locks = locks;
+    this.told = told;
+    this.sinceNanos = home.loop().nanoTime();
+  }
+
+  void start() {
+    if (tx.writesOnSnapshot()) {
+      tx.restOnlyOn(locks::has);
+      if (tx.touched().isEmpty()) told.accept(null);
+      else write();
+    } else if (tx.wrote()) {
+      write();
+    } else {
+      proveReads();
+    }
+  }
+
+  private boolean isPatient() { return home.loop().nanoTime() - sinceNanos < home.patienceNanos(); }
+
+  private void write() {
+    tx.advanceClock(home.loop().wallMillis());
+    PrewritePhase.of(home, tx, id, this);
+  }
+
+  @Override
+  public void committed() { told.accept(null); }
+
+  @Override
+  public void failed(RegionFailure failure) { told.accept(failure); }
+
+  /**
+   * A conflict need not be a change. A unit may be held by a transaction that is committed and ends some round trips later, perhaps our
+   * client's own, and a leader may be unable to confirm a range. So it tries again while nothing has changed.
+   */
+  @Override
+  public void lost(boolean conflict) {
+    // A range that has to be read again may have taken the first attempt's time.
+    if (!isPatient() && losses > 0) {
+      told.accept(conflict ? new RegionFailure.Conflict() : Coordinator.MOVING);
+      return;
+    }
+    // Regions that had prepared it have dropped its locks.
+    locks.beat();
+    int longest = Math.min(PAUSE_MILLIS_MAX, 1 << Math.min(++losses, Integer.SIZE - 2));
+    if (conflict) home.loop().schedule(1 + home.random().nextInt(longest), () -> check(_ -> write()));
+    else home.loop().schedule(Coordinator.MOVED_MILLIS, this::write);
+  }
+
+  /**
+   * All reads were true at one moment if nothing was written since. Equal digests do not prove that, because a key may have come and gone.
+   * So after a range was read again, one more round has to confirm that nothing was written since then.
+   */
+  private void proveReads() {
+    check(reread -> {
+      if (!reread) told.accept(null);
+      else if (isPatient() || ++losses == 1) proveReads();
+      else told.accept(home.conflict());
+    });
+  }
+
+  /** @param then if all is as it was read: whether a range had to be read again */
+  private void check(Consumer<Boolean> then) {
+    List<ReadUnits.Wanted> units = tx.touched().stream().map(unit -> ReadUnits.Wanted.first(unit.start)).toList();
+    ReadPhase.patiently(home, listener -> {
+      // The prewrite compares with the snapshot; it only needs the clocks.
+      if (tx.writesOnSnapshot()) ReadPhase.clocks(home, tx, id, units, listener);
+      else ReadPhase.of(home, tx, id, units, listener);
+    }, failure -> {
+      if (failure != null) told.accept(failure);
+      else if (tx.ranges() == null) then.accept(false);
+      else new RangePhase(home, tx).check(then, told);
+    });
+  }
+}
