@@ -139,6 +139,10 @@ public final class ServerMetrics implements MultiCollector {
       counter("vertikv_region_garbage_forgotten",
           "Replaced versions left to a later scan because the cleanup queue was full.",
           now -> now.store().garbageForgotten()),
+      counter("vertikv_region_merges", "Regions that a leader on this node has taken over.",
+          now -> now.store().merges().merged.sum()),
+      counter("vertikv_region_merges_cancelled", "Merges that were given up after they had stopped a region's commands.",
+          now -> now.store().merges().cancelled.sum()),
       counter("vertikv_timestamps", "Timestamps issued by this node's oracle.",
           now -> now.store().loop().timestamps()));
 

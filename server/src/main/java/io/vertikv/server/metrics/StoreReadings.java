@@ -8,13 +8,14 @@ import io.vertikv.store.rpc.RpcCounters;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.coordinate.TransactionCounters;
 import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.merge.MergeCounters;
 import java.util.List;
 import java.util.Optional;
 
 /** What a store has to tell metrics at one moment; what lies on its loop, as of a second ago. */
 public record StoreReadings(OfLoop loop, RegionMeters region, EngineStats engine, LogWriter.Counters log,
     long logQueueBytes,
-    long logLiveBytes, Durations syncs, long garbageForgotten, RpcCounters wire,
+    long logLiveBytes, Durations syncs, long garbageForgotten, MergeCounters merges, RpcCounters wire,
     TransactionCounters transactions, long safePointLagMillis, ClusterVersion version, long id, OfDisk disk,
     Optional<PlacementReadings> placement) {
 

@@ -301,7 +301,7 @@ public final class StoreService implements Service {
     long forgotten = host.all().stream().mapToLong(region -> region.executor().garbageForgotten()).sum();
     return new StoreReadings(gauges.ofLoop(), RegionMeters.sum(regionMeters.values()), disk.engineStats(),
         disk.writer().counters(),
-        disk.writer().queueBytes(), disk.logBytes(), disk.syncs(), forgotten, wire.counters(),
+        disk.writer().queueBytes(), disk.logBytes(), disk.syncs(), forgotten, host.mergeCounters(), wire.counters(),
         core.routing().counters(), host.safePoint().lagMillis(loop.wallMillis()), version, member.store(),
         disk.readings(), gauges.placement());
   }

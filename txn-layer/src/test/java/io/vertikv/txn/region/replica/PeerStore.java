@@ -42,7 +42,6 @@ import io.vertikv.store.snapshot.SnapshotRecovery;
 import io.vertikv.store.snapshot.SnapshotStore;
 import io.vertikv.store.snapshot.device.DiskSnapshots;
 import io.vertikv.store.version.ClusterVersion;
-import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.RegionTimings;
@@ -134,6 +133,11 @@ final class PeerStore {
 
   ReplicaDestroyer destroyer() { return life.destroyer; }
 
+  /** Whether no replica is being destroyed or taken over. */
+  boolean isIdle() { return life.destroyer.isIdle() && life.absorber.isIdle(); }
+
+  boolean hasLog(long region) { return life.host.shared.log().group(region).lastIndex() > 0; }
+
   Tombstones tombstones() { return life.tombstones; }
 
   ReplicaQuarantine quarantine() { return life.quarantine; }
@@ -223,7 +227,7 @@ final class PeerStore {
           new RegionHost.Shared(engine, log, writer, loop -> apply, workers(), workers(), RaftConfig.defaults(), LIMITS,
               RegionConfig.defaults(), executor -> new FailingMachine(executor, failing), quarantine,
               ClusterVersion.newest()),
-          ChangeFormat.NOTHING);
+          write -> write.rows().isEmpty() ? new byte[0] : write.rows().firstKey());
       groups.onBreakdown((group, evidence) -> host.region(group.id()).guard().broke(evidence));
       destroyer = new ReplicaDestroyer(host, tombstones, this);
       peerFactory = new EmptyReplicas(host, this, tombstones, this);

@@ -1,0 +1,469 @@
+package io.vertikv.txn.region.replica;
+
+import static io.vertikv.txn.region.TestOperation.bytes;
+import static io.vertikv.txn.region.TestOperation.get;
+import static io.vertikv.txn.region.TestOperation.increment;
+import static io.vertikv.txn.region.TestOperation.put;
+import static io.vertikv.txn.region.TestOperation.remind;
+import static io.vertikv.txn.region.TestOperation.text;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.raft.membership.PeerChange;
+import io.vertikv.raft.ready.ProposeOutcome;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.LeaderDuties;
+import io.vertikv.txn.Participant;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.lease.RetentionLease;
+import io.vertikv.txn.lease.RetentionLeases;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.SplitOutcome;
+import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.split.SplitChild;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Two regions on three stores, led by different ones, become one. */
+class MergeTest {
+  private static final long LEFT = PeerStores.REGION;
+  private static final long RIGHT = 10;
+  private static final List<Long> HOLDERS = List.of(1L, 2L, 3L);
+  private static final long DUE_MILLIS = 2_000_000_000_000L;
+
+  @TempDir
+  Path folder;
+  private PeerStores stores;
+
+  @BeforeEach
+  void found() throws IOException { found(folder.resolve("first")); }
+
+  private void found(Path at) throws IOException {
+    stores = new PeerStores(at);
+    stores.lead(LEFT, 1);
+    split(RIGHT, "m");
+    stores.lead(RIGHT, RIGHT + 2);
+    stores.run(LEFT, put("a", "1"));
+    stores.run(RIGHT, put("x", "2"));
+    stores.loop.elapse(100);
+  }
+
+  private void split(long child, String at) {
+    stores.split(LEFT, child, at, Map.of(1L, child + 1, 2L, child + 2, 3L, child + 3));
+    stores.leader(child);
+    stores.loop.elapse(100);
+  }
+
+  private RegionExecutor begin(long right) {
+    RegionExecutor leader = stores.leader(right).executor();
+    assertNull(leader.mergeInto(LEFT));
+    return leader;
+  }
+
+  private void merge(long right) {
+    begin(right);
+    awaitMerged(right, HOLDERS);
+  }
+
+  private void awaitMerged(long right, List<Long> at) {
+    stores.loop.until(() -> at.stream().map(stores::store)
+        .allMatch(store -> store.replica(right) == null && store.tombstones().of(right) && store.isIdle()));
+    for (long store : at) assertFalse(stores.store(store).hasLog(right), "store " + store + " keeps the log");
+  }
+
+  private boolean isFrozen(long store) { return stores.store(store).replica(RIGHT).executor().mergeState().isFrozen(); }
+
+  /** Returns when the right region is frozen everywhere, and its question to the left one is on the wire. */
+  private RegionExecutor freeze() {
+    RegionExecutor right = begin(RIGHT);
+    long last = stores.leader(RIGHT).group().status().lastIndex();
+    RaftGroup group = stores.leader(RIGHT).group();
+    stores.loop.until(() -> group.status().lastIndex() > last);
+    stores.holdsRequests = kind -> kind == RequestKind.MERGE;
+    stores.loop.until(() -> HOLDERS.stream().allMatch(this::isFrozen));
+    return right;
+  }
+
+  private TestOperation submit(RegionExecutor region, TestOperation operation) {
+    region.submit(operation);
+    region.flush();
+    return operation;
+  }
+
+  private void assertBothKeysEverywhere(long regionOfX) {
+    assertEquals("1", stores.run(LEFT, get("a")).result);
+    assertEquals("2", stores.run(regionOfX, get("x")).result);
+    stores.run(regionOfX, put("y", "3"));
+    for (long store : HOLDERS) {
+      stores.loop.until(() -> stores.store(store).keys(Family.WRITE).equals(List.of("a", "x", "y")));
+    }
+  }
+
+  @Test
+  void theLeftRegionGetsTheKeysCountersAndRequests() {
+    stores.run(LEFT, increment("c", new RequestId(7, 1, false)));
+    stores.run(RIGHT, increment("z", new RequestId(7, 2, false)));
+    stores.run(RIGHT, increment("z", new RequestId(8, 1, false)));
+    long version = stores.leader(RIGHT).region().epoch().version();
+    merge(RIGHT);
+    for (long leader : HOLDERS) {
+      stores.lead(LEFT, leader);
+      assertEquals(KeyRange.ALL, stores.leader(LEFT).region().range());
+      assertEquals(version + 1, stores.leader(LEFT).region().epoch().version());
+      assertEquals("1", stores.run(LEFT, increment("c", new RequestId(7, 1, true))).result);
+      assertEquals("1", stores.run(LEFT, increment("z", new RequestId(7, 2, true))).result);
+      assertEquals("2", stores.run(LEFT, get("z")).result);
+      assertEquals(3L, stores.run(LEFT, new TestOperation(Mode.READ, null, tx -> tx.region().counter(0))).result);
+    }
+  }
+
+  @Test
+  void aWriteWaitsForAFewRoundTripsAndIsSentOn() {
+    RegionExecutor right = begin(RIGHT);
+    stores.loop.until(() -> right.mergeState().isFrozen());
+    long frozenNanos = stores.loop.nanoTime();
+    TestOperation write = submit(right, put("y", "3"));
+    stores.loop.until(write::isDone);
+    RegionRoute route = assertInstanceOf(RegionFailure.EpochNotMatch.class, write.failure).current().getFirst();
+    assertEquals(LEFT, route.region());
+    assertEquals(KeyRange.ALL, route.range());
+    stores.run(LEFT, put("y", "3"));
+    // A message takes one millisecond, and a tick comes every twenty.
+    assertTrue(stores.loop.nanoTime() - frozenNanos < TimeUnit.MILLISECONDS.toNanos(15));
+  }
+
+  @Test
+  void aLeaderThatHadAllItsKeysInMemoryReadsTheNewOnes() {
+    for (int i = 0; i < 600; i++) stores.run(LEFT, get("absent " + i));
+    merge(RIGHT);
+    assertEquals("2", stores.run(LEFT, get("x")).result);
+  }
+
+  @Test
+  void aFrozenRegionAnswersNothingAndKeepsItsPeersAndRange() {
+    RegionExecutor right = freeze();
+    TestOperation read = submit(right, get("x"));
+    assertEquals("unavailable", stores.readHere(RIGHT, 3, "x"));
+    assertFalse(read.isDone());
+    RaftGroup group = stores.store(2).replica(RIGHT).group();
+    assertInstanceOf(ProposeOutcome.Dropped.class,
+        group.proposeMembership(List.of(new PeerChange.Remove(RIGHT + 3)), group.addresses()));
+    SplitOutcome split = new SplitOutcome();
+    right.split(right.region().epoch(), List.of(new SplitChild(20, bytes("t"), Map.of(11L, 21L, 12L, 22L, 13L, 23L))), split);
+    assertTrue(split.told.contains("it is being merged"), split.told);
+  }
+
+  @Test
+  void aSplitOfTheLeftRegionThawsTheRightOneAndALateRequestDoesNothing() {
+    RegionExecutor right = freeze();
+    TestOperation write = submit(right, put("y", "3"));
+    split(20, "f");
+    stores.loop.until(write::isDone);
+    assertNull(write.failure);
+    stores.release(2);
+    stores.loop.elapse(3_000);
+    assertBothKeysEverywhere(RIGHT);
+  }
+
+  @Test
+  void aSilentReplicaCancelsTheMerge() {
+    stores.holdsMessages = message -> message.toPeer() == RIGHT + 3;
+    RegionExecutor right = begin(RIGHT);
+    stores.loop.until(() -> right.mergeState().isFrozen());
+    TestOperation write = submit(right, put("y", "3"));
+    stores.loop.until(write::isDone);
+    assertNull(write.failure);
+    stores.release(1);
+    assertBothKeysEverywhere(RIGHT);
+    merge(RIGHT);
+  }
+
+  @Test
+  void regionsOnDifferentStoresAreNotFrozen() {
+    stores.add(RIGHT, 50, 4);
+    stores.loop.elapse(500);
+    long last = stores.leader(RIGHT).group().status().lastIndex();
+    RegionExecutor right = begin(RIGHT);
+    stores.loop.until(() -> !right.isMerging());
+    assertEquals(last, stores.leader(RIGHT).group().status().lastIndex());
+  }
+
+  @Test
+  void aMergeWaitsForLocksInTheRightRegionAndKeepsThoseOfTheLeft() {
+    stores.run(LEFT, step("left", participant -> participant.lock(List.of(bytes("a")))));
+    stores.run(RIGHT, step("right", participant -> participant.lock(List.of(bytes("x")))));
+    RegionExecutor right = begin(RIGHT);
+    stores.loop.elapse(500);
+    assertFalse(right.mergeState().isFrozen());
+    stores.run(RIGHT, step("right", Participant::unlock));
+    awaitMerged(RIGHT, HOLDERS);
+    TestOperation write = submit(stores.leader(LEFT).executor(), put("a", "2"));
+    stores.loop.elapse(500);
+    assertFalse(write.isDone());
+    stores.run(LEFT, step("left", Participant::unlock));
+    stores.loop.until(write::isDone);
+    assertNull(write.failure);
+  }
+
+  private static TestOperation step(String transaction, Consumer<Participant> action) {
+    return new TestOperation(Mode.READ, null, tx -> {
+      LeaderDuties.of(tx).actFor(Bytes.utf8(transaction));
+      action.accept(LeaderDuties.of(tx).participant());
+      return "OK";
+    });
+  }
+
+  @Test
+  void remindersStayDueAndAreGatheredInOnePartition() {
+    stores.run(RIGHT, remind("x", 0, DUE_MILLIS));
+    stores.run(RIGHT, remind("y", 0, DUE_MILLIS + 2));
+    stores.run(LEFT, remind("a", 0, DUE_MILLIS + 1));
+    merge(RIGHT);
+    stores.run(LEFT, remind("y", DUE_MILLIS + 2, 0));
+    assertEquals(List.of("x", "a"), due());
+    // In one partition they lie in the order of their times.
+    stores.loop.until(() -> stores.store(3).keys(Family.TTL).equals(List.of("x", "a")));
+    assertEquals(List.of("x", "a"), due());
+  }
+
+  private Object due() {
+    return stores.run(LEFT, new TestOperation(Mode.READ, null, tx -> {
+      List<String> keys = new ArrayList<>();
+      try (Cursor due = tx.region().due(DUE_MILLIS, new byte[0], DUE_MILLIS + 9)) {
+        while (due.next()) keys.add(text(due.key()));
+      }
+      return keys;
+    })).result;
+  }
+
+  @Test
+  void aReaderOfChangesMeetsEachOneOnceAcrossMergesAndSplits() {
+    long start = lease(RetentionLease.Kind.CHANGES);
+    stores.run(RIGHT, put("x", "3"));
+    stores.run(LEFT, put("a", "3"));
+    stores.run(RIGHT, put("y", "3"));
+    merge(RIGHT);
+    stores.run(LEFT, put("z", "3"));
+    assertEquals(List.of("x", "a", "y", "z"), changes(LEFT, "", start));
+    assertEquals(List.of("x", "y"), changes(LEFT, "m", start), "for a reader that has been at the left region");
+    stores.run(LEFT, new TestOperation(Mode.EXCLUSIVE, null, tx -> {
+      tx.region().deleteRange(new KeyRange(bytes("b"), bytes("w")));
+      return "OK";
+    }));
+    boolean[] scanned = {false};
+    stores.leader(LEFT).executor().scanForGarbage(() -> scanned[0] = true);
+    stores.loop.until(() -> scanned[0]);
+    split(20, "f");
+    assertEquals(List.of("a", "z"), changes(LEFT, "", start));
+    assertEquals(List.of("x", "y"), changes(20, "f", start));
+    retain(RetentionLeases.NONE, LEFT, 20);
+    stores.loop.until(() -> stores.store(3).keys(Family.HISTORY).isEmpty());
+  }
+
+  @Test
+  void aSnapshotIsReadAcrossTheFormerBoundary() {
+    long start = lease(RetentionLease.Kind.CHANGES, RetentionLease.Kind.SNAPSHOT);
+    stores.run(RIGHT, put("x", "3"));
+    merge(RIGHT);
+    stores.run(LEFT, put("a", "3"));
+    for (Direction direction : Direction.values()) {
+      List<String> values = readAt(LEFT, start, tx -> tx.scan(new KeyRange(bytes("a"), bytes("z")), direction));
+      assertEquals(List.of("1", "2"), direction == Direction.FORWARD ? values : values.reversed());
+    }
+  }
+
+  /** Returns a timestamp that the lease covers in both regions. */
+  private long lease(RetentionLease.Kind... kinds) {
+    long lasts = TimeUnit.HOURS.toMillis(1);
+    retain(new RetentionLeases(List.of(new RetentionLease(Bytes.utf8("reader"), Set.of(kinds), stores.clock.next(), lasts,
+        stores.loop.wallMillis() + lasts))), LEFT, RIGHT);
+    return stores.clock.next();
+  }
+
+  private void retain(RetentionLeases leases, long... regions) {
+    for (long region : regions) {
+      stores.run(region, new TestOperation(Mode.WRITE, null, tx -> {
+        LeaderDuties.of(tx).retain(leases);
+        return "OK";
+      }));
+    }
+  }
+
+  private List<String> changes(long region, String from, long afterTs) {
+    return readAt(region, stores.clock.next(), tx -> tx.region().changes(bytes(from), afterTs));
+  }
+
+  private List<String> readAt(long region, long ts, Function<Tx, Cursor> open) {
+    List<String> values = new ArrayList<>();
+    stores.run(region, new TestOperation(Mode.READ, null, tx -> {
+      try (Cursor cursor = open.apply(tx)) {
+        while (cursor.next()) values.add(text(cursor.value()));
+      }
+      return "OK";
+    }) {
+      @Override
+      public long asOf() { return ts; }
+    });
+    return values;
+  }
+
+  /** Store 3 logs the freeze, and dies before it learns that it is committed. */
+  private void mergeWithoutStore3() {
+    RaftGroup group = stores.leader(RIGHT).group();
+    long last = group.status().lastIndex();
+    begin(RIGHT);
+    stores.loop.until(() -> group.allHave(last + 1));
+    stores.store(3).crash();
+    awaitMerged(RIGHT, List.of(1L, 2L));
+  }
+
+  private void forgetTheLog() {
+    stores.run(LEFT, put("a", "1"));
+    stores.loop.elapse(200);
+    stores.store(1).compact(LEFT);
+    stores.store(2).compact(LEFT);
+  }
+
+  @Test
+  void aStoreThatMissedTheMergeAppliesTheFreezeFirst() throws IOException {
+    mergeWithoutStore3();
+    // Its right replica learns that it is merged, and must stay.
+    stores.holdsMessages = message -> message.toPeer() == 3;
+    stores.store(3).start();
+    stores.loop.elapse(5_000);
+    assertNotNull(stores.store(3).replica(RIGHT));
+    stores.release(0);
+    awaitMerged(RIGHT, HOLDERS);
+    assertBothKeysEverywhere(LEFT);
+    assertEquals(List.of(), stores.store(3).quarantine().all());
+  }
+
+  @Test
+  void aSnapshotRemovesTheReplicaThatItCoversInPart() throws IOException {
+    mergeWithoutStore3();
+    split(20, "t");
+    forgetTheLog();
+    stores.store(3).start();
+    awaitMerged(RIGHT, HOLDERS);
+    stores.awaitSettled(20, 23, 3);
+    assertBothKeysEverywhere(20);
+  }
+
+  @Test
+  void aReplicaIsRemovedWhenItsBoundaryWasMadeAgain() throws IOException {
+    mergeWithoutStore3();
+    split(20, "m");
+    forgetTheLog();
+    stores.store(3).start();
+    stores.awaitSettled(20, 23, 3);
+    assertNull(stores.store(3).replica(RIGHT));
+    assertBothKeysEverywhere(20);
+  }
+
+  @Test
+  void aCrashWhileASnapshotIsInstalledLosesNothing() throws IOException {
+    for (int turns = 0; turns < 12; turns++) {
+      found(folder.resolve("crash " + turns));
+      mergeWithoutStore3();
+      forgetTheLog();
+      PeerStore store = stores.store(3);
+      store.start();
+      stores.loop.until(() -> store.replica(RIGHT) == null);
+      stores.loop.turns(turns);
+      store.crash();
+      store.start();
+      awaitMerged(RIGHT, HOLDERS);
+      assertBothKeysEverywhere(LEFT);
+    }
+  }
+
+  @Test
+  void aRemovedReplicaThatWasNeverToldFindsOut() throws IOException {
+    stores.add(RIGHT, 50, 4);
+    stores.loop.elapse(500);
+    stores.store(4).crash();
+    stores.remove(RIGHT, 50);
+    stores.loop.elapse(500);
+    merge(RIGHT);
+    stores.store(4).start();
+    assertNotNull(stores.store(4).replica(RIGHT));
+    stores.awaitGone(RIGHT, 4);
+    assertEquals(List.of(), stores.store(4).keys(Family.WRITE));
+  }
+
+  @Test
+  void aBrokenRightReplicaTakesItsLeftNeighbourOutOfServiceAndGoes() {
+    freeze();
+    stores.store(3).replica(RIGHT).guard().broke(new IllegalStateException("an impossible state"));
+    stores.release(1);
+    awaitMerged(RIGHT, List.of(1L, 2L));
+    stores.loop.until(() -> stores.store(3).quarantine().holds(LEFT) && !stores.store(3).quarantine().holds(RIGHT));
+    stores.remove(LEFT, 3);
+    stores.loop.elapse(500);
+    stores.add(LEFT, 50, 3);
+    assertBothKeysEverywhere(LEFT);
+  }
+
+  @Test
+  void theLastStoreEndsTheMergeAfterUnsafeRecovery() throws IOException {
+    freeze();
+    for (long store : HOLDERS) stores.store(store).crash();
+    stores.release(0);
+    stores.store(3).recover(Set.of(1L, 2L));
+    stores.store(3).start();
+    stores.loop.elapse(5_000);
+    assertEquals("2", stores.run(stores.store(3).replica(RIGHT) == null ? LEFT : RIGHT, get("x")).result);
+  }
+
+  /** Stores 1 and 2 lead the left and the right region. */
+  @ParameterizedTest
+  @Tag("slow")
+  @ValueSource(strings = {"1", "2", "3", "123"})
+  void aCrashAtAnyMomentEndsInOneRegionOrInTwo(String victims) throws IOException {
+    Set<Long> outcomes = new HashSet<>();
+    for (int turns = 0; turns < 160; turns += 4) {
+      found(folder.resolve("crash " + turns));
+      begin(RIGHT);
+      stores.loop.turns(turns);
+      List<PeerStore> dead = victims.chars().mapToObj(digit -> stores.store(digit - '0')).toList();
+      dead.forEach(PeerStore::crash);
+      stores.loop.elapse(turns % 8 == 0 ? 10 : 3_000);
+      for (PeerStore store : dead) store.start();
+      stores.loop.elapse(6_000);
+      boolean merged = stores.leader(LEFT).region().range().unbounded();
+      if (merged) awaitMerged(RIGHT, HOLDERS);
+      assertBothKeysEverywhere(merged ? LEFT : RIGHT);
+      for (long store : HOLDERS) assertEquals(List.of(), stores.store(store).quarantine().all());
+      outcomes.add(merged ? LEFT : RIGHT);
+    }
+    assertEquals(Set.of(LEFT, RIGHT), outcomes);
+  }
+}
