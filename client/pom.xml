@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>client</artifactId>
-  <name>VertiKV client: for programs on the event bus</name>
+  <name>VertiKV client: for programs on the JVM</name>
 
   <properties>
     <!-- Applications may be older than the database. -->
@@ -20,6 +20,10 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-redis-client</artifactId>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>

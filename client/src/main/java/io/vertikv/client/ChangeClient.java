@@ -18,19 +18,20 @@ public final class ChangeClient {
    * @return the timestamp to {@link #read} behind
    */
   public Future<Long> create(String lease, Duration lasts) {
-    return line.ask(Command.words("RETENTION", "CREATE", lease, Long.toString(lasts.toSeconds()), "CHANGES"))
-        .map(Reply::integer);
+    return ask("RETENTION", "CREATE", lease, Long.toString(lasts.toSeconds()), "CHANGES").map(Reply::integer);
   }
 
   /** Waits up to a second where there is nothing. Fails with {@link FailureCode#TOO_OLD} where some are not kept any more. */
   public Future<ChangePage> read(long afterTimestamp) {
-    return line.ask(Command.words("CHANGES", Long.toString(afterTimestamp), "BLOCK", BLOCK_MILLIS)).map(ChangePage::of);
+    return ask("CHANGES", Long.toString(afterTimestamp), "BLOCK", BLOCK_MILLIS).map(ChangePage::of);
   }
 
   /** Renews the lease, and lets go of the changes up to the timestamp. It writes in every region: every few seconds is enough. */
   public Future<Void> acknowledge(String lease, long timestamp) {
-    return line.ask(Command.words("RETENTION", "RENEW", lease, Long.toString(timestamp))).mapEmpty();
+    return ask("RETENTION", "RENEW", lease, Long.toString(timestamp)).mapEmpty();
   }
 
-  public Future<Void> drop(String lease) { return line.ask(Command.words("RETENTION", "DROP", lease)).mapEmpty(); }
+  public Future<Void> drop(String lease) { return ask("RETENTION", "DROP", lease).mapEmpty(); }
+
+  private Future<Reply> ask(String... words) { return line.ask(Command.words(words), Line.Effect.ANY); }
 }

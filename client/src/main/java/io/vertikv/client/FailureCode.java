@@ -16,7 +16,7 @@ public enum FailureCode {
   TRY_AGAIN("TRYAGAIN", true),
   /** Too much is asked of the servers. Nothing was done; try again later. */
   BUSY("BUSY", true),
-  /** No server listens on this event bus. Nothing was done. */
+  /** No node accepts a connection, or listens on this event bus. Nothing was done. */
   NO_SERVER("NOSERVER", true),
   /** No answer came, or a leader was lost before it had one: a write may or may not take effect. */
   UNKNOWN("UNKNOWN", false),

@@ -1,131 +1,66 @@
 package io.vertikv.client;
 
-import io.vertikv.client.bus.Answer;
-import io.vertikv.client.bus.BusCodec;
-import io.vertikv.client.bus.BusMessage;
-import io.vertikv.client.bus.Request;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.eventbus.DeliveryOptions;
-import io.vertx.core.eventbus.EventBus;
-import io.vertx.core.eventbus.Message;
-import io.vertx.core.eventbus.ReplyException;
-import io.vertx.core.eventbus.ReplyFailure;
-import java.util.ArrayList;
 import java.util.List;
 
-/** To the servers and back: one message with commands, one with their replies. */
-final class Line {
-  /** Where a conversation goes on, and what it has answered: to each command one reply. */
-  record Answered(String address, long conversation, List<Reply> replies) {
-    boolean isLast() { return address.isEmpty(); }
+/** The way to the nodes: the event bus, or TCP. Any thread may call it. Its futures fail with {@link VertikvException}. */
+interface Line {
+  /** What a command does, which decides whether it may share a connection and whether it may be sent again. */
+  enum Effect {
+    /** Reads some keys. */
+    READ,
+    /** Reads a page of a range. */
+    SCAN,
+    /** Writes, and neither blocks nor changes its session. */
+    WRITE,
+    /** Anything, including blocking. */
+    ANY
   }
 
-  /** Where a server listens to channels for a program, and what it has heard. */
-  record Heard(String address, long conversation, List<Reply> pushes) {}
+  /** One session on one node. The next call must wait until the previous one has completed. */
+  interface Link {
+    /**
+     * Returns one reply for each command. Fails if the commands were not sent, or if the answer was lost.
+     *
+     * @param last the session ends with these commands
+     * @param allOrNothing if one reply is a failure, the others that are no failures may be given as nil
+     */
+    Future<List<Reply>> exchange(List<List<Buffer>> commands, boolean last, boolean allOrNothing);
 
-  /** Servers answer at once, or when there is a message, or after half of this. */
-  private static final long LISTENING_MILLIS = 20_000;
+    /** Ends the session without waiting, and rolls back its transaction. Does nothing if it has ended. */
+    void abandon();
+  }
+
+  /** A subscription on one node. */
+  interface Listening {
+    Future<Void> end();
+  }
+
+  /** Runs one command in a session of its own. An error reply fails the future. */
+  Future<Reply> ask(List<Buffer> command, Effect effect);
+
+  /** The session starts with its first exchange. */
+  Link link();
 
   /**
-   * What Vert.x answers, as a timeout, for a message that reached a consumer when that was going, and that was not handled. Were the
-   * words to change, such a failure would be unknown, which is less than is known, and not wrong.
+   * Succeeds when the node has confirmed the subscription.
+   *
+   * @param context on which both handlers are called
+   * @param lost is called at most once, and only after the future has succeeded
    */
-  private static final String DISCARDED = "Discarded the request";
+  Future<Listening> listen(List<Buffer> command, Context context, Handler<List<Reply>> pushed,
+      Handler<VertikvException> lost);
 
-  private final EventBus bus;
-  private final DeliveryOptions delivery;
-  private final DeliveryOptions listening;
-  /** Begins each conversation; empty where no password is needed. */
-  private final List<Buffer> greeting;
+  boolean isClosed();
 
-  Line(EventBus bus, ClientOptions options) {
-    this.bus = bus;
-    this.delivery = BusCodec.delivery().setSendTimeout(options.timeoutMillis());
-    this.listening = BusCodec.delivery().setSendTimeout(Math.max(LISTENING_MILLIS, options.timeoutMillis()));
-    if (!options.user().isEmpty()) greeting = Command.words("AUTH", options.user(), options.password());
-    else greeting = options.password().isEmpty() ? List.of() : Command.words("AUTH", options.password());
-    BusCodec.teach(bus);
-  }
-
-  /** The outcome of one command, in a session of its own. */
-  Future<Reply> ask(List<Buffer> command) {
-    return ask(BusMessage.ADDRESS, Request.NEW, true, List.of(command))
-        .compose(answered -> outcome(answered.replies().get(0)));
-  }
+  Future<Void> close();
 
   static Future<Reply> outcome(Reply reply) {
     return reply instanceof Reply.Failure failure
         ? Future.failedFuture(failure.cause())
         : Future.succeededFuture(reply);
-  }
-
-  Future<Answered> ask(String address, long conversation, boolean last, List<List<Buffer>> commands) {
-    boolean greets = conversation == Request.NEW && !greeting.isEmpty();
-    Buffer out = Buffer.buffer();
-    if (greets) Resp.write(greeting, out);
-    long bytes = commands.stream().flatMap(List::stream).mapToLong(Buffer::length).sum();
-    if (bytes < BusMessage.BYTES_MAX) for (List<Buffer> command : commands) Resp.write(command, out);
-    if (bytes >= BusMessage.BYTES_MAX || out.length() > BusMessage.BYTES_MAX)
-      return Future.failedFuture(new VertikvException(FailureCode.ERROR,
-          "ERR the commands would take more than " + BusMessage.BYTES_MAX + " bytes at once. Nothing was done."));
-    return bus.<BusMessage>request(address, new Request(conversation, last, out), delivery)
-        .map(message -> answered(message, greets, commands.size())).recover(Line::failed);
-  }
-
-  /** @param command to subscribe; empty: what is heard next is asked for */
-  Future<Heard> listen(String address, long conversation, boolean last, List<Buffer> command) {
-    Buffer out = Buffer.buffer();
-    if (conversation == Request.NEW && !greeting.isEmpty()) Resp.write(greeting, out);
-    if (!command.isEmpty()) Resp.write(command, out);
-    return bus.<BusMessage>request(address, new Request(conversation, last, out), listening).map(Line::heard)
-        .recover(Line::failed);
-  }
-
-  private static Heard heard(Message<BusMessage> message) {
-    if (!(message.body() instanceof Answer answer)) throw new IllegalArgumentException("the message is not a reply");
-    List<Reply> pushes = new ArrayList<>();
-    for (Reply reply : Resp.readAll(answer.replies(), pushes))
-      if (reply instanceof Reply.Failure refused) throw refused.cause();
-    return new Heard(answer.address(), answer.conversation(), pushes);
-  }
-
-  private static Answered answered(Message<BusMessage> message, boolean greeted, int commands) {
-    if (!(message.body() instanceof Answer answer)) throw new IllegalArgumentException("the message is not a reply");
-    List<Reply> replies = new ArrayList<>(Resp.readAll(answer.replies()));
-    Reply greetings = greeted && !replies.isEmpty() ? replies.remove(0) : Reply.NIL;
-    while (replies.size() > commands) replies.remove(replies.size() - 1);
-    // A session that ends early says why in its last reply.
-    Reply missing = !replies.isEmpty() && replies.get(replies.size() - 1) instanceof Reply.Failure why
-        ? why
-        : greetings instanceof Reply.Failure why
-            ? why
-            : new Reply.Failure(
-                new VertikvException(FailureCode.UNKNOWN, "UNKNOWN The session ended before the answer."));
-    while (replies.size() < commands) replies.add(missing);
-    if (greetings instanceof Reply.Failure why) replies.replaceAll(reply -> isStranger(reply) ? why : reply);
-    return new Answered(answer.address(), answer.conversation(), replies);
-  }
-
-  /** A wrong password is told by AUTH; what follows is only told that there was none. */
-  private static boolean isStranger(Reply reply) {
-    return reply instanceof Reply.Failure failure && failure.cause().code() == FailureCode.NOT_AUTHENTICATED;
-  }
-
-  private static <T> Future<T> failed(Throwable failure) {
-    if (failure instanceof VertikvException refused) return Future.failedFuture(refused);
-    if (!(failure instanceof ReplyException reply))
-      return Future.failedFuture(new VertikvException(FailureCode.UNKNOWN,
-          "UNKNOWN The reply cannot be decoded: " + failure.getMessage(), failure));
-    if (reply.failureType() == ReplyFailure.RECIPIENT_FAILURE)
-      return Future.failedFuture(VertikvException.of(reply.getMessage()));
-    if (reply.failureType() == ReplyFailure.NO_HANDLERS)
-      return Future.failedFuture(new VertikvException(FailureCode.NO_SERVER,
-          "NOSERVER No server of the cluster listens on this event bus. Nothing was done.", reply));
-    if (reply.getMessage().startsWith(DISCARDED))
-      return Future.failedFuture(new VertikvException(FailureCode.TRY_AGAIN,
-          "TRYAGAIN The server has stopped listening. Nothing was done.", reply));
-    return Future.failedFuture(new VertikvException(FailureCode.UNKNOWN,
-        "UNKNOWN The server did not answer: the command may or may not take effect. " + reply.getMessage(), reply));
   }
 }

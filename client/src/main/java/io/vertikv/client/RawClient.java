@@ -1,40 +1,29 @@
 package io.vertikv.client;
 
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
  * Raw keys: an ordered map of bytes, beside all databases and never mixed with them. Each call is linearizable, and one on several keys
  * is done as a whole or not at all, wherever they lie. Those on ranges go through the regions one after the other: each part is as of
- * one moment, the whole is not.
+ * one moment, the whole is not. For more, use a transaction: {@link #run}.
  *
  * <p>A write that fails with {@link FailureCode#UNKNOWN} may or may not take effect.
  */
-public final class RawClient {
-  /** Of a scan in one message. */
-  private static final int PAGE_MAX = 1_000;
-
+public final class RawClient extends RawReader {
   private final Line line;
 
-  RawClient(Line line) { this.line = line; }
-
-  /** Null when there is none. */
-  public Future<Buffer> get(Buffer key) {
-    return ask("RAW.GET", key).map(Reply::bytes);
+  RawClient(Vertx vertx, Line line) {
+    super(vertx);
+    this.line = line;
   }
 
-  /** In the order of the keys, null where there is none. */
-  public Future<List<Buffer>> getAll(List<Buffer> keys) {
-    if (keys.isEmpty()) return Future.succeededFuture(List.of());
-    return ask("RAW.MGET", keys.toArray(Buffer[]::new))
-        .map(reply -> reply.items().stream().map(Reply::bytes).toList());
-  }
+  @Override
+  Future<Reply> read(List<Buffer> command, Line.Effect effect, boolean atomic) { return line.ask(command, effect); }
 
   public Future<Void> put(Buffer key, Buffer value) {
     return ask("RAW.SET", key, value).mapEmpty();
@@ -48,12 +37,7 @@ public final class RawClient {
   /** All of them at once, or none. */
   public Future<Void> putAll(Map<Buffer, Buffer> entries) {
     if (entries.isEmpty()) return Future.succeededFuture();
-    List<Buffer> flat = new ArrayList<>(2 * entries.size());
-    entries.forEach((key, value) -> {
-      flat.add(key);
-      flat.add(value);
-    });
-    return ask("RAW.MSET", flat.toArray(Buffer[]::new)).mapEmpty();
+    return line.ask(Command.putAll(entries), Line.Effect.WRITE).mapEmpty();
   }
 
   /** True when there was one. */
@@ -77,78 +61,45 @@ public final class RawClient {
     return reply.map(answered -> answered.items().get(0).integer() == 1);
   }
 
-  /** How long the key has left; -1: for ever, -2: there is none. */
-  public Future<Long> ttlMillis(Buffer key) {
-    return ask("RAW.PTTL", key).map(Reply::integer);
-  }
-
-  /** The first entries of the range, at most so many. */
-  public Future<List<KeyValue>> scan(RawRange range, int limit) {
-    return scan(range, limit, false);
-  }
-
-  /** The last entries of the range, at most so many, the very last first. */
-  public Future<List<KeyValue>> scanBackwards(RawRange range, int limit) {
-    return scan(range, limit, true);
-  }
-
-  private Future<List<KeyValue>> scan(RawRange range, int limit, boolean backwards) {
-    List<KeyValue> found = new ArrayList<>();
-    if (limit <= 0) return Future.succeededFuture(found);
-    return everywhere(range, rest -> {
-      List<Buffer> command = new ArrayList<>(Command.of("RAW.SCAN", rest.from(), rest.to(), Buffer.buffer("COUNT"),
-          Command.number(Math.min(PAGE_MAX, limit - found.size()))));
-      if (backwards) command.add(Buffer.buffer("REV"));
-      return command;
-    }, (rest, page) -> {
-      List<Reply> flat = page.items().get(1).items();
-      for (int i = 0; i < flat.size(); i += 2) found.add(new KeyValue(flat.get(i).bytes(), flat.get(i + 1).bytes()));
-      Buffer next = page.items().get(0).bytes();
-      if (next == null || found.size() >= limit) return null;
-      return backwards ? new RawRange(rest.from(), next) : new RawRange(next, rest.to());
-    }).map(done -> found);
-  }
-
   /** Region by region: where it fails some of them may be gone, whatever the failure's code says. */
   public Future<Void> deleteRange(RawRange range) {
-    return everywhere(range, rest -> Command.of("RAW.DELRANGE", rest.from(), rest.to()),
-        (rest, next) -> from(next, rest));
+    return repeat(range, rest -> ask("RAW.DELRANGE", rest.from(), rest.to()).map(rest::after));
   }
 
-  public Future<Checksum> checksum(RawRange range) {
-    Checksum[] sum = {new Checksum(0, 0, 0)};
-    return everywhere(range, rest -> Command.of("RAW.CHECKSUM", rest.from(), rest.to()), (rest, page) -> {
-      List<Reply> items = page.items();
-      sum[0] = sum[0].plus(new Checksum(items.get(1).integer(), items.get(2).integer(), items.get(3).integer()));
-      return from(items.get(0), rest);
-    }).map(done -> sum[0]);
+  /** A serializable transaction, see {@link #begin(RawMode)}. */
+  public RawTransaction begin() {
+    return begin(RawMode.SERIALIZABLE);
   }
 
-  /** What is left of the range; null: nothing. */
-  private static RawRange from(Reply next, RawRange range) {
-    return next.isNil() ? null : new RawRange(next.bytes(), range.to());
+  /** A transaction that the caller ends. It starts on a node with its first read. */
+  public RawTransaction begin(RawMode mode) {
+    return new RawTransaction(vertx, line, mode.begin(), mode != RawMode.SERIALIZABLE);
+  }
+
+  /** A read-only transaction that sees the snapshot of another one ({@link RawTransaction#timestamp}), while that is kept. */
+  public RawTransaction beginAsOf(long timestamp) {
+    return new RawTransaction(vertx, line, Command.words("BEGIN", "READONLY", "AT", Long.toString(timestamp)), true);
+  }
+
+  /** Serializable, see {@link #run(RawMode, Function)}. */
+  public <T> Future<T> run(Function<RawTransaction, Future<T>> work) {
+    return run(RawMode.SERIALIZABLE, work);
   }
 
   /**
-   * Asks for one part of a range after the other.
-   *
-   * @param take a reply; says what is left then, null: nothing
+   * Does the work in a transaction, commits it, and returns the work's result. After a failure that is
+   * {@linkplain FailureCode#worthRepeating worth repeating} it starts again, ten times at most, so the work must change nothing
+   * but the transaction. If the work fails, the transaction is rolled back.
    */
-  private Future<Void> everywhere(RawRange range, Function<RawRange, List<Buffer>> command,
-      BiFunction<RawRange, Reply, RawRange> take) {
-    Promise<Void> over = Promise.promise();
-    next(range, command, take, over);
-    return over.future();
+  public <T> Future<T> run(RawMode mode, Function<RawTransaction, Future<T>> work) {
+    return TransactionClient.repeat(vertx, () -> {
+      RawTransaction transaction = begin(mode);
+      return Future.succeededFuture(transaction).compose(work).compose(result -> transaction.commit().map(result),
+          failure -> transaction.rollback().transform(dropped -> Future.failedFuture(failure)));
+    }, 1);
   }
 
-  /** Not one future composed of the next: thousands of them would end each other, deeper and deeper on the stack. */
-  private void next(RawRange rest, Function<RawRange, List<Buffer>> command, BiFunction<RawRange, Reply, RawRange> take,
-      Promise<Void> over) {
-    line.ask(command.apply(rest)).map(reply -> take.apply(rest, reply)).onFailure(over::fail).onSuccess(left -> {
-      if (left == null) over.complete();
-      else next(left, command, take, over);
-    });
+  private Future<Reply> ask(String command, Buffer... arguments) {
+    return line.ask(Command.of(command, arguments), Line.Effect.WRITE);
   }
-
-  private Future<Reply> ask(String command, Buffer... arguments) { return line.ask(Command.of(command, arguments)); }
 }

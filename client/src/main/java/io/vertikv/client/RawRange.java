@@ -1,5 +1,6 @@
 package io.vertikv.client;
 
+import io.vertikv.client.tuple.Tuple;
 import io.vertx.core.buffer.Buffer;
 
 /**
@@ -20,5 +21,15 @@ public record RawRange(Buffer from, Buffer to) {
       return new RawRange(prefix, prefix.getBuffer(0, i + 1).setByte(i, (byte) (prefix.getByte(i) + 1)));
     }
     return new RawRange(prefix, Buffer.buffer());
+  }
+
+  /** The packed tuple itself, and all packed tuples that begin with its fields. */
+  public static RawRange prefix(Tuple prefix) {
+    return new RawRange(prefix.pack(), prefix.packEnd());
+  }
+
+  /** What is left of the range when a reply says where to go on; null: nothing. */
+  RawRange after(Reply next) {
+    return next.isNil() ? null : new RawRange(next.bytes(), to);
   }
 }

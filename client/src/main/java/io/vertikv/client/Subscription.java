@@ -1,7 +1,5 @@
 package io.vertikv.client;
 
-import io.vertikv.client.bus.BusMessage;
-import io.vertikv.client.bus.Request;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -26,7 +24,7 @@ public final class Subscription {
   private volatile Handler<VertikvException> interrupted = why -> {};
   private volatile boolean ended;
   /** Where the server listens to this program. */
-  private volatile Line.Heard session;
+  private volatile Line.Listening session;
   private long pauseMillis = FIRST_PAUSE_MILLIS;
 
   Subscription(Vertx vertx, Line line, List<Buffer> command, Handler<ChannelMessage> handler) {
@@ -46,23 +44,16 @@ public final class Subscription {
   /** The handler is not called any more. */
   public Future<Void> end() {
     ended = true;
-    Line.Heard last = session;
-    return line.listen(last.address(), last.conversation(), true, List.of()).mapEmpty();
+    return session.end();
   }
 
   Future<Subscription> begin() {
-    return line.listen(BusMessage.ADDRESS, Request.NEW, false, command).map(told -> {
-      heard(told);
+    return line.listen(command, context, this::tell, this::lost).map(listening -> {
+      session = listening;
+      pauseMillis = FIRST_PAUSE_MILLIS;
+      if (ended) listening.end();
       return this;
     });
-  }
-
-  private void heard(Line.Heard told) {
-    session = told;
-    pauseMillis = FIRST_PAUSE_MILLIS;
-    // Behind the messages: who is slow is asked for more only when he has handled these.
-    for (Reply push : told.pushes()) context.runOnContext(now -> tell(push.items()));
-    context.runOnContext(now -> goOn());
   }
 
   private void tell(List<Reply> push) {
@@ -74,14 +65,8 @@ public final class Subscription {
         byPattern ? push.get(1).text() : null));
   }
 
-  private void goOn() {
-    if (ended) return;
-    line.listen(session.address(), session.conversation(), false, List.of()).onSuccess(this::heard)
-        .onFailure(this::lost);
-  }
-
   private void lost(Throwable why) {
-    if (ended) return;
+    if (ended || line.isClosed()) return;
     interrupted.handle((VertikvException) why);
     vertx.timer(pauseMillis).onSuccess(now -> {
       if (!ended) begin().onFailure(this::lost);

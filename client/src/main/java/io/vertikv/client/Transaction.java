@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * An open transaction over the keys of Redis' commands. Each command is answered at once, from what the transaction has read and written
- * so far; nobody else sees any of it before {@link #commit}. A server that hears nothing of it for 30 s drops it.
+ * so far; nobody else sees any of it before {@link #commit}. On the event bus, a node drops it after 30 s without a command.
  */
 public final class Transaction {
   private final Conversation conversation;
@@ -29,7 +29,7 @@ public final class Transaction {
 
   public Future<Reply> command(List<Buffer> words) {
     if (words.isEmpty()) throw new IllegalArgumentException("a command needs a name");
-    return conversation.ask(words);
+    return conversation.ask(words, Conversation.Use.WRITE);
   }
 
   /** The string of a key; null when there is none. */
@@ -46,10 +46,10 @@ public final class Transaction {
    * as with every code but {@link FailureCode#UNKNOWN}, nothing was done.
    */
   public Future<Void> commit() {
-    return conversation.end(Command.words("COMMIT")).mapEmpty();
+    return conversation.end("COMMIT").mapEmpty();
   }
 
   public Future<Void> rollback() {
-    return conversation.end(Command.words("ROLLBACK")).mapEmpty();
+    return conversation.end("ROLLBACK").mapEmpty();
   }
 }

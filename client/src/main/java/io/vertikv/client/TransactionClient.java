@@ -1,10 +1,11 @@
 package io.vertikv.client;
 
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
-import io.vertx.core.Vertx;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Transactions over keys of any regions, strictly serializable. */
 public final class TransactionClient {
@@ -33,10 +34,10 @@ public final class TransactionClient {
   }
 
   private Future<Transaction> begin(List<Buffer> command) {
-    Conversation conversation = new Conversation(line);
-    return conversation.ask(command)
-        .map(reply -> new Transaction(conversation, reply instanceof Reply.Int ts ? ts.integer() : 0))
-        .onFailure(refused -> conversation.end(Command.words("ROLLBACK")));
+    Conversation conversation = new Conversation(line, false);
+    Future<Reply> begun = conversation.beginLater(command);
+    conversation.beginNow();
+    return begun.map(reply -> new Transaction(conversation, reply instanceof Reply.Int ts ? ts.integer() : 0));
   }
 
   /** Optimistic, see {@link #run(TransactionMode, Function)}. */
@@ -50,16 +51,23 @@ public final class TransactionClient {
    * handed on.
    */
   public <T> Future<T> run(TransactionMode mode, Function<Transaction, Future<T>> work) {
-    return run(mode, work, 1);
+    return repeat(vertx, () -> begin(mode).compose(transaction -> once(transaction, work)), 1);
   }
 
-  private <T> Future<T> run(TransactionMode mode, Function<Transaction, Future<T>> work, int tries) {
-    return begin(mode).compose(transaction -> once(transaction, work)).recover(failure -> {
-      boolean again = failure instanceof VertikvException known && known.code().worthRepeating() && tries < TRIES_MAX;
-      return again
-          ? vertx.timer(Math.min(PAUSE_MILLIS_MAX, 1L << tries)).compose(now -> run(mode, work, tries + 1))
-          : Future.failedFuture(failure);
-    });
+  /** Makes another attempt after a failure that is worth repeating. The pauses vary, so that the losers of a conflict separate. */
+  static <T> Future<T> repeat(Vertx vertx, Supplier<Future<T>> attempt, int tries) {
+    return attempt.get().recover(failure -> isRepeated(failure, tries)
+        ? vertx.timer(pauseMillis(failure, tries)).compose(now -> repeat(vertx, attempt, tries + 1))
+        : Future.failedFuture(failure));
+  }
+
+  static boolean isRepeated(Throwable failure, int tries) {
+    return failure instanceof VertikvException known && known.code().worthRepeating() && tries < TRIES_MAX;
+  }
+
+  static long pauseMillis(Throwable failure, int tries) {
+    long longest = Math.min(PAUSE_MILLIS_MAX, 1L << tries);
+    return longest - Math.floorMod(System.identityHashCode(failure), longest / 2 + 1);
   }
 
   private static <T> Future<T> once(Transaction transaction, Function<Transaction, Future<T>> work) {

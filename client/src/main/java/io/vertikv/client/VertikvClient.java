@@ -1,5 +1,6 @@
 package io.vertikv.client;
 
+import io.vertikv.client.tcp.TcpOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -7,8 +8,8 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 
 /**
- * A cluster of VertiKV, for a program that shares its event bus (docs/event-bus.md tells how to join it). Costs nothing to make,
- * holds nothing, need not be closed.
+ * A cluster of VertiKV, reached over TCP ({@link #connect}) or over its event bus ({@link #create}). Both offer the same calls.
+ * A program needs one client, which all its threads may share. See docs/java-client.md.
  */
 public final class VertikvClient {
   private final Vertx vertx;
@@ -23,7 +24,25 @@ public final class VertikvClient {
 
   /** @param vertx of the application, clustered with the servers */
   public static VertikvClient create(Vertx vertx, ClientOptions options) {
-    return new VertikvClient(vertx, new Line(vertx.eventBus(), options));
+    return new VertikvClient(vertx, new BusLine(vertx.eventBus(), options));
+  }
+
+  /** Over TCP, without TLS or a password. @param addresses Redis ports of nodes, such as {@code db1:6379} */
+  public static Future<VertikvClient> connect(Vertx vertx, String... addresses) {
+    return connect(vertx, TcpOptions.of(addresses), ClientOptions.defaults());
+  }
+
+  /**
+   * Over TCP. Succeeds when one node has accepted the client; fails with {@link FailureCode#NO_SERVER} or
+   * {@link FailureCode#NOT_AUTHENTICATED}. A client that a verticle connects is closed with that verticle.
+   */
+  public static Future<VertikvClient> connect(Vertx vertx, TcpOptions tcp, ClientOptions options) {
+    return TcpLine.connect(vertx, tcp, options).map(line -> new VertikvClient(vertx, line));
+  }
+
+  /** Closes the connections, which rolls back open transactions and fails calls that are under way. Does nothing on the event bus. */
+  public Future<Void> close() {
+    return line.close();
   }
 
   /**
@@ -37,7 +56,7 @@ public final class VertikvClient {
   /** The same with arguments of any bytes. */
   public Future<Reply> command(List<Buffer> words) {
     if (words.isEmpty()) throw new IllegalArgumentException("a command needs a name");
-    return line.ask(words);
+    return line.ask(words, Line.Effect.ANY);
   }
 
   /**
@@ -61,7 +80,10 @@ public final class VertikvClient {
   }
 
   /** An ordered map of bytes, beside the keys of all commands. */
-  public RawClient raw() { return new RawClient(line); }
+  public RawClient raw() { return new RawClient(vertx, line); }
+
+  /** Commands, raw keys and their transactions for threads that may block, such as virtual ones. */
+  public BlockingClient blocking() { return new BlockingClient(this); }
 
   public TransactionClient transactions() { return new TransactionClient(vertx, line); }
 

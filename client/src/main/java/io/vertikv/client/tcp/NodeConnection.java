@@ -1,0 +1,187 @@
+package io.vertikv.client.tcp;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.redis.client.Command;
+import io.vertx.redis.client.Redis;
+import io.vertx.redis.client.RedisConnection;
+import io.vertx.redis.client.Request;
+import io.vertx.redis.client.Response;
+import io.vertx.redis.client.ResponseType;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * One connection to one node. It tells an error reply from a lost answer, and a lost answer from a command that was never sent.
+ * It has a Redis client of its own, because closing the client is the only public way to close a connection for certain.
+ */
+final class NodeConnection {
+  /**
+   * While so many calls are unanswered, further ones wait for the next reply. Vert.x flushes once for all that is written during
+   * a read, so they then share a system call. Replies come in order, so the wait delays theirs little.
+   */
+  private static final int SENT_AT_ONCE_MAX = 4;
+  /** The room for unanswered commands that vertx-redis-client is given. */
+  static final int SENT_MAX = 2_048;
+  /** How vertx-redis-client lists the errors of a batch. It drops a leading "ERR " of each. */
+  private static final Pattern BATCH_ERROR = Pattern.compile("^ERR \\[(\\d+)] (.*)$", Pattern.MULTILINE);
+  private static final Pattern CODED = Pattern.compile("^[A-Z]+( |$)");
+
+  private static final class Call<T> {
+    final Promise<T> promise = Promise.promise();
+    final Function<RedisConnection, Future<T>> send;
+    /** Makes the result from an error reply; null: the call fails with it. */
+    final Function<String, T> onError;
+    final long deadline;
+
+    Call(Function<RedisConnection, Future<T>> send, Function<String, T> onError, long deadline) {
+      this.send = send;
+      this.onError = onError;
+      this.deadline = deadline;
+    }
+  }
+
+  private final KnownNodes nodes;
+  private final int node;
+  private final Redis client;
+  private final RedisConnection connection;
+  private final Deque<Call<?>> held = new ArrayDeque<>();
+  private final Deque<Call<?>> sent = new ArrayDeque<>();
+  private Handler<TcpFailure> onEnd = why -> {};
+  private Throwable ended;
+
+  NodeConnection(KnownNodes nodes, int node, Redis client, RedisConnection connection) {
+    this.nodes = nodes;
+    this.node = node;
+    this.client = client;
+    this.connection = connection;
+    connection.exceptionHandler(this::lose).endHandler(end -> lose(new IOException("The node closed the connection.")));
+  }
+
+  int node() { return node; }
+
+  boolean isOpen() { return ended == null; }
+
+  /** Is told when the connection ends, for whatever reason. */
+  void onEnd(Handler<TcpFailure> handler) { onEnd = handler; }
+
+  /** For subscriptions, whose messages belong to no call. */
+  RedisConnection stream() { return connection; }
+
+  /** The response is null for nil. Fails with {@link TcpFailure}. */
+  Future<Response> send(List<Buffer> command) {
+    Request request = request(command);
+    return call(new Call<>(open -> open.send(request), null, nodes.deadline()));
+  }
+
+  /** Sends the commands in one system call. If any of them fails, vertx-redis-client keeps only the errors. */
+  Future<List<CommandOutcome>> batch(List<List<Buffer>> commands) {
+    List<Request> requests = commands.stream().map(NodeConnection::request).toList();
+    return call(new Call<>(
+        open -> open.batch(requests).map(all -> all.stream().map(each -> new CommandOutcome(each, null)).toList()),
+        errors -> errorsOfBatch(errors, requests.size()), nodes.deadline()));
+  }
+
+  /** Null if the text names no command, so that it is not known which ones have run. */
+  private static List<CommandOutcome> errorsOfBatch(String errors, int commands) {
+    List<CommandOutcome> replies = new ArrayList<>(Collections.nCopies(commands, new CommandOutcome(null, null)));
+    Matcher error = BATCH_ERROR.matcher(errors);
+    boolean found = false;
+    for (; error.find(); found = true) {
+      String text = error.group(2);
+      replies.set(Integer.parseInt(error.group(1)),
+          new CommandOutcome(null, CODED.matcher(text).find() ? text : "ERR " + text));
+    }
+    return found ? replies : null;
+  }
+
+  static Request request(List<Buffer> command) {
+    Request request = Request.cmd(Command.create(command.get(0).toString()));
+    for (int i = 1; i < command.size(); i++) request.arg(command.get(i));
+    return request;
+  }
+
+  private <T> Future<T> call(Call<T> call) {
+    if (!isOpen()) return Future.failedFuture(TcpFailure.notSent(nodes.address(node), ended));
+    held.add(call);
+    if (sent.size() < SENT_AT_ONCE_MAX) sendHeld();
+    return call.promise.future();
+  }
+
+  private void sendHeld() {
+    while (!held.isEmpty() && sent.size() < SENT_MAX) start(held.remove());
+  }
+
+  private <T> void start(Call<T> call) {
+    sent.add(call);
+    // A connection that ends fails its calls first, and says so afterwards: so a failure is judged in a later task.
+    call.send.apply(connection).onComplete(result -> complete(call, result),
+        failure -> nodes.context().runOnContext(later -> failed(call, failure)));
+  }
+
+  private <T> void complete(Call<T> call, T result) {
+    if (!sent.remove(call)) return;
+    call.promise.complete(result);
+    sendHeld();
+  }
+
+  private <T> void failed(Call<T> call, Throwable failure) {
+    if (!isOpen()) return;
+    boolean reply = failure instanceof Response response && response.type() == ResponseType.ERROR;
+    // Any other failure on an open connection is the library's refusal to send, for a wrong number of arguments.
+    String text = reply ? textOf(failure.getMessage()) : "ERR wrong number of arguments for this command";
+    if (call.onError == null) {
+      sent.remove(call);
+      call.promise.fail(TcpFailure.refused(text));
+      sendHeld();
+      return;
+    }
+    T result = reply ? call.onError.apply(text) : null;
+    if (result == null) lose(failure);
+    else complete(call, result);
+  }
+
+  /** The library reads a line as Latin-1. */
+  private static String textOf(String line) { return new String(line.getBytes(ISO_8859_1), UTF_8); }
+
+  /** Replies come in order, so a call that is overdue ends the connection. */
+  void expire() {
+    Call<?> oldest = sent.peek();
+    if (oldest != null && nodes.isOver(oldest.deadline)) timeOut();
+  }
+
+  void timeOut() {
+    nodes.avoid(node);
+    lose(new TimeoutException("The time for an answer is over."));
+  }
+
+  void close() { lose(TcpFailure.closed()); }
+
+  void lose(Throwable why) {
+    if (!isOpen()) return;
+    ended = why;
+    nodes.forget(this);
+    client.close();
+    List<Call<?>> unanswered = List.copyOf(sent);
+    List<Call<?>> notSent = List.copyOf(held);
+    sent.clear();
+    held.clear();
+    TcpFailure nothingDone = TcpFailure.notSent(nodes.address(node), why);
+    onEnd.handle(nothingDone);
+    unanswered.forEach(call -> call.promise.fail(TcpFailure.unanswered(nodes.address(node), why)));
+    notSent.forEach(call -> call.promise.fail(nothingDone));
+  }
+}
