@@ -22,7 +22,7 @@ record MergeSabotage(MergeHost host, Fault fault) implements MergeHost {
     boolean frozen = asked.wish() == MergeQuestion.Wish.COMMIT || asked.wish() == MergeQuestion.Wish.CANCEL;
     MergeQuestion question = frozen && fault == Fault.ALWAYS_COMMITS
         ? new MergeQuestion(MergeQuestion.Wish.COMMIT, asked.right(), asked.rightVersion(), asked.start(),
-            asked.stores(), asked.merge())
+            asked.stores(), asked.merge(), asked.locks())
         : asked;
     host.ask(question, attempt, said -> {
       boolean thaws = frozen && fault == Fault.THAWS_UNASKED && said instanceof MergeAnswer.Unknown;

@@ -1,6 +1,7 @@
 package io.vertikv.txn.region.execute;
 
 import io.vertikv.placement.time.Timestamps;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.group.RaftGroup;
@@ -28,6 +29,7 @@ import io.vertikv.txn.region.lock.EndedTransactions;
 import io.vertikv.txn.region.lock.LockTable;
 import io.vertikv.txn.region.lock.UnitLocked;
 import io.vertikv.txn.region.merge.MergeIntake;
+import io.vertikv.txn.region.merge.MergeQuestion;
 import io.vertikv.txn.region.once.RequestMemory;
 import io.vertikv.txn.region.once.RequestWindow;
 import io.vertikv.txn.region.wait.ParkedOperation;
@@ -35,6 +37,8 @@ import io.vertikv.txn.region.wait.ReplicationWaiters;
 import io.vertikv.txn.region.wait.Waiters;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -209,7 +213,10 @@ public final class OperationRunner implements MergeIntake {
   }
 
   @Override
-  public boolean hasLocks() { return tx.locks().hasLocks(); }
+  public Optional<SortedMap<Bytes, Bytes>> locks() { return tx.locks().locked(MergeQuestion.LOCK_BYTES_MAX); }
+
+  @Override
+  public void adopt(SortedMap<Bytes, Bytes> locks) { tx.locks().adopt(locks, loop.nanoTime()); }
 
   @Override
   public boolean isClosed() { return tx.locks().isClosed(); }

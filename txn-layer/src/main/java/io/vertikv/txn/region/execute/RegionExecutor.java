@@ -436,6 +436,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
       }
       runner.begin(applier.state(), fresh, applier.ended());
       watcher.begins();
+      // The right leader may have died before it told of its last writes, and a frozen region's next leader never serves.
+      parts.changes().unsure();
       then.run();
     }
 

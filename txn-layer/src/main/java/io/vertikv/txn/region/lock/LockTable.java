@@ -16,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -208,9 +210,6 @@ public final class LockTable implements Participant {
 
   /** Nothing is prepared; there may be locks. */
   public boolean isEmpty() { return remembered == 0; }
-
-  /** A transaction that is not prepared has locked something, or closed the region. */
-  public boolean hasLocks() { return all.size() > remembered; }
 
   /** Nothing is held, locked or watched, and no operation waits. */
   public boolean isIdle() {
@@ -530,6 +529,32 @@ public final class LockTable implements Participant {
       hold.waiters.clear();
     }
     return refused;
+  }
+
+  // ---- a merge
+
+  /** The transaction that has locked each unit. Empty: one has closed the region, or keys and names take more than so many bytes. */
+  public Optional<SortedMap<Bytes, Bytes>> locked(int bytesMax) {
+    SortedMap<Bytes, Bytes> owners = new TreeMap<>();
+    long bytes = 0;
+    for (LockHolder hold : all.values()) {
+      if (hold.isRemembered()) continue;
+      if (region.isHeldBy(hold)) return Optional.empty();
+      for (LockableKey row : hold.rows) {
+        bytes += row.key.length + hold.name.array().length;
+        if (bytes > bytesMax) return Optional.empty();
+        owners.put(Bytes.of(row.key), hold.name);
+      }
+    }
+    return Optional.of(owners);
+  }
+
+  /** Takes over what was {@link #locked} in a merged region, before any operation has run on its units. */
+  public void adopt(SortedMap<Bytes, Bytes> owners, long nanos) {
+    owners.forEach((unit, owner) -> {
+      if (region.hasLetGo(owner)) return;
+      take(rows.apply(unit.array()), all.computeIfAbsent(owner, name -> new LockHolder(name, null, nanos)), Mode.LOCKED);
+    });
   }
 
   // ---- a reign

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *   IDLE ─► PREPARING ─► CLOSING ─► FREEZING ─► frozen ── all replicas have logged it ─► COMMIT ─┬─ merged
- *   (the left one is ready)  (no transactions)     └───── one has not, in time ────────► CANCEL ─┴─ cancelled ─► thawed
+ *   (the left one is ready)  (nothing prepared)    └───── one has not, in time ────────► CANCEL ─┴─ cancelled ─► thawed
  * </pre>
  */
 public final class Freezer {
@@ -122,8 +122,8 @@ public final class Freezer {
       giveUp("transactions or a script did not end in time");
       return;
     }
-    // Locks are only in this leader's memory. Their owners must be able to prepare, or they would never end.
-    boolean locked = intake.hasLocks();
+    // Locks that cannot be handed over are waited for. Their owners must be able to prepare, or they would never end.
+    boolean locked = intake.locks().isEmpty();
     if (!intake.admitTransactions(locked) || locked) return;
     intake.fence(true);
     if (!intake.nothingRuns()) return;
@@ -148,7 +148,9 @@ public final class Freezer {
 
   private void decide(MergeQuestion.Wish wish, MergeState.Frozen frozen) {
     stage = Stage.ASKING;
-    ask(MergeQuestion.of(wish, replica.region(), replica.group(), frozen), answer -> {
+    MergeQuestion question = MergeQuestion.of(wish, replica.region(), replica.group(), frozen);
+    if (wish == MergeQuestion.Wish.COMMIT) question = replica.intake().locks().map(question::with).orElse(question);
+    ask(question, answer -> {
       switch (answer) {
         case MergeAnswer.Merged(RegionRoute into) -> replica.mergedInto(into);
         case MergeAnswer.Cancelled _ -> {

@@ -1,18 +1,21 @@
 package io.vertikv.txn.region.merge;
 
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.region.RegionRoute;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * A merge at the left region. Its log alone decides, and nothing is kept here that a new leader would miss: the right region asks until it knows.
- * The region's version changes, so the leader stops its intake (R8). Its locks, rows and waiting operations stay.
+ * The region's version changes, so the leader stops its intake (R8). Its locks, rows and waiting operations stay, and it gets the right leader's locks.
  *
  * <pre>
  *   IDLE ── COMMIT ─► FENCED ── nothing runs ─► PROPOSED ── applied ─► GROWN ── fresh timestamp ─► IDLE
@@ -31,6 +34,7 @@ public final class MergeDecider {
   private final MergeCounters counters;
   private Stage stage = Stage.IDLE;
   private MergeEntry.TakeOver entry;
+  private SortedMap<Bytes, Bytes> rightLocks = Collections.emptySortedMap();
   private long sinceNanos;
   /** Of the entry that will decide; 0: none is proposed. */
   private long index;
@@ -120,6 +124,7 @@ public final class MergeDecider {
       return;
     }
     entry = new MergeEntry.TakeOver(question.merge().leftEpoch(), question.right(), question.merge().entry());
+    rightLocks = question.locks();
     stage = Stage.FENCED;
     sinceNanos = replica.loop().nanoTime();
     replica.intake().fence(true);
@@ -171,7 +176,10 @@ public final class MergeDecider {
     if (stage == Stage.PROPOSED && grown) {
       stage = Stage.GROWN;
       counters.merged.increment();
-      replica.serveGrown(this::open);
+      replica.serveGrown(() -> {
+        replica.intake().adopt(rightLocks);
+        open();
+      });
     } else if (stage == Stage.FENCED || stage == Stage.PROPOSED && decided) {
       open();
     }
@@ -179,9 +187,14 @@ public final class MergeDecider {
   }
 
   private void open() {
-    stage = Stage.IDLE;
+    idle();
     replica.intake().fence(false);
     replica.intake().flush();
+  }
+
+  private void idle() {
+    stage = Stage.IDLE;
+    rightLocks = Collections.emptySortedMap();
   }
 
   private void answerAsker() {
@@ -192,7 +205,7 @@ public final class MergeDecider {
 
   /** Leadership is lost; what was proposed may yet be applied. */
   public void drop() {
-    stage = Stage.IDLE;
+    idle();
     index = 0;
     answerAsker();
   }

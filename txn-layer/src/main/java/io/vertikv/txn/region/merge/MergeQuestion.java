@@ -10,7 +10,10 @@ import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.rpc.RequestKind;
+import java.util.Collections;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -18,14 +21,18 @@ import java.util.TreeSet;
  *
  * <pre>
  * kind u8 = MERGE | version u8 = 1 | wish u8 | right region u64 | its version u64 | its first key sized
- *     | its stores varint, u64* | {@link MergeState.Frozen}
+ *     | its stores varint, u64* | {@link MergeState.Frozen} | locks varint, (unit sized | transaction sized)*
  * </pre>
  *
  * @param stores of the right region's peers
  * @param merge  in {@link Wish#PREPARE} only its left region counts, and in {@link Wish#LOOK} nothing of it
+ * @param locks  only in {@link Wish#COMMIT}: the transaction that has locked each unit, which is known only to the leader that asks
  */
 public record MergeQuestion(Wish wish, long right, long rightVersion, Bytes start, SortedSet<Long> stores,
-    MergeState.Frozen merge) {
+    MergeState.Frozen merge, SortedMap<Bytes, Bytes> locks) {
+  /** Of the keys and names in {@link #locks}. */
+  public static final int LOCK_BYTES_MAX = 256 << 10;
+
   private static final int VERSION = 1;
 
   /** The order is on the wire. */
@@ -46,7 +53,7 @@ public record MergeQuestion(Wish wish, long right, long rightVersion, Bytes star
   /** Of a replica that has no running group. */
   public static MergeQuestion look(long right, RegionRecord record) {
     return new MergeQuestion(Wish.LOOK, right, record.epoch().version(), Bytes.of(record.range().start()),
-        new TreeSet<>(), unfrozen(0));
+        new TreeSet<>(), unfrozen(0), Collections.emptySortedMap());
   }
 
   static MergeQuestion prepare(Region right, RaftGroup group, long left) {
@@ -55,7 +62,11 @@ public record MergeQuestion(Wish wish, long right, long rightVersion, Bytes star
 
   static MergeQuestion of(Wish wish, Region right, RaftGroup group, MergeState.Frozen merge) {
     return new MergeQuestion(wish, right.id(), right.epoch().version(), Bytes.of(right.range().start()),
-        new TreeSet<>(group.addresses().stores(group.membership())), merge);
+        new TreeSet<>(group.addresses().stores(group.membership())), merge, Collections.emptySortedMap());
+  }
+
+  MergeQuestion with(SortedMap<Bytes, Bytes> locked) {
+    return new MergeQuestion(wish, right, rightVersion, start, stores, merge, locked);
   }
 
   private static MergeState.Frozen unfrozen(long left) {
@@ -72,6 +83,8 @@ public record MergeQuestion(Wish wish, long right, long rightVersion, Bytes star
     out.u64(right).u64(rightVersion).sized(start.array()).varint(stores.size());
     stores.forEach(out::u64);
     merge.writeTo(out);
+    out.varint(locks.size());
+    locks.forEach((unit, owner) -> out.sized(unit.array()).sized(owner.array()));
     return out.toByteArray();
   }
 
@@ -83,7 +96,7 @@ public record MergeQuestion(Wish wish, long right, long rightVersion, Bytes star
     if (version != VERSION || wish >= Wish.values().length)
       throw new MalformedBytes("a merge question of version " + version + " and kind " + wish);
     MergeQuestion question = new MergeQuestion(Wish.values()[wish], in.u64(), in.u64(), Bytes.of(in.sized()),
-        stores(in), MergeState.Frozen.readFrom(in));
+        stores(in), MergeState.Frozen.readFrom(in), locks(in));
     in.expectEnd();
     return question;
   }
@@ -92,5 +105,11 @@ public record MergeQuestion(Wish wish, long right, long rightVersion, Bytes star
     SortedSet<Long> stores = new TreeSet<>();
     for (long n = in.varint(); n > 0; n--) stores.add(in.u64());
     return stores;
+  }
+
+  private static SortedMap<Bytes, Bytes> locks(ByteReader in) {
+    SortedMap<Bytes, Bytes> locks = new TreeMap<>();
+    for (long n = in.varint(); n > 0; n--) locks.put(Bytes.of(in.sized()), Bytes.of(in.sized()));
+    return locks;
   }
 }

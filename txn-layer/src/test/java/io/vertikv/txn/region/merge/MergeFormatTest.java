@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -49,8 +50,9 @@ class MergeFormatTest {
 
   @Test
   void questionsAndAnswersKeepTheirBytes() {
-    assertBytes("190102" + u64(6) + u64(4) + "016d" + "01" + u64(5) + FROZEN_HEX,
-        new MergeQuestion(MergeQuestion.Wish.COMMIT, 6, 4, Bytes.utf8("m"), new TreeSet<>(Set.of(5L)), FROZEN),
+    assertBytes("190102" + u64(6) + u64(4) + "016d" + "01" + u64(5) + FROZEN_HEX + "01" + "0178" + "0174",
+        new MergeQuestion(MergeQuestion.Wish.COMMIT, 6, 4, Bytes.utf8("m"), new TreeSet<>(Set.of(5L)), FROZEN,
+            new TreeMap<>(Map.of(Bytes.utf8("x"), Bytes.utf8("t")))),
         MergeQuestion::encode, MergeQuestion::decode);
     Map.<String, MergeAnswer>of(
         "0100" + u64(5), new MergeAnswer.Unknown(5),

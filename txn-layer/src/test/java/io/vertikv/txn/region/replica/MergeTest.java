@@ -25,8 +25,11 @@ import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.Waiter;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
+import io.vertikv.txn.region.CommittedChanges;
+import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.RegionRoute;
@@ -34,6 +37,7 @@ import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.SplitOutcome;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.merge.MergeQuestion;
 import io.vertikv.txn.region.split.SplitChild;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,6 +49,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -217,20 +223,129 @@ class MergeTest {
   }
 
   @Test
-  void aMergeWaitsForLocksInTheRightRegionAndKeepsThoseOfTheLeft() {
-    stores.run(LEFT, step("left", participant -> participant.lock(List.of(bytes("a")))));
-    stores.run(RIGHT, step("right", participant -> participant.lock(List.of(bytes("x")))));
+  void theLocksOfBothRegionsStay() {
+    stores.run(LEFT, step("both", participant -> participant.lock(List.of(bytes("a")))));
+    stores.run(RIGHT, step("both", participant -> participant.lock(List.of(bytes("x")))));
+    stores.run(RIGHT, step("right", participant -> participant.lock(List.of(bytes("y")))));
+    TestOperation waiting = submit(stores.leader(RIGHT).executor(), put("x", "3"));
+    merge(RIGHT);
+    assertInstanceOf(RegionFailure.EpochNotMatch.class, waiting.failure);
+    List<TestOperation> writes = Stream.of("a", "x", "y")
+        .map(key -> submit(stores.leader(LEFT).executor(), put(key, "3"))).toList();
+    stores.loop.elapse(500);
+    assertTrue(writes.stream().noneMatch(TestOperation::isDone));
+    stores.run(LEFT, step("both", Participant::unlock));
+    stores.loop.elapse(500);
+    assertEquals(List.of(true, true, false), writes.stream().map(TestOperation::isDone).toList());
+    // Its owner is silent, so the last lock expires.
+    stores.loop.until(writes.getLast()::isDone);
+    for (TestOperation write : writes) assertNull(write.failure);
+  }
+
+  @Test
+  void aMergeWaitsForLocksThatAreTooManyToHandOver() {
+    List<byte[]> units = IntStream.rangeClosed(0, MergeQuestion.LOCK_BYTES_MAX / 1_000)
+        .mapToObj(i -> bytes("x".repeat(1_000) + i)).toList();
+    stores.run(RIGHT, step("right", participant -> participant.lock(units)));
     RegionExecutor right = begin(RIGHT);
     stores.loop.elapse(500);
     assertFalse(right.mergeState().isFrozen());
+    stores.run(RIGHT, put("y", "3"));
     stores.run(RIGHT, step("right", Participant::unlock));
     awaitMerged(RIGHT, HOLDERS);
-    TestOperation write = submit(stores.leader(LEFT).executor(), put("a", "2"));
-    stores.loop.elapse(500);
-    assertFalse(write.isDone());
-    stores.run(LEFT, step("left", Participant::unlock));
-    stores.loop.until(write::isDone);
-    assertNull(write.failure);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {LEFT, RIGHT})
+  void aRegionThatATransactionHasClosedIsNotMerged(long closed) {
+    stores.run(closed, new TestOperation(Mode.READ, null, tx -> {
+      LeaderDuties.of(tx).actFor(Bytes.utf8("scan"));
+      return LeaderDuties.of(tx).close(0, true);
+    }));
+    RegionExecutor right = begin(RIGHT);
+    stores.loop.until(() -> !right.isMerging());
+    assertFalse(stores.leader(LEFT).region().range().unbounded());
+    stores.run(closed, step("scan", Participant::unlock));
+    merge(RIGHT);
+  }
+
+  @Test
+  void aWaiterOfTheLeftRegionStaysAndOneOfTheRightIsSentBack() {
+    TestOperation left = submit(stores.leader(LEFT).executor(), await("b"));
+    TestOperation right = submit(stores.leader(RIGHT).executor(), await("y"));
+    merge(RIGHT);
+    assertTrue(right.isDone());
+    assertNull(right.failure);
+    assertFalse(left.isDone());
+    TestOperation again = submit(stores.leader(LEFT).executor(), await("y"));
+    stores.run(LEFT, put("b", "3"));
+    stores.run(LEFT, put("y", "4"));
+    stores.loop.until(again::isDone);
+    assertEquals(List.of("3", "4"), List.of(left.result, again.result));
+  }
+
+  private static TestOperation await(String key) {
+    Waiter place = new Waiter(key, false, 0);
+    return new TestOperation(Mode.WRITE, null, tx -> {
+      byte[] value = tx.get(bytes(key));
+      if (value == null) tx.execution().await(place, List.of(bytes(key)));
+      return text(value);
+    });
+  }
+
+  /** WATCH and transactions compare versions. */
+  @Test
+  void aKeyKeepsItsVersionAndItsNextOneIsAfterAllReads() {
+    long before = version(RIGHT, "x");
+    long readTs = stores.clock.next();
+    merge(RIGHT);
+    assertEquals(before, version(LEFT, "x"));
+    stores.run(LEFT, put("x", "2"));
+    assertTrue(version(LEFT, "x") > readTs);
+  }
+
+  private long version(long region, String key) {
+    return (Long) stores.run(region, new TestOperation(Mode.READ, null, tx -> {
+      tx.get(bytes(key));
+      return tx.version(bytes(key)).commitTs();
+    })).result;
+  }
+
+  @Test
+  void aDeleteInTheRightRegionIsNotHiddenFromASnapshotTransaction() {
+    long snapshotTs = lease(RetentionLease.Kind.SNAPSHOT);
+    stores.run(RIGHT, new TestOperation(Mode.WRITE, null, tx -> {
+      tx.delete(bytes("x"));
+      return "OK";
+    }));
+    merge(RIGHT);
+    assertTrue(mayHaveDeleted("x", snapshotTs));
+    assertFalse(mayHaveDeleted("x", stores.clock.next()));
+  }
+
+  private boolean mayHaveDeleted(String key, long afterTs) {
+    return (Boolean) stores.run(LEFT,
+        new TestOperation(Mode.READ, null, tx -> LeaderDuties.of(tx).mayHaveDeleted(bytes(key), afterTs))).result;
+  }
+
+  @Test
+  void cachesAreWarnedThoughTheRightLeaderHasDied() {
+    freeze();
+    int[] warnings = {0};
+    stores.store(1).changes().listen(new CommittedChanges.Listener() {
+      @Override
+      public void changed(Origin origin, List<byte[]> keys, List<KeyRange> ranges) {}
+
+      @Override
+      public void renamed() {}
+
+      @Override
+      public void unsure() { warnings[0]++; }
+    });
+    stores.store(2).crash();
+    stores.release(1);
+    awaitMerged(RIGHT, List.of(1L, 3L));
+    assertEquals(1, warnings[0]);
   }
 
   private static TestOperation step(String transaction, Consumer<Participant> action) {

@@ -42,6 +42,7 @@ import io.vertikv.store.snapshot.SnapshotRecovery;
 import io.vertikv.store.snapshot.SnapshotStore;
 import io.vertikv.store.snapshot.device.DiskSnapshots;
 import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.RegionTimings;
@@ -137,6 +138,8 @@ final class PeerStore {
   boolean isIdle() { return life.destroyer.isIdle() && life.absorber.isIdle(); }
 
   boolean hasLog(long region) { return life.host.shared.log().group(region).lastIndex() > 0; }
+
+  CommittedChanges changes() { return life.host.changes(); }
 
   Tombstones tombstones() { return life.tombstones; }
 
