@@ -9,6 +9,9 @@ import java.util.Set;
  * On a worker, {@link #participant}, {@link #retain}, {@link #writeAsOf} and {@link #copies} throw {@link IllegalStateException}.
  */
 public interface LeaderDuties {
+  /** For {@link #writeAsOf}: the writes get the timestamp of their batch although they were visible before, so earlier snapshots end. */
+  long LATE = -1;
+
   /** @throws IllegalStateException if the transaction has no {@link RegionAccess#leader} */
   static LeaderDuties of(Tx tx) {
     return tx.region().leader().orElseThrow(() -> new IllegalStateException("this operation needs a region's leader"));

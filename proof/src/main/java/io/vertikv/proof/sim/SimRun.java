@@ -1,7 +1,5 @@
 package io.vertikv.proof.sim;
 
-import io.vertikv.proof.sim.invariant.StoreLives;
-import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.sim.fault.MachineFaults;
 import io.vertikv.proof.sim.fault.PlacementFaults;
@@ -11,6 +9,7 @@ import io.vertikv.proof.sim.invariant.Checks;
 import io.vertikv.proof.sim.invariant.KnownToAll;
 import io.vertikv.proof.sim.invariant.PlacementChecks;
 import io.vertikv.proof.sim.invariant.ReplicaCount;
+import io.vertikv.proof.sim.invariant.StoreLives;
 import io.vertikv.proof.sim.kernel.SimRandom;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimTrace;
@@ -18,6 +17,7 @@ import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.ledger.Ledger;
 import io.vertikv.proof.sim.ledger.ReferenceStore;
 import io.vertikv.proof.sim.ledger.RegionLedger;
+import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
@@ -28,6 +28,10 @@ import io.vertikv.proof.sim.workload.RespClients;
 import io.vertikv.proof.sim.workload.SimClients;
 import io.vertikv.proof.sim.workload.SimTraffic;
 import io.vertikv.raft.quorum.PeerSet;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineCursor;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.ReadTier;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.ArrayList;
 import java.util.List;
@@ -154,8 +158,8 @@ public final class SimRun {
 
   /** Until nothing is left to be done. */
   private void rest(long until) {
-    while (!clients.idle() || !broadcasts.allHeard() || !broadcasts.allCounted() || !replicas.restored() || !same()
-        || !cluster.programs().risen()
+    while (!clients.idle() || !broadcasts.allHeard() || !broadcasts.allCounted() || !replicas.restored()
+        || keepsHistory() || !same() || !cluster.programs().risen()
         || !tidied() || !StoreLives.unfinished(cluster).isEmpty()) {
       if (time.nowNanos() >= until) throw new SimViolation("not well again: " + complaint());
       step();
@@ -166,12 +170,24 @@ public final class SimRun {
     return StoredReminder.all(reference().engine()).stream().noneMatch(StoredReminder::isOfDeletedParts);
   }
 
+  /** Without a retention or a lease, nothing needs replaced versions once the snapshots have ended. */
+  private boolean keepsHistory() {
+    if (!cluster.profile().snapshots() || cluster.profile().region().retentionMillis() > 0) return false;
+    for (SimNode node : cluster.living()) {
+      try (EngineCursor versions = node.store().held().cursor(Family.HISTORY, KeyRange.ALL, ReadTier.DISK)) {
+        if (versions.next()) return true;
+      }
+    }
+    return false;
+  }
+
   private String complaint() {
     if (!clients.idle()) return "a client still waits";
     if (!broadcasts.allHeard()) return "a subscriber does not hear what is published";
     if (!broadcasts.allCounted()) return "PUBLISH does not count the subscribers of all stores";
     if (!replicas.restored()) return replicas.complaint();
     if (!StoreLives.unfinished(cluster).isEmpty()) return StoreLives.unfinished(cluster);
+    if (same() && keepsHistory()) return "replaced versions are left";
     if (same()) return tidied() ? "the cluster's version has not risen" : "parts of deleted values are left";
     StringBuilder wanted = new StringBuilder("replicas differ:");
     for (RegionLedger region : cluster.ledger().all()) {

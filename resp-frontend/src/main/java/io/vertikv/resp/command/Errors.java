@@ -124,7 +124,7 @@ public final class Errors {
             + " seconds. Nothing was done. Retry the transaction.";
       case RegionFailure.TooOld _ ->
         "TOOOLD Later writes have replaced that snapshot, and it is no "
-            + "longer kept (gc.retention). Start a new transaction.";
+            + "longer kept (gc.snapshot-age-max, gc.history-max, gc.retention). Start a new transaction.";
       case RegionFailure.Unavailable(String reason) ->
         "TRYAGAIN The data can not be reached right now. Nothing was done. " + reason;
       case RegionFailure.Unknown(String reason) ->

@@ -28,5 +28,5 @@ public record CoreConfig(String build, int tickMillis, RaftConfig raft, GroupLim
     Optional<Front> frontEnd) {
 
   /** The settings of the front end and its routers. */
-  public record Front(RespConfig resp, RouteConfig route, CleaningConfig cleaning) {}
+  public record Front(RespConfig resp, RouteConfig route, CleaningConfig cleaning, long freeBytesMin) {}
 }

@@ -11,6 +11,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.apply.RegionMachine;
@@ -37,7 +38,7 @@ public interface CoreProbe {
   /** Work that a simulation can leave out. */
   enum Duty {
     RECOVER_SPLITS, CHECK_LIVENESS, NOTIFY_REMOVED_PEERS, CREATE_PEERS, REMOVE_MERGED_REPLICAS,
-    UPGRADE, HOLD_HISTORY, HOUSEKEEPING
+    UPGRADE, HOLD_HISTORY, HOUSEKEEPING, KEEP_HISTORY_IN_DOUBT
   }
 
   default boolean performs(Duty duty) { return true; }
@@ -95,6 +96,8 @@ public interface CoreProbe {
   default Transport routerTransport(Transport transport) { return transport; }
 
   default CrossRegionExecutor coordinator(CrossRegionExecutor coordinator) { return coordinator; }
+
+  default ReadTimestamps.Rounds historyRounds(ReadTimestamps.Rounds rounds) { return rounds; }
 
   default OperationReader reader(OperationReader reader) { return reader; }
 

@@ -7,6 +7,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Mailbox;
 import io.vertikv.txn.coordinate.ReadTimestamps;
+import io.vertikv.txn.history.HistoryDemands;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,7 @@ public final class NodeCore {
   private final PlacementPeer peer;
   private final StorePlacement placement;
   private final StoreRouting routing;
+  private final HistoryDemands history;
   private NodeFrontEnd frontEnd;
   private Runnable regionsChanged = () -> {};
   private long seconds;
@@ -38,7 +40,8 @@ public final class NodeCore {
   public NodeCore(NodePorts ports) {
     this.ports = ports;
     Optional<Function<Loop, TimestampSource>> external = ports.probe().timestampsWithoutPlacement();
-    ReadTimestamps reads = new ReadTimestamps();
+    ReadTimestamps reads = ports.config().frontEnd()
+        .map(front -> new ReadTimestamps(front.cleaning().snapshotAgeMillisMax())).orElseGet(ReadTimestamps::new);
     store = new SharedStore(ports, external.isEmpty());
     loops = new RegionLoops(store);
     peer = external.isEmpty() ? new PlacementPeer(store, loops.home()) : null;
@@ -46,6 +49,7 @@ public final class NodeCore {
     for (StoreLoop each : loops.all()) each.takeTimestampsFrom(timestamps.apply(each.loop()));
     routing = ports.config().frontEnd().map(front -> new StoreRouting(store, loops, front.route(), reads)).orElse(null);
     for (StoreLoop each : loops.all()) each.bind(peer, routing == null ? null : routing.replicas());
+    history = routing == null ? null : StoreHistory.open(store, loops, routing, reads);
     loops.openFound();
     placement = peer == null ? null : new StorePlacement(store, loops, peer, reads);
     if (routing == null) return;
@@ -94,6 +98,7 @@ public final class NodeCore {
     store.quarantine().everySecond();
     long placementTerm = placement == null ? 0 : placement.everySecond();
     if (routing != null) frontEnd.tick();
+    if (history != null) history.everySecond();
     loops.onEach(loop -> everySecond(loop, checksAll, placementTerm));
     if (routing != null && checksAll) routing.refreshRemoteRoutes();
   }
@@ -154,6 +159,8 @@ public final class NodeCore {
 
   public StoreRouting routing() { return routing; }
 
+  public HistoryDemands history() { return history; }
+
   /** Also tells the features of new connections. */
   private final class HomeMailbox implements Mailbox {
     private final Mailbox groups = loops.home().groups();
@@ -170,6 +177,7 @@ public final class NodeCore {
     public void connected(long other) {
       groups.connected(other);
       if (frontEnd != null) frontEnd.connected(other);
+      if (history != null) history.connected(other);
     }
 
     @Override

@@ -166,7 +166,19 @@ public final class ServerMetrics implements MultiCollector {
           now -> now.store().transactions().silent.sum()),
       gauge("vertikv_gc_safe_point_lag_seconds",
           "Age of the oldest snapshot that is kept: gc.retention, or more for a transaction or a barrier.",
-          now -> now.store().safePointLagMillis() / 1000.0));
+          now -> now.store().safePointLagMillis() / 1000.0),
+      gauge("vertikv_read_snapshots_open", "Snapshots that clients of this node have open.",
+          now -> now.store().history().openSnapshots()),
+      counter("vertikv_history_rounds", "Rounds in which this node asked all stores for history before a snapshot.",
+          now -> now.store().history().rounds()),
+      gauge("vertikv_history_scope", "The keys whose history this store keeps on demand: 0 none, 1 raw keys, 2 all.",
+          now -> now.store().history().scope().ordinal()),
+      gauge("vertikv_history_held_bytes", "Replaced versions that snapshots keep on this store, before compression.",
+          now -> now.store().history().heldBytes()),
+      gauge("vertikv_history_max_bytes", "The limit of these versions: gc.history-max.",
+          now -> now.store().history().bytesMax()),
+      counter("vertikv_history_limit_hits", "Times that this store ended the oldest snapshots at gc.history-max.",
+          now -> now.store().history().abandoned()));
 
   private static final List<MetricFamily<?>> LOG = List.of(
       counter("vertikv_log_batches", "Batched writes to the Raft log.",

@@ -7,6 +7,7 @@ import io.vertikv.store.raftlog.writer.LogWriter;
 import io.vertikv.store.rpc.RpcCounters;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.coordinate.TransactionCounters;
+import io.vertikv.txn.history.HistoryDemands;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.merge.MergeCounters;
 import java.util.List;
@@ -16,7 +17,8 @@ import java.util.Optional;
 public record StoreReadings(OfLoop loop, RegionMeters region, EngineStats engine, LogWriter.Counters log,
     long logQueueBytes,
     long logLiveBytes, Durations syncs, long garbageForgotten, MergeCounters merges, RpcCounters wire,
-    TransactionCounters transactions, long safePointLagMillis, ClusterVersion version, long id, OfDisk disk,
+    TransactionCounters transactions, long safePointLagMillis, HistoryDemands.Readings history,
+    ClusterVersion version, long id, OfDisk disk,
     Optional<PlacementReadings> placement) {
 
   /**

@@ -167,7 +167,8 @@ public final class StoreService implements Service {
         new ClusterCommand.PutStore(member.store(), addresses(config), config.store().storeLabels(),
             config.cluster().gateway()),
         config.store().name(),
-        Optional.of(new CoreConfig.Front(ModuleConfigs.resp(config), route, config.cleaning())));
+        Optional.of(new CoreConfig.Front(ModuleConfigs.resp(config), route, config.cleaning(),
+            config.storage().freeBytesMin())));
   }
 
   /** A port that is chosen at the start (0) is not reported. */
@@ -302,7 +303,8 @@ public final class StoreService implements Service {
     return new StoreReadings(gauges.ofLoop(), RegionMeters.sum(regionMeters.values()), disk.engineStats(),
         disk.writer().counters(),
         disk.writer().queueBytes(), disk.logBytes(), disk.syncs(), forgotten, host.mergeCounters(), wire.counters(),
-        core.routing().counters(), host.safePoint().lagMillis(loop.wallMillis()), version, member.store(),
+        core.routing().counters(), host.safePoint().lagMillis(loop.wallMillis()), core.history().readings(),
+        version, member.store(),
         disk.readings(), gauges.placement());
   }
 

@@ -15,7 +15,7 @@ class HistoryRetentionTest {
   private static Optional<String> objection(long retentionMillis, long keptFromMillis, long ageMillis) {
     SafePoint safePoint = new SafePoint(retentionMillis);
     safePoint.keepFrom(Timestamps.of(keptFromMillis, 0));
-    return new HistoryRetention(new CleaningConfig(retentionMillis, 1, 1, 1), safePoint)
+    return new HistoryRetention(new CleaningConfig(retentionMillis, 1, 1, 1, 1, 1), safePoint)
         .objection(Timestamps.of(NOW_MILLIS - ageMillis, 0), NOW_MILLIS);
   }
 

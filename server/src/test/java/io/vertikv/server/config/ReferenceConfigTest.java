@@ -62,7 +62,7 @@ class ReferenceConfigTest {
             169 << 20, 256 << 20, new LimitsConfig.Subscribers(32 << 20, 8 << 20, 60_000, 90 << 20)),
         config.limits());
     assertEquals(new RegionLimitsConfig(45 << 20, 5000), config.region());
-    assertEquals(new CleaningConfig(0, 1000, 100, 1000), config.cleaning());
+    assertEquals(new CleaningConfig(0, 1000, 3_600_000, 0, 100, 1000), config.cleaning());
     assertEquals(new DiagnosticsConfig(10_000, 128, 0, LogLevel.INFO, LogFormat.PLAIN, 500), config.watch());
   }
 

@@ -21,6 +21,8 @@ public enum RequestKind {
   SYNCED(16),
   /** Who the users are. */
   USERS(17),
+  /** The history that the snapshots of a node need. */
+  HISTORY(18),
   /** Whether a region is merged into its left neighbour, or shall be. */
   MERGE(25);
 

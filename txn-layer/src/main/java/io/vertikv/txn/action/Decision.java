@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.TransactionId;
@@ -22,10 +23,11 @@ import java.util.function.Consumer;
  * outcome: state u8 (0: nothing is remembered) | ts u64 | primary sized | others count varint, sized*
  * </pre>
  *
- * <b>The timestamp of a transaction</b> matters to readers of the past, so only where history is kept. It is the greatest of those that
+ * <b>The timestamp of a transaction</b> matters to readers of the past. It is the greatest of those that
  * its prewrites got in their regions, as with TiKV's async commit: what was read or written there before them has a smaller one, all that
  * waits for the transaction will get a greater one, and so does whoever asks for one after its client was told. A primary
- * that keeps history is committed only with it.
+ * that keeps history is committed only with it. From {@link Feature#HISTORY_ON_DEMAND} on every transaction has one, because another of its regions
+ * may begin to keep history before it ends there.
  */
 public final class Decision extends Action {
   /** The order is on the wire. */
@@ -68,7 +70,7 @@ public final class Decision extends Action {
   /** Null: nothing is remembered. */
   public State state() { return state; }
 
-  /** While it is prepared: of its prewrite here, see {@link Version}. When it is committed: its commit_ts. 0: no history is kept. */
+  /** While it is prepared: of its prewrite here, see {@link Version}. When it is committed: its commit_ts. 0: none is needed. */
   public long ts() {
     return ts.commitTs();
   }
@@ -103,7 +105,7 @@ public final class Decision extends Action {
     state = now == null ? null : now.state();
     primary = now == null ? NONE : now.primary();
     others = now == null ? List.of() : now.others();
-    ts = now == null || !LeaderDuties.of(tx).keepsHistory()
+    ts = now == null || !(LeaderDuties.of(tx).keepsHistory() || tx.supports(Feature.HISTORY_ON_DEMAND))
         ? UNKNOWN
         : now.state() == State.PREPARED ? tx.version(key) : now::commitTs;
   }
@@ -124,10 +126,9 @@ public final class Decision extends Action {
 
   /** Only a primary with others remembers: those are asked by nobody once it is committed. */
   private TransactionRecord commit(Tx tx, Participant region, TransactionRecord prepared) {
-    if (LeaderDuties.of(tx).keepsHistory()) {
-      LeaderDuties.of(tx).writeAsOf(commitTs);
-      region.endEra();
-    }
+    boolean backdated = commitTs != 0 && LeaderDuties.of(tx).keepsHistory();
+    LeaderDuties.of(tx).writeAsOf(backdated ? commitTs : LeaderDuties.LATE);
+    if (backdated) region.endEra();
     prepared.effects().applyTo(tx, region);
     LeaderDuties.of(tx).writeAsOf(0);
     region.release();

@@ -4,11 +4,13 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.Version;
 import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.action.TransactionRecord.State;
 import io.vertikv.txn.split.KeyUnits;
@@ -29,7 +31,7 @@ import java.util.function.Consumer;
  * body:    locker, 16 bytes | closed since u64, 0: it was not | record key sized | record ({@link TransactionRecord}) | (per held unit: there u8 | commit_ts u64)*
  * of an open transaction, before the body: at once u8 | snapshot u64 | count varint | watched range*
  * there:   0 absent, 1 present; only in a blind prewrite: 2 not read
- * outcome: verdict u8
+ * outcome: verdict u8 | [timestamp u64, if the verdict has the bit 0x80]
  * </pre>
  */
 public final class Prewrite extends Action {
@@ -64,6 +66,8 @@ public final class Prewrite extends Action {
   }
 
   private static final int NOT_READ = 2;
+  private static final int WITH_TS = 0x80;
+  private static final Version NO_TS = () -> 0;
 
   private final TransactionId locker;
   private final long closedSince;
@@ -75,6 +79,7 @@ public final class Prewrite extends Action {
   /** Null: it is of a single operation, or of a cluster that does not know this yet. */
   private Open open;
   private Verdict verdict;
+  private Version preparedAt = NO_TS;
 
   /**
    * @param locker   the name under which the transaction has locked, if it has: it began then, and commits now
@@ -119,6 +124,11 @@ public final class Prewrite extends Action {
 
   public Verdict verdict() { return verdict; }
 
+  /** The timestamp at which it was prepared; 0: not known, as in an outcome that was remembered before its batch had one. */
+  public long ts() {
+    return preparedAt.commitTs() == Version.UNDECIDED ? 0 : preparedAt.commitTs();
+  }
+
   @Override
   public boolean restsOnSettings() { return true; }
 
@@ -136,6 +146,7 @@ public final class Prewrite extends Action {
     TransactionId id = TransactionRecord.idOf(key);
     Participant region = LeaderDuties.of(tx).participant();
     LeaderDuties.of(tx).actFor(locker.name());
+    preparedAt = NO_TS;
     if (commitsAtOnce()) {
       commit(tx, region);
       return;
@@ -178,6 +189,7 @@ public final class Prewrite extends Action {
     verdict = Verdict.PREPARED;
     List<KeyRange> ranges = open == null ? List.of() : open.ranges().stream().map(WatchedRange::range).toList();
     complete.restingOn(ranges).put(tx, key, null);
+    if (tx.supports(Feature.HISTORY_ON_DEMAND)) preparedAt = tx.version(key);
     region.hold(key, record.held(), record.reach());
     if (!ranges.isEmpty()) region.holdRanges(key, ranges);
   }
@@ -258,11 +270,18 @@ public final class Prewrite extends Action {
   }
 
   @Override
-  public void writeOutcome(ByteWriter out) { out.u8(verdict.ordinal()); }
+  public void writeOutcome(ByteWriter out) {
+    long ts = ts();
+    if (ts == 0) out.u8(verdict.ordinal());
+    else out.u8(verdict.ordinal() | WITH_TS).u64(ts);
+  }
 
   @Override
   public void readOutcome(ByteReader in) {
-    int code = in.u8();
+    int first = in.u8();
+    long ts = (first & WITH_TS) == 0 ? 0 : in.u64();
+    preparedAt = () -> ts;
+    int code = first & ~WITH_TS;
     if (code >= Verdict.values().length) throw new MalformedBytes("an unknown verdict " + code);
     verdict = Verdict.values()[code];
   }

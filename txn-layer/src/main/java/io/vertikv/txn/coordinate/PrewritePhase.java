@@ -1,5 +1,6 @@
 package io.vertikv.txn.coordinate;
 
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.Prewrite.Verdict;
@@ -7,6 +8,7 @@ import io.vertikv.txn.action.TransactionRecord.State;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 
 /** Prewrites what a transaction has written, all regions at once, and says what came of it. */
 final class PrewritePhase {
@@ -94,7 +96,7 @@ final class PrewritePhase {
     if (conflict || changed) home.counters().conflicts.increment();
     if (all) {
       committed();
-      home.settlement().commit(primary, others, told::released);
+      commit(primary, others);
     } else if (prepared.size() < parts.size()) {
       // One record will never be prepared, so no node can commit, and the primary need not be reached.
       home.settlement().rollBackEach(prepared, () -> rolledBack(State.ROLLED_BACK));
@@ -112,6 +114,14 @@ final class PrewritePhase {
     conflict = failure == null && verdict == Verdict.CONFLICT;
     if (conflict || changed) home.counters().conflicts.increment();
     rolledBack(failure instanceof RegionFailure.Unknown ? null : State.ROLLED_BACK);
+  }
+
+  /** The transaction's timestamp is the greatest of its prewrites; see {@link Decision}. */
+  private void commit(byte[] primary, List<byte[]> others) {
+    LongSummaryStatistics stamps = parts.stream().mapToLong(Prewrite::ts).summaryStatistics();
+    if (stamps.getMin() > 0) home.settlement().commit(stamps.getMax(), primary, others, told::released);
+    else if (home.supports(Feature.HISTORY_ON_DEMAND)) home.settlement().findTsAndCommit(primary, told::released);
+    else home.settlement().commit(0, primary, others, told::released);
   }
 
   private void committed() {

@@ -25,6 +25,9 @@ public final class ReadTimestamps {
   public interface Rounds {
     /** Any thread. @param done runs on any thread, after a round that began after this call */
     void request(Runnable done);
+
+    /** The monotonic clock of grants and of lingering. Any thread. */
+    long nanoTime();
   }
 
   /** An open snapshot. Used on one loop. */
@@ -54,7 +57,8 @@ public final class ReadTimestamps {
   /** For each scope, timestamps with the number of snapshots there. */
   private final Map<HistoryScope, TreeMap<Long, Integer>> open = new EnumMap<>(HistoryScope.class);
   private final Map<HistoryScope, Long> lastTakenNanos = new EnumMap<>(HistoryScope.class);
-  private Rounds rounds = Runnable::run;
+  /** Null: no store is asked, and only its retention keeps history. */
+  private Rounds rounds;
   /** Every later snapshot has a greater timestamp, unless it names one. */
   private long latestTs;
   /** A store has given up the history before this timestamp. */
@@ -80,8 +84,8 @@ public final class ReadTimestamps {
 
   /** See {@link Coordinator#snapshot}. */
   void take(Coordinator home, HistoryScope scope, long moment, Consumer<Snapshot> told) {
-    boolean demands = scope != HistoryScope.NONE && home.supports(Feature.HISTORY_ON_DEMAND);
-    Snapshot covered = demands && moment == 0 ? openIfGranted(scope, home.loop().nanoTime()) : null;
+    boolean demands = scope != HistoryScope.NONE && rounds != null && home.supports(Feature.HISTORY_ON_DEMAND);
+    Snapshot covered = demands && moment == 0 ? openIfGranted(scope) : null;
     home.now(now -> {
       if (covered != null) {
         told.accept(moved(covered, now));
@@ -92,7 +96,7 @@ public final class ReadTimestamps {
         told.accept(null);
         return;
       }
-      Snapshot snapshot = open(scope, wanted, now, home.loop().nanoTime());
+      Snapshot snapshot = open(scope, wanted, now);
       if (!demands) told.accept(snapshot);
       else rounds.request(() -> home.loop().execute(() -> {
         if (moment == 0) home.now(later -> told.accept(moved(snapshot, later)));
@@ -102,14 +106,14 @@ public final class ReadTimestamps {
   }
 
   /** Until it has its timestamp, the snapshot holds an earlier one. Null: a round is needed. */
-  private synchronized Snapshot openIfGranted(HistoryScope scope, long nowNanos) {
-    if (!granted.includes(scope) || nowNanos - grantedUntilNanos >= 0) return null;
-    return open(scope, Math.max(latestTs, abandonedTs), latestTs, nowNanos);
+  private synchronized Snapshot openIfGranted(HistoryScope scope) {
+    if (!granted.includes(scope) || rounds.nanoTime() - grantedUntilNanos >= 0) return null;
+    return open(scope, Math.max(latestTs, abandonedTs), latestTs);
   }
 
-  private synchronized Snapshot open(HistoryScope scope, long ts, long nowTs, long nowNanos) {
+  private synchronized Snapshot open(HistoryScope scope, long ts, long nowTs) {
     latestTs = Math.max(latestTs, nowTs);
-    lastTakenNanos.put(scope, nowNanos);
+    if (rounds != null) lastTakenNanos.put(scope, rounds.nanoTime());
     return new Snapshot(scope, ts);
   }
 
@@ -127,14 +131,14 @@ public final class ReadTimestamps {
   }
 
   /** What the stores are to keep for this node. The caller sends it to them, so a narrower demand ends the grant. */
-  public synchronized HistoryDemand demand(long nowMillis, long nowNanos) {
+  public synchronized HistoryDemand demand(long nowMillis) {
     long leastTs = leastTs(nowMillis);
     HistoryDemand demand = HistoryDemand.NONE;
     for (HistoryScope scope : List.of(HistoryScope.RAW, HistoryScope.ALL)) {
       Long oldest = open.get(scope).ceilingKey(leastTs);
       Long takenNanos = lastTakenNanos.get(scope);
       if (oldest != null) demand = demand.and(new HistoryDemand(scope, oldest));
-      else if (takenNanos != null && nowNanos - takenNanos < LINGER_NANOS)
+      else if (takenNanos != null && rounds.nanoTime() - takenNanos < LINGER_NANOS)
         demand = demand.and(new HistoryDemand(scope, Math.max(latestTs, leastTs)));
     }
     if (!demand.scope().includes(demanded)) withdrawals++;
@@ -147,13 +151,14 @@ public final class ReadTimestamps {
    * Call it right after {@link #demand}, and run the result when the stores have answered.
    *
    * @param untilNanos how long their answers can be relied on
+   * @param widens     false for a round that only renews what was granted
    */
-  public synchronized Runnable grant(long untilNanos) {
+  public synchronized Runnable grant(long untilNanos, boolean widens) {
     HistoryScope scope = demanded;
     long withdrawalsBefore = withdrawals;
     return () -> {
       synchronized (this) {
-        if (withdrawals != withdrawalsBefore || !scope.includes(granted)) return;
+        if (withdrawals != withdrawalsBefore || !(widens ? scope.includes(granted) : scope == granted)) return;
         granted = scope;
         grantedUntilNanos = untilNanos;
       }

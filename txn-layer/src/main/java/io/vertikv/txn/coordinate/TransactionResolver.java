@@ -24,9 +24,23 @@ final class TransactionResolver {
     this.forOthers = forOthers;
   }
 
-  /** Only when all records are prepared. @param released runs once, when all are committed or cannot be reached */
-  void commit(byte[] primary, List<byte[]> others, Runnable released) {
-    decide(decision(Intent.COMMIT, 0, primary), others, state -> {}, released);
+  /**
+   * Only when all records are prepared.
+   *
+   * @param commitTs 0: a primary that needs one has it looked up
+   * @param released runs once, when all are committed or cannot be reached
+   */
+  void commit(long commitTs, byte[] primary, List<byte[]> others, Runnable released) {
+    decide(decision(Intent.COMMIT, commitTs, primary), others, state -> {}, released);
+  }
+
+  /** The same when a prewrite has not told its timestamp. */
+  void findTsAndCommit(byte[] primary, Runnable released) {
+    ask(Intent.CHECK, primary, found -> {
+      if (found == null || found.state() == State.ROLLED_BACK) released.run();
+      else if (found.state() == State.PREPARED) askAll(found, released);
+      else followCommit(found, found.others(), released);
+    });
   }
 
   /** @param then what the primary says, or null when it cannot be asked; the others may yet have to follow */

@@ -1,13 +1,20 @@
 package io.vertikv.txn.mvcc;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.Span;
 
 /** The keys whose replaced versions are kept for snapshots. Each scope includes those before it. The order is on the wire. */
 public enum HistoryScope {
   NONE, RAW, ALL;
 
+  private static final byte RAW_TAG = 'r';
   /** The ordered key space, as it is stored. */
-  public static final KeyRange RAW_KEYS = KeyRange.prefix(new byte[]{'r'});
+  public static final KeyRange RAW_KEYS = KeyRange.prefix(new byte[]{RAW_TAG});
+
+  /** Whether the scope has this stored key. */
+  public boolean has(Span key) {
+    return this == ALL || this == RAW && key.length() > 0 && key.bytes()[key.at()] == RAW_TAG;
+  }
 
   public boolean includes(HistoryScope other) { return compareTo(other) >= 0; }
 

@@ -6,11 +6,14 @@ import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.txn.region.RegionKeys;
+import io.vertikv.txn.region.apply.AppliedState;
 import io.vertikv.txn.region.replica.ReplicaData;
+import java.util.Arrays;
 
 /**
  * All that an engine holds of a region, as one number: newest versions, reminders, and the region's own records. Replicas
- * that have applied the same must agree in it. What it leaves out is the history, whose old end each replica drops in its
+ * that have applied the same must agree in it. What it leaves out is the history with its floors, whose old end each replica drops in its
  * own time, and the group's records, of which the membership is written ahead.
  */
 public final class RegionDigest {
@@ -22,7 +25,7 @@ public final class RegionDigest {
   public static long of(EngineReader engine, long region, KeyRange range) {
     long hash = BASIS;
     for (FamilyRange part : ReplicaData.copied(region, range)) {
-      if (part.family() != Family.HISTORY && !isOfGroup(part)) hash = add(hash, engine, part);
+      if (part.family() != Family.HISTORY && !isOfGroup(part)) hash = add(hash, engine, region, part);
     }
     return hash;
   }
@@ -31,12 +34,22 @@ public final class RegionDigest {
     return part.family() == Family.META && part.range().start()[0] == 'g';
   }
 
-  private static long add(long before, EngineReader engine, FamilyRange part) {
+  private static long add(long before, EngineReader engine, long region, FamilyRange part) {
     long hash = before;
     try (EngineCursor cursor = engine.cursor(part.family(), part.range(), ReadTier.DISK)) {
-      while (cursor.next()) hash = add(add(hash, cursor.key()), cursor.value());
+      while (cursor.next()) {
+        boolean isState = part.family() == Family.META && Arrays.equals(cursor.key(), RegionKeys.appliedState(region));
+        hash = add(add(hash, cursor.key()), isState ? stateWithoutFloors(engine, region) : cursor.value());
+      }
     }
     return hash * PRIME ^ part.family().ordinal();
+  }
+
+  private static byte[] stateWithoutFloors(EngineReader engine, long region) {
+    AppliedState state = AppliedState.read(engine, region, ReadTier.DISK);
+    state.historyFloor = 0;
+    state.rawHistoryFloor = 0;
+    return state.encode();
   }
 
   private static long add(long before, byte[] bytes) {

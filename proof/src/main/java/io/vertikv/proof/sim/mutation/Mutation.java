@@ -10,8 +10,11 @@ import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.device.LogDevice;
 import io.vertikv.store.raftlog.writer.LogSink;
+import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.change.ChangeFormat;
+import io.vertikv.txn.coordinate.ReadTimestamps;
+import io.vertikv.txn.mvcc.HistoryDemand;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.RegionOperation;
@@ -551,6 +554,61 @@ public enum Mutation {
     @Override
     public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
   },
+  /** The first snapshot takes its timestamp before the stores keep history. */
+  HISTORY_NOT_AWAITED {
+    @Override
+    public ReadTimestamps.Rounds historyRounds(ReadTimestamps.Rounds rounds) {
+      return HistorySabotage.withoutWaiting(rounds);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.SNAPSHOTS; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+  },
+  /** A store keeps replaced versions for other nodes, and collects them at once. */
+  OLDEST_SNAPSHOT_IGNORED {
+    @Override
+    public RequestDispatcher.RequestHandler historyHandler(RequestDispatcher.RequestHandler handler) {
+      return HistorySabotage.changing(handler, demand -> new HistoryDemand(demand.scope(), Long.MAX_VALUE));
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.SNAPSHOTS; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+  },
+  /** A store that has restarted keeps no history until it hears of a demand. */
+  DEMANDS_LOST_IN_RESTART {
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.SNAPSHOTS; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+  },
+  /** Each region commits its part of a transaction at a timestamp of its own. */
+  COMMIT_TIMESTAMP_IGNORED {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return StepSabotage.of(operation, StepSabotage.Fault.NOT_BACKDATED);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.SNAPSHOTS; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+  },
+  /** A region that is not written keeps its replaced versions. */
+  IDLE_HISTORY_KEPT {
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.SNAPSHOTS; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+  },
   /** A node's copy of the users is written once, and never again. */
   COPY_OF_USERS_KEPT {
     @Override
@@ -600,6 +658,10 @@ public enum Mutation {
   public Transport requests(Transport transport) { return transport; }
 
   public OperationReader reader(OperationReader reader) { return reader; }
+
+  public ReadTimestamps.Rounds historyRounds(ReadTimestamps.Rounds rounds) { return rounds; }
+
+  public RequestDispatcher.RequestHandler historyHandler(RequestDispatcher.RequestHandler handler) { return handler; }
 
   /** As a front end knows it. */
   public CommandSpec command(CommandSpec command) {

@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim.mutation;
 
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.action.Decision;
 import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.ReadUnits;
@@ -23,6 +24,8 @@ final class StepSabotage implements RegionOperation {
     NOT_AWAITED(Lock.class, "awaitUnlocked", null),
     /** Every version counts as committed before the read was sent, so no unit is read a second time. */
     ALWAYS_STABLE(ReadUnits.class, "isCommittedBefore", true),
+    /** A commit takes the timestamp of its batch, and does not say so. */
+    NOT_BACKDATED(Decision.class, "writeAsOf", null),
     /** Others may write in a region that is said to be closed. */
     NEVER_CLOSED(RegionScan.class, "close", 1L),
     /** What was said to be closed is said to have been so all the time. */

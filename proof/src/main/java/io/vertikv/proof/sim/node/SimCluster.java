@@ -32,6 +32,8 @@ import java.util.random.RandomGenerator;
 
 /** All machines of a run, what lies between them, and what everybody has agreed on. The first peers are numbered by their stores. */
 public final class SimCluster implements MutatedReplica.Finder {
+  /** One run of so many has only faults that snapshots must survive. */
+  private static final int RUNS_PER_SNAPSHOT_RUN = 12;
   private static final long CLOCK_ORIGIN_MAX = 1L << 45;
   private static final int LOOPS_MAX = 4;
   private static final int NOTICE_MILLIS_MAX = 5;
@@ -77,7 +79,9 @@ public final class SimCluster implements MutatedReplica.Finder {
     this.mutation = mutation;
     toldKeys = new NotifiedKeys(trace);
     serviceOrder = new ServiceOrder(time);
-    profile = new FaultProfile(random.of("weather"), mutation.needs(), mutation.entrance(),
+    boolean forSnapshots = mutation == Mutation.NONE && random.of("snapshots").nextInt(RUNS_PER_SNAPSHOT_RUN) == 0;
+    profile = new FaultProfile(random.of("weather"), forSnapshots ? FaultProfile.Need.SNAPSHOTS : mutation.needs(),
+        forSnapshots ? FaultProfile.Entrance.FRONT : mutation.entrance(),
         new PlacementProfile(random.of("placement"), mutation.needs(), mutation.entrance()));
     lastId = profile.placement().present() ? IDS_OF_PLACEMENT : IDS_BEFORE;
     timestamps = new TimestampLedger(trace);

@@ -19,6 +19,7 @@ import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.Freshness;
@@ -72,8 +73,9 @@ final class SimProbe implements CoreProbe {
       case CREATE_PEERS -> !mutation.makesNoPeers();
       case REMOVE_MERGED_REPLICAS -> !mutation.keepsMergedReplicas();
       case UPGRADE -> cluster.programs().present() && !cluster.programs().earlier(store.id());
-      // Each store would drop old versions at its own time, but the checks compare replicas byte for byte.
+      // The workloads set no barriers, and their snapshots hold history by their demands.
       case HOLD_HISTORY -> false;
+      case KEEP_HISTORY_IN_DOUBT -> mutation != Mutation.DEMANDS_LOST_IN_RESTART;
       // Other workloads leave no garbage.
       case HOUSEKEEPING -> cluster.profile().pipelines();
     };
@@ -92,6 +94,7 @@ final class SimProbe implements CoreProbe {
       return SimPrograms.strange(store.id());
     if (cluster.programs().earlier(store.id()) && kind == RequestKind.PLACEMENT)
       return SimPrograms.withoutNames(store.id(), handler);
+    if (kind == RequestKind.HISTORY) return mutation.historyHandler(handler);
     return kind == RequestKind.TIMESTAMPS ? cluster.timestamps().watch(store.id(), handler) : handler;
   }
 
@@ -173,6 +176,9 @@ final class SimProbe implements CoreProbe {
 
   @Override
   public CrossRegionExecutor coordinator(CrossRegionExecutor coordinator) { return new Counted(coordinator); }
+
+  @Override
+  public ReadTimestamps.Rounds historyRounds(ReadTimestamps.Rounds rounds) { return mutation.historyRounds(rounds); }
 
   @Override
   public OperationReader reader(OperationReader reader) { return waits.reader(mutation.reader(reader)); }

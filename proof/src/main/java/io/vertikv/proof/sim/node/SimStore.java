@@ -10,7 +10,6 @@ import io.vertikv.proof.sim.work.WorkUnits;
 import io.vertikv.resp.change.RedisChanges;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.type.RedisUnits;
-import io.vertikv.server.config.CleaningConfig;
 import io.vertikv.server.core.CoreConfig;
 import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.core.NodePorts;
@@ -49,7 +48,6 @@ public final class SimStore {
 
   private static final int TICK_MILLIS = 5;
   private static final int SECOND_MILLIS = 1000;
-  private static final CleaningConfig CLEANING = new CleaningConfig(0, 1_000, 20, 10);
 
   private final SimNode node;
   private final SimCluster cluster;
@@ -111,7 +109,7 @@ public final class SimStore {
             profile.placement().labels(id()), cluster.isGateway(id())),
         node.name(),
         profile.front()
-            ? Optional.of(new CoreConfig.Front(resp, mutation.route(profile.route()), CLEANING))
+            ? Optional.of(new CoreConfig.Front(resp, mutation.route(profile.route()), profile.cleaning(), 0))
             : Optional.empty());
   }
 
@@ -268,6 +266,7 @@ public final class SimStore {
     if (placement != null) placement.configure();
     if (front != null && cluster.mutation().rollsBackAlone()) front.rollBackAll(core.routing().home());
     core.everySecond();
+    if (cluster.profile().snapshots() && cluster.mutation() != Mutation.IDLE_HISTORY_KEPT) core.collectGarbage();
     background.schedule(SECOND_MILLIS, this::everySecond);
   }
 

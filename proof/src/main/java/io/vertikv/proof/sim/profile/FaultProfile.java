@@ -9,6 +9,7 @@ import io.vertikv.proof.sim.work.Registers;
 import io.vertikv.proof.sim.work.SimWorkload;
 import io.vertikv.raft.RaftConfig;
 import io.vertikv.resp.node.RespConfig;
+import io.vertikv.server.config.CleaningConfig;
 import io.vertikv.store.group.GroupLimits;
 import io.vertikv.store.group.WriteBehind;
 import io.vertikv.store.raftlog.RaftLogConfig;
@@ -19,6 +20,7 @@ import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.route.RouteConfig;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
@@ -103,6 +105,8 @@ public final class FaultProfile {
   private final boolean streams;
   private final boolean users;
   private final boolean copies;
+  private final boolean snapshots;
+  private final boolean snapshotsSurvive;
 
   /** What some mutations need to show themselves within a bearable number of seeds. */
   public enum Need {
@@ -133,6 +137,8 @@ public final class FaultProfile {
     STREAMS,
     /** Somebody who takes a snapshot, and follows the changes. */
     COPIES,
+    /** Read-only transactions over several regions, with default settings, and only such faults as they must survive. */
+    SNAPSHOTS,
     /** Somebody who changes users. */
     USERS,
     /** Clients that cache, and leaders that change all the time. */
@@ -160,6 +166,7 @@ public final class FaultProfile {
     boolean sleep = need == Need.SLEEP;
     boolean restless = need == Need.CACHES;
     boolean splits = need == Need.CRASHED_SPLITS;
+    snapshotsSurvive = need == Need.SNAPSHOTS;
     deposes = restless;
     electionMillis = 60 + (storm || cuts ? 0 : random.nextInt(140));
     clockError = DRIFT_PERMILLE / 1000.0 * 0.45;
@@ -167,10 +174,10 @@ public final class FaultProfile {
     restart = storm ? 0.5 : sleep ? 0.002 : 0.02 + random.nextDouble() * 0.1;
     powerCut = random.nextDouble();
     blackout = restless || splits ? 0 : sometimes(random, 0.3);
-    partition = cuts ? 0.02 : restless ? 0 : sometimes(random, 0.02);
+    partition = cuts ? 0.02 : restless || snapshotsSurvive ? 0 : sometimes(random, 0.02);
     heal = cuts ? 0.01 : 0.02 + random.nextDouble() * 0.08;
     oneWay = cuts ? 0.7 : random.nextDouble() * 0.6;
-    pause = cuts || restless ? 0 : sometimes(random, 0.01);
+    pause = cuts || restless || snapshotsSurvive ? 0 : sometimes(random, 0.01);
     transfer = restless ? 0.2 : cuts ? 0.05 : sometimes(random, 0.02);
     double changes = sometimes(random, 0.03);
     change = placement.alone() ? 0 : changes;
@@ -187,10 +194,12 @@ public final class FaultProfile {
     requestIds = random.nextBoolean() || restless;
     restMillis = cuts ? 150 : sleep ? 1_000 : random.nextInt(4) == 0 ? 100 : 20;
     patienceMillis = random.nextBoolean() ? IMPATIENT_MILLIS : 5_000;
-    loss = cuts || restless ? 0 : sometimes(random, 0.1);
+    loss = cuts || restless || snapshotsSurvive ? 0 : sometimes(random, 0.1);
     doubled = storm ? 0.4 : sometimes(random, 0.1);
     orderly = !storm && random.nextBoolean();
-    int usual = storm ? 40_000 : cuts ? 500 : random.nextInt(6) == 0 ? 60_000 : random.nextBoolean() ? 500 : 8_000;
+    int usual = storm
+        ? 40_000
+        : cuts || snapshotsSurvive ? 500 : random.nextInt(6) == 0 ? 60_000 : random.nextBoolean() ? 500 : 8_000;
     delayMicros = placement.present()
         ? Math.min(usual, DELAY_TO_ORACLE_MICROS_MAX)
         : need == Need.PREDICATES || need == Need.QUEUES || need == Need.STREAMS || need == Need.USERS || restless
@@ -207,7 +216,7 @@ public final class FaultProfile {
     RegionConfig plain = new RegionConfig(random.nextInt(30_000), batchBytes, ENTRY_BYTES_MAX,
         batchBytes + random.nextInt(6_000),
         1 + random.nextInt(8), 1 + random.nextInt(3), random.nextInt(300) * SimScheduler.MILLI,
-        random.nextBoolean() ? 0 : 1 + random.nextInt(2_000), 1 + random.nextInt(50), RequestLimits.DEFAULT,
+        snapshotsSurvive || random.nextBoolean() ? 0 : 1 + random.nextInt(2_000), 1 + random.nextInt(50), RequestLimits.DEFAULT,
         1 + random.nextInt(10), WORK_BYTES_MAX);
     for (SimWorkload each : List.of(new Registers(), new Counters(), new Lists(), new Bank())) {
       if (random.nextInt(3) != 0) workloads.add(each);
@@ -220,7 +229,7 @@ public final class FaultProfile {
     reset = sometimes(random, 0.1);
     fullDisk = sometimes(random, 0.02);
     clientPatienceMillis = 500 + random.nextInt(6_000);
-    boolean merges = need == Need.MERGES;
+    boolean merges = need == Need.MERGES || snapshotsSurvive;
     boolean several = need == Need.REGIONS || merges || splits || need == Need.PREDICATES || placement.present()
         || need == Need.NOTHING && entrance == Entrance.ANY && random.nextBoolean();
     boolean meddles = several && !placement.alone();
@@ -244,8 +253,8 @@ public final class FaultProfile {
     // Writes without names are for a region with one voter, whose leader never changes.
     pipelines = drawn && requestIds;
     // Drawn already: so all other seeds do what they did without it.
-    flushes = quick && regionsMax % 3 == 0;
-    loads = need == Need.LIBRARIES || quick && regionsMax % 3 == 1;
+    flushes = quick && regionsMax % 3 == 0 && !snapshotsSurvive;
+    loads = need == Need.LIBRARIES || quick && regionsMax % 3 == 1 && !snapshotsSurvive;
     // Six more clients, and with them those of channels and events, leave no room in a slow network for anybody else.
     boolean drawnToo = need == Need.NOTHING && entrance == Entrance.ANY && regionsMax % 2 == 0;
     queues = front && quick && (drawnToo || need == Need.QUEUES);
@@ -255,7 +264,9 @@ public final class FaultProfile {
     streams = front && quick && (odd && regionsMax % 4 == 1 || need == Need.STREAMS);
     users = front && quick && (odd && regionsMax % 4 == 3 || need == Need.USERS);
     writeBehind = new WriteBehind(random.nextInt(20_000), random.nextInt(4) * random.nextInt(10) * SimScheduler.MILLI);
-    copies = front && quick && (!odd && regionsMax % 2 == 1 || need == Need.COPIES);
+    copies = front && quick && (!odd && regionsMax % 2 == 1 || need == Need.COPIES) && !snapshotsSurvive;
+    // Not beside leases: collecting garbage ends those by each store's clock, and the checks compare replicas byte for byte.
+    snapshots = snapshotsSurvive || front && quick && odd && streams;
     merge = merges ? 0.2 : meddles && need == Need.NOTHING && random.nextInt(4) != 0 ? random.nextDouble() * 0.3 : 0;
   }
 
@@ -309,6 +320,18 @@ public final class FaultProfile {
 
   /** A client takes a snapshot, and follows the changes. */
   public boolean copies() { return copies; }
+
+  /** Some clients read snapshots. */
+  public boolean snapshots() { return snapshots; }
+
+  /** No fault or setting of this run may end a snapshot. */
+  public boolean snapshotsSurvive() { return snapshotsSurvive; }
+
+  /** The greatest age, since clocks are set by minutes. Where snapshots may end, some stores have little room for them. */
+  public CleaningConfig cleaning() {
+    long historyBytesMax = snapshots && !snapshotsSurvive && regionsMax > 5 ? 2_000 : 0;
+    return new CleaningConfig(0, 1_000, TimeUnit.DAYS.toMillis(7), historyBytesMax, 20, 10);
+  }
 
   /** Stores tell what happens to keys. */
   public boolean tells() {

@@ -7,6 +7,7 @@ import io.vertikv.proof.chaos.load.WorkloadKind;
 import io.vertikv.proof.check.HistoryRecorder;
 import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.check.online.CopyWorkload;
+import io.vertikv.proof.check.online.SnapshotWorkload;
 import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
 import io.vertikv.proof.run.WireReply;
@@ -94,6 +95,9 @@ public final class RespClients implements SimTraffic {
     if (profile.copies() || drops && profile.users())
       online.add(
           new OnlineClients(cluster, random, new CopyWorkload(violation, profile.flushes() || profile.loads(), drops)));
+    // Below cluster version 11 no history is kept on demand.
+    boolean survive = profile.snapshotsSurvive() && !cluster.programs().present();
+    if (profile.snapshots()) online.add(new OnlineClients(cluster, random, new SnapshotWorkload(violation, survive)));
     if (profile.users()) online.add(new OnlineClients(cluster, random, new UserWorkload(violation)));
   }
 

@@ -20,12 +20,14 @@ import java.util.Arrays;
  *     | history floor u64 | counters varint, value i64*
  * version 2, once the regions have agreed on anything: the same, and {@link SharedSettings} behind the floor
  * version 3, while there are leases or logged changes: as 2, and behind the settings {@link RetentionLeases} | floor of changes u64 | last change u64
+ * version 4, while raw keys have a longer history than others: as 3, and behind the last change: history floor of raw keys u64
  * </pre>
  */
 public final class AppliedState {
   private static final int VERSION = 1;
   private static final int SETTLED = 2;
   private static final int LEASED = 3;
+  private static final int RAW_HISTORY = 4;
 
   public long index;
   public long term;
@@ -33,6 +35,8 @@ public final class AppliedState {
   public long clockMillis;
   /** Readers at or after this timestamp find every version that they need. */
   public long historyFloor;
+  /** The same for readers of raw keys; never above {@link #historyFloor}. */
+  public long rawHistoryFloor;
   public SharedSettings settings = SharedSettings.NONE;
   public RetentionLeases leases = RetentionLeases.NONE;
   /** The log of changes has all that was committed behind this timestamp, and nothing else. */
@@ -46,13 +50,25 @@ public final class AppliedState {
     counters[counter] += delta;
   }
 
+  /** The history of all keys is whole only from this timestamp on. */
+  void raiseFloors(long ts) {
+    historyFloor = Math.max(historyFloor, ts);
+    rawHistoryFloor = Math.max(rawHistoryFloor, ts);
+  }
+
+  /** For a region that takes over the keys of another one. */
+  void raiseFloors(AppliedState other) {
+    raiseFloors(other.rawHistoryFloor);
+    historyFloor = Math.max(historyFloor, other.historyFloor);
+  }
+
   /** How a region begins that split off this one: see {@code SplitEffects}. */
   public AppliedState ofChild() {
     AppliedState child = new AppliedState();
     child.index = index;
     child.commitTs = commitTs;
     child.clockMillis = clockMillis;
-    child.historyFloor = historyFloor;
+    child.raiseFloors(this);
     child.settings = settings;
     child.leases = leases;
     child.changesFloor = changesFloor;
@@ -61,15 +77,17 @@ public final class AppliedState {
 
   public byte[] encode() {
     ByteWriter out = new ByteWriter(64 + 8 * counters.length);
-    boolean leased = !leases.isEmpty() || changesFloor < lastChangeTs;
+    boolean raw = rawHistoryFloor < historyFloor;
+    boolean leased = raw || !leases.isEmpty() || changesFloor < lastChangeTs;
     boolean settled = leased || settings.number() != 0;
-    out.u8(leased ? LEASED : settled ? SETTLED : VERSION).u64(index).u64(term).u64(commitTs).u64(clockMillis)
-        .u64(historyFloor);
+    out.u8(raw ? RAW_HISTORY : leased ? LEASED : settled ? SETTLED : VERSION).u64(index).u64(term).u64(commitTs)
+        .u64(clockMillis).u64(historyFloor);
     if (settled) settings.writeTo(out);
     if (leased) {
       leases.writeTo(out);
       out.u64(changesFloor).u64(lastChangeTs);
     }
+    if (raw) out.u64(rawHistoryFloor);
     out.varint(counters.length);
     for (long counter : counters) out.u64(counter);
     return out.toByteArray();
@@ -81,7 +99,7 @@ public final class AppliedState {
     if (bytes == null) return state;
     ByteReader in = new ByteReader(bytes);
     int version = in.u8();
-    if (version < VERSION || version > LEASED) throw new MalformedBytes("applied state of an unknown version");
+    if (version < VERSION || version > RAW_HISTORY) throw new MalformedBytes("applied state of an unknown version");
     state.index = in.u64();
     state.term = in.u64();
     state.commitTs = in.u64();
@@ -89,11 +107,12 @@ public final class AppliedState {
     state.historyFloor = in.u64();
     if (version >= SETTLED) state.settings = SharedSettings.readFrom(in);
     state.changesFloor = state.commitTs;
-    if (version == LEASED) {
+    if (version >= LEASED) {
       state.leases = RetentionLeases.readFrom(in);
       state.changesFloor = in.u64();
       state.lastChangeTs = in.u64();
     }
+    state.rawHistoryFloor = version >= RAW_HISTORY ? in.u64() : state.historyFloor;
     long count = in.varint();
     if (count < 0 || count * 8 != in.remaining()) throw new MalformedBytes(count + " counters");
     state.counters = new long[(int) count];

@@ -123,7 +123,7 @@ final class ChangeRecorder {
     private Part part;
 
     @Override
-    public void begin(long commitTs, long clock, boolean keepHistory) {
+    public void begin(long commitTs, long clock, KeptHistory kept) {
       entryTs = commitTs;
       clockMillis = clock;
       asOf(0);

@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import java.util.ArrayDeque;
+import java.util.function.LongSupplier;
 
 /**
  * Replaced versions in the order of what replaced them, dropped when that has fallen behind the safe point. Bounded: when
@@ -13,22 +14,28 @@ final class HistoryGarbage {
   /** How much is dropped beside one write, so that a long queue does not make one write slow. */
   private static final int DROPS_PER_CALL = 4096;
   private static final long DROPPED_BYTES_PER_CALL = 1 << 20;
-  /** Keys may be a MiB long. */
-  private static final long BYTES_MAX = 32 << 20;
+  /** Memory of an entry beside its key. */
+  private static final int ENTRY_BYTES = 48;
 
   private record Replaced(long untilTs, byte[] historyKey) {}
 
   private final ArrayDeque<Replaced> queue = new ArrayDeque<>();
   private final int entriesMax;
+  private final LongSupplier bytesMax;
   private long bytes;
-  private volatile long forgotten;
+  private volatile boolean moreDue;
+  private long forgotten;
   private volatile boolean empty = true;
 
-  HistoryGarbage(int entriesMax) { this.entriesMax = entriesMax; }
+  HistoryGarbage(int entriesMax, LongSupplier bytesMax) {
+    this.entriesMax = entriesMax;
+    this.bytesMax = bytesMax;
+  }
 
   /** @param untilTs never smaller than in an earlier call */
   void add(long untilTs, byte[] historyKey) {
-    while (queue.size() >= entriesMax || bytes > BYTES_MAX) {
+    long room = bytesMax.getAsLong();
+    while (queue.size() >= entriesMax || bytes + (long) ENTRY_BYTES * queue.size() > room) {
       poll();
       forgotten = forgotten + 1;
     }
@@ -41,13 +48,19 @@ final class HistoryGarbage {
   boolean collect(long safePoint, EngineBatch batch) {
     int drops = 0;
     long enough = bytes - DROPPED_BYTES_PER_CALL;
-    while (drops < DROPS_PER_CALL && bytes > enough && !queue.isEmpty() && queue.peek().untilTs() <= safePoint) {
+    while (drops < DROPS_PER_CALL && bytes > enough && isDue(safePoint)) {
       batch.delete(Family.HISTORY, poll());
       drops++;
     }
     if (drops > 0) empty = queue.isEmpty();
+    if (moreDue || drops > 0) moreDue = isDue(safePoint);
     return drops > 0;
   }
+
+  private boolean isDue(long safePoint) { return !queue.isEmpty() && queue.peek().untilTs() <= safePoint; }
+
+  /** Any thread, a moment's view: the last {@link #collect} left versions that may go. */
+  boolean hasMoreDue() { return moreDue; }
 
   private byte[] poll() {
     byte[] key = queue.poll().historyKey();
@@ -65,6 +78,5 @@ final class HistoryGarbage {
   /** Any thread, a moment's view. */
   boolean isEmpty() { return empty; }
 
-  /** Any thread, a moment's view. */
   long forgotten() { return forgotten; }
 }

@@ -7,6 +7,7 @@ import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.LostPeers;
 import io.vertikv.store.group.member.ReplicaRecord;
 import io.vertikv.store.group.member.Tombstone;
+import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.batch.RequestGroup;
 import io.vertikv.txn.region.once.RequestCodec;
@@ -26,13 +27,22 @@ final class MergeEffects {
   private MergeEffects() {}
 
   /** All but the change logs. */
-  static void join(AppliedState left, AppliedState right) {
+  static void join(AppliedState left, KeyRange leftRange, AppliedState right, KeyRange rightRange) {
     left.commitTs = Math.max(left.commitTs, right.commitTs);
     left.clockMillis = Math.max(left.clockMillis, right.clockMillis);
-    left.historyFloor = Math.max(left.historyFloor, right.historyFloor);
+    joinFloors(left, leftRange, right, rightRange);
     if (right.settings.number() > left.settings.number()) left.settings = right.settings;
     left.leases = left.leases.at(left.clockMillis).with(right.leases.at(left.clockMillis));
     for (int i = 0; i < right.counters.length; i++) if (right.counters[i] != 0) left.count(i, right.counters[i]);
+  }
+
+  /** A region without raw keys keeps nothing for snapshots of raw keys, so its floor must not end them. A change of settings does. */
+  private static void joinFloors(AppliedState left, KeyRange leftRange, AppliedState right, KeyRange rightRange) {
+    boolean inLeft = HistoryScope.RAW.within(leftRange) != HistoryScope.NONE;
+    boolean inRight = HistoryScope.RAW.within(rightRange) != HistoryScope.NONE;
+    long ofRawKeys = inLeft ? left.rawHistoryFloor : right.rawHistoryFloor;
+    left.raiseFloors(right);
+    if (inLeft != inRight && left.settings.number() == right.settings.number()) left.rawHistoryFloor = ofRawKeys;
   }
 
   /** @param state of the merged region */

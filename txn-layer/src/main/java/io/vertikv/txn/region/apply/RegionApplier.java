@@ -6,6 +6,7 @@ import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.log.LogMark;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineBatch;
@@ -20,6 +21,7 @@ import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.mvcc.CommitRecord;
 import io.vertikv.txn.mvcc.HistoryKeys;
+import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.RequestLimits;
@@ -31,6 +33,7 @@ import io.vertikv.txn.region.once.RequestCodec;
 import io.vertikv.txn.region.once.RequestWindow;
 import io.vertikv.txn.region.split.RegionSplit;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
@@ -44,6 +47,9 @@ import java.util.function.Consumer;
  */
 public final class RegionApplier implements RegionWrite.Visitor {
   private static final int LARGE_BYTES = 1 << 20;
+  /** A deleted range is copied into the history up to this size: the copy takes memory, and delays the other regions of the apply thread. */
+  static final int DELETED_ROWS_MAX = 100_000;
+  static final long DELETED_BYTES_MAX = 16 << 20;
 
   private final long region;
   private final byte[] stateKey;
@@ -71,7 +77,11 @@ public final class RegionApplier implements RegionWrite.Visitor {
   /** Transactions over several regions that are under way here. */
   private volatile int transactions;
   private final EndedTransactions ended;
-  private boolean keepHistory;
+  /** The keys whose versions the entry that is being applied keeps. */
+  private HistoryScope history = HistoryScope.NONE;
+  private boolean keepsDeletedRanges;
+  /** Of the versions kept since the safe point was last told. */
+  private long keptBytes;
   /** The entry that is being applied is in the log of changes. */
   private boolean logged;
   /** Of what is written now. */
@@ -96,14 +106,16 @@ public final class RegionApplier implements RegionWrite.Visitor {
     this.unwritten = new UnwrittenRows(engine);
     this.recorder = new ChangeRecorder(region, format, state, memory.logs(), unwritten);
     this.safePoint = safePoint;
-    this.garbage = new HistoryGarbage(config.garbageEntriesMax());
+    this.garbage = new HistoryGarbage(config.garbageEntriesMax(), safePoint::rememberedBytesMax);
     this.dues = new DueIndex(region, engine, memory.partitions());
     publish();
   }
 
-  private record Kept(RetentionLeases leases, long commitTs, long changesFloor, long lastChangeTs) {}
+  private record Kept(RetentionLeases leases, long commitTs, long changesFloor, long lastChangeTs, long forgotten) {}
 
-  private void publish() { kept = new Kept(state.leases, state.commitTs, state.changesFloor, state.lastChangeTs); }
+  private void publish() {
+    kept = new Kept(state.leases, state.commitTs, state.changesFloor, state.lastChangeTs, garbage.forgotten());
+  }
 
   /** Of the apply thread; the loop may look at it only while nothing is being applied. */
   public AppliedState state() {
@@ -112,8 +124,11 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   /** Replaced versions that had to be forgotten: work for the collector's scan. */
   public long garbageForgotten() {
-    return garbage.forgotten();
+    return kept.forgotten;
   }
+
+  /** Any thread: of the last write that was applied. */
+  public long appliedTs() { return kept.commitTs; }
 
   /** Any thread: whether any transactions over several regions are under way here. */
   public boolean hasTransactions() {
@@ -127,6 +142,11 @@ public final class RegionApplier implements RegionWrite.Visitor {
     Kept now = kept;
     return !garbage.isEmpty() || now.lastChangeTs > now.changesFloor
         && now.leases.at(nowMillis).keptFrom(RetentionLease.Kind.CHANGES) > now.changesFloor;
+  }
+
+  /** Any thread: the last collection stopped at its limit. */
+  public boolean hasDueGarbage() {
+    return garbage.hasMoreDue();
   }
 
   /** Any thread: as applied last, those that have lapsed since included. */
@@ -161,6 +181,8 @@ public final class RegionApplier implements RegionWrite.Visitor {
     }
     if (floorsChanged) batch.put(Family.META, RegionKeys.floors(region), RequestCodec.floors(requests));
     floorsChanged = false;
+    if (keptBytes > 0) safePoint.kept(keptBytes, state.commitTs);
+    keptBytes = 0;
     boolean dropped = collectGarbage(batch);
     if (dropped || !entries.isEmpty()) batch.put(Family.META, stateKey, state.encode());
     publish();
@@ -261,7 +283,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     LoadedRegion right = LoadedRegion.read(engine,
         new Region(entry.right(), other.range(), other.epoch(), Membership.UNINITIALISED), limits);
     recorder.takeOver(right, record.range(), out);
-    MergeEffects.join(state, right.applied());
+    MergeEffects.join(state, record.range(), right.applied(), other.range());
     MergeEffects.joinRequests(region, state, requests, right.appliers(), out);
     MergeEffects.remove(entry.right(), out);
     dues.takeOver(right.partitions(), out);
@@ -313,14 +335,14 @@ public final class RegionApplier implements RegionWrite.Visitor {
   /** Up to here history may go. */
   private long raiseFloor() {
     long goes = safePoint(state.leases, state.commitTs, Math.max(state.commitTs, clockTs));
-    state.historyFloor = Math.max(state.historyFloor, goes);
+    state.raiseFloors(goes);
     return goes;
   }
 
   /** The history is whole from that safe point on. What belongs to another region by now is left to its scan. */
   public void drop(GarbageScan.Found found, EngineBatch batch) {
     if (!found.range().equals(record.range())) return;
-    state.historyFloor = Math.max(state.historyFloor, found.safePoint());
+    state.raiseFloors(found.safePoint());
     batch.append(found.drops()).put(Family.META, stateKey, state.encode());
   }
 
@@ -328,15 +350,22 @@ public final class RegionApplier implements RegionWrite.Visitor {
   public void clock(long ts) { clockTs = ts; }
 
   @Override
-  public void begin(long commitTs, long clockMillis, boolean keep) {
+  public void begin(long commitTs, long clockMillis, KeptHistory keep) {
     state.commitTs = commitTs;
     state.clockMillis = clockMillis;
     state.leases = state.leases.at(clockMillis);
-    keepHistory = keep || state.leases.keep(RetentionLease.Kind.SNAPSHOT);
-    if (keepHistory || logged) unwritten.catchUp(out, record.range());
+    history = state.leases.keep(RetentionLease.Kind.SNAPSHOT) ? HistoryScope.ALL : keep.scope;
+    keepsDeletedRanges = keep.isOnDemand();
+    if (history == HistoryScope.ALL || logged) unwritten.catchUp(out, record.range());
+    else if (history == HistoryScope.RAW) unwritten.catchUpOnRawKeys(out, record.range());
     else unwritten.skip();
-    if (!keepHistory) state.historyFloor = commitTs;
+    if (history != HistoryScope.ALL) loseHistory(commitTs, history == HistoryScope.NONE);
     asOf(commitTs);
+  }
+
+  private void loseHistory(long beforeTs, boolean alsoOfRawKeys) {
+    if (alsoOfRawKeys) state.raiseFloors(beforeTs);
+    else state.historyFloor = Math.max(state.historyFloor, beforeTs);
   }
 
   @Override
@@ -387,13 +416,13 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   @Override
   public void put(Span key, Span value) {
-    if (keepHistory || logged) replace(key, recordOf(value));
+    if (logged || history.has(key)) replace(key, recordOf(value));
     out.put(Family.WRITE, key, head, value);
   }
 
   @Override
   public void delete(Span key) {
-    if (keepHistory || logged) replace(key, null);
+    if (logged || history.has(key)) replace(key, null);
     out.delete(Family.WRITE, key);
   }
 
@@ -404,12 +433,16 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   private void replace(Span key, byte[] by) {
     byte[] bare = key.toByteArray();
-    byte[] before = keepHistory ? unwritten.record(bare) : null;
+    byte[] before = history.has(key) ? unwritten.record(bare) : null;
     unwritten.write(bare, by);
-    if (before == null) return;
-    byte[] historyKey = HistoryKeys.of(bare, writtenTs);
-    out.put(Family.HISTORY, historyKey, before);
+    if (before != null) keep(bare, before);
+  }
+
+  private void keep(byte[] key, byte[] version) {
+    byte[] historyKey = HistoryKeys.of(key, writtenTs);
+    out.put(Family.HISTORY, historyKey, version);
     garbage.add(state.commitTs, historyKey);
+    keptBytes += historyKey.length + version.length;
   }
 
   @Override
@@ -424,7 +457,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   @Override
   public void settle(SharedSettings settings) {
     state.settings = settings;
-    state.historyFloor = Math.max(state.historyFloor, writtenTs);
+    state.raiseFloors(writtenTs);
   }
 
   @Override
@@ -435,13 +468,19 @@ public final class RegionApplier implements RegionWrite.Visitor {
     state.leases = leases;
   }
 
-  /** Everything in the range was written by earlier entries, so the engine may drop it as a whole, history included. */
+  /** Everything in the range was written by earlier entries, so the engine may drop it as a whole, and its history unless that is kept. */
   @Override
   public void deleteRange(KeyRange range) {
+    boolean kept = keepsDeletedRanges && (history == HistoryScope.ALL || HistoryScope.RAW_KEYS.contains(range));
+    Map<Bytes, byte[]> versions = kept ? unwritten.recordsIn(range, DELETED_ROWS_MAX, DELETED_BYTES_MAX) : null;
     out.deleteRange(Family.WRITE, range);
-    for (KeyRange part : recorder.inherited().versionsOf(range)) out.deleteRange(Family.HISTORY, part);
-    // A transaction over several regions ends here later than it was committed: who reads the moment after that finds nothing missing.
-    state.historyFloor = Math.max(state.historyFloor, writtenTs);
+    if (versions != null) {
+      versions.forEach((key, version) -> keep(key.array(), version));
+    } else {
+      for (KeyRange part : recorder.inherited().versionsOf(range)) out.deleteRange(Family.HISTORY, part);
+      // A transaction over several regions ends here later than it was committed: who reads the moment after that finds nothing missing.
+      loseHistory(writtenTs, !keepsDeletedRanges || HistoryScope.RAW.within(range) == HistoryScope.RAW);
+    }
     unwritten.deleteAll(range);
   }
 }

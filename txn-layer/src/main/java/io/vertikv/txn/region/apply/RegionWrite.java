@@ -21,7 +21,7 @@ import java.util.List;
  * version u8 = 3 | region version varint | commit_ts u64 | clock ms u64 | keep u8 | requests | counters varint, (counter varint, delta i64)* | effect*
  * region version: of the epoch that it was written in; not in versions 1 and 2, which are of the first one
  * requests: those that are remembered, with their outcomes ({@link RequestCodec}); not in version 1
- * keep: 1 when what the effects replace goes to the history, 0 when it is gone
+ * keep: what goes to the history of the versions that the effects replace ({@link KeptHistory})
  * effect: PUT          u8 = 1 | key sized | value sized
  *         DELETE       u8 = 2 | key sized
  *         REMIND       u8 = 3 | key sized | old due ms u64 | new due ms u64
@@ -52,7 +52,7 @@ public final class RegionWrite {
     /** Comes first. */
     void regionVersion(long version);
 
-    void begin(long commitTs, long clockMillis, boolean keepHistory);
+    void begin(long commitTs, long clockMillis, KeptHistory kept);
 
     /** Also when there are none. */
     void requests(List<RequestGroup> done);
@@ -75,10 +75,10 @@ public final class RegionWrite {
     void retain(RetentionLeases leases);
   }
 
-  public static void encode(Batch batch, long regionVersion, long clockMillis, boolean keepHistory, ByteWriter out) {
+  public static void encode(Batch batch, long regionVersion, long clockMillis, KeptHistory kept, ByteWriter out) {
     if (regionVersion == RegionEpoch.FIRST.version()) out.u8(OF_FIRST_EPOCH);
     else out.u8(VERSION).varint(regionVersion);
-    out.u64(batch.commitTs).u64(clockMillis).u8(keepHistory ? 1 : 0);
+    out.u64(batch.commitTs).u64(clockMillis).u8(kept.ordinal());
     RequestCodec.encode(batch.requests, out);
     encodeCounters(batch.counterDeltas, out);
     long asOf = batch.deletedRanges.isEmpty() ? 0 : batch.deletedAsOf;
@@ -114,7 +114,7 @@ public final class RegionWrite {
     if (version > VERSION || version < WITHOUT_REQUESTS)
       throw new MalformedBytes("region write of version " + version + ", this build knows " + VERSION);
     to.regionVersion(version == VERSION ? in.varint() : RegionEpoch.FIRST.version());
-    to.begin(in.u64(), in.u64(), in.u8() != 0);
+    to.begin(in.u64(), in.u64(), KeptHistory.decode(in.u8()));
     to.requests(version == WITHOUT_REQUESTS ? List.of() : RequestCodec.decode(in));
     for (long n = in.varint(); n > 0; n--) to.count((int) in.varint(), in.u64());
     Span key = new Span();

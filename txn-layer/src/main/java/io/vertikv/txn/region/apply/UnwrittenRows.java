@@ -3,6 +3,7 @@ package io.vertikv.txn.region.apply;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -31,6 +33,8 @@ final class UnwrittenRows implements CommittedWrite.Rows {
   private long generation;
   /** The batch has writes that were not told. */
   private boolean behind;
+  /** The same, but only for keys that are not raw. */
+  private boolean onlyRawKeys;
 
   UnwrittenRows(EngineReader engine) { this.engine = engine; }
 
@@ -45,14 +49,21 @@ final class UnwrittenRows implements CommittedWrite.Rows {
     if (!records.isEmpty()) records = new HashMap<>();
     deleted.clear();
     behind = false;
+    onlyRawKeys = false;
   }
 
   /** Nobody tells of the writes that follow: most of the time nobody asks. */
   void skip() { behind = true; }
 
+  /** Like {@link #catchUp}, when only raw keys are asked for and told from here on. */
+  void catchUpOnRawKeys(EngineBatch batch, KeyRange region) {
+    if (behind) catchUp(batch, region);
+    onlyRawKeys = true;
+  }
+
   /** Before anybody asks, or tells again. */
   void catchUp(EngineBatch batch, KeyRange region) {
-    if (!behind) return;
+    if (!behind && !onlyRawKeys) return;
     forget();
     batch.forEach(new EngineBatch.Visitor() {
       @Override
@@ -89,6 +100,28 @@ final class UnwrittenRows implements CommittedWrite.Rows {
     if (record != null) return record == GONE ? null : record;
     for (KeyRange range : deleted) if (range.contains(key)) return null;
     return engine.get(Family.WRITE, key, ReadTier.DISK);
+  }
+
+  /** The {@link CommitRecord}s of a range; null: they exceed a limit. */
+  Map<Bytes, byte[]> recordsIn(KeyRange range, int rowsMax, long bytesMax) {
+    Map<Bytes, byte[]> found = new LinkedHashMap<>();
+    long bytes = 0;
+    for (KeyRange piece : range.without(deleted)) {
+      try (EngineCursor stored = engine.cursor(Family.WRITE, piece, ReadTier.DISK)) {
+        while (stored.next()) {
+          byte[] key = stored.key();
+          byte[] record = stored.value();
+          found.put(Bytes.of(key), record);
+          bytes += key.length + record.length;
+          if (found.size() > rowsMax || bytes > bytesMax) return null;
+        }
+      }
+    }
+    records.forEach((key, record) -> {
+      if (record == GONE) found.remove(key);
+      else if (range.contains(key.array())) found.put(key, record);
+    });
+    return found;
   }
 
   @Override

@@ -49,6 +49,8 @@ public final class Batch implements Version, CommitTimes {
   public boolean applied;
   /** It is written although it does nothing, for the time that it tells: what is remembered of requests may be forgotten. */
   public boolean tellsTime;
+  /** It commits a transaction over several regions at its own timestamp instead of the transaction's, so earlier snapshots would miss that. */
+  public boolean commitsLate;
   public long startedNanos;
   public long proposedNanos;
   public long loggedNanos;

@@ -7,13 +7,16 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionTimings;
+import io.vertikv.txn.region.apply.KeptHistory;
 import io.vertikv.txn.region.apply.RegionWrite;
+import io.vertikv.txn.region.apply.SafePoint;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.batch.UnconfirmedReads;
@@ -43,6 +46,7 @@ public final class BatchQueue {
   private final RegionBounds bounds;
   private final RegionConfig config;
   private final TimestampSource timestamps;
+  private final SafePoint safePoint;
   private final RegionTimings timings;
   private final ReadConfirmation reads;
   private final OutcomeNotifier outcomes;
@@ -76,6 +80,7 @@ public final class BatchQueue {
     this.loop = parts.loop();
     this.bounds = bounds;
     this.timestamps = parts.timestamps();
+    this.safePoint = parts.safePoint();
     this.timings = parts.timings();
     this.outcomes = parts.outcomes();
     this.config = config;
@@ -180,7 +185,7 @@ public final class BatchQueue {
     long expected = held.loggedBytes();
     if (expected > ENCODER_BYTES_KEPT) encoder = new ByteWriter(Math.toIntExact(expected));
     encoder.clear();
-    RegionWrite.encode(held, bounds.region().epoch().version(), clockMillis, config.retentionMillis() > 0, encoder);
+    RegionWrite.encode(held, bounds.region().epoch().version(), clockMillis, keptHistory(), encoder);
     held.payloadBytes = encoder.length();
     Bytes payload = encoder.toBytes();
     if (held.payloadBytes > ENCODER_BYTES_KEPT) encoder = new ByteWriter();
@@ -192,6 +197,11 @@ public final class BatchQueue {
         yield true;
       }
     };
+  }
+
+  private KeptHistory keptHistory() {
+    return KeptHistory.of(config.retentionMillis() > 0,
+        held.commitsLate ? HistoryScope.NONE : safePoint.demanded().within(bounds.range()));
   }
 
   /** False when there is no timestamp now. */

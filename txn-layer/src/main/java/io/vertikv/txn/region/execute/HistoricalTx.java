@@ -14,6 +14,7 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.change.ChangeLog;
 import io.vertikv.txn.lease.RetentionLeases;
+import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.mvcc.PastCursor;
 import io.vertikv.txn.region.KeyOutsideRegion;
@@ -52,10 +53,12 @@ final class HistoricalTx extends BufferedTx {
 
   private void require(byte[] key) {
     if (!range.contains(key)) throw KeyOutsideRegion.INSTANCE;
-    requireHistory();
+    requireHistory(HistoryScope.RAW_KEYS.contains(key));
   }
 
-  private void requireHistory() { if (ts < state.historyFloor) throw new Gone(); }
+  private void requireHistory(boolean ofRawKeys) {
+    if (ts < (ofRawKeys ? state.rawHistoryFloor : state.historyFloor)) throw new Gone();
+  }
 
   @Override
   public Cursor changes(byte[] from, long afterTs) {
@@ -73,8 +76,9 @@ final class HistoricalTx extends BufferedTx {
 
   @Override
   protected Cursor storedIn(KeyRange wanted, Direction direction) {
-    requireHistory();
-    return new PastCursor(engine, range.intersect(wanted), direction, ts);
+    KeyRange here = range.intersect(wanted);
+    requireHistory(here.isEmpty() || HistoryScope.RAW_KEYS.contains(here));
+    return new PastCursor(engine, here, direction, ts);
   }
 
   @Override
@@ -87,7 +91,7 @@ final class HistoricalTx extends BufferedTx {
   /** They are older than the timestamp: that of their change is the least that can be read. */
   @Override
   protected SharedSettings agreed() {
-    requireHistory();
+    requireHistory(true);
     return state.settings;
   }
 

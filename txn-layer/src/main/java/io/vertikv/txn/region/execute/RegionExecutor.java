@@ -539,6 +539,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   public void applied(List<LogEntry> entries) {
     if (entries.isEmpty()) {
       garbage.collected();
+      if (applier.hasDueGarbage()) collectGarbage();
       return;
     }
     long appliedIndex = entries.getLast().index();
@@ -719,6 +720,12 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   public RetentionLeases leases() {
     return applier.leases();
   }
+
+  /** The timestamp of the last write that this replica has applied. */
+  public long appliedTs() { return applier.appliedTs(); }
+
+  /** Versions that were replaced up to this timestamp may go. */
+  public long safePointTs() { return garbage.safePointTs(); }
 
   /** How many replaced versions were forgotten so far, and so are left to a scan. Any thread, a moment's view. */
   public long garbageForgotten() {

@@ -21,6 +21,7 @@ import io.vertikv.txn.Version;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
+import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.mvcc.MvccCursor;
 import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.mvcc.Versioned;
@@ -30,6 +31,7 @@ import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.apply.DueCursor;
+import io.vertikv.txn.region.apply.SafePoint;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.batch.KeyState.Knowledge;
@@ -111,6 +113,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   private final RandomGenerator random;
   private final RegionBounds bounds;
   private final boolean keepsHistory;
+  private final SafePoint safePoint;
   private final WorkMemory memory;
   private final ClusterVersion version;
   private final LockTable locks;
@@ -163,6 +166,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     this.version = parts.version();
     this.memory = memory;
     this.keepsHistory = config.retentionMillis() > 0;
+    this.safePoint = parts.safePoint();
     this.bounds = bounds;
     this.locks = new LockTable(this::row, this::raiseUniqueId, () -> bounds.region().epoch().version());
     this.table = table;
@@ -578,7 +582,8 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   @Override
   public boolean keepsHistory() {
-    return keepsHistory || leasesNow().keep(RetentionLease.Kind.SNAPSHOT)
+    return keepsHistory || safePoint.demanded().within(bounds.range()) != HistoryScope.NONE
+        || leasesNow().keep(RetentionLease.Kind.SNAPSHOT)
         || leasesNow().keep(RetentionLease.Kind.CHANGES);
   }
 
@@ -611,7 +616,8 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   /** The batch ends with the operation: of what a later one overwrote in it there would be no version. */
   @Override
   public void writeAsOf(long commitTs) {
-    asOf = commitTs;
+    batch.commitsLate |= commitTs == LATE;
+    asOf = commitTs == LATE ? 0 : commitTs;
     if (commitTs != 0) cutAfter = true;
   }
 

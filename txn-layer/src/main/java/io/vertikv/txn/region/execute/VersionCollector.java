@@ -43,9 +43,10 @@ final class VersionCollector {
   /** Of those that it has forgotten. */
   void scan(KeyRange range, Runnable done) {
     collecting++;
-    long safePoint = applier.get().safePoint(nowTs());
-    new GarbageScan(parts.engine(), range, safePoint, parts.workers(), parts.loop(), new Scanned(done)).step();
+    new GarbageScan(parts.engine(), range, safePointTs(), parts.workers(), parts.loop(), new Scanned(done)).step();
   }
+
+  long safePointTs() { return applier.get().safePoint(nowTs()); }
 
   private long nowTs() { return Timestamps.of(parts.loop().wallMillis(), 0); }
 

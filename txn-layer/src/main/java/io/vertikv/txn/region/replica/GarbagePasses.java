@@ -1,6 +1,5 @@
 package io.vertikv.txn.region.replica;
 
-import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.loop.Loop;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -14,19 +13,21 @@ import java.util.concurrent.TimeUnit;
  */
 public final class GarbagePasses {
   private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(10);
+  /** Without a retention, a pass leaves little behind for the next one to read again. */
+  private static final long ON_DEMAND_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   /** What one replica has forgotten and not gone through; of one that was just opened nobody knows. */
   private static final class Forgotten {
     private boolean waits;
-    /** As the replica counted when this began to wait, and the time then: all of it was replaced before. */
+    /** As the replica counted when this began to wait, and its last timestamp then: all of it was replaced by that time. */
     private long count;
     private long beforeTs;
-    private long restsUntilNanos;
+    private long restsSinceNanos;
 
-    void await(long counted, long nowTs) {
+    void await(long counted, long appliedTs) {
       waits = true;
       count = counted;
-      beforeTs = nowTs;
+      beforeTs = appliedTs;
     }
   }
 
@@ -57,19 +58,22 @@ public final class GarbagePasses {
   }
 
   private boolean isDue(RegionHost.Hosted replica) {
-    long nowTs = Timestamps.of(loop.wallMillis(), 0);
     long count = replica.executor().garbageForgotten();
+    long beforeTs = replica.executor().appliedTs();
     Forgotten known = replicas.get(replica);
     if (known == null) {
       known = new Forgotten();
-      known.restsUntilNanos = loop.nanoTime() + PAUSE_NANOS;
-      known.await(count, nowTs);
+      known.restsSinceNanos = loop.nanoTime();
+      known.await(count, beforeTs);
       replicas.put(replica, known);
     } else if (!known.waits && known.count != count) {
-      known.await(count, nowTs);
+      known.await(count, beforeTs);
+      // The engine may not have those versions yet.
+      return false;
     }
-    boolean rests = loop.nanoTime() - known.restsUntilNanos < 0;
-    if (!known.waits || rests || host.safePoint().at(nowTs) < known.beforeTs) return false;
+    long pauseNanos = host.safePoint().isOnlyOnDemand() ? ON_DEMAND_PAUSE_NANOS : PAUSE_NANOS;
+    if (!known.waits || loop.nanoTime() - known.restsSinceNanos < pauseNanos) return false;
+    if (replica.executor().safePointTs() < known.beforeTs) return false;
     known.waits = false;
     return true;
   }
@@ -86,7 +90,7 @@ public final class GarbagePasses {
     scanned = replica;
     replica.guard().run(() -> replica.executor().scanForGarbage(() -> {
       Forgotten known = replicas.get(replica);
-      if (known != null) known.restsUntilNanos = loop.nanoTime() + PAUSE_NANOS;
+      if (known != null) known.restsSinceNanos = loop.nanoTime();
       if (scanned == replica) next();
     }));
   }

@@ -99,6 +99,9 @@ public final class RegionHost {
     public long id() { return group.id(); }
   }
 
+  /** The lists of replaced versions of all replicas may take one such part of the size of the cache. */
+  private static final int GARBAGE_PARTS = 8;
+
   final Shared shared;
   private final CacheBudget cache;
   private final Map<Loop, CacheBudget> cacheByLoop = new ConcurrentHashMap<>();
@@ -116,7 +119,8 @@ public final class RegionHost {
     this.shared = shared;
     this.cache = new CacheBudget(shared.config().versionCacheBytesMax());
     this.work = new WorkBudget(shared.config().workBytesMax());
-    this.safePoint = new SafePoint(shared.config().retentionMillis());
+    this.safePoint = new SafePoint(shared.config().retentionMillis(),
+        () -> shared.config().versionCacheBytesMax() / GARBAGE_PARTS / Math.max(1, index.count()));
   }
 
   /** Of all regions here, to be used on that loop. */

@@ -63,7 +63,7 @@ class RegionWriteTest {
   @Test
   void theBytesOfAnEntryAreThese() {
     ByteWriter out = new ByteWriter();
-    RegionWrite.encode(batch(), 1, 9, true, out);
+    RegionWrite.encode(batch(), 1, 9, KeptHistory.RETAINED, out);
     assertEquals(plain(WITH_REQUESTS), HexFormat.of().formatHex(out.toByteArray()));
     assertEquals("begin 7 9 true, requests 170: 5=OK 6= 4=null, " + EFFECTS.substring(16), read(WITH_REQUESTS));
   }
@@ -74,7 +74,7 @@ class RegionWriteTest {
   @Test
   void anEntryOfALaterEpochSaysSo() {
     ByteWriter out = new ByteWriter();
-    RegionWrite.encode(batch(), 300, 9, true, out);
+    RegionWrite.encode(batch(), 300, 9, KeptHistory.RETAINED, out);
     String hex = HexFormat.of().formatHex(out.toByteArray());
     assertEquals("03ac02" + plain(WITH_REQUESTS).substring(2), hex);
     assertEquals("version 300", read(hex).split(", ")[0]);
@@ -86,7 +86,7 @@ class RegionWriteTest {
     batch.commitTs = 7;
     batch.settings = new SharedSettings(300, Bytes.of(new byte[]{1, 2}));
     ByteWriter out = new ByteWriter();
-    RegionWrite.encode(batch, 1, 9, false, out);
+    RegionWrite.encode(batch, 1, 9, KeptHistory.NOTHING, out);
     String hex = "02 0000000000000007 0000000000000009 00 00 00 06 ac02 020102";
     assertEquals(plain(hex), HexFormat.of().formatHex(out.toByteArray()));
     assertEquals("begin 7 9 false, settle 300 0102", read(hex));
@@ -182,8 +182,8 @@ class RegionWriteTest {
       }
 
       @Override
-      public void begin(long commitTs, long clockMillis, boolean keepHistory) {
-        told.add("begin " + commitTs + " " + clockMillis + " " + keepHistory);
+      public void begin(long commitTs, long clockMillis, KeptHistory kept) {
+        told.add("begin " + commitTs + " " + clockMillis + " " + (kept == KeptHistory.RETAINED));
       }
 
       @Override

@@ -17,6 +17,7 @@ import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.mvcc.HistoryCollector;
+import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.mvcc.Versioned;
 import io.vertikv.txn.region.RegionConfig;
@@ -169,7 +170,7 @@ class VersionHistoryTest {
     });
     moments.put(batch.commitTs, new TreeMap<>(now));
     ByteWriter out = new ByteWriter();
-    RegionWrite.encode(batch, 1, millis, moments.size() % 50 != 0, out);
+    RegionWrite.encode(batch, 1, millis, KeptHistory.of(moments.size() % 50 != 0, HistoryScope.NONE), out);
     return new LogEntry(index, 1, EntryKind.COMMAND, new EntryBytes(out.toBytes()));
   }
 

@@ -22,6 +22,7 @@ import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.apply.KeptHistory;
 import io.vertikv.txn.region.apply.LoadedRegion;
 import io.vertikv.txn.region.apply.RegionApplier;
 import io.vertikv.txn.region.apply.RegionWrite;
@@ -72,7 +73,7 @@ class RequestMemoryTest {
     Batch batch = new Batch(1);
     batch.requests.add(group);
     ByteWriter out = new ByteWriter();
-    RegionWrite.encode(batch, 1, clockMillis, false, out);
+    RegionWrite.encode(batch, 1, clockMillis, KeptHistory.NOTHING, out);
     EngineBatch to = new EngineBatch();
     applier.apply(List.of(new LogEntry(++index, 1, EntryKind.COMMAND, new EntryBytes(out.toBytes()))), to);
     engine.write(to);
