@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 /**
  * One line of the command table: the only source for arity, flags, keys, ACL categories and checks, tips, documentation and metrics.
@@ -67,7 +68,9 @@ public final class CommandSpec {
     /** Carries the text of a script that may write. */
     CARRIES_SCRIPT,
     /** Replaces its keys, whatever they held, if it has no arguments but its keys and one value for each. */
-    OVERWRITES
+    OVERWRITES,
+    /** Outside of blocks and transactions, the node runs it on all slices of its range and merges their replies. */
+    AGGREGATES
   }
 
   /** What a user needs permission for, beside the command itself. */
@@ -124,6 +127,7 @@ public final class CommandSpec {
   private Wait wait;
   private BeforeSend departure;
   private Need need;
+  private ToIntFunction<Args> expectedRows = _ -> 0;
 
   private CommandSpec(String name, int arity, Keys keys, Handler handler, KeyUse use) {
     this.name = name;
@@ -153,6 +157,7 @@ public final class CommandSpec {
     wait = original.wait;
     departure = original.departure;
     need = original.need;
+    expectedRows = original.expectedRows;
   }
 
   private CommandSpec changed(Consumer<CommandSpec> change) {
@@ -250,6 +255,9 @@ public final class CommandSpec {
   public CommandSpec over(Scope wider) {
     return changed(copy -> copy.scope = wider);
   }
+
+  /** @param rows how many rows of its range it will probably pass; must not throw */
+  public CommandSpec expectingRows(ToIntFunction<Args> rows) { return changed(copy -> copy.expectedRows = rows); }
 
   /** If it finds nothing it waits, except in a block. */
   public CommandSpec waiting(Wait how) {
@@ -360,6 +368,9 @@ public final class CommandSpec {
   public CommandSpec chosenBy(Args args) {
     return subcommands.stream().filter(each -> args.count() > 1 && args.is(1, each.name)).findFirst().orElse(this);
   }
+
+  /** How many rows of its range it will probably pass; 0: not known. */
+  public int expectedRows(Args args) { return expectedRows.applyAsInt(args); }
 
   /** Null: it never waits. */
   public Wait waits() { return wait; }

@@ -198,6 +198,12 @@ public final class FrontLoop {
     turn.submitted();
   }
 
+  /** See {@link RegionGateway#submitWalk}. */
+  public void submitWalk(RegionOperation operation) {
+    gateway.submitWalk(operation);
+    turn.submitted();
+  }
+
   /** See {@link RegionGateway#readNow}. */
   public boolean readNow(DirectRead read) { return gateway.readNow(read); }
 

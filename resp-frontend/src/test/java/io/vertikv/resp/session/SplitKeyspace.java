@@ -43,6 +43,7 @@ public final class SplitKeyspace implements RegionGateway {
   private final RouteCache routes = new RouteCache();
   private final List<Region> regions = new ArrayList<>();
   private final List<RegionOperation> waiting = new ArrayList<>();
+  private final List<RegionOperation> toWalk = new ArrayList<>();
   /** Null: nobody runs operations over several regions. */
   private CrossRegionExecutor wide;
   private RegionFailure failing;
@@ -112,6 +113,12 @@ public final class SplitKeyspace implements RegionGateway {
   public void submit(RegionOperation operation) { waiting.add(operation); }
 
   @Override
+  public void submitWalk(RegionOperation operation) {
+    toWalk.add(operation);
+    submit(operation);
+  }
+
+  @Override
   public void flush() {
     List<RegionOperation> together = List.copyOf(waiting);
     waiting.clear();
@@ -137,7 +144,7 @@ public final class SplitKeyspace implements RegionGateway {
       if (!its.contains(of(key))) its.add(of(key));
     });
     if (its.isEmpty()) throw new AssertionError(operation + " says nothing about where it runs");
-    if (its.size() > 1 && operation instanceof WalkingOperation walker && walker.walks()) {
+    if ((toWalk.remove(operation) || its.size() > 1) && operation instanceof WalkingOperation walker && walker.walks()) {
       walk(walker);
       return;
     }

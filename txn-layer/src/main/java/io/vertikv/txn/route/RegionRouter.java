@@ -125,6 +125,15 @@ public final class RegionRouter implements RegionGateway {
   }
 
   @Override
+  public void submitWalk(RegionOperation operation) {
+    adopt();
+    PendingOperation pending = environment.intake().take(operation);
+    if (pending == null) return;
+    pending.spreads = true;
+    place(pending);
+  }
+
+  @Override
   public boolean readNow(DirectRead read) {
     if (map != cache.map()) return false;
     RoutedGateway owner = sole != null ? sole : owner(read.key());

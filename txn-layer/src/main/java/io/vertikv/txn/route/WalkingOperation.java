@@ -8,7 +8,7 @@ public interface WalkingOperation extends RegionOperation {
   boolean walks();
 
   /**
-   * Asks one region after the other, by operations that stand in no lane.
+   * Asks the regions, by operations that stand in no lane.
    *
    * @param over told once, never within this call: it has its outcome, or has found that it has to be run as a whole after all
    */

@@ -110,9 +110,8 @@ final class CommandGenerator {
   }
 
   private void value(Argument argument, List<String> into) {
-    String word = words.word(name, argument);
-    if (COUNTS.contains(argument.name())) announced = Integer.parseInt(word);
-    into.add(word);
+    into.addAll(words.words(name, argument));
+    if (COUNTS.contains(argument.name())) announced = Integer.parseInt(into.getLast());
   }
 
   private int times(Argument argument) {

@@ -71,6 +71,8 @@ final class WordGenerator {
       entry("serialized-value", draw -> draw.oneOf(PAYLOADS)),
       entry("from", draw -> draw.oneOf("", "a", "k1", "k2", "z")),
       entry("to", draw -> draw.oneOf("", "a", "k2", "k3", "z")),
+      entry("operand", draw -> draw.oneOf("NUMBER", "NUMBER", "KEY", "VALUE", "VALUE.0")),
+      entry("filter", WordGenerator::filter),
       entry("slot", draw -> draw.oneOf("15495", "3300", "0", "16383", "16384", "-1", "x")),
       entry("protover", draw -> draw.oneOf("2", "3", "3", "4", "x")),
       entry("username", draw -> "default"), entry("password", draw -> draw.oneOf("secret", "")),
@@ -181,8 +183,20 @@ final class WordGenerator {
     return NAMED.containsKey(argument.name()) || SPECIAL.containsKey(command + ' ' + argument.name());
   }
 
-  String word(String command, Argument argument) {
+  private String word(String command, Argument argument) {
     return SPECIAL.getOrDefault(command + ' ' + argument.name(), NAMED.get(argument.name())).apply(this);
+  }
+
+  /** Most arguments are one word. */
+  List<String> words(String command, Argument argument) {
+    String word = word(command, argument);
+    return argument.name().equals("filter") ? List.of(word.split(" ")) : List.of(word);
+  }
+
+  private String filter() {
+    if (chance(0.3)) return chance(0.3) ? "NOT " + filter() : oneOf("AND 2 ", "OR 2 ") + filter() + " " + filter();
+    return oneOf("NUMBER %s INT 50", "NUMBER %s FLOAT 3.25", "KEY %s TEXT s", "VALUE %s BYTES abc", "VALUE.0 %s NULL")
+        .formatted(oneOf("EQ", "NE", "LT", "LE", "GT", "GE", "PREFIX"));
   }
 
   String nonsense() { return oneOf(NONSENSE); }

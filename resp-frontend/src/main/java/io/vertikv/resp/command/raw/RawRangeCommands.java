@@ -5,7 +5,6 @@ import static io.vertikv.resp.command.CommandSpec.Group.RAW;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.Keys;
-import io.vertikv.resp.command.Parse;
 import io.vertikv.resp.command.Scope;
 import io.vertikv.resp.command.ValueReplies;
 import io.vertikv.resp.rdb.Crc64;
@@ -16,6 +15,7 @@ import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.raw.RawRemoval;
 import io.vertikv.resp.type.raw.RawScan;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
@@ -28,23 +28,29 @@ import java.util.function.IntConsumer;
  * next {@code to}, null when that was all. So one command never stands in the way of others for long, however much there is.
  */
 public final class RawRangeCommands {
-  private static final int COUNT = 100;
-  /** The most that one reply looks at, whatever COUNT says. */
-  private static final int COUNT_MAX = 10_000;
+  /** The {@linkplain RowQuery#work work} after which a page ends, however few of its rows were wanted. */
+  static final int PAGE_WORK_MAX = 16_000;
   /** Bytes of keys and values after which a reply ends. */
   private static final int BYTES_MAX = 1 << 20;
 
   public static final List<CommandSpec> TABLE = List.of(
       CommandSpec.read("RAW.SCAN", -3, new RangeKeys(), RawRangeCommands::scan).over(Scope.RANGE)
-          .syntax("from to [COUNT count] [REV]")
-          .doc(RAW, RawCommands.SINCE, "O(N) with N keys returned",
+          .needing(Feature.PUSH_DOWN, args -> ScanOptions.has(args, "KEYSONLY") || ScanOptions.has(args, "WHERE"))
+          .expectingRows(RawRangeCommands::rowsOfScan).syntax("from to [COUNT count] [REV] [KEYSONLY] [WHERE filter]")
+          .doc(RAW, RawCommands.SINCE, "O(N) with N keys examined",
               "Returns the next start key, and keys with their values, in ascending or descending order."),
+      CommandSpec.read("RAW.AGGREGATE", -4, new RangeKeys(), Aggregation::slice).over(Scope.RANGE)
+          .with(CommandSpec.Trait.AGGREGATES).needing(Feature.PUSH_DOWN, args -> true)
+          .expectingRows(args -> PAGE_WORK_MAX + 1)
+          .syntax("from to <COUNT | SUM operand | MIN operand | MAX operand>... [WHERE filter]")
+          .doc(RAW, RawCommands.SINCE, "O(N) with N keys examined",
+              "Returns the next start key, and the count, sums, minima and maxima of the keys that match a filter."),
       CommandSpec.read("RAW.CHECKSUM", 3, new RangeKeys(), RawRangeCommands::checksum).over(Scope.RANGE)
-          .syntax("from to")
+          .expectingRows(args -> ScanOptions.COUNT_MAX + 1).syntax("from to")
           .doc(RAW, RawCommands.SINCE, "O(N) with N keys examined",
               "Returns the next start key, and the checksum (combine by XOR), number and size of the keys and values."),
       CommandSpec.write("RAW.DELRANGE", 3, new RangeKeys(), RawRangeCommands::delete).over(Scope.RANGE)
-          .syntax("from to").alone()
+          .expectingRows(args -> RawRemoval.KEYS_MAX + 1).syntax("from to").alone()
           .doc(RAW, RawCommands.SINCE, "O(1)",
               "Removes all raw keys of a range, region by region. Returns the next start key."));
 
@@ -62,39 +68,43 @@ public final class RawRangeCommands {
     }
   }
 
-  private static boolean isBackwards(Args args) {
-    for (int i = 3; i < args.count(); i++) if (args.is(i, "REV")) return true;
-    return false;
+  private static boolean isBackwards(Args args) { return args.is(0, "RAW.SCAN") && ScanOptions.has(args, "REV"); }
+
+  /** One more than a page has, because the reply names the next key. */
+  private static int rowsOfScan(Args args) {
+    try {
+      return 1 + (ScanOptions.has(args, "WHERE") ? PAGE_WORK_MAX : ScanOptions.of(args).count());
+    } catch (CommandError wrong) {
+      // The command answers with this error when it runs, and reads nothing.
+      return 0;
+    }
   }
 
   private static RespReply scan(Tx tx, Args args) {
-    int count = count(args);
-    boolean backwards = isBackwards(args);
+    ScanOptions options = ScanOptions.of(args);
     List<RespReply> found = new ArrayList<>();
+    int keys = 0;
     long bytes = 0;
     byte[] last = null;
     try (RawScan scan = RawScan.of(tx, args.bytes(1), args.bytes(2),
-        backwards ? Direction.BACKWARD : Direction.FORWARD)) {
+        options.backwards() ? Direction.BACKWARD : Direction.FORWARD)) {
+      RowQuery row = new RowQuery(tx, scan, options.filter(), 0);
       while (scan.next()) {
-        byte[] key = scan.key();
-        if (found.size() >= 2 * count || bytes > BYTES_MAX) return page(backwards ? last : key, RespReply.array(found));
-        found.add(RespReply.bulk(key));
+        if (keys == options.count() || bytes > BYTES_MAX || row.work() >= PAGE_WORK_MAX) {
+          return page(options.backwards() ? last : scan.key(), RespReply.array(found));
+        }
+        boolean wanted = row.accept();
+        last = row.key();
+        if (!wanted) continue;
+        keys++;
+        found.add(RespReply.bulk(last));
+        bytes += last.length;
+        if (options.keysOnly()) continue;
         found.add(ValueReplies.bulk(scan.value()));
-        bytes += key.length + scan.value().length();
-        last = key;
+        bytes += scan.value().length();
       }
       return page(scan.beyond(), RespReply.array(found));
     }
-  }
-
-  private static int count(Args args) {
-    int count = COUNT;
-    for (int i = 3; i < args.count(); i++) {
-      if (args.is(i, "REV")) continue;
-      if (!args.is(i, "COUNT") || ++i == args.count()) throw CommandError.SYNTAX;
-      count = (int) Math.min(COUNT_MAX, Parse.atLeastOne(args, i, Parse.MUST_BE_POSITIVE));
-    }
-    return count;
   }
 
   private static RespReply page(byte[] next, RespReply... more) {
@@ -111,7 +121,7 @@ public final class RawRangeCommands {
     try (RawScan scan = RawScan.of(tx, args.bytes(1), args.bytes(2), Direction.FORWARD)) {
       while (scan.next()) {
         byte[] key = scan.key();
-        if (keys >= COUNT_MAX || bytes > BYTES_MAX) return sums(key, sum, keys, bytes);
+        if (keys >= ScanOptions.COUNT_MAX || bytes > BYTES_MAX) return sums(key, sum, keys, bytes);
         Slice value = scan.value();
         byte[] both = new ByteWriter(4 + key.length + value.length()).u32(key.length).raw(key)
             .raw(value.array(), value.offset(), value.length()).toByteArray();

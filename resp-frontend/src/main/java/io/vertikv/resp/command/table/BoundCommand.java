@@ -42,6 +42,7 @@ public final class BoundCommand {
   public final boolean onRange;
   /** Only for open transactions, which it makes pessimistic. */
   public final boolean locks;
+  public final boolean aggregates;
   /** Probably reads one element of a hash, set or sorted set. */
   public final boolean onElement;
   /** May read keys that it does not name, by patterns. */
@@ -82,6 +83,7 @@ public final class BoundCommand {
     onSlot = command.scope() == Scope.SLOT;
     onRange = command.scope() == Scope.RANGE;
     locks = command.is(Trait.LOCKS_KEYS);
+    aggregates = command.is(Trait.AGGREGATES);
     sorts = command.is(Trait.READS_BY_PATTERN);
     blocks = command.waits() != null;
     departure = command.departure();

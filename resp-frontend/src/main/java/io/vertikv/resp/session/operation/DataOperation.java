@@ -113,16 +113,23 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
   public boolean mayRunLong() { return run.mayRunLong(); }
 
   @Override
+  public int expectedRows() { return route.command.expectedRows(run.args()); }
+
+  @Override
   public boolean mayCloseRegions() {
     return (atOnce || route.settles || route.command.runsScript())
         && route.mayCloseRegions(session.frontEnd().databases().settles());
   }
 
   @Override
-  public boolean walks() { return !atOnce && KeyspaceWalk.serves(route); }
+  public boolean walks() { return route.aggregates || !atOnce && KeyspaceWalk.serves(route); }
 
   @Override
   public void walk(Runnable over) {
+    if (route.aggregates) {
+      ParallelAggregate.start(session, run, over);
+      return;
+    }
     KeyspaceWalk.start(session, run, () -> {
       atOnce = run.reply().equals(ShareRun.ONLY_AT_ONCE);
       over.run();

@@ -45,6 +45,10 @@ final class ShareRun extends RegionVisit {
   @Override
   public Mode mode() { return command.mode(); }
 
+  /** Slices of aggregates may keep every worker busy, so they stay off those that read cold keys. */
+  @Override
+  public boolean mayRunLong() { return command.route().aggregates; }
+
   @Override
   public void keys(Databases databases, Consumer<byte[]> each) { each.accept(from()); }
 

@@ -4,12 +4,16 @@ import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.RawKeys;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import java.util.Arrays;
 
-/** Goes through the raw keys of a range, as far as they are in this region. Close it. */
+/**
+ * Goes through the raw keys of a range, as far as they are in this region. It ends early among many expired keys, and
+ * before a long run of deleted ones, unless that is where it begins. Close it.
+ */
 public final class RawScan implements AutoCloseable {
   /** A scan ends after so many keys that wait for the sweep. */
   private static final int EXPIRED_MAX = 2_000;
@@ -17,15 +21,20 @@ public final class RawScan implements AutoCloseable {
   private final Tx tx;
   private final KeyRange range;
   private final Direction direction;
-  private final Cursor cursor;
+  /** Null: not open. */
+  private Cursor cursor;
+  /** Where the last key is stored that was passed, living or expired; null: none was. */
+  private byte[] place;
   private Header header;
   private int expired;
+  /** The cursor steps over any number of deleted keys, so it serves for one key only. */
+  private boolean patient;
+  private boolean endedEarly;
 
   private RawScan(Tx tx, KeyRange range, Direction direction) {
     this.tx = tx;
     this.range = range;
     this.direction = direction;
-    this.cursor = tx.scan(range, direction);
   }
 
   /** From one key to before another, which is empty for all that is behind; backwards begins at the end. */
@@ -47,26 +56,61 @@ public final class RawScan implements AutoCloseable {
     if (!tx.region().range().contains(place)) tx.get(place);
   }
 
-  /** To the next living key; false when there is none left here, or many expired ones were passed. */
+  /** To the next living key; false when there is none left here, or the scan has ended early. */
   public boolean next() {
-    while (cursor.next()) {
-      if (!RawKeys.isValue(cursor.key())) continue;
+    while (step()) {
+      byte[] stored = cursor.key();
+      if (!RawKeys.isValue(stored)) continue;
+      place = stored;
       header = Header.decode(cursor.value());
+      if (patient) reopen(false);
       if (!header.expiredAt(tx.nowMillis())) return true;
-      if (++expired == EXPIRED_MAX) return false;
+      endedEarly = ++expired == EXPIRED_MAX;
     }
     return false;
   }
 
-  public byte[] key() { return RawKeys.keyOf(cursor.key()); }
+  private boolean step() {
+    if (endedEarly) return false;
+    try {
+      if (cursor == null) cursor = open();
+      return cursor.next();
+    } catch (NotInMemory slow) {
+      if (slow != NotInMemory.TOMBSTONES || place == null && (patient || !tx.execution().hasTime())) throw slow;
+      // The engine cannot say where it gave up, so a scan that has no key to go on from must get through.
+      endedEarly = place != null;
+      reopen(true);
+      return step();
+    }
+  }
+
+  private void reopen(boolean patiently) {
+    close();
+    patient = patiently;
+  }
+
+  private Cursor open() {
+    KeyRange rest = place == null
+        ? range
+        : direction == Direction.FORWARD ? new KeyRange(after(place), range.end()) : new KeyRange(range.start(), place);
+    return patient || direction == Direction.BACKWARD ? tx.scan(rest, direction) : tx.region().scanBounded(rest);
+  }
+
+  private static byte[] after(byte[] key) { return Arrays.copyOf(key, key.length + 1); }
+
+  public byte[] key() { return RawKeys.keyOf(place); }
+
+  /** About the bytes of the key and its value, without decoding either. */
+  public int storedBytes() { return place.length + header.bodyLength(); }
 
   public Slice value() { return RawEntry.valueOf(header); }
 
   /** Where the range goes on once {@link #next} has said false: its next part begins there, or backwards ends before; null: it does not. */
   public byte[] beyond() {
+    if (!endedEarly) return beyond(tx, range, direction);
+    if (direction == Direction.FORWARD) return after(key());
     // The empty key, which is the first, would stand for the end of all keys.
-    if (expired == EXPIRED_MAX) return key().length == 0 ? null : key();
-    return beyond(tx, range, direction);
+    return key().length == 0 ? null : key();
   }
 
   private static byte[] beyond(Tx tx, KeyRange range, Direction direction) {
@@ -79,5 +123,8 @@ public final class RawScan implements AutoCloseable {
   }
 
   @Override
-  public void close() { cursor.close(); }
+  public void close() {
+    if (cursor != null) cursor.close();
+    cursor = null;
+  }
 }

@@ -641,4 +641,30 @@ class KeyspaceWalkTest {
     assertEquals(List.of(), rawKeys("", random, places));
     for (String key : keys) assertEquals(wanted.contains(key) ? "$-1\r\n" : "$1\r\nv\r\n", ask("RAW.GET " + key));
   }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 5, 30})
+  void anAggregateCountsEachKeyOnceWhateverTheNodeKnowsOfTheRegions(int splits) {
+    Random random = new Random(splits);
+    for (int i = 100; i < 200; i++) ask("RAW.SET k" + i + " " + i);
+    for (int i = 0; i < splits; i++) {
+      if (i < splits / 2) regions.split(place("k" + random.nextInt(100, 200)));
+      else regions.splitSecretly(place("k" + random.nextInt(100, 200)));
+    }
+    regions.interruptAfter(1, () -> regions.splitSecretly(place("k177")));
+    assertEquals(List.of(":80", "11960", "INT", "110", "BYTES", "k189"),
+        bulks(ask("RAW.AGGREGATE k110 k190 COUNT SUM NUMBER MIN NUMBER MAX KEY")));
+  }
+
+  @Test
+  void anAggregateGoesThroughALargeRegionInSlicesAndFailsIfOneDoes() {
+    for (int i = 0; i < 300; i++) ask("RAW.SET k" + i + " " + "v".repeat(50_000));
+    int before = regions.asked();
+    assertEquals("*2\r\n$-1\r\n:300\r\n", ask("RAW.AGGREGATE a z COUNT"));
+    assertEquals(3, regions.asked() - before);
+    assertTrue(ask("RAW.SCAN a z WHERE VALUE EQ TEXT x").matches("(?s)\\*2\r\n\\$\\d\r\nk\\d+\r\n\\*0\r\n"),
+        "rows that are not wanted end a page too");
+    regions.failAfter(1, new RegionFailure.NotLeader(0));
+    assertTrue(ask("RAW.AGGREGATE a z COUNT").startsWith("-TRYAGAIN"));
+  }
 }

@@ -18,6 +18,9 @@ final class RocksCursor implements EngineCursor {
     BEFORE_FIRST, AT_ENTRY, NOWHERE, CLOSED
   }
 
+  private static final int SCRATCH_BYTES = 256;
+  private static final int SCRATCH_BYTES_MAX = 4096;
+
   private final RocksReads reads;
   private final Family family;
   private final KeyRange range;
@@ -25,6 +28,8 @@ final class RocksCursor implements EngineCursor {
   private final Gate gate;
   private final BoundedIterator bounded;
   private final RocksIterator iterator;
+  /** Copying an entry through this array is faster than letting native code allocate one. */
+  private byte[] scratch = new byte[SCRATCH_BYTES];
   private Place place = Place.BEFORE_FIRST;
   private boolean cameBackwards;
   private boolean failed;
@@ -86,7 +91,7 @@ final class RocksCursor implements EngineCursor {
   @Override
   public byte[] key() {
     requireEntry();
-    byte[] given = key == null ? iterator.key() : key;
+    byte[] given = key == null ? readKey() : key;
     key = null;
     passed = given;
     return given;
@@ -95,7 +100,18 @@ final class RocksCursor implements EngineCursor {
   @Override
   public byte[] value() {
     requireEntry();
-    return iterator.value();
+    int length = iterator.value(scratch);
+    return length <= scratch.length ? Arrays.copyOf(scratch, length) : outgrown(iterator.value());
+  }
+
+  private byte[] readKey() {
+    int length = iterator.key(scratch);
+    return length <= scratch.length ? Arrays.copyOf(scratch, length) : outgrown(iterator.key());
+  }
+
+  private byte[] outgrown(byte[] read) {
+    if (read.length <= SCRATCH_BYTES_MAX) scratch = new byte[Math.min(2 * read.length, SCRATCH_BYTES_MAX)];
+    return read;
   }
 
   @Override
@@ -126,7 +142,7 @@ final class RocksCursor implements EngineCursor {
       return false;
     }
     if (bounded.isReusable()) {
-      key = iterator.key();
+      key = readKey();
       if (!range.contains(key)) return false;
     }
     place = Place.AT_ENTRY;

@@ -1,6 +1,7 @@
 package io.vertikv.txn.region.cache;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Direction;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
 import java.util.ArrayDeque;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -75,6 +77,21 @@ public final class PendingIndex {
     return found;
   }
 
+  /**
+   * The pending row of the range that comes first in this direction, or null. Call {@link #sort} before, with a range
+   * that contains this one.
+   */
+  public KeyState first(KeyRange range, Direction direction) {
+    while (true) {
+      Map.Entry<byte[], KeyState> row = direction == Direction.FORWARD
+          ? sorted.ceilingEntry(range.start())
+          : range.unbounded() ? sorted.lastEntry() : sorted.lowerEntry(range.end());
+      if (row == null || !range.contains(row.getKey())) return null;
+      if (row.getValue().isPending()) return row.getValue();
+      sorted.remove(row.getKey());
+    }
+  }
+
   /** True when {@link #in} would keep the loop for long. */
   public boolean hasManyUnsorted(KeyRange range) {
     if (unsorted <= SORTED_AT_ONCE) return false;
@@ -95,8 +112,8 @@ public final class PendingIndex {
     for (KeyState state : open) if (state.isPending()) each.accept(state);
   }
 
-  /** Those of the range, and the oldest of the others, so that many scans do not all go through a long list. */
-  private void sort(KeyRange range) {
+  /** Sorts in the rows of the range, and the oldest of the others, so that many scans do not all go through a long list. */
+  public void sort(KeyRange range) {
     if (unsorted == 0) return;
     int others = SORTED_AT_ONCE;
     for (Unsorted batch : ended) others = sort(batch.rows, range, others);

@@ -38,6 +38,7 @@ import io.vertikv.txn.region.batch.KeyState.Knowledge;
 import io.vertikv.txn.region.batch.RecentDeletes;
 import io.vertikv.txn.region.cache.KeyTable;
 import io.vertikv.txn.region.cache.PendingIndex;
+import io.vertikv.txn.region.cache.ReadingCursor;
 import io.vertikv.txn.region.cache.RowCache;
 import io.vertikv.txn.region.cache.UnappliedBatches;
 import io.vertikv.txn.region.lock.EndedTransactions;
@@ -118,6 +119,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   private final ClusterVersion version;
   private final LockTable locks;
   private final RecentDeletes deletes = new RecentDeletes();
+  private final ScanDependencies scanDependencies = new ScanDependencies();
   /** From {@link #undoCount} on they hold nothing. */
   private final ArrayList<Undo> undo = new ArrayList<>();
   private int undoCount;
@@ -671,6 +673,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   @Override
   public Cursor scan(KeyRange wanted, Direction direction) {
     KeyRange range = bounds.range().intersect(wanted);
+    if (onlyReads) return scanOfRead(range, direction);
     locks.pass(range);
     needEngine();
     if (scannedMax != Long.MAX_VALUE && index.hasManyUnsorted(range)) takeTime();
@@ -681,6 +684,28 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     Cursor below = counted(new MvccCursor(engine, range, direction, ReadTier.MEMORY));
     if (entries.isEmpty()) return below;
     return new OverlayCursor(direction == Direction.FORWARD ? entries : entries.reversed(), below, direction);
+  }
+
+  /** R2 and R6 apply to the part of the range that the scan reaches. */
+  private Cursor scanOfRead(KeyRange range, Direction direction) {
+    if (index.hasManyUnsorted(range)) takeTime();
+    index.sort(range);
+    return counted(new ReadingCursor(index, range, direction, new MvccCursor(engine, range, direction, ReadTier.MEMORY),
+        scanDependencies));
+  }
+
+  private final class ScanDependencies implements ReadingCursor.Dependencies {
+    @Override
+    public void on(KeyState pending) {
+      if (++scanned > scannedMax) takeTime();
+      gateOnWriter(pending);
+    }
+
+    @Override
+    public boolean wantsRanges() { return locks.isAboutToBeCleared() || !locks.isIdle(); }
+
+    @Override
+    public void on(KeyRange passed) { locks.pass(passed); }
   }
 
   private Cursor counted(Cursor cursor) {
