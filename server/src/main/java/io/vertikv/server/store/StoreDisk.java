@@ -90,6 +90,7 @@ public final class StoreDisk implements StoreStorage {
 
   private final NodeContext context;
   private final RocksEngine engine;
+  private final LogDevice device;
   private final SegmentedLog log;
   private final SnapshotStore snapshots;
   private final Map<Loop, ApplyWorker> applies = new ConcurrentHashMap<>();
@@ -116,7 +117,7 @@ public final class StoreDisk implements StoreStorage {
   private volatile long lastFreeBytes;
   private volatile boolean roomToFlush = true;
 
-  private StoreDisk(NodeContext context, StoreVolume volume, RocksEngine engine, SegmentedLog log,
+  private StoreDisk(NodeContext context, StoreVolume volume, RocksEngine engine, LogDevice device, SegmentedLog log,
       SnapshotStore snapshots, DiskReserve reserve) {
     this.volume = volume;
     this.reserve = reserve;
@@ -124,6 +125,7 @@ public final class StoreDisk implements StoreStorage {
     this.watch = new DiskWatch(context.config().storage().freeBytesMin(), () -> writer.spaceLow());
     this.context = context;
     this.engine = engine;
+    this.device = device;
     this.log = log;
     int threads = Math.max(WORKERS_MIN, context.config().server().eventLoops());
     this.workers = Executors.newFixedThreadPool(threads, Thread.ofPlatform().daemon().name("worker-", 0)
@@ -144,6 +146,7 @@ public final class StoreDisk implements StoreStorage {
       // On a disk that is full already the log may have half of what is left.
       LogDevice device = volume.log(data.resolve(LOG_FOLDER),
           Math.min(lowBytes, volume.freeBytes(data) / LOG_FREE_PART));
+      undo.push(() -> close(device));
       SegmentedLog log = SegmentedLog.open(device, ModuleConfigs.log(context.config()));
       undo.push(log::closeFiles);
       refuseDamage(log.recovery(), device, lost);
@@ -153,7 +156,7 @@ public final class StoreDisk implements StoreStorage {
       SnapshotStore snapshots = new SnapshotStore(DiskSnapshots.open(data.resolve(SNAPSHOT_FOLDER)));
       refuseBroken(SnapshotRecovery.run(engine, snapshots), lost);
       undo.clear();
-      return new StoreDisk(context, volume, engine, log, snapshots, reserve);
+      return new StoreDisk(context, volume, engine, device, log, snapshots, reserve);
     } catch (CorruptLog damage) {
       throw lost.refused("the Raft log is damaged: " + damage.getMessage(), damage);
     } catch (EngineFailure failure) {
@@ -479,6 +482,16 @@ public final class StoreDisk implements StoreStorage {
     } finally {
       // A writer that ends in order has closed them.
       log.closeFiles();
+      close(device);
+    }
+  }
+
+  /** Nothing but spare segments depends on it. */
+  private static void close(LogDevice device) {
+    try {
+      device.close();
+    } catch (IOException failure) {
+      LOG.warn("the log's folder was not closed in order", failure);
     }
   }
 

@@ -11,7 +11,8 @@ public interface StoreVolume {
   StoreVolume FILES = new StoreVolume() {
     @Override
     public LogDevice log(Path folder, long freeBytesMin) throws IOException {
-      return FileLogDevice.open(folder, freeBytesMin);
+      return FileLogDevice.open(folder, freeBytesMin,
+          task -> Thread.ofPlatform().daemon().name("log-spares").start(task));
     }
 
     @Override

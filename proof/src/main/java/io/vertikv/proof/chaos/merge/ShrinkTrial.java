@@ -97,11 +97,10 @@ final class ShrinkTrial {
     return problems;
   }
 
-  /** The defaults would take an hour, and make only a few regions of this much data. */
+  /** The defaults would make only a few regions of this much data, and wait an hour before they merge them. */
   private void configure() throws IOException, InterruptedException {
     long splitBytes = ((long) plan.megabytes << 20) / plan.regions * 5 / 4;
-    String settings = "split-region-bytes=" + splitBytes + "&merge-region-bytes=" + splitBytes / 4
-        + "&merge-after-millis=20000&hot-load-min=" + (4 << 20) + "&resend-millis=1000&low-space-permille=0";
+    String settings = "split-region-bytes=" + splitBytes + "&merge-after-millis=20000";
     placement.change("config?" + settings);
     out.println("settings: " + settings.replace("&", ", "));
   }
@@ -115,9 +114,12 @@ final class ShrinkTrial {
     boolean merged = false;
     for (int before = regionsAtFirst; System.nanoTime() - untilNanos < 0; Thread.sleep(LOOK_MILLIS)) {
       long waitMillis = writers.takeLongestMillis();
+      long lookedMillis = System.currentTimeMillis();
       boolean merges = placement.rows("operators?limit=1", "running").stream()
           .anyMatch(operator -> operator.getString("kind").equals("merge"));
       int regions = placement.regions().size();
+      if (waitMillis >= plan.waitMillisMax)
+        out.printf(Locale.ROOT, "a write waited for %d ms, until shortly before %tT.%<tL%n", waitMillis, lookedMillis);
       longestMillis = Math.max(longestMillis, waitMillis);
       longestOfLine = Math.max(longestOfLine, waitMillis);
       if (merges || merged || regions < before) longestInMergesMillis = Math.max(longestInMergesMillis, waitMillis);

@@ -12,38 +12,64 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Segments as files of one folder, {@code 000000000000002a.log}. A new one is filled with zeros first: syncing a write
  * into blocks that were written before costs half of what it costs to extend a file, since no metadata goes with it. A
  * deleted one becomes a {@code .spare}, up to a few, and the next segment of that size takes its place without filling; so
  * does one that was made ahead, to be sure of the space.
+ *
+ * <p>Filling or deleting a file takes tens of milliseconds, and all writes of the store wait for the log's writer. So spares are made
+ * and deleted in the background, unless the disk is nearly full: then the writer must know at once what there is room for.
  */
 public final class FileLogDevice implements LogDevice {
+  private static final Logger LOG = LoggerFactory.getLogger(FileLogDevice.class);
   private static final String SEGMENT = ".log";
   private static final String SPARE = ".spare";
   private static final int SPARES_MAX = 2;
   /** A spare that was made ahead has no segment's number. */
   private static final long RESERVE = -1;
   private static final int FILL_BYTES = 1 << 20;
+  /** A sync of the log waits for no more zeros than this. */
+  private static final int FILL_SYNC_BYTES = 4 * FILL_BYTES;
+  /** The disk is nearly full unless it has room for so many segments above what must stay free. */
+  private static final int AMPLE_SEGMENTS = 4;
 
   private final Path folder;
   private final long freeBytesMin;
   private final ArrayDeque<Path> spares = new ArrayDeque<>();
 
-  private FileLogDevice(Path folder, long freeBytesMin) {
+  private final Executor background;
+  /** The last of the tasks in the background, which run in order. */
+  private CompletableFuture<Void> lastTask = CompletableFuture.completedFuture(null);
+  /** The task that fills the spare made ahead. */
+  private CompletableFuture<Void> filling = lastTask;
+
+  private FileLogDevice(Path folder, long freeBytesMin, Executor background) {
     this.folder = folder;
     this.freeBytesMin = freeBytesMin;
+    this.background = background;
+  }
+
+  /** A device that does everything on the calling thread. */
+  public static FileLogDevice open(Path folder, long freeBytesMin) throws IOException {
+    return open(folder, freeBytesMin, Runnable::run);
   }
 
   /**
    * @param freeBytesMin a new segment must leave this much of the disk free, for RocksDB to compact and to delete with
+   * @param background   makes and deletes spares, one at a time, until {@link #close}; a later call throws what fails there
    */
-  public static FileLogDevice open(Path folder, long freeBytesMin) throws IOException {
+  public static FileLogDevice open(Path folder, long freeBytesMin, Executor background) throws IOException {
     Files.createDirectories(folder);
-    FileLogDevice device = new FileLogDevice(folder, freeBytesMin);
-    for (Path spare : device.files(SPARE)) device.keep(spare);
+    FileLogDevice device = new FileLogDevice(folder, freeBytesMin, background);
+    for (Path spare : device.files(SPARE)) device.keep(spare, Files.size(spare));
     return device;
   }
 
@@ -63,29 +89,55 @@ public final class FileLogDevice implements LogDevice {
   @Override
   public LogFile create(long sequence, long capacity) throws IOException {
     Path target = path(sequence, SEGMENT);
-    for (Path spare : spares) {
-      if (Files.size(spare) != capacity) continue;
-      spares.remove(spare);
-      Files.move(spare, target, StandardCopyOption.ATOMIC_MOVE);
-      return open(sequence);
+    Path spare = spareOf(capacity);
+    if (spare == null) {
+      makeRoom(capacity);
+      return filled(target, capacity);
     }
-    return filled(target, capacity);
+    spares.remove(spare);
+    Files.move(spare, target, StandardCopyOption.ATOMIC_MOVE);
+    return open(sequence);
   }
 
   @Override
   public void reserve(long capacity) throws IOException {
-    for (Path spare : spares) if (Files.size(spare) == capacity) return;
+    if (spareOf(capacity) != null) return;
     Path reserve = path(RESERVE, SPARE);
-    filled(reserve, capacity).close();
     spares.remove(reserve);
-    keep(reserve);
+    if (hasAmpleRoom(capacity)) {
+      filling = inBackground(() -> fillAhead(reserve, capacity));
+    } else {
+      await(lastTask);
+      Files.deleteIfExists(reserve);
+      makeRoom(capacity);
+      filled(reserve, capacity).close();
+    }
+    keep(reserve, capacity);
+  }
+
+  private void fillAhead(Path reserve, long capacity) throws IOException {
+    try {
+      filled(reserve, capacity).close();
+    } catch (NoSpace full) {
+      // Another program has taken the room meanwhile. The next segment is then refused when it is created.
+      LOG.warn("no spare log segment was made: {}", full.getMessage());
+    }
+  }
+
+  /** Null: there is none of this size. */
+  private Path spareOf(long capacity) throws IOException {
+    for (Path spare : spares) {
+      if (sequence(spare) == RESERVE) await(filling);
+      if (Files.exists(spare) && Files.size(spare) == capacity) return spare;
+    }
+    return null;
   }
 
   @Override
   public void delete(long sequence) throws IOException {
     Path spare = path(sequence, SPARE);
     Files.move(path(sequence, SEGMENT), spare, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    keep(spare);
+    keep(spare, Files.size(spare));
   }
 
   @Override
@@ -95,14 +147,26 @@ public final class FileLogDevice implements LogDevice {
     }
   }
 
+  /** Waits for the tasks in the background. */
   @Override
-  public void close() { spares.clear(); }
+  public void close() throws IOException {
+    spares.clear();
+    await(lastTask);
+  }
 
+  private boolean hasAmpleRoom(long capacity) throws IOException {
+    return freeBytes() - AMPLE_SEGMENTS * capacity >= freeBytesMin;
+  }
+
+  private void makeRoom(long capacity) throws IOException {
+    if (freeBytes() - capacity >= freeBytesMin) return;
+    await(lastTask);
+    while (!spares.isEmpty()) Files.deleteIfExists(spares.remove());
+    if (freeBytes() - capacity < freeBytesMin) throw noSpace(capacity);
+  }
+
+  /** Any thread. */
   private LogFile filled(Path target, long capacity) throws IOException {
-    if (freeBytes() - capacity < freeBytesMin) {
-      while (!spares.isEmpty()) Files.delete(spares.remove());
-      if (freeBytes() - capacity < freeBytesMin) throw noSpace(capacity);
-    }
     FileChannel channel = FileChannel.open(target, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
         StandardOpenOption.READ, StandardOpenOption.WRITE);
     try {
@@ -110,6 +174,7 @@ public final class FileLogDevice implements LogDevice {
       for (long at = 0; at < capacity; at += zeros.position()) {
         zeros.clear().limit((int) Math.min(FILL_BYTES, capacity - at));
         writeAll(channel, zeros, at);
+        if (at > 0 && at % FILL_SYNC_BYTES == 0) channel.force(false);
       }
       channel.force(true);
       return new Opened(channel);
@@ -132,9 +197,36 @@ public final class FileLogDevice implements LogDevice {
    * The newest ones are kept: an odd size, from a batch that needed more than a segment, does not stay for long. On a disk that is
    * full one is enough, and others need the room.
    */
-  private void keep(Path spare) throws IOException {
+  private void keep(Path spare, long capacity) throws IOException {
     spares.add(spare);
-    if (spares.size() > SPARES_MAX || spares.size() > 1 && freeBytes() < freeBytesMin) Files.delete(spares.remove());
+    if (spares.size() <= 1 || spares.size() <= SPARES_MAX && freeBytes() >= freeBytesMin) return;
+    Path oldest = spares.remove();
+    inBackground(() -> Files.deleteIfExists(oldest));
+    if (!hasAmpleRoom(capacity)) await(lastTask);
+  }
+
+  private interface FileTask {
+    void run() throws IOException;
+  }
+
+  private CompletableFuture<Void> inBackground(FileTask task) throws IOException {
+    if (lastTask.isDone()) await(lastTask);
+    lastTask = lastTask.thenRunAsync(() -> {
+      try {
+        task.run();
+      } catch (IOException failure) {
+        throw new CompletionException(failure);
+      }
+    }, background);
+    return lastTask;
+  }
+
+  private static void await(CompletableFuture<Void> task) throws IOException {
+    try {
+      task.join();
+    } catch (CompletionException failed) {
+      throw new IOException("a spare segment could not be made or deleted: " + failed.getCause(), failed.getCause());
+    }
   }
 
   private List<Path> files(String suffix) throws IOException {

@@ -11,6 +11,8 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.group.HandLoop;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -49,6 +51,21 @@ class TombstoneTest {
   void aStoneOfANewerBuildIsNotMisread() {
     put(new ByteWriter(17).u8('d').u64(2).u64(6).toByteArray(), new byte[]{3});
     assertThrows(MalformedBytes.class, () -> Tombstones.read(engine));
+  }
+
+  @Test
+  void stonesThatWaitTogetherTakeOneWorker() {
+    Tombstones stones = Tombstones.read(engine);
+    List<Runnable> workers = new ArrayList<>();
+    List<Long> durable = new ArrayList<>();
+    for (long group : List.of(7L, 8L, 9L)) stones.put(new Tombstone(group, 21), workers::add, loop, () -> durable.add(group));
+    assertEquals(1, workers.size());
+    workers.removeFirst().run();
+    stones.put(new Tombstone(10, 21), workers::add, loop, () -> durable.add(10L));
+    workers.removeFirst().run();
+    loop.run();
+    assertEquals(List.of(7L, 8L, 9L, 10L), durable);
+    assertEquals(4, Tombstone.all(engine.crash(new SplittableRandom(1))).size());
   }
 
   @Test

@@ -15,8 +15,12 @@ import io.vertikv.store.raftlog.SegmentedLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,6 +105,44 @@ class FileLogDeviceTest {
       assertThrows(LogDevice.NoSpace.class, () -> device.reserve(4096));
       assertEquals(0, files(".spare"));
     }
+  }
+
+  @Test
+  void theWriterNeitherFillsNorDeletesSparesWhileTheDiskHasRoom() throws IOException {
+    ArrayDeque<Runnable> background = new ArrayDeque<>();
+    LogDevice device = FileLogDevice.open(folder, 0, background::add);
+    device.reserve(4096);
+    assertEquals(0, files(".spare"));
+    background.remove().run();
+    assertEquals(1, files(".spare"));
+    for (long sequence = 1; sequence <= 5; sequence++) device.create(sequence, 4096).close();
+    assertEquals(0, files(".spare"));
+    for (long sequence = 1; sequence <= 5; sequence++) device.delete(sequence);
+    assertEquals(List.of(), device.list());
+    assertEquals(5, files(".spare"));
+    while (!background.isEmpty()) background.remove().run();
+    assertEquals(2, files(".spare"));
+    device.close();
+  }
+
+  @Test
+  void aSegmentWaitsForTheSpareThatIsBeingFilled() throws IOException {
+    Executor late = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
+    try (LogDevice device = FileLogDevice.open(folder, 0, late)) {
+      device.reserve(4096);
+      try (LogFile file = device.create(1, 4096)) {
+        assertEquals(4096, file.capacity());
+      }
+    }
+    assertEquals(0, files(".spare"));
+  }
+
+  @Test
+  void aFailureInTheBackgroundIsThrownLater() throws IOException {
+    LogDevice device = open();
+    Files.createDirectories(folder.resolve("ffffffffffffffff.spare").resolve("in the way"));
+    device.reserve(4096);
+    assertThrows(IOException.class, () -> device.create(1, 4096));
   }
 
   @Test
