@@ -144,9 +144,10 @@ public final class TransactionHandlers {
   }
 
   private static RespReply rollBack(Session session, Args args) {
+    if (args.count() != 1 && args.count() != 3) throw spoiling(session, Errors.arity("rollback"));
     if (session.state().transaction() == null) throw Errors.NOT_OPEN;
     if (args.count() == 1) return session.dropTransaction(RespReply.OK);
-    if (args.count() != 3 || !args.is(1, "TO")) throw spoiling(session, CommandError.SYNTAX);
+    if (!args.is(1, "TO")) throw spoiling(session, CommandError.SYNTAX);
     session.state().rollBackTo(unwindTo(session, args.bytes(2)));
     return RespReply.OK;
   }
