@@ -5,6 +5,16 @@ replicas: 3
 # The first pods form the cluster. 3: each region has three replicas. 5: five. Do not change it after the install.
 founders: 3
 
+# Pods without data, behind the service NAME-gateway. With TLS, the certificate must also name NAME-gateway and *.NAME-gateways.
+gateways:
+  replicas: 0
+  resources:
+    requests:
+      cpu: 1
+      memory: 1Gi
+    limits:
+      memory: 1Gi
+
 # Name of the client service, and the start of all other names. Empty: RELEASE-vertikv, or the release's name if that contains "vertikv".
 fullnameOverride: ""
 # DNS domain of the Kubernetes cluster.

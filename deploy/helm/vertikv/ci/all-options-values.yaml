@@ -1,6 +1,7 @@
 # Every option turned on. The chart's tests render and validate it.
 replicas: 7
 founders: 5
+gateways: {replicas: 2}
 fullnameOverride: shop
 clusterDomain: example.internal
 image: {repository: registry.example/vertikv, tag: "1.0", pullPolicy: Always, pullSecrets: [registry]}

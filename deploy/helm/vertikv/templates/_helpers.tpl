@@ -32,6 +32,18 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 app.kubernetes.io/component: node
 {{- end }}
 
+{{- define "vertikv.gatewayLabels" -}}
+{{ include "vertikv.releaseLabels" . }}
+app.kubernetes.io/component: gateway
+{{- end }}
+
+{{/* Selects the nodes with data and the gateways. */}}
+{{- define "vertikv.memberSelector" -}}
+matchLabels: {{- include "vertikv.releaseLabels" . | nindent 2 }}
+matchExpressions:
+  - {key: app.kubernetes.io/component, operator: In, values: [node, gateway]}
+{{- end }}
+
 {{- define "vertikv.labels" -}}
 {{ include "vertikv.releaseLabels" . }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
@@ -93,7 +105,7 @@ securityContext:
 
 {{/* The node's settings as YAML: the chart's own, then those of `config`. */}}
 {{- define "vertikv.settings" -}}
-{{- $fixed := list "cluster" "join" "founders" "advertise" "data" "port" "admin-port" "node-port" "tls.port" "store.name"
+{{- $fixed := list "cluster" "join" "founders" "roles" "advertise" "data" "port" "admin-port" "node-port" "tls.port" "store.name"
       "store.labels" "discovery.mode" "discovery.kubernetes-service" "discovery.port" "discovery.bus-port" "server.cluster-client-offset"
       "server.requirepass" "cluster-secret" "cluster-secret-previous" -}}
 {{- range keys .Values.config -}}

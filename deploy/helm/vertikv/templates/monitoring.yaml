@@ -9,9 +9,8 @@ metadata:
   namespace: {{ quote .Release.Namespace }}
   labels: {{- merge dict $labels $monitoring.serviceMonitor.labels | toYaml | nindent 4 }}
 spec:
-  # The headless service, which also lists the pods that are not ready.
-  selector:
-    matchLabels: {{- include "vertikv.nodeLabels" . | nindent 6 }}
+  # The headless services, which also list the pods that are not ready.
+  selector: {{- include "vertikv.memberSelector" . | nindent 4 }}
   endpoints:
     - port: admin
       path: /metrics

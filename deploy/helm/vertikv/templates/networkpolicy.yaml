@@ -6,14 +6,12 @@ metadata:
   namespace: {{ quote .Release.Namespace }}
   labels: {{- include "vertikv.labels" . | nindent 4 }}
 spec:
-  podSelector:
-    matchLabels: {{- include "vertikv.nodeLabels" . | nindent 6 }}
+  podSelector: {{- include "vertikv.memberSelector" . | nindent 4 }}
   policyTypes: [Ingress]
   ingress:
     - ports: [{port: 16379}, {port: 17379}, {port: 18379}]
       from:
-        - podSelector:
-            matchLabels: {{- include "vertikv.nodeLabels" . | nindent 14 }}
+        - podSelector: {{- include "vertikv.memberSelector" . | nindent 12 }}
     # The release's own Jobs and its test.
     - ports: [{port: 6379}, {port: 11379}, {port: 9379}]
       from:

@@ -44,3 +44,37 @@ spec:
     - {name: node, port: 16379, targetPort: node}
     - {name: discovery, port: 17379, targetPort: discovery}
     - {name: bus, port: 18379, targetPort: bus}
+{{- if gt (int .Values.gateways.replicas) 0 }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "vertikv.name" . }}-gateway
+  namespace: {{ quote .Release.Namespace }}
+  labels: {{- include "vertikv.labels" . | nindent 4 }}
+  {{- with .Values.service.annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  type: {{ .Values.service.type }}
+  selector: {{- include "vertikv.gatewayLabels" . | nindent 4 }}
+  ports:
+    - {name: redis, port: 6379, targetPort: redis}
+    - {name: redis-cluster, port: 11379, targetPort: redis-cluster}
+---
+# Gives the gateways the DNS names by which other nodes reach them.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "vertikv.name" . }}-gateways
+  namespace: {{ quote .Release.Namespace }}
+  labels:
+    {{- include "vertikv.labels" . | nindent 4 }}
+    app.kubernetes.io/component: gateway
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {{- include "vertikv.gatewayLabels" . | nindent 4 }}
+  ports:
+    - {name: admin, port: 9379, targetPort: admin}
+{{- end }}

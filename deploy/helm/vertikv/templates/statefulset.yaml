@@ -2,23 +2,29 @@
 {{- fail "replicas must be at least founders, which is the number of replicas of each region" }}
 {{- end }}
 {{- $scheme := ternary "HTTPS" "HTTP" (eq (get (include "vertikv.settings" . | fromYaml) "tls.admin") "true") }}
+{{- range $gateway := ternary (list false true) (list false) (gt (int .Values.gateways.replicas) 0) }}
+{{- with $ }}
+{{- $labels := ternary "vertikv.gatewayLabels" "vertikv.nodeLabels" $gateway }}
+{{- $service := printf "%s-%s" (include "vertikv.name" .) (ternary "gateways" "headless" $gateway) }}
+{{- $resources := ternary .Values.gateways.resources .Values.resources $gateway }}
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ include "vertikv.name" . }}
+  name: {{ include "vertikv.name" . }}{{ if $gateway }}-gateway{{ end }}
   namespace: {{ quote .Release.Namespace }}
   labels: {{- include "vertikv.labels" . | nindent 4 }}
 spec:
-  replicas: {{ int .Values.replicas }}
-  serviceName: {{ include "vertikv.name" . }}-headless
+  replicas: {{ ternary .Values.gateways.replicas .Values.replicas $gateway | int }}
+  serviceName: {{ $service }}
   # No pod is ready until a majority runs, so they must start together. Updates still go one by one.
   podManagementPolicy: Parallel
   selector:
-    matchLabels: {{- include "vertikv.nodeLabels" . | nindent 6 }}
+    matchLabels: {{- include $labels . | nindent 6 }}
   # Nothing here depends on `replicas` or on the chart's version, so changing those restarts no pod.
   template:
     metadata:
-      labels: {{- merge (include "vertikv.nodeLabels" . | fromYaml) .Values.podLabels | toYaml | nindent 8 }}
+      labels: {{- merge (include $labels . | fromYaml) .Values.podLabels | toYaml | nindent 8 }}
       {{- with .Values.podAnnotations }}
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -33,7 +39,7 @@ spec:
           maxSkew: 1
           whenUnsatisfiable: {{ .Values.topology.zones }}
           labelSelector:
-            matchLabels: {{- include "vertikv.nodeLabels" . | nindent 14 }}
+            matchLabels: {{- include $labels . | nindent 14 }}
       affinity:
         {{- if .Values.affinity }}
         {{- toYaml .Values.affinity | nindent 8 }}
@@ -44,7 +50,7 @@ spec:
               podAffinityTerm:
                 topologyKey: kubernetes.io/hostname
                 labelSelector:
-                  matchLabels: {{- include "vertikv.nodeLabels" . | nindent 20 }}
+                  matchLabels: {{- include $labels . | nindent 20 }}
         {{- end }}
       containers:
         - name: vertikv
@@ -57,7 +63,11 @@ spec:
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
             - name: VERTIKV_ADVERTISE
-              value: $(VERTIKV_STORE_NAME).{{ include "vertikv.podDomain" . }}:16379
+              value: $(VERTIKV_STORE_NAME).{{ $service }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}:16379
+            {{- if $gateway }}
+            - name: VERTIKV_ROLES
+              value: "gateway"
+            {{- end }}
             {{- range $setting, $value := include "vertikv.settings" . | fromYaml }}
             - name: VERTIKV_{{ $setting | upper | replace "." "_" | replace "-" "_" }}
               value: {{ $value | replace "$" "$$" | quote }}
@@ -82,7 +92,7 @@ spec:
               valueFrom:
                 fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}
             {{- end }}
-            {{- if not .Values.resources.limits.cpu }}
+            {{- if not $resources.limits.cpu }}
             - name: CPU_REQUEST
               valueFrom:
                 resourceFieldRef: {resource: requests.cpu}
@@ -113,18 +123,22 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 3
-          resources: {{- toYaml .Values.resources | nindent 12 }}
+          resources: {{- toYaml $resources | nindent 12 }}
           volumeMounts:
             - name: data
               mountPath: /var/lib/vertikv
             {{- include "vertikv.volumeMounts" . | nindent 12 }}
       volumes: {{- include "vertikv.volumes" . | nindent 8 }}
+  {{- if $gateway }}
+        - name: data
+          emptyDir: {}
+  {{- else }}
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
       metadata:
         name: data
-        labels: {{- include "vertikv.nodeLabels" . | nindent 10 }}
+        labels: {{- include $labels . | nindent 10 }}
       spec:
         accessModes: [ReadWriteOnce]
         {{- with .Values.persistence.storageClass }}
@@ -133,3 +147,6 @@ spec:
         resources:
           requests:
             storage: {{ .Values.persistence.size }}
+  {{- end }}
+{{- end }}
+{{- end }}

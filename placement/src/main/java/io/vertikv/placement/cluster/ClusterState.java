@@ -145,8 +145,11 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
       return refused("store " + put.replaces() + " has the name " + put.name()
           + " and holds data, so a gateway cannot replace it: choose another store.name, or remove that store first");
     StoreRecord successor = applied.state.stores.get(id);
-    return done(applied.state.with(holders.getFirst().with(StoreLife.REMOVING))
-        .with(successor.life().stays() ? successor : successor.with(StoreLife.SERVING)));
+    // Gateways come and go, and their records would pile up.
+    ClusterState freed = holders.getFirst().gateway()
+        ? applied.state.forget(new ClusterCommand.ForgetStore(put.replaces())).state
+        : applied.state.with(holders.getFirst().with(StoreLife.REMOVING));
+    return done(freed.with(successor.life().stays() ? successor : successor.with(StoreLife.SERVING)));
   }
 
   /**

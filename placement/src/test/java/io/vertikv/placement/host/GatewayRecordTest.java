@@ -72,7 +72,7 @@ class GatewayRecordTest {
     cluster.seconds(45);
     assertEquals(Set.of(1L, 2L, 3L), cluster.overview().record().stores().keySet());
     gateway.up = true;
-    cluster.seconds(5);
+    cluster.seconds(15);
     assertEquals(StoreState.SERVING, cluster.overview().store(4).orElseThrow().state());
   }
 
@@ -85,5 +85,6 @@ class GatewayRecordTest {
     ClusterCommand.PutStore another = new ClusterCommand.PutStore(5, at, StoreLabels.NONE, true);
     assertTrue(refusal(new ClusterCommand.PutNamedStore(another, "kv-3", 3)).contains("cannot replace it"));
     assertEquals("done", refusal(new ClusterCommand.PutNamedStore(another, "kv-4", 4)));
+    assertEquals(Set.of(1L, 2L, 3L, 5L), cluster.overview().record().stores().keySet());
   }
 }

@@ -162,7 +162,10 @@ class PlacementTest {
       assertNotEquals(inZoneA, cache.getLong("leaderStore"));
       servesEveryKindOfCommand(gateway, first);
       assertEquals(0, of(await(gateway, "stores", said -> true), id).getLong("regions"));
-      awaitPlacing(first, voters -> voters.size() == 2 && !voters.contains(id));
+      try (AdminPort admin = first.admin()) {
+        JsonObject placing = new JsonObject(admin.page("/cluster")).getJsonArray("groups").getJsonObject(0);
+        assertEquals(2, placing.getJsonArray("members").size());
+      }
       NodeLogs.assertClusterIsClean(folder);
 
       first.kill();

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Renders the chart without a cluster. {@code vertikv trial kubernetes} validates and runs it. */
 class ChartTest {
@@ -37,21 +38,25 @@ class ChartTest {
     String rendered = render(ALL_OPTIONS);
     assertEquals(
         "ConfigMap CronJob CronJob Job NetworkPolicy Pod PodDisruptionBudget PrometheusRule Service Service Service "
-            + "ServiceMonitor StatefulSet",
+            + "Service Service ServiceMonitor StatefulSet StatefulSet",
         rendered.lines().filter(line -> line.startsWith("kind: ")).map(line -> line.substring("kind: ".length()))
             .sorted().collect(Collectors.joining(" ")));
     assertTrue(rendered.contains("{{ $labels."), "the rules have lost their templates");
   }
 
-  @Test
-  void aNodeAcceptsTheSettingsThatTheChartGivesIt() throws Exception {
-    Map<String, String> environment = SETTING.matcher(render(ALL_OPTIONS, NODES)).results()
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aNodeAcceptsTheSettingsThatTheChartGivesIt(boolean gateway) throws Exception {
+    String pods = render(ALL_OPTIONS, NODES).split("kind: StatefulSet", -1)[gateway ? 2 : 1];
+    assertEquals(!gateway, pods.contains("volumeClaimTemplates"));
+    Map<String, String> environment = SETTING.matcher(pods).results()
         .collect(Collectors.toMap(found -> found.group(1), found -> found.group(2)));
     NodeConfig node = ConfigReader
         .read(new ConfigSources(Map.of("bind", "0.0.0.0"), environment, Optional.empty()),
             new Machine(2, 2L << 30, 1L << 29))
         .node();
     assertEquals(5, node.cluster().founderCount());
+    assertEquals(gateway, node.cluster().gateway());
     assertTrue(node.tls().admin());
     assertEquals("1000000", environment.get("VERTIKV_LIMITS_PIPELINE_COMMANDS"));
   }
