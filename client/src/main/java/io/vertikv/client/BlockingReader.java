@@ -25,15 +25,16 @@ public abstract sealed class BlockingReader permits BlockingClient, BlockingTran
     requireMayBlock();
     Future<T> result = call.get();
     try {
-      return result.await();
-    } catch (Exception thrown) {
-      // Vert.x throws this checked exception without declaring it.
-      if (!(thrown instanceof InterruptedException)) throw thrown;
+      return awaitInterruptibly(result);
+    } catch (InterruptedException thrown) {
       Thread.currentThread().interrupt();
       throw new VertikvException(FailureCode.UNKNOWN,
           "UNKNOWN The thread was interrupted: the call may or may not take effect.", thrown);
     }
   }
+
+  /** Vert.x throws this checked exception without declaring it. */
+  private static <T> T awaitInterruptibly(Future<T> result) throws InterruptedException { return result.await(); }
 
   static void requireMayBlock() {
     if (Context.isOnEventLoopThread() || Context.isOnWorkerThread())

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
  * A condition on rows, made by the methods of {@link Operand} and combined here. Immutable. Whatever would exceed a limit
  * throws IllegalArgumentException.
  */
-public abstract sealed class Filter permits Comparison, Junction {
+public abstract sealed class Filter permits FilterTerm, Junction {
   /** Comparisons, ANDs, ORs and NOTs in one filter. */
   public static final int TERMS_MAX = 256;
   /** Levels of AND, OR and NOT. */
@@ -54,7 +54,7 @@ public abstract sealed class Filter permits Comparison, Junction {
   private static Filter parse(QueryWords words, int depth) {
     String word = words.keyword();
     if (!word.equals("AND") && !word.equals("OR") && !word.equals("NOT")) {
-      return new Comparison(Operand.parse(word), QueryWords.oneOf(Comparison.Relation.values(), words.keyword()),
+      return new FilterTerm(Operand.parse(word), QueryWords.oneOf(FilterTerm.Relation.values(), words.keyword()),
           Scalar.read(words));
     }
     List<Filter> parts = new ArrayList<>();

@@ -56,23 +56,23 @@ public final class Operand {
     return new Operand(source, (int) index);
   }
 
-  public Filter eq(Object constant) { return compared(Comparison.Relation.EQ, constant); }
+  public Filter eq(Object constant) { return compared(FilterTerm.Relation.EQ, constant); }
 
-  public Filter ne(Object constant) { return compared(Comparison.Relation.NE, constant); }
+  public Filter ne(Object constant) { return compared(FilterTerm.Relation.NE, constant); }
 
-  public Filter lt(Object constant) { return compared(Comparison.Relation.LT, constant); }
+  public Filter lt(Object constant) { return compared(FilterTerm.Relation.LT, constant); }
 
-  public Filter le(Object constant) { return compared(Comparison.Relation.LE, constant); }
+  public Filter le(Object constant) { return compared(FilterTerm.Relation.LE, constant); }
 
-  public Filter gt(Object constant) { return compared(Comparison.Relation.GT, constant); }
+  public Filter gt(Object constant) { return compared(FilterTerm.Relation.GT, constant); }
 
-  public Filter ge(Object constant) { return compared(Comparison.Relation.GE, constant); }
+  public Filter ge(Object constant) { return compared(FilterTerm.Relation.GE, constant); }
 
   /** @param prefix a string or bytes */
-  public Filter startsWith(Object prefix) { return compared(Comparison.Relation.PREFIX, prefix); }
+  public Filter startsWith(Object prefix) { return compared(FilterTerm.Relation.PREFIX, prefix); }
 
-  private Filter compared(Comparison.Relation relation, Object constant) {
-    return new Comparison(this, relation, Scalar.of(constant));
+  private Filter compared(FilterTerm.Relation relation, Object constant) {
+    return new FilterTerm(this, relation, Scalar.of(constant));
   }
 
   static Operand parse(String word) {

@@ -88,22 +88,22 @@ final class NodeConnection {
   }
 
   /** Sends the commands in one system call. If any of them fails, vertx-redis-client keeps only the errors. */
-  Future<List<CommandOutcome>> batch(List<List<Buffer>> commands) {
+  Future<List<NodeReply>> batch(List<List<Buffer>> commands) {
     List<Request> requests = commands.stream().map(NodeConnection::request).toList();
     return call(new Call<>(
-        open -> open.batch(requests).map(all -> all.stream().map(each -> new CommandOutcome(each, null)).toList()),
+        open -> open.batch(requests).map(all -> all.stream().map(each -> new NodeReply(each, null)).toList()),
         errors -> errorsOfBatch(errors, requests.size()), nodes.deadline()));
   }
 
   /** Null if the text names no command, so that it is not known which ones have run. */
-  private static List<CommandOutcome> errorsOfBatch(String errors, int commands) {
-    List<CommandOutcome> replies = new ArrayList<>(Collections.nCopies(commands, new CommandOutcome(null, null)));
+  private static List<NodeReply> errorsOfBatch(String errors, int commands) {
+    List<NodeReply> replies = new ArrayList<>(Collections.nCopies(commands, new NodeReply(null, null)));
     Matcher error = BATCH_ERROR.matcher(errors);
     boolean found = false;
     for (; error.find(); found = true) {
       String text = error.group(2);
       replies.set(Integer.parseInt(error.group(1)),
-          new CommandOutcome(null, CODED.matcher(text).find() ? text : "ERR " + text));
+          new NodeReply(null, CODED.matcher(text).find() ? text : "ERR " + text));
     }
     return found ? replies : null;
   }

@@ -32,8 +32,8 @@ public final class PooledSession {
    * @param asBatch saves system calls, but if one command fails, the replies of the others are nil. The first batch must start with
    *     BEGIN and write nothing.
    */
-  public Future<List<CommandOutcome>> exchange(List<List<Buffer>> commands, boolean last, boolean asBatch) {
-    Future<List<CommandOutcome>> outcomes = connection != null
+  public Future<List<NodeReply>> exchange(List<List<Buffer>> commands, boolean last, boolean asBatch) {
+    Future<List<NodeReply>> outcomes = connection != null
         ? send(commands, asBatch)
         : pool.acquire().compose(lease -> start(lease, commands, asBatch));
     return outcomes.andThen(done -> {
@@ -43,7 +43,7 @@ public final class PooledSession {
     });
   }
 
-  private Future<List<CommandOutcome>> start(SessionPool.Lease lease, List<List<Buffer>> commands, boolean asBatch) {
+  private Future<List<NodeReply>> start(SessionPool.Lease lease, List<List<Buffer>> commands, boolean asBatch) {
     connection = lease.connection();
     if (!lease.inTransaction()) return send(commands, asBatch);
     if (asBatch) {
@@ -60,9 +60,9 @@ public final class PooledSession {
     });
   }
 
-  private Future<List<CommandOutcome>> send(List<List<Buffer>> commands, boolean asBatch) {
+  private Future<List<NodeReply>> send(List<List<Buffer>> commands, boolean asBatch) {
     if (asBatch) return connection.batch(commands);
-    List<Future<CommandOutcome>> each = commands.stream().map(this::send).toList();
+    List<Future<NodeReply>> each = commands.stream().map(this::send).toList();
     return Future.join(each).transform(done -> {
       List<TcpFailure> lost = each.stream().filter(Future::failed).map(one -> (TcpFailure) one.cause()).toList();
       // An earlier command's answer may be lost while the last, which decides, was never sent; the reverse cannot be.
@@ -72,18 +72,18 @@ public final class PooledSession {
     });
   }
 
-  private Future<CommandOutcome> send(List<Buffer> command) {
+  private Future<NodeReply> send(List<Buffer> command) {
     String name = name(command);
     boolean silences = name.equals("CLIENT") && command.size() > 1 && command.get(1).toString().equalsIgnoreCase("REPLY");
     if (STREAMING.contains(name) || silences)
-      return Future.succeededFuture(new CommandOutcome(null, "ERR " + name + " cannot be used as a command of this client"));
-    return connection.send(command).map(response -> new CommandOutcome(response, null))
+      return Future.succeededFuture(new NodeReply(null, "ERR " + name + " cannot be used as a command of this client"));
+    return connection.send(command).map(response -> new NodeReply(response, null))
         .recover(failure -> ((TcpFailure) failure).fate() == TcpFailure.Fate.REFUSED
-            ? Future.succeededFuture(new CommandOutcome(null, failure.getMessage()))
+            ? Future.succeededFuture(new NodeReply(null, failure.getMessage()))
             : Future.failedFuture(failure));
   }
 
-  private void note(List<Buffer> command, CommandOutcome outcome) {
+  private void note(List<Buffer> command, NodeReply outcome) {
     String name = name(command);
     boolean ends = command.size() == 1 && (name.equals("COMMIT") || name.equals("ROLLBACK"));
     anyFailed |= outcome.error() != null;

@@ -7,11 +7,11 @@ import io.vertikv.lua.LuaValues;
 import io.vertikv.lua.Opcode;
 import io.vertikv.lua.Operators;
 import io.vertikv.lua.Variable;
-import io.vertikv.lua.compile.Operand.Constant;
-import io.vertikv.lua.compile.Operand.Pending;
-import io.vertikv.lua.compile.Operand.Placed;
-import io.vertikv.lua.compile.Operand.Results;
-import io.vertikv.lua.compile.Operand.Stored;
+import io.vertikv.lua.compile.Expression.Constant;
+import io.vertikv.lua.compile.Expression.Pending;
+import io.vertikv.lua.compile.Expression.Placed;
+import io.vertikv.lua.compile.Expression.Results;
+import io.vertikv.lua.compile.Expression.Stored;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,19 +23,19 @@ final class ExpressionParser {
   private final Lexer lexer;
   private final FunctionBuilder code;
   /** The latest result of {@code and}, {@code or} or {@code not}, and its {@link #traced} operand. */
-  private Operand lastLogical;
-  private Operand lastTraced;
+  private Expression lastLogical;
+  private Expression lastTraced;
 
   ExpressionParser(Lexer lexer, FunctionBuilder code) {
     this.lexer = lexer;
     this.code = code;
   }
 
-  Operand expression() { return above(0); }
+  Expression expression() { return above(0); }
 
   /** Pushes all expressions of a list but the last, and returns that. */
-  Operand list() {
-    Operand last = expression();
+  Expression list() {
+    Expression last = expression();
     while (lexer.skip(Token.COMMA)) {
       code.push(last);
       last = expression();
@@ -48,7 +48,7 @@ final class ExpressionParser {
     List<Integer> ifTrue = new ArrayList<>();
     List<Integer> ifFalse = new ArrayList<>();
     while (true) {
-      Operand term = above(Token.AND.precedence());
+      Expression term = above(Token.AND.precedence());
       if (!(term instanceof Constant(Object value) && LuaValues.isTrue(value))) ifFalse.add(code.jumpUnless(term));
       if (lexer.skip(Token.AND)) continue;
       if (!lexer.skip(Token.OR)) break;
@@ -61,9 +61,9 @@ final class ExpressionParser {
   }
 
   /** An expression whose operators bind more tightly than this. */
-  private Operand above(int precedence) {
+  private Expression above(int precedence) {
     lexer.enterLevel();
-    Operand left = unary();
+    Expression left = unary();
     while (lexer.token().precedence() > precedence) {
       Token operator = lexer.token();
       lexer.next();
@@ -73,7 +73,7 @@ final class ExpressionParser {
     return left;
   }
 
-  private Operand unary() {
+  private Expression unary() {
     int opcode = switch (lexer.token()) {
       case NOT -> Opcode.NOT;
       case MINUS -> Opcode.NEGATE;
@@ -82,19 +82,19 @@ final class ExpressionParser {
     };
     if (opcode < 0) return simple();
     lexer.next();
-    Operand operand = above(UNARY_PRECEDENCE);
+    Expression operand = above(UNARY_PRECEDENCE);
     if (operand instanceof Constant(Object value)) {
       if (opcode == Opcode.NOT) return new Constant(!LuaValues.isTrue(value));
       if (opcode == Opcode.NEGATE && value instanceof Double number) return new Constant(-number);
     }
     Placed placed = code.inRegister(operand);
-    Operand result = pending(opcode, placed, placed);
+    Expression result = pending(opcode, placed, placed);
     if (opcode == Opcode.NOT && traced(operand) instanceof Constant(Object value))
       return trace(result, new Constant(!LuaValues.isTrue(value)));
     return result;
   }
 
-  private Operand binary(Operand left, Token operator) {
+  private Expression binary(Expression left, Token operator) {
     return switch (operator) {
       case AND, OR -> logical(left, operator);
       case CONCAT -> concatenation(left);
@@ -108,22 +108,22 @@ final class ExpressionParser {
     };
   }
 
-  private Operand rightOf(Token operator) {
+  private Expression rightOf(Token operator) {
     boolean bindsRight = operator == Token.CONCAT || operator == Token.CARET;
     return above(operator.precedence() - (bindsRight ? 1 : 0));
   }
 
-  private Operand logical(Operand left, Token operator) {
+  private Expression logical(Expression left, Token operator) {
     boolean isAnd = operator == Token.AND;
     boolean reachesRight = traced(left) instanceof Constant(Object value) && LuaValues.isTrue(value) == isAnd;
     if (reachesRight && left instanceof Constant) return code.single(rightOf(operator));
     int register = code.push(left).index();
     int skip = code.emit(isAnd ? Opcode.JUMP_UNLESS : Opcode.JUMP_IF, 0, register, 0);
     code.release(register);
-    Operand right = rightOf(operator);
+    Expression right = rightOf(operator);
     code.push(right);
     code.aim(skip, code.pc());
-    Operand traced = reachesRight ? traced(right) : new Constant(!isAnd);
+    Expression traced = reachesRight ? traced(right) : new Constant(!isAnd);
     return trace(new Placed(register, traced.origin()), traced);
   }
 
@@ -131,17 +131,17 @@ final class ExpressionParser {
    * The operand that gives the value if every test takes its jump; a constant if only its truth is known. The reference implementation names that one
    * in errors: {@code c} for {@code (a and b or c).x}.
    */
-  private Operand traced(Operand operand) { return operand == lastLogical ? lastTraced : operand; }
+  private Expression traced(Expression operand) { return operand == lastLogical ? lastTraced : operand; }
 
-  private Operand trace(Operand result, Operand traced) {
+  private Expression trace(Expression result, Expression traced) {
     lastLogical = result;
     lastTraced = traced;
     return result;
   }
 
-  private Operand concatenation(Operand left) {
+  private Expression concatenation(Expression left) {
     Placed first = code.push(left);
-    Operand right = rightOf(Token.CONCAT);
+    Expression right = rightOf(Token.CONCAT);
     if (!(right instanceof Pending rest && rest.opcode() == Opcode.CONCAT))
       return pending(Opcode.CONCAT, first, code.push(right));
     List<Variable> inputs = new ArrayList<>(rest.inputs());
@@ -149,9 +149,9 @@ final class ExpressionParser {
     return new Pending(Opcode.CONCAT, first.index(), rest.c(), rest.line(), null, inputs);
   }
 
-  private Operand arithmetic(Operand left, Token operator, int opcode) {
-    Operand held = left instanceof Constant ? left : code.place(left);
-    Operand right = rightOf(operator);
+  private Expression arithmetic(Expression left, Token operator, int opcode) {
+    Expression held = left instanceof Constant ? left : code.place(left);
+    Expression right = rightOf(operator);
     if (held instanceof Constant(Double a) && right instanceof Constant(Double b)) {
       double result = Operators.compute(opcode, a, b);
       if (!Double.isNaN(result) && !(opcode == Opcode.DIVIDE && b == 0)) return new Constant(result);
@@ -160,7 +160,7 @@ final class ExpressionParser {
     return pending(opcode, code.place(held), second);
   }
 
-  private Operand comparison(Placed left, Token operator) {
+  private Expression comparison(Placed left, Token operator) {
     Placed right = code.place(rightOf(operator));
     return switch (operator) {
       case EQUAL -> pending(Opcode.UNLESS_EQUAL, left, right);
@@ -176,7 +176,7 @@ final class ExpressionParser {
     return new Pending(opcode, b.index(), c.index(), lexer.lastLine(), null, Arrays.asList(b.origin(), c.origin()));
   }
 
-  private Operand simple() {
+  private Expression simple() {
     return switch (lexer.token()) {
       case NUMBER, STRING -> literal(lexer.value());
       case NIL -> literal(null);
@@ -192,12 +192,12 @@ final class ExpressionParser {
     };
   }
 
-  private Operand literal(Object value) {
+  private Expression literal(Object value) {
     lexer.next();
     return new Constant(value);
   }
 
-  private Operand varargs() {
+  private Expression varargs() {
     if (!code.prototype.isVararg) throw lexer.syntaxError("cannot use '...' outside a vararg function");
     code.prototype.needsArgTable = false;
     lexer.next();
@@ -206,22 +206,22 @@ final class ExpressionParser {
   }
 
   /** From the parameters to the {@code end}. */
-  Operand function(boolean isMethod, int line) {
+  Expression function(boolean isMethod, int line) {
     StatementParser inner = new StatementParser(lexer, new FunctionBuilder(lexer, code, line));
     int index = code.function(inner.functionBody(isMethod, line));
     return new Pending(Opcode.CLOSURE, index, 0, lexer.lastLine(), null, List.of());
   }
 
-  Operand variable() {
+  Expression variable() {
     String name = lexer.name();
-    Operand known = code.scopes.find(name);
+    Expression known = code.scopes.find(name);
     if (known != null) return known;
     return new Stored(Opcode.GET_GLOBAL, code.constant(lexer.lua.name(name)), 0, new Variable("global", name), null);
   }
 
   /** A name or an expression in parentheses, with all fields and calls after it. */
-  Operand suffixed() {
-    Operand operand = lexer.token() == Token.NAME ? variable() : parenthesized();
+  Expression suffixed() {
+    Expression operand = lexer.token() == Token.NAME ? variable() : parenthesized();
     while (true) {
       switch (lexer.token()) {
         case DOT -> operand = field(operand);
@@ -235,36 +235,36 @@ final class ExpressionParser {
     }
   }
 
-  private Operand parenthesized() {
+  private Expression parenthesized() {
     int line = lexer.line();
     if (!lexer.skip(Token.OPEN)) throw lexer.syntaxError("unexpected symbol");
-    Operand inner = expression();
+    Expression inner = expression();
     lexer.expectClosing(Token.CLOSE, Token.OPEN, line);
     return code.single(inner);
   }
 
   /** At the dot or colon before its name. */
-  Operand field(Operand object) {
+  Expression field(Expression object) {
     Placed table = code.inRegister(object);
     lexer.next();
     return stored(table, new Constant(lexer.lua.name(lexer.name())));
   }
 
   /** At the opening bracket. */
-  private Operand element(Placed table) {
+  private Expression element(Placed table) {
     lexer.next();
-    Operand key = code.single(expression());
+    Expression key = code.single(expression());
     lexer.expect(Token.CLOSE_BRACKET);
     return stored(table, key);
   }
 
-  private Stored stored(Placed table, Operand key) {
+  private Stored stored(Placed table, Expression key) {
     String name = key instanceof Constant(LuaString text) ? text.toCString() : "?";
     lexer.keep(name.length());
     return new Stored(Opcode.GET, table.index(), code.place(key).index(), new Variable("field", name), table.origin());
   }
 
-  private Operand methodCall(Operand object) {
+  private Expression methodCall(Expression object) {
     lexer.next();
     String name = lexer.name();
     Placed self = code.inRegister(object);
@@ -276,10 +276,10 @@ final class ExpressionParser {
     return call(new Placed(register, new Variable("method", name)));
   }
 
-  private Operand call(Placed function) {
+  private Expression call(Placed function) {
     int line = lexer.line();
     int first = function.index() + 1;
-    Operand last = switch (lexer.token()) {
+    Expression last = switch (lexer.token()) {
       case OPEN -> arguments(line);
       case OPEN_BRACE -> table();
       case STRING -> literal(lexer.value());
@@ -294,22 +294,22 @@ final class ExpressionParser {
   }
 
   /** As {@link #list}; null if there is none. */
-  private Operand arguments(int line) {
+  private Expression arguments(int line) {
     if (line != lexer.lastLine()) throw lexer.syntaxError("ambiguous syntax (function call x new statement)");
     lexer.next();
-    Operand last = lexer.token() == Token.CLOSE ? null : list();
+    Expression last = lexer.token() == Token.CLOSE ? null : list();
     lexer.expectClosing(Token.CLOSE, Token.OPEN, line);
     return last;
   }
 
   /** Items wait in registers and are stored in batches; fields are stored at once. */
-  private Operand table() {
+  private Expression table() {
     int line = lexer.line();
     Placed table = new Placed(code.takeRegister(), null);
     int creation = code.emit(Opcode.NEW_TABLE, table.index(), 0, 0);
     int items = 0;
     int fields = 0;
-    Operand item = null;
+    Expression item = null;
     lexer.next();
     while (lexer.token() != Token.CLOSE_BRACE) {
       if (item != null) code.push(item);
@@ -336,7 +336,7 @@ final class ExpressionParser {
 
   private void tableField(Placed table) {
     int free = code.freeRegister();
-    Operand target = lexer.token() == Token.NAME
+    Expression target = lexer.token() == Token.NAME
         ? stored(table, new Constant(lexer.lua.name(lexer.name())))
         : element(table);
     lexer.expect(Token.ASSIGN);

@@ -7,12 +7,12 @@ import io.vertikv.lua.LuaValues;
 import io.vertikv.lua.Opcode;
 import io.vertikv.lua.Prototype;
 import io.vertikv.lua.Variable;
-import io.vertikv.lua.compile.Operand.Constant;
-import io.vertikv.lua.compile.Operand.Local;
-import io.vertikv.lua.compile.Operand.Pending;
-import io.vertikv.lua.compile.Operand.Placed;
-import io.vertikv.lua.compile.Operand.Results;
-import io.vertikv.lua.compile.Operand.Stored;
+import io.vertikv.lua.compile.Expression.Constant;
+import io.vertikv.lua.compile.Expression.Local;
+import io.vertikv.lua.compile.Expression.Pending;
+import io.vertikv.lua.compile.Expression.Placed;
+import io.vertikv.lua.compile.Expression.Results;
+import io.vertikv.lua.compile.Expression.Stored;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -107,7 +107,7 @@ final class FunctionBuilder {
   int jump() { return emit(Opcode.JUMP, 0, 0, 0); }
 
   /** Emits a jump that is taken if the value is false or nil, and returns it. */
-  int jumpUnless(Operand condition) {
+  int jumpUnless(Expression condition) {
     if (condition instanceof Pending test && (isComparison(test.opcode()) || test.opcode() == Opcode.NOT)) {
       release(test);
       emit(test.opcode() == Opcode.NOT ? Opcode.JUMP_IF : test.opcode(), 0, test.b(), test.c());
@@ -174,7 +174,7 @@ final class FunctionBuilder {
   }
 
   /** Exactly one value, which cannot be assigned: what parentheses make of an expression. */
-  Operand single(Operand operand) {
+  Expression single(Expression operand) {
     return switch (operand) {
       case Local local -> new Placed(local.index(), local.origin());
       case Results results -> new Placed(results.register(), null);
@@ -185,30 +185,30 @@ final class FunctionBuilder {
   }
 
   /** In any register, or among the constants. */
-  Placed place(Operand operand) {
+  Placed place(Expression operand) {
     return switch (single(operand)) {
       case Constant constant -> new Placed(constant(constant.value()), null);
       case Placed placed -> placed;
-      case Operand other -> push(other);
+      case Expression other -> push(other);
     };
   }
 
-  Placed inRegister(Operand operand) {
+  Placed inRegister(Expression operand) {
     Placed placed = place(operand);
     return placed.index() >= 0 ? placed : push(placed);
   }
 
   /** In the next temporary register. */
-  Placed push(Operand operand) {
-    Operand value = released(operand);
+  Placed push(Expression operand) {
+    Expression value = released(operand);
     int register = takeRegister();
     move(value, register);
     return new Placed(register, operand.origin());
   }
 
   /** Gives back the operand's temporary registers. The result is {@link Pending} or {@link Placed}. */
-  private Operand released(Operand operand) {
-    Operand value = single(operand);
+  private Expression released(Expression operand) {
+    Expression value = single(operand);
     if (value instanceof Pending pending) {
       release(pending);
       return pending;
@@ -218,7 +218,7 @@ final class FunctionBuilder {
     return placed;
   }
 
-  private void move(Operand value, int register) {
+  private void move(Expression value, int register) {
     if (value instanceof Placed placed) {
       if (placed.index() != register) emit(Opcode.MOVE, register, placed.index(), 0);
       return;
@@ -235,7 +235,7 @@ final class FunctionBuilder {
   }
 
   /** @param target a {@link Local} or {@link Stored}, whose temporary registers stay taken */
-  void assign(Operand target, Operand value) {
+  void assign(Expression target, Expression value) {
     if (target instanceof Local local) {
       move(released(value), local.index());
       return;
@@ -257,7 +257,7 @@ final class FunctionBuilder {
   }
 
   /** Pushes the last expression of a list that begins in this register, and returns the number of its values, or {@link Opcode#MULTIPLE}. */
-  int finishList(int first, Operand last) {
+  int finishList(int first, Expression last) {
     if (last instanceof Results results) {
       setCount(results, MULTIPLE);
       return MULTIPLE;
@@ -267,7 +267,7 @@ final class FunctionBuilder {
   }
 
   /** The same, but the list is cut or filled with nil to this length. */
-  void finishList(int first, Operand last, int length) {
+  void finishList(int first, Expression last, int length) {
     if (last instanceof Results results) {
       setCount(results, Math.max(0, first + length - results.register()));
     } else {

@@ -67,20 +67,20 @@ final class LocalScopes {
   }
 
   /** A local variable or an upvalue; null: the name is a global. */
-  Operand find(String name) {
+  Expression find(String name) {
     lexer.lua.spend(visible);
     for (int i = visible - 1; i >= 0; i--)
-      if (locals.get(i).name().equals(name)) return new Operand.Local(i, locals.get(i));
-    Operand outer = enclosing == null ? null : enclosing.find(name);
+      if (locals.get(i).name().equals(name)) return new Expression.Local(i, locals.get(i));
+    Expression outer = enclosing == null ? null : enclosing.find(name);
     if (outer == null) return null;
-    int capture = outer instanceof Operand.Local local
+    int capture = outer instanceof Expression.Local local
         ? enclosing.capture(local.index())
-        : ~((Operand.Stored) outer).b();
+        : ~((Expression.Stored) outer).b();
     if (!captures.contains(capture)) {
       if (captures.size() == UPVALUES_MAX) throw tooMany(UPVALUES_MAX, "upvalues");
       captures.add(capture);
     }
-    return new Operand.Stored(Opcode.GET_UPVALUE, captures.indexOf(capture), 0, new Variable("upvalue", name), null);
+    return new Expression.Stored(Opcode.GET_UPVALUE, captures.indexOf(capture), 0, new Variable("upvalue", name), null);
   }
 
   private int capture(int register) {

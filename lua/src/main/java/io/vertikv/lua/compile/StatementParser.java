@@ -6,11 +6,11 @@ import io.vertikv.lua.Opcode;
 import io.vertikv.lua.Prototype;
 import io.vertikv.lua.Variable;
 import io.vertikv.lua.compile.LocalScopes.Block;
-import io.vertikv.lua.compile.Operand.Constant;
-import io.vertikv.lua.compile.Operand.Local;
-import io.vertikv.lua.compile.Operand.Placed;
-import io.vertikv.lua.compile.Operand.Results;
-import io.vertikv.lua.compile.Operand.Stored;
+import io.vertikv.lua.compile.Expression.Constant;
+import io.vertikv.lua.compile.Expression.Local;
+import io.vertikv.lua.compile.Expression.Placed;
+import io.vertikv.lua.compile.Expression.Results;
+import io.vertikv.lua.compile.Expression.Stored;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -204,7 +204,7 @@ final class StatementParser {
   }
 
   private void functionStatement(int line) {
-    Operand target = expressions.variable();
+    Expression target = expressions.variable();
     while (lexer.token() == Token.DOT) target = expressions.field(target);
     boolean isMethod = lexer.token() == Token.COLON;
     if (isMethod) target = expressions.field(target);
@@ -234,7 +234,7 @@ final class StatementParser {
       code.emit(Opcode.RETURN, 0, 0, 0);
       return;
     }
-    Operand last = expressions.list();
+    Expression last = expressions.list();
     if (last instanceof Results call && call.isCall() && call.register() == first) {
       code.makeTailCall(call);
       code.emit(Opcode.RETURN, first, MULTIPLE, 0);
@@ -246,21 +246,21 @@ final class StatementParser {
   }
 
   private void callOrAssignment() {
-    Operand first = expressions.suffixed();
+    Expression first = expressions.suffixed();
     if (first instanceof Results call) {
       code.setCount(call, 0);
       return;
     }
-    List<Operand> targets = new ArrayList<>(List.of(assignable(first)));
+    List<Expression> targets = new ArrayList<>(List.of(assignable(first)));
     while (lexer.skip(Token.COMMA)) {
-      Operand target = expressions.suffixed();
+      Expression target = expressions.suffixed();
       if (target instanceof Local local) protect(targets, local);
       if (targets.size() > lexer.levelsLeft()) throw scopes.tooMany(lexer.levelsLeft(), "variables in assignment");
       targets.add(assignable(target));
     }
     lexer.expect(Token.ASSIGN);
     int values = code.freeRegister();
-    Operand last = expressions.expression();
+    Expression last = expressions.expression();
     int count = 1;
     for (; lexer.skip(Token.COMMA); count++) {
       code.push(last);
@@ -271,13 +271,13 @@ final class StatementParser {
     while (!targets.isEmpty()) code.assign(targets.removeLast(), new Placed(values + targets.size(), null));
   }
 
-  private Operand assignable(Operand target) {
+  private Expression assignable(Expression target) {
     if (target instanceof Local || target instanceof Stored) return target;
     throw lexer.syntaxError("syntax error");
   }
 
   /** Targets are assigned from the right. In {@code t[i], i = 1, 2} the first one must still use the old {@code i}, and gets a copy. */
-  private void protect(List<Operand> earlier, Local local) {
+  private void protect(List<Expression> earlier, Local local) {
     int index = local.index();
     int copy = -1;
     for (int i = 0; i < earlier.size(); i++) {

@@ -32,9 +32,9 @@ class LeaseSizesTest {
   }
 
   private List<LeaseReadings.Usage> measure(RetentionLease... leases) {
+    RetentionLeases held = new RetentionLeases(List.of(leases));
     return sizes.measure(
-        Stream.of(LEFT, RIGHT).map(range -> new LeaseSizes.Replica(range, List.of(range.start()), new RetentionLeases(List.of(leases))))
-            .toList());
+        Stream.of(LEFT, RIGHT).map(range -> new LeaseSizes.Replica(range, List.of(range.start()), held)).toList());
   }
 
   @Test

@@ -14,7 +14,8 @@ import java.util.function.Consumer;
  * kind u8 | body
  * </pre>
  */
-public abstract sealed class Action permits ReadUnits, ReadRange, CheckRanges, RegionScan, Lock, TransactionHeartbeat, Prewrite, Decision {
+public abstract sealed class Action
+    permits ReadUnits, ReadRange, CheckRanges, RegionScan, Lock, TransactionHeartbeat, Prewrite, Decision {
   static final int READ_UNITS = 1;
   static final int PREWRITE = 2;
   static final int DECISION = 3;

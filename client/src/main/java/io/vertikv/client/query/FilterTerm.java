@@ -5,14 +5,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Compares an operand with a constant. */
-final class Comparison extends Filter {
+final class FilterTerm extends Filter {
   enum Relation { EQ, NE, LT, LE, GT, GE, PREFIX }
 
   private final Operand operand;
   private final Relation relation;
   private final Object constant;
 
-  Comparison(Operand operand, Relation relation, Object constant) {
+  FilterTerm(Operand operand, Relation relation, Object constant) {
     byte[] bytes = constant instanceof String text ? Scalar.utf8(text) : constant instanceof byte[] raw ? raw : null;
     if (bytes == null && (operand.isBytes() || relation == Relation.PREFIX)) {
       throw new IllegalArgumentException(operand + " " + relation + " takes TEXT or BYTES");
