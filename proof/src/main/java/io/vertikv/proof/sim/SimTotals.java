@@ -1,5 +1,6 @@
 package io.vertikv.proof.sim;
 
+import io.vertikv.proof.check.range.RangeWorkload;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -56,8 +57,9 @@ final class SimTotals {
     return String.format(Locale.ROOT,
         "%d seeds held: %d steps, %.2f virtual hours, %d commits, %d writes acknowledged, "
             + "%d reads, %d of unknown outcome; %.1f s of CPU: %.0f seeds and %.2f virtual hours a CPU minute%n"
-            + "what happened: %s",
+            + "%s%nwhat happened: %s",
         seeds, steps, nanos / NANOS_PER_HOUR, committed, acknowledged, reads, unknown,
-        cpuNanos / NANOS_PER_SECOND, seeds / minutes, nanos / NANOS_PER_HOUR / minutes, happened);
+        cpuNanos / NANOS_PER_SECOND, seeds / minutes, nanos / NANOS_PER_HOUR / minutes,
+        RangeWorkload.summary(what -> happened.getOrDefault(what.label(), 0L)), happened);
   }
 }

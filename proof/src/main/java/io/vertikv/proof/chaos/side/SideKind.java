@@ -5,6 +5,7 @@ import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.check.online.CopyWorkload;
 import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
+import io.vertikv.proof.check.range.RangeWorkload;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiFunction;
@@ -15,7 +16,8 @@ public enum SideKind {
   CACHES(CacheLoad::start),
   STREAMS((nodes, plan) -> OnlineLoad.start(nodes, plan, StreamWorkload::new)),
   USERS((nodes, plan) -> OnlineLoad.start(nodes, plan, UserWorkload::new)),
-  COPY((nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new CopyWorkload(violation, true, true)));
+  COPY((nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new CopyWorkload(violation, true, true))),
+  RANGES((nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new RangeWorkload(violation, _ -> {}, false)));
 
   public static final List<SideKind> ALL = List.of(values());
 

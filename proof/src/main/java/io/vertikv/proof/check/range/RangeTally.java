@@ -8,8 +8,7 @@ public enum RangeTally {
   /** By any other error, or by a lost connection before COMMIT. */
   FAILED("range transactions failed"),
   UNKNOWN("range transactions of unknown outcome"),
-  WRITE_SKEW("write skews under snapshot isolation"),
-  UNDECIDED("rounds too hard to check");
+  WRITE_SKEW("write skews under snapshot isolation");
 
   private final String label;
 

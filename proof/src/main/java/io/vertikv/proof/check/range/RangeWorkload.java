@@ -1,6 +1,5 @@
 package io.vertikv.proof.check.range;
 
-import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.check.online.OnlineWorkload;
 import io.vertikv.proof.run.WireReply;
 import java.util.EnumMap;
@@ -67,13 +66,9 @@ public final class RangeWorkload implements OnlineWorkload {
   private void check() {
     stage = Stage.DELETING;
     RangeChecker.Judgement judgement = round.check();
-    switch (judgement.verdict()) {
-      case Verdict.Holds _ -> {
-        for (int i = 0; i < judgement.writeSkews(); i++) reports.tally().accept(RangeTally.WRITE_SKEW);
-      }
-      case Verdict.Undecided _ -> reports.tally().accept(RangeTally.UNDECIDED);
-      case Verdict.Broken broken -> reports.violation().accept("ranges, round " + round.keys().round() + ": " + broken);
-    }
+    if (!judgement.verdict().holds())
+      reports.violation().accept("ranges, round " + round.keys().round() + ": " + judgement.verdict());
+    for (int i = 0; i < judgement.writeSkews(); i++) reports.tally().accept(RangeTally.WRITE_SKEW);
   }
 
   private Question deleteKeys() {

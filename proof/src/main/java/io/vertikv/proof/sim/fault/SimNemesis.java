@@ -1,5 +1,6 @@
 package io.vertikv.proof.sim.fault;
 
+import io.vertikv.proof.check.range.RoundKeys;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
@@ -13,6 +14,7 @@ import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.resp.type.KeyHash;
+import io.vertikv.resp.type.RawKeys;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -20,6 +22,7 @@ import io.vertikv.store.group.GroupMembers;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.txn.region.split.SplitChild;
 import io.vertikv.txn.region.split.SplitListener;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -185,6 +188,8 @@ public final class SimNemesis {
 
   /** What is asked for in one command lies on one side of it. */
   private byte[] cut() {
+    if (profile.ranges() && random.nextInt(3) > 0)
+      return RawKeys.placeBefore(RoundKeys.anyCut(random).getBytes(StandardCharsets.US_ASCII));
     boolean flushed = profile.flushes() && random.nextBoolean();
     int db = flushed ? FlushedDatabases.any(random) : cluster.database(random);
     if (profile.front()) return RedisKeys.slot(db, random.nextInt(KeyHash.SLOTS)).start();

@@ -107,6 +107,7 @@ public final class FaultProfile {
   private final boolean copies;
   private final boolean snapshots;
   private final boolean snapshotsSurvive;
+  private final boolean ranges;
 
   /** What some mutations need to show themselves within a bearable number of seeds. */
   public enum Need {
@@ -123,6 +124,8 @@ public final class FaultProfile {
     REGIONS,
     /** The same, and transactions that go through all keys. */
     PREDICATES,
+    /** Regions that split early, and transactions over ranges of raw keys with few other clients. */
+    RANGES,
     /** Many splits, frequent crashes of single stores, and logs that are cut without waiting for them. */
     CRASHED_SPLITS,
     /** Regions that split and merge all the time. */
@@ -203,6 +206,7 @@ public final class FaultProfile {
     delayMicros = placement.present()
         ? Math.min(usual, DELAY_TO_ORACLE_MICROS_MAX)
         : need == Need.PREDICATES || need == Need.QUEUES || need == Need.STREAMS || need == Need.USERS || restless
+            || need == Need.RANGES
             ? Math.min(usual, DELAY_WITH_PREDICATES_MICROS_MAX)
             : usual;
     raft = new RaftConfig(electionMillis, HEARTBEAT_MILLIS, DRIFT_PERMILLE,
@@ -230,14 +234,15 @@ public final class FaultProfile {
     fullDisk = sometimes(random, 0.02);
     clientPatienceMillis = 500 + random.nextInt(6_000);
     boolean merges = need == Need.MERGES || snapshotsSurvive;
-    boolean several = need == Need.REGIONS || merges || splits || need == Need.PREDICATES || placement.present()
+    boolean several = need == Need.REGIONS || merges || splits || need == Need.PREDICATES || need == Need.RANGES
+        || placement.present()
         || need == Need.NOTHING && entrance == Entrance.ANY && random.nextBoolean();
     boolean meddles = several && !placement.alone();
     stores = (placement.losesAStore() ? 1 : 0)
         + (several ? 3 + random.nextInt(3) : random.nextInt(3) == 0 ? 5 : 3);
     founders = several ? 3 : stores;
     // Transactions over several regions want them from the beginning.
-    boolean early = splits || merges || need == Need.NOTHING && random.nextBoolean();
+    boolean early = splits || merges || need == Need.RANGES || need == Need.NOTHING && random.nextBoolean();
     split = !meddles ? 0 : early ? 0.2 : 0.002 + random.nextDouble() * 0.02;
     move = meddles && random.nextInt(3) != 0 ? random.nextDouble() * 0.05 : 0;
     regionsMax = splits ? 9 : 2 + random.nextInt(8);
@@ -267,7 +272,11 @@ public final class FaultProfile {
     copies = front && quick && (!odd && regionsMax % 2 == 1 || need == Need.COPIES) && !snapshotsSurvive;
     // Not beside leases: collecting garbage ends those by each store's clock, and the checks compare replicas byte for byte.
     snapshots = snapshotsSurvive || front && quick && odd && streams;
-    merge = merges ? 0.2 : meddles && need == Need.NOTHING && random.nextInt(4) != 0 ? random.nextDouble() * 0.3 : 0;
+    boolean mayMerge = meddles && (need == Need.NOTHING || need == Need.RANGES);
+    merge = merges ? 0.2 : mayMerge && random.nextInt(4) != 0 ? random.nextDouble() * 0.3 : 0;
+    ranges = need == Need.RANGES
+        || front && quick && !users && need == Need.NOTHING && entrance == Entrance.ANY && random.nextBoolean();
+    if (need == Need.RANGES) kinds.clear();
   }
 
   /**
@@ -332,6 +341,9 @@ public final class FaultProfile {
     long historyBytesMax = snapshots && !snapshotsSurvive && regionsMax > 5 ? 2_000 : 0;
     return new CleaningConfig(0, 1_000, TimeUnit.DAYS.toMillis(7), historyBytesMax, 20, 10);
   }
+
+  /** Some clients run transactions over ranges of raw keys, among which regions are split too. */
+  public boolean ranges() { return ranges; }
 
   /** Stores tell what happens to keys. */
   public boolean tells() {

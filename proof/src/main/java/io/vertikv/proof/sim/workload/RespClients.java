@@ -10,6 +10,7 @@ import io.vertikv.proof.check.online.CopyWorkload;
 import io.vertikv.proof.check.online.SnapshotWorkload;
 import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
+import io.vertikv.proof.check.range.RangeWorkload;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
@@ -99,6 +100,10 @@ public final class RespClients implements SimTraffic {
     boolean survive = profile.snapshotsSurvive() && !cluster.programs().present();
     if (profile.snapshots()) online.add(new OnlineClients(cluster, random, new SnapshotWorkload(violation, survive)));
     if (profile.users()) online.add(new OnlineClients(cluster, random, new UserWorkload(violation)));
+    if (profile.ranges())
+      online.add(new OnlineClients(cluster, random,
+          new RangeWorkload(violation, what -> cluster.trace().note(0, what.label(), 0, 0),
+              cluster.programs().present())));
   }
 
   /** Clients of one node that each write a register of their own, so that their transactions meet in groups. */
