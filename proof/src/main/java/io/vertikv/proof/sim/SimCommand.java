@@ -40,6 +40,10 @@ public final class SimCommand extends TrialCommand {
   @Option(names = "--trace", description = "Show the last lines of the trace, whatever happens.")
   private boolean text;
 
+  @Option(names = "--ranges",
+      description = "In every seed, run transactions over ranges while regions split, merge and move.")
+  private boolean ranges;
+
   @Option(names = "--mutation", paramLabel = "NAME",
       description = "Break the code in a named way and count the seeds until it is noticed; "
           + "\"all\": each in turn, \"list\": show them.")
@@ -68,7 +72,7 @@ public final class SimCommand extends TrialCommand {
   }
 
   private boolean once(long seed, PrintWriter out) {
-    SimPlan plan = new SimPlan(seed, steps, Mutation.NONE, text);
+    SimPlan plan = new SimPlan(seed, steps, Mutation.NONE, text, ranges);
     SimResult result = SimRun.run(plan);
     report(plan, result, out);
     return result.held();
@@ -76,7 +80,8 @@ public final class SimCommand extends TrialCommand {
 
   private SeedSearch search(Mutation broken, long first, long count) {
     long nanos = minutes == null ? TimeUnit.DAYS.toNanos(FOREVER_DAYS) : (long) (minutes * 60 * NANOS_PER_SECOND);
-    return new SeedSearch(seed -> new SimPlan(seed, steps, broken, text), first, count, System.nanoTime() + nanos);
+    return new SeedSearch(seed -> new SimPlan(seed, steps, broken, text, ranges), first, count,
+        System.nanoTime() + nanos);
   }
 
   private void report(SimPlan plan, SimResult result, PrintWriter out) {

@@ -62,7 +62,7 @@ public final class SimRun {
     SimRandom random = new SimRandom(plan.seed());
     time = new SimScheduler(random.of("ties"));
     trace = new SimTrace(time, plan.text());
-    cluster = new SimCluster(random, time, trace, plan.mutation());
+    cluster = new SimCluster(random, time, trace, plan.mutation(), plan.need());
     checks = new ArrayList<>(Checks.all(cluster.ledger()));
     checks.add(new KnownToAll());
     checks.add(new StoreLives());

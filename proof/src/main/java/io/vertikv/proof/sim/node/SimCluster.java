@@ -72,17 +72,18 @@ public final class SimCluster implements MutatedReplica.Finder {
   private final Optional<PlacementRule> rule;
   private boolean calm;
 
-  public SimCluster(SimRandom random, SimScheduler time, SimTrace trace, Mutation mutation) {
+  public SimCluster(SimRandom random, SimScheduler time, SimTrace trace, Mutation mutation, FaultProfile.Need need) {
     this.random = random;
     this.time = time;
     this.trace = trace;
     this.mutation = mutation;
     toldKeys = new NotifiedKeys(trace);
     serviceOrder = new ServiceOrder(time);
-    boolean forSnapshots = mutation == Mutation.NONE && random.of("snapshots").nextInt(RUNS_PER_SNAPSHOT_RUN) == 0;
-    profile = new FaultProfile(random.of("weather"), forSnapshots ? FaultProfile.Need.SNAPSHOTS : mutation.needs(),
+    boolean forSnapshots = mutation == Mutation.NONE && need == FaultProfile.Need.NOTHING
+        && random.of("snapshots").nextInt(RUNS_PER_SNAPSHOT_RUN) == 0;
+    profile = new FaultProfile(random.of("weather"), forSnapshots ? FaultProfile.Need.SNAPSHOTS : need,
         forSnapshots ? FaultProfile.Entrance.FRONT : mutation.entrance(),
-        new PlacementProfile(random.of("placement"), mutation.needs(), mutation.entrance()));
+        new PlacementProfile(random.of("placement"), need, mutation.entrance()));
     lastId = profile.placement().present() ? IDS_OF_PLACEMENT : IDS_BEFORE;
     timestamps = new TimestampLedger(trace);
     network = new SimNetwork(time, random.of("network"), profile);

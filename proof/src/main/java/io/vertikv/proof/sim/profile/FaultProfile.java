@@ -227,7 +227,7 @@ public final class FaultProfile {
     }
     if (workloads.isEmpty()) workloads.add(new Counters());
     region = entrance == Entrance.REGION && need != Need.FORGETTING ? plain : forgetful(plain, random);
-    front = entrance == Entrance.ANY ? random.nextBoolean() : entrance == Entrance.FRONT;
+    front = need == Need.RANGES || (entrance == Entrance.ANY ? random.nextBoolean() : entrance == Entrance.FRONT);
     for (WorkloadKind each : WorkloadKind.BASIC) if (random.nextInt(3) != 0) kinds.add(each);
     watches = random.nextBoolean();
     reset = sometimes(random, 0.1);
