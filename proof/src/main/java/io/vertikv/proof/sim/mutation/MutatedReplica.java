@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.mutation;
 
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
+import java.util.NavigableMap;
 
 /** What mutations need of a simulated replica. */
 public interface MutatedReplica {
@@ -21,4 +22,7 @@ public interface MutatedReplica {
   void beingWritten(byte[] key, int more);
 
   boolean isBeingWritten(byte[] key);
+
+  /** Where a mutation keeps the rows that scans have found. */
+  NavigableMap<byte[], byte[]> scannedRows();
 }

@@ -12,11 +12,14 @@ import io.vertikv.store.raftlog.device.LogDevice;
 import io.vertikv.store.raftlog.writer.LogSink;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.txn.action.CheckRanges;
+import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.mvcc.HistoryDemand;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Freshness;
+import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.merge.MergeHost;
 import io.vertikv.txn.route.RouteConfig;
@@ -480,6 +483,156 @@ public enum Mutation {
     @Override
     public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
   },
+  /** A prewrite, or a commit in one region, does not check the ranges that were read. */
+  RANGES_NOT_CHECKED {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return RangeSabotage.without(operation, Prewrite.class, "isUnchanged", true);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
+  },
+  /** A transaction that has only read does not check its ranges. */
+  READERS_RANGES_NOT_CHECKED {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return RangeSabotage.without(operation, CheckRanges.class, "isUnchanged", true);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
+  },
+  /** A command outside a transaction writes into a range, and the leader does not note it. */
+  PLAIN_WRITES_NOT_WATCHED {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return RangeSabotage.writingAsStep(operation);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
+  },
+  /** A commit in one region writes into a range, and the leader does not note it. */
+  COMMITS_AT_ONCE_NOT_WATCHED {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return RangeSabotage.without(operation, Prewrite.class, "commitAtOnce", null);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
+  },
+  /** A leader confirms a range that was read before an election, a split or a merge. */
+  OTHER_ERAS_CONFIRMED {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return RangeSabotage.confirmingOtherEras(operation);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
+  },
+  /** A leader confirms a range of which a part has left in a split. */
+  SPLIT_RANGES_CONFIRMED {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return RangeSabotage.confirmingOtherRegions(operation);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
+  },
+  /** A range that is read again at the commit seems to be as it was. */
+  SECOND_READS_FIND_NO_CHANGE {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return RangeSabotage.repeatingRows(operation, replica);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
+  },
+  /** A transaction that has only read commits on equal digests, although a key may have come and gone. */
+  SECOND_READS_NOT_CONFIRMED {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return RangeSabotage.confirmingSecondReads(operation);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
+  },
+  /** Other clients may write in the ranges of a prepared transaction. */
+  RANGES_NOT_HELD {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return RangeSabotage.without(operation, Prewrite.class, "holdRanges", null);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
+  },
+  /** A new leader does not know the ranges of prepared transactions. */
+  HELD_RANGES_FORGOTTEN {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return RangeSabotage.recordingNoRanges(operation);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
+  },
+  /** A scan of a snapshot does not wait for all prepared transactions. */
+  SNAPSHOT_SCANS_DO_NOT_WAIT {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return RangeSabotage.namingFirstKey(operation);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
+  },
+  /** A commit sees whether a key exists, but not whether it was overwritten since the read or the snapshot. */
+  OVERWRITES_OVERLOOKED {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return RangeSabotage.withoutVersions(operation);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
+  },
+  /** Snapshot isolation overlooks a key that was created and deleted since the snapshot. */
+  RECENT_DELETES_FORGOTTEN {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return RangeSabotage.without(operation, Prewrite.class, "mayHaveDeleted", false);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
+  },
+  /** A locking read is a plain one, so snapshot isolation does not check its keys. */
+  LOCKING_READS_DO_NOT_LOCK {
+    @Override
+    public OpenTransaction transaction(OpenTransaction transaction) {
+      return RangeSabotage.without(transaction, "lockFirst", null);
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
+  },
+  /** A rollback to a savepoint undoes nothing. */
+  SAVEPOINTS_KEEP_WRITES {
+    @Override
+    public OpenTransaction transaction(OpenTransaction transaction) {
+      return RangeSabotage.without(transaction, "savepoint", (OpenTransaction.Savepoint) () -> {});
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
+  },
   /** A new leader of the placement group does not know up to where others may have given out timestamps. */
   ORACLE_WINDOW_IGNORED {
     @Override
@@ -676,6 +829,11 @@ public enum Mutation {
   /** As the executor gets it. */
   public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
     return operation;
+  }
+
+  /** As a session gets it. */
+  public OpenTransaction transaction(OpenTransaction transaction) {
+    return transaction;
   }
 
   public Freshness freshness() { return Freshness.LINEARIZABLE; }

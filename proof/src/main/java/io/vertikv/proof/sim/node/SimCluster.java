@@ -104,7 +104,8 @@ public final class SimCluster implements MutatedReplica.Finder {
             founders, PeerAddresses.of(homes)));
     programs = new SimPrograms(this, random.of("programs"));
     // Drawn by itself: all other seeds do what they did without it.
-    broadcasts = mutation == Mutation.NONE && profile.front() && random.of("broadcasts").nextInt(3) == 0;
+    broadcasts = mutation == Mutation.NONE && profile.front() && !profile.onlyRanges()
+        && random.of("broadcasts").nextInt(3) == 0;
     boolean plain = mutation == Mutation.NONE && profile.placement().alone() && !programs.present();
     gateway = plain && profile.front() && random.of("gateway").nextBoolean() ? nodes.size() + 1 : 0;
     if (gateway != 0) {

@@ -264,6 +264,6 @@ final class SimProbe implements CoreProbe {
     }
 
     @Override
-    public OpenTransaction begin() { return coordinator.begin(); }
+    public OpenTransaction begin() { return mutation.transaction(coordinator.begin()); }
   }
 }

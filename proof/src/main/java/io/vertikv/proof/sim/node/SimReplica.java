@@ -17,8 +17,10 @@ import io.vertikv.store.raftlog.GroupLog;
 import io.vertikv.txn.region.apply.RegionMachine;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.replica.RegionHost;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
@@ -26,6 +28,7 @@ import java.util.TreeMap;
  * it on as the mutation wants it.
  */
 public final class SimReplica implements RegionMachine, MutatedReplica {
+  private final NavigableMap<byte[], byte[]> scannedRows = new TreeMap<>(Arrays::compareUnsigned);
   private final SimStore store;
   private final RegionExecutor executor;
   private final long region;
@@ -82,6 +85,9 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   public void beingWritten(byte[] key, int more) {
     written.merge(Bytes.of(key), more, Integer::sum);
   }
+
+  @Override
+  public NavigableMap<byte[], byte[]> scannedRows() { return scannedRows; }
 
   @Override
   public boolean isBeingWritten(byte[] key) { return written.getOrDefault(Bytes.of(key), 0) > 0; }

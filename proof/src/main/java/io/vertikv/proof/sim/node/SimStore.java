@@ -266,7 +266,8 @@ public final class SimStore {
     if (placement != null) placement.configure();
     if (front != null && cluster.mutation().rollsBackAlone()) front.rollBackAll(core.routing().home());
     core.everySecond();
-    if (cluster.profile().snapshots() && cluster.mutation() != Mutation.IDLE_HISTORY_KEPT) core.collectGarbage();
+    boolean snapshots = cluster.profile().snapshots() || cluster.profile().ranges();
+    if (snapshots && cluster.mutation() != Mutation.IDLE_HISTORY_KEPT) core.collectGarbage();
     background.schedule(SECOND_MILLIS, this::everySecond);
   }
 

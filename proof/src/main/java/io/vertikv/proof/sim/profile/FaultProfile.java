@@ -43,6 +43,8 @@ public final class FaultProfile {
   /** Every batch fetches a timestamp first; if that takes longer, patient clients come too fast for a region. */
   private static final int DELAY_TO_ORACLE_MICROS_MAX = 20_000;
   private static final int DELAY_WITH_PREDICATES_MICROS_MAX = 8_000;
+  /** An open transaction takes tens of round trips, and most should end between two faults. */
+  private static final int DELAY_WITH_RANGES_MICROS_MAX = 2_000;
 
   public final int stores;
   public final int electionMillis;
@@ -108,6 +110,7 @@ public final class FaultProfile {
   private final boolean snapshots;
   private final boolean snapshotsSurvive;
   private final boolean ranges;
+  private final boolean onlyRanges;
 
   /** What some mutations need to show themselves within a bearable number of seeds. */
   public enum Need {
@@ -170,6 +173,7 @@ public final class FaultProfile {
     boolean restless = need == Need.CACHES;
     boolean splits = need == Need.CRASHED_SPLITS;
     snapshotsSurvive = need == Need.SNAPSHOTS;
+    onlyRanges = need == Need.RANGES;
     deposes = restless;
     electionMillis = 60 + (storm || cuts ? 0 : random.nextInt(140));
     clockError = DRIFT_PERMILLE / 1000.0 * 0.45;
@@ -195,7 +199,7 @@ public final class FaultProfile {
     oracleAway = sometimes(random, 0.1);
     readsHere = sometimes(random, 0.7);
     requestIds = random.nextBoolean() || restless;
-    restMillis = cuts ? 150 : sleep ? 1_000 : random.nextInt(4) == 0 ? 100 : 20;
+    restMillis = onlyRanges ? 3 : cuts ? 150 : sleep ? 1_000 : random.nextInt(4) == 0 ? 100 : 20;
     patienceMillis = random.nextBoolean() ? IMPATIENT_MILLIS : 5_000;
     loss = cuts || restless || snapshotsSurvive ? 0 : sometimes(random, 0.1);
     doubled = storm ? 0.4 : sometimes(random, 0.1);
@@ -206,9 +210,8 @@ public final class FaultProfile {
     delayMicros = placement.present()
         ? Math.min(usual, DELAY_TO_ORACLE_MICROS_MAX)
         : need == Need.PREDICATES || need == Need.QUEUES || need == Need.STREAMS || need == Need.USERS || restless
-            || need == Need.RANGES
             ? Math.min(usual, DELAY_WITH_PREDICATES_MICROS_MAX)
-            : usual;
+            : onlyRanges ? Math.min(usual, DELAY_WITH_RANGES_MICROS_MAX) : usual;
     raft = new RaftConfig(electionMillis, HEARTBEAT_MILLIS, DRIFT_PERMILLE,
         need == Need.ELECTIONS ? 100 : 100 + random.nextInt(2_000), need == Need.ELECTIONS ? 1 : 1 + random.nextInt(16),
         500 + random.nextInt(20_000), 200, 1 << 20, 100, 50);
@@ -227,14 +230,14 @@ public final class FaultProfile {
     }
     if (workloads.isEmpty()) workloads.add(new Counters());
     region = entrance == Entrance.REGION && need != Need.FORGETTING ? plain : forgetful(plain, random);
-    front = need == Need.RANGES || (entrance == Entrance.ANY ? random.nextBoolean() : entrance == Entrance.FRONT);
+    front = onlyRanges || (entrance == Entrance.ANY ? random.nextBoolean() : entrance == Entrance.FRONT);
     for (WorkloadKind each : WorkloadKind.BASIC) if (random.nextInt(3) != 0) kinds.add(each);
     watches = random.nextBoolean();
     reset = sometimes(random, 0.1);
     fullDisk = sometimes(random, 0.02);
     clientPatienceMillis = 500 + random.nextInt(6_000);
     boolean merges = need == Need.MERGES || snapshotsSurvive;
-    boolean several = need == Need.REGIONS || merges || splits || need == Need.PREDICATES || need == Need.RANGES
+    boolean several = need == Need.REGIONS || merges || splits || need == Need.PREDICATES || onlyRanges
         || placement.present()
         || need == Need.NOTHING && entrance == Entrance.ANY && random.nextBoolean();
     boolean meddles = several && !placement.alone();
@@ -242,7 +245,7 @@ public final class FaultProfile {
         + (several ? 3 + random.nextInt(3) : random.nextInt(3) == 0 ? 5 : 3);
     founders = several ? 3 : stores;
     // Transactions over several regions want them from the beginning.
-    boolean early = splits || merges || need == Need.RANGES || need == Need.NOTHING && random.nextBoolean();
+    boolean early = splits || merges || onlyRanges || need == Need.NOTHING && random.nextBoolean();
     split = !meddles ? 0 : early ? 0.2 : 0.002 + random.nextDouble() * 0.02;
     move = meddles && random.nextInt(3) != 0 ? random.nextDouble() * 0.05 : 0;
     regionsMax = splits ? 9 : 2 + random.nextInt(8);
@@ -258,8 +261,8 @@ public final class FaultProfile {
     // Writes without names are for a region with one voter, whose leader never changes.
     pipelines = drawn && requestIds;
     // Drawn already: so all other seeds do what they did without it.
-    flushes = quick && regionsMax % 3 == 0 && !snapshotsSurvive;
-    loads = need == Need.LIBRARIES || quick && regionsMax % 3 == 1 && !snapshotsSurvive;
+    flushes = quick && !onlyRanges && regionsMax % 3 == 0 && !snapshotsSurvive;
+    loads = need == Need.LIBRARIES || quick && !onlyRanges && regionsMax % 3 == 1 && !snapshotsSurvive;
     // Six more clients, and with them those of channels and events, leave no room in a slow network for anybody else.
     boolean drawnToo = need == Need.NOTHING && entrance == Entrance.ANY && regionsMax % 2 == 0;
     queues = front && quick && (drawnToo || need == Need.QUEUES);
@@ -269,14 +272,14 @@ public final class FaultProfile {
     streams = front && quick && (odd && regionsMax % 4 == 1 || need == Need.STREAMS);
     users = front && quick && (odd && regionsMax % 4 == 3 || need == Need.USERS);
     writeBehind = new WriteBehind(random.nextInt(20_000), random.nextInt(4) * random.nextInt(10) * SimScheduler.MILLI);
-    copies = front && quick && (!odd && regionsMax % 2 == 1 || need == Need.COPIES) && !snapshotsSurvive;
+    copies = front && quick && !onlyRanges && (!odd && regionsMax % 2 == 1 || need == Need.COPIES) && !snapshotsSurvive;
     // Not beside leases: collecting garbage ends those by each store's clock, and the checks compare replicas byte for byte.
     snapshots = snapshotsSurvive || front && quick && odd && streams;
-    boolean mayMerge = meddles && (need == Need.NOTHING || need == Need.RANGES);
+    boolean mayMerge = meddles && (need == Need.NOTHING || onlyRanges);
     merge = merges ? 0.2 : mayMerge && random.nextInt(4) != 0 ? random.nextDouble() * 0.3 : 0;
-    ranges = need == Need.RANGES
+    ranges = onlyRanges
         || front && quick && !users && need == Need.NOTHING && entrance == Entrance.ANY && random.nextBoolean();
-    if (need == Need.RANGES) kinds.clear();
+    if (onlyRanges) kinds.clear();
   }
 
   /**
@@ -344,6 +347,9 @@ public final class FaultProfile {
 
   /** Some clients run transactions over ranges of raw keys, among which regions are split too. */
   public boolean ranges() { return ranges; }
+
+  /** Other clients are few, so that the steps of the run go to {@link #ranges}. */
+  public boolean onlyRanges() { return onlyRanges; }
 
   /** Stores tell what happens to keys. */
   public boolean tells() {

@@ -78,9 +78,9 @@ public final class RespClients implements SimTraffic {
       courses.add(course(new LoadedLibraries()));
     // Other mutations are found sooner by the workloads above.
     if (cluster.mutation() == Mutation.READ_MARKS_IGNORED
-        || cluster.mutation() == Mutation.NONE && profile.watches() && random.nextBoolean())
+        || cluster.mutation() == Mutation.NONE && profile.watches() && !profile.onlyRanges() && random.nextBoolean())
       addOverwriters();
-    for (int i = 0; i < CLIENTS; i++) clients.add(new Client(i));
+    for (int i = 0; i < (profile.onlyRanges() ? 1 : CLIENTS); i++) clients.add(new Client(i));
     clients.forEach(Client::later);
     pipelines = new Pipelines(cluster, random);
     queues = new Queues(cluster, random);

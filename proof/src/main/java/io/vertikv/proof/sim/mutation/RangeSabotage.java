@@ -1,0 +1,204 @@
+package io.vertikv.proof.sim.mutation;
+
+import io.vertikv.resp.type.RedisUnits;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.LeaderDuties;
+import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.Participant;
+import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.Version;
+import io.vertikv.txn.WatchedRange;
+import io.vertikv.txn.action.Action;
+import io.vertikv.txn.action.CheckRanges;
+import io.vertikv.txn.action.Prewrite;
+import io.vertikv.txn.action.ReadRange;
+import io.vertikv.txn.action.ReadUnits;
+import io.vertikv.txn.action.TransactionRecord;
+import io.vertikv.txn.region.ForwardingOperation;
+import io.vertikv.txn.region.Lane;
+import io.vertikv.txn.region.OpenTransaction;
+import io.vertikv.txn.region.Origin;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RequestId;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+
+/** An operation that breaks one rule of transactions over ranges at its region; see {@link Mutation}. */
+final class RangeSabotage extends ForwardingOperation {
+  /** Added to the position of a second read; above that of any write. */
+  private static final long LATE = 1L << 40;
+  private static final Bytes NO_TRANSACTION = Bytes.of(new byte[TransactionId.BYTES]);
+
+  private final UnaryOperator<Tx> sabotage;
+  private boolean namesKeys;
+
+  private RangeSabotage(RegionOperation operation, UnaryOperator<Tx> sabotage) {
+    super(operation);
+    this.sabotage = sabotage;
+  }
+
+  private static boolean is(RegionOperation operation, Class<? extends Action> step) {
+    return operation.toString().equals(step.getSimpleName());
+  }
+
+  private static Participant region(Tx tx) { return LeaderDuties.of(tx).participant(); }
+
+  /** In steps of this kind, the method does nothing and returns the answer. */
+  static RegionOperation without(RegionOperation operation, Class<? extends Action> step, String method,
+      Object answer) {
+    if (!is(operation, step)) return operation;
+    return new RangeSabotage(operation, tx -> InterceptedTx.of(tx, method, _ -> answer));
+  }
+
+  /** The writes of a step pass the ranges unnoticed, and here those of a client's command do too. */
+  static RegionOperation writingAsStep(RegionOperation operation) {
+    if (!operation.isOfClient() || operation.mode() != Mode.WRITE) return operation;
+    return new RangeSabotage(operation, tx -> {
+      tx.region().leader().ifPresent(leader -> leader.actFor(NO_TRANSACTION));
+      return tx;
+    });
+  }
+
+  private static RegionOperation confirming(RegionOperation operation, BiPredicate<Tx, WatchedRange> believed) {
+    if (!is(operation, Prewrite.class) && !is(operation, CheckRanges.class)) return operation;
+    return new RangeSabotage(operation, tx -> InterceptedTx.of(tx, "isUnchanged", arguments -> {
+      WatchedRange watched = (WatchedRange) arguments[0];
+      return region(tx).isUnchanged(watched) || believed.test(tx, watched);
+    }));
+  }
+
+  static RegionOperation confirmingOtherEras(RegionOperation operation) {
+    return confirming(operation, (tx, watched) -> tx.region().range().contains(watched.range())
+        && region(tx).watch(watched.range(), tx.random()::nextLong).era() != watched.era());
+  }
+
+  static RegionOperation confirmingOtherRegions(RegionOperation operation) {
+    return confirming(operation, (tx, watched) -> !tx.region().range().contains(watched.range()));
+  }
+
+  /** The leader holds the ranges, and its successor finds none in the record. */
+  static RegionOperation recordingNoRanges(RegionOperation operation) {
+    if (!is(operation, Prewrite.class)) return operation;
+    return new RangeSabotage(operation, tx -> InterceptedTx.of(tx, "put", arguments -> {
+      byte[] key = (byte[]) arguments[0];
+      byte[] value = (byte[]) arguments[1];
+      boolean isRecord = Arrays.equals(RedisUnits.INSTANCE.record(RedisUnits.INSTANCE.startOf(key),
+          Arrays.copyOfRange(key, Math.max(0, key.length - TransactionId.BYTES), key.length)), key);
+      tx.put(key, isRecord ? withoutRanges(value) : value);
+      return null;
+    }));
+  }
+
+  private static byte[] withoutRanges(byte[] record) {
+    List<KeyRange> ranges = TransactionRecord.decode(record).ranges();
+    if (ranges.isEmpty()) return record;
+    ByteWriter tail = new ByteWriter().varint(ranges.size());
+    for (KeyRange range : ranges) tail.sized(range.start()).sized(range.end());
+    byte[] head = Arrays.copyOf(record, record.length - tail.toByteArray().length);
+    return new ByteWriter().raw(head).varint(0).toByteArray();
+  }
+
+  /** A read of the past then waits for the transactions that hold its first key, and for no others. */
+  static RegionOperation namingFirstKey(RegionOperation operation) {
+    if (!is(operation, ReadRange.class) || operation.asOf() == 0) return operation;
+    RangeSabotage read = new RangeSabotage(operation, UnaryOperator.identity());
+    read.namesKeys = true;
+    return read;
+  }
+
+  /** Of all reads of a range, only the second asks for so many rows that it takes time. */
+  private static RegionOperation readingAgain(RegionOperation operation, BiFunction<Tx, BooleanSupplier, Tx> sabotage) {
+    if (!is(operation, ReadRange.class) || operation.asOf() != 0) return operation;
+    boolean[] again = new boolean[1];
+    return new RangeSabotage(operation, tx -> sabotage.apply(InterceptedTx.of(tx, "takeTime", _ -> {
+      again[0] = true;
+      return null;
+    }), () -> again[0]));
+  }
+
+  /** A second read finds the rows that the replica's last scan of each key has found. */
+  static RegionOperation repeatingRows(RegionOperation operation, MutatedReplica replica) {
+    return readingAgain(operation, (tx, again) -> InterceptedTx.of(tx, "scan", arguments -> {
+      KeyRange range = (KeyRange) arguments[0];
+      Direction direction = (Direction) arguments[1];
+      Map<byte[], byte[]> scanned = replica.scannedRows().subMap(range.start(), range.end());
+      if (!again.getAsBoolean()) {
+        scanned.clear();
+        try (Cursor rows = tx.scan(range, direction)) {
+          while (rows.next()) scanned.put(rows.key(), rows.value());
+        }
+        return tx.scan(range, direction);
+      }
+      return new OverlayCursor(
+          scanned.entrySet().stream().map(row -> new OverlayCursor.Entry(row.getKey(), row.getValue())).toList(),
+          tx.scan(new KeyRange(range.start(), range.start()), direction), direction);
+    }));
+  }
+
+  /** The check that follows a second read confirms it, whatever was written in between; a prewrite does not. */
+  static RegionOperation confirmingSecondReads(RegionOperation operation) {
+    if (is(operation, Prewrite.class))
+      return new RangeSabotage(operation, tx -> InterceptedTx.of(tx, "isUnchanged", arguments -> {
+        WatchedRange watched = (WatchedRange) arguments[0];
+        return region(tx).isUnchanged(new WatchedRange(watched.range(), watched.era(), watched.position() % LATE));
+      }));
+    return readingAgain(operation, (tx, again) -> InterceptedTx.of(tx, "watch", arguments -> {
+      WatchedRange watched = region(tx).watch((KeyRange) arguments[0], (LongSupplier) arguments[1]);
+      return new WatchedRange(watched.range(), watched.era(), watched.position() + (again.getAsBoolean() ? LATE : 0));
+    }));
+  }
+
+  /** Every key that exists has the same version. */
+  static RegionOperation withoutVersions(RegionOperation operation) {
+    Version same = () -> 1;
+    return without(without(operation, Prewrite.class, "version", same), ReadUnits.class, "version", same);
+  }
+
+  /** The method of an open transaction does nothing and returns the answer. */
+  static OpenTransaction without(OpenTransaction transaction, String dropped, Object answer) {
+    return (OpenTransaction) Proxy.newProxyInstance(OpenTransaction.class.getClassLoader(),
+        new Class<?>[]{OpenTransaction.class},
+        (_, method, arguments) -> method.getName().equals(dropped) ? answer : method.invoke(transaction, arguments));
+  }
+
+  @Override
+  public void run(Tx tx) { operation.run(sabotage.apply(tx)); }
+
+  @Override
+  public void keys(Consumer<byte[]> each) {
+    if (namesKeys) operation.routingKeys(each);
+    else operation.keys(each);
+  }
+
+  @Override
+  public void completed() { operation.completed(); }
+
+  @Override
+  public void failed(RegionFailure failure) { operation.failed(failure); }
+
+  @Override
+  public RequestId request() { return operation.request(); }
+
+  @Override
+  public void forgottenBefore(Consumer<RequestId> each) { operation.forgottenBefore(each); }
+
+  @Override
+  public Lane lane() { return operation.lane(); }
+
+  @Override
+  public Origin origin() { return operation.origin(); }
+}
