@@ -10,8 +10,8 @@ public enum TransactionMode {
   /** What is written is locked at once, and others wait: best for keys that many want. */
   PESSIMISTIC("BEGIN", "PESSIMISTIC"),
   /**
-   * It only reads, and all that it reads is of one moment: nobody is in its way, and it is in nobody's. The servers have to keep what is replaced
-   * for a while ({@code gc.retention}), else it fails with {@link FailureCode#TOO_OLD} once somebody writes.
+   * It only reads, and all that it reads is of one moment: nobody is in its way, and it is in nobody's. It fails with
+   * {@link FailureCode#TOO_OLD} if it exceeds {@code gc.snapshot-age-max} or {@code gc.history-max}.
    */
   READ_ONLY("BEGIN", "READONLY");
 

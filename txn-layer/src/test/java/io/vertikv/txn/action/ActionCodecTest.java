@@ -84,6 +84,20 @@ class ActionCodecTest {
   }
 
   @Test
+  void theOutcomeOfAPrewriteMayHaveItsTimestamp() {
+    Prewrite prewrite = new Prewrite(ID, new byte[]{'k'}, PREPARED, List.of());
+    prewrite.readOutcome(new ByteReader(hex("80 0000000000000009")));
+    assertEquals(Prewrite.Verdict.PREPARED, prewrite.verdict());
+    assertEquals(9, prewrite.ts());
+    ByteWriter out = new ByteWriter();
+    prewrite.writeOutcome(out);
+    assertArrayEquals(hex("80 0000000000000009"), out.toByteArray());
+
+    prewrite.readOutcome(new ByteReader(hex("00")));
+    assertEquals(0, prewrite.ts());
+  }
+
+  @Test
   void recordsOfOlderVersionsRestOnUnitsOnly() {
     assertArrayEquals(hex("03 02 01 70 00 01 01 6b 01 01 0000000000000000 00 00 00"),
         PREPARED.restingOnAll().encode());

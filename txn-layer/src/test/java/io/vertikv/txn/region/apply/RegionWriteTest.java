@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
@@ -93,6 +94,27 @@ class RegionWriteTest {
   }
 
   /** Older programs read it as long as the regions have agreed on nothing. */
+  @Test
+  void aLowerFloorOfRawKeysIsInTheAppliedState() {
+    AppliedState state = new AppliedState();
+    state.historyFloor = 9;
+    state.rawHistoryFloor = 7;
+    String zero = "0000000000000000 ";
+    assertEquals(plain("04 " + zero.repeat(4) + "0000000000000009 00 00 00 " + zero.repeat(2) + "0000000000000007 00"),
+        HexFormat.of().formatHex(state.encode()));
+    assertEquals(7, AppliedState.decode(state.encode()).ofChild().rawHistoryFloor);
+    state.rawHistoryFloor = 9;
+    assertEquals(9, AppliedState.decode(state.encode()).rawHistoryFloor);
+  }
+
+  @Test
+  void theCodesOfKeptHistoryAreThese() {
+    assertEquals(
+        List.of(KeptHistory.NOTHING, KeptHistory.RETAINED, KeptHistory.RAW_ON_DEMAND, KeptHistory.ALL_ON_DEMAND),
+        IntStream.range(0, 4).mapToObj(KeptHistory::decode).toList());
+    assertThrows(MalformedBytes.class, () -> KeptHistory.decode(4));
+  }
+
   @Test
   void theBytesOfTheAppliedStateAreThese() {
     AppliedState state = new AppliedState();
