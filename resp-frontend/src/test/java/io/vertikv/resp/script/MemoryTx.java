@@ -2,6 +2,7 @@ package io.vertikv.resp.script;
 
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.RedisUnits;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -161,7 +162,12 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
       public WatchedRange watch(KeyRange range, LongSupplier random) { return new WatchedRange(range, 1, writes); }
 
       @Override
-      public boolean isUnchanged(WatchedRange watched) { return watched.position() == writes; }
+      public boolean isUnchanged(WatchedRange watched) {
+        // Records of transactions lie between the keys, and no range read sees them.
+        return versions.subMap(watched.range().start(), watched.range().end()).entrySet().stream()
+            .allMatch(row -> row.getValue() <= watched.position()
+                || !Arrays.equals(RedisUnits.INSTANCE.startOf(row.getKey()), row.getKey()));
+      }
 
       @Override
       public void holdRanges(byte[] record, List<KeyRange> ranges) {}

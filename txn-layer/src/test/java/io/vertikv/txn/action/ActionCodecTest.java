@@ -11,10 +11,12 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.Direction;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.region.SingleKeys;
 import java.util.HexFormat;
 import java.util.List;
@@ -95,6 +97,33 @@ class ActionCodecTest {
 
     prewrite.readOutcome(new ByteReader(hex("00")));
     assertEquals(0, prewrite.ts());
+  }
+
+  @Test
+  void stepsOnRangesAreWrittenLikeThis() {
+    KeyRange range = new KeyRange(new byte[]{'a'}, new byte[]{'z'});
+    List<WatchedRange> watched = List.of(new WatchedRange(range, 7, 9));
+    String watchedHex = "01 01 61 01 7a 0000000000000007 09";
+    byte[] check = hex("0d" + watchedHex);
+    assertArrayEquals(check, written(new CheckRanges(watched)));
+    assertArrayEquals(hex("0c 0000000000000005 01 61 01 7a 01 0a 01 6d"), written(
+        new ReadRange(new SingleKeys(), 5, new ReadRange.Query(range, Direction.BACKWARD, 10), new byte[]{'m'})));
+    byte[] key = new ByteWriter().u8('k').raw(ID.toByteArray()).toByteArray();
+    byte[] prewrite = hex("0e 01 0000000000000003" + watchedHex + ID_HEX + "0000000000000000 11 6b" + ID_HEX
+        + "02 01 70 00 01 01 6b 01 00 0000000000000000 00 00 00 01 0000000000000005");
+    assertArrayEquals(prewrite, written(
+        Prewrite.of(new Prewrite.Open(true, 3, watched), ID, key, PREPARED, List.of(new Prewrite.Expected(true, 5)))));
+    for (byte[] each : List.of(check, prewrite)) assertArrayEquals(each, written(read(each)));
+    assertThrows(MalformedBytes.class, () -> read(hex("0d 00")));
+    assertThrows(MalformedBytes.class, () -> read(hex("0c 0000000000000005 01 61 01 7a 01 00 01 6d")));
+  }
+
+  @Test
+  void aRecordEndsWithTheRangesThatWereRead() {
+    List<KeyRange> ranges = List.of(new KeyRange(new byte[]{'a'}, new byte[]{'z'}));
+    byte[] bytes = hex("05 02 01 70 00 01 01 6b 01 00 0000000000000000 00 00 00 01 01 61 01 7a");
+    assertArrayEquals(bytes, PREPARED.restingOn(ranges).encode());
+    assertEquals(ranges, TransactionRecord.decode(bytes).ranges());
   }
 
   @Test

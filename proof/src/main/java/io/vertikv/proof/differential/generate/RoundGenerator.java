@@ -27,7 +27,8 @@ public final class RoundGenerator {
       "QUIT",
       "RESET", "AUTH", "SELECT", "COMMIT", "ROLLBACK", "RAW.DELRANGE");
   /** These stand where they are put: all others may come anywhere. */
-  private static final Set<String> PLACED = Set.of("SPOP", "QUIT", "HELLO", "MULTI", "BEGIN", "LOCK");
+  private static final Set<String> PLACED = Set.of("SPOP", "QUIT", "HELLO", "MULTI", "BEGIN", "LOCK",
+      "RAW.LOCK");
   private static final Set<CommandSpec.Group> ASIDE = Set.of(CommandSpec.Group.CONNECTION, CommandSpec.Group.SERVER,
       CommandSpec.Group.CLUSTER);
   /** Holds members of one score only: by name, others have no order. No other command names it. */
@@ -192,12 +193,18 @@ public final class RoundGenerator {
     boolean ends = begin.has("PESSIMISTIC") || begin.has("READONLY") || random.nextBoolean();
     into.add(begin);
     int length = random.nextInt(8);
-    for (int i = 0; i < length; i++) into.add(ends && words.chance(0.2) ? commands.draw(line("LOCK")) : command());
+    for (int i = 0; i < length; i++) {
+      if (words.chance(0.1)) into.add(commands.draw(line("SAVEPOINT")));
+      into.add(ends && words.chance(0.2) ? commands.draw(line(words.oneOf("LOCK", "LOCK", "RAW.LOCK"))) : command());
+      if (words.chance(0.05)) into.add(TestCommand.of("ROLLBACK", "TO", "a"));
+    }
     if (ends) into.add(TestCommand.of(words.chance(0.8) ? "COMMIT" : "ROLLBACK"));
   }
 
   private TestCommand begin() {
     TestCommand begin = commands.draw(line("BEGIN"));
+    // After a split, snapshot isolation may report a conflict that the model has not. The simulator checks it.
+    if (begin.has("SNAPSHOT")) return TestCommand.of("BEGIN");
     return begin.has("READONLY") && !SeedRange.of(seed).keepsHistory() ? TestCommand.of("BEGIN") : begin;
   }
 

@@ -84,6 +84,7 @@ final class WordGenerator {
       entry("command-name", draw -> draw.oneOf("get", "SET", "object|encoding", "nothing")),
       entry("numreplicas", draw -> draw.oneOf("0", "x", "-1")), entry("numlocal", draw -> draw.oneOf("0", "x", "2")),
       entry("timeout", draw -> draw.oneOf("1", "x", "-1")), entry("client-id", draw -> draw.oneOf("0", "x", "99999")),
+      entry("savepoint", draw -> draw.oneOf("a", "a", "b")),
       entry("moment", draw -> draw.oneOf("0", "0", "x", "-99999999999", "9223372036854775807")),
       entry("channel", WordGenerator::anyKey), entry("shardchannel", WordGenerator::anyKey),
       entry("module-name", draw -> draw.oneOf("json")),
