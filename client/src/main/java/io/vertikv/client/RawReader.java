@@ -1,7 +1,5 @@
 package io.vertikv.client;
 
-import static org.junit.jupiter.api.Assertions.fail;
-
 import io.vertikv.client.query.Accumulator;
 import io.vertikv.client.query.Aggregate;
 import io.vertikv.client.query.Filter;
