@@ -38,7 +38,7 @@ public interface CoreProbe {
   /** Work that a simulation can leave out. */
   enum Duty {
     RECOVER_SPLITS, CHECK_LIVENESS, NOTIFY_REMOVED_PEERS, CREATE_PEERS, REMOVE_MERGED_REPLICAS,
-    UPGRADE, HOLD_HISTORY, HOUSEKEEPING, KEEP_HISTORY_IN_DOUBT
+    UPGRADE, HOLD_HISTORY, HOUSEKEEPING, KEEP_HISTORY_IN_DOUBT, SCAN_FOR_GARBAGE
   }
 
   default boolean performs(Duty duty) { return true; }

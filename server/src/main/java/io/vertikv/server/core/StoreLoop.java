@@ -213,7 +213,7 @@ public final class StoreLoop {
     if (ports.probe().performs(CoreProbe.Duty.REMOVE_MERGED_REPLICAS)) merged.look(due);
     if (index == 0) merged.lookAtBroken(store.quarantine().all());
     for (RegionHost.Hosted region : due) region.guard().run(region.executor()::gatherReminders);
-    garbage.look(due, regions.size());
+    if (ports.probe().performs(CoreProbe.Duty.SCAN_FOR_GARBAGE)) garbage.look(due, regions.size());
     return due;
   }
 

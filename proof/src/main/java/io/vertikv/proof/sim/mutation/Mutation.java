@@ -754,8 +754,8 @@ public enum Mutation {
     @Override
     public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
   },
-  /** A region that is not written keeps its replaced versions. */
-  IDLE_HISTORY_KEPT {
+  /** Replaced versions stay for ever if a replica has forgotten them, or has got them by a split, a merge or a move. */
+  FORGOTTEN_VERSIONS_KEPT {
     @Override
     public FaultProfile.Need needs() { return FaultProfile.Need.SNAPSHOTS; }
 

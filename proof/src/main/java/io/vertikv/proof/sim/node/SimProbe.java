@@ -75,6 +75,7 @@ final class SimProbe implements CoreProbe {
       case UPGRADE -> cluster.programs().present() && !cluster.programs().earlier(store.id());
       // The workloads set no barriers, and their snapshots hold history by their demands.
       case HOLD_HISTORY -> false;
+      case SCAN_FOR_GARBAGE -> mutation != Mutation.FORGOTTEN_VERSIONS_KEPT;
       case KEEP_HISTORY_IN_DOUBT -> mutation != Mutation.DEMANDS_LOST_IN_RESTART;
       // Other workloads leave no garbage.
       case HOUSEKEEPING -> cluster.profile().pipelines();

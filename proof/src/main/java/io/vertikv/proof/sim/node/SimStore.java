@@ -267,7 +267,7 @@ public final class SimStore {
     if (front != null && cluster.mutation().rollsBackAlone()) front.rollBackAll(core.routing().home());
     core.everySecond();
     boolean snapshots = cluster.profile().snapshots() || cluster.profile().ranges();
-    if (snapshots && cluster.mutation() != Mutation.IDLE_HISTORY_KEPT) core.collectGarbage();
+    if (snapshots) core.collectGarbage();
     background.schedule(SECOND_MILLIS, this::everySecond);
   }
 

@@ -615,12 +615,12 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     raiseGate(batch);
   }
 
-  /** The batch ends with the operation: of what a later one overwrote in it there would be no version. */
+  /** A backdated operation ends its batch: of what a later one overwrote in it there would be no version. */
   @Override
   public void writeAsOf(long commitTs) {
     batch.commitsLate |= commitTs == LATE;
     asOf = commitTs == LATE ? 0 : commitTs;
-    if (commitTs != 0) cutAfter = true;
+    if (asOf != 0) cutAfter = true;
   }
 
   /** Waits until nobody holds the unit who may have been told that it is written. */
