@@ -30,6 +30,9 @@ public final class DividedRegion {
   public final Coordinator coordinator;
   /** The names of the steps that the coordinator has sent. */
   public final List<String> steps = new ArrayList<>();
+  /** Steps of this name stay under way until {@link #deliverDelayed}; null: none does. */
+  private String delayedName;
+  private final List<Runnable> delayed = new ArrayList<>();
   private final RouteCache routes = new RouteCache();
   /** Of the first region. */
   public TestReplica leader;
@@ -52,11 +55,24 @@ public final class DividedRegion {
       steps.add(operation.toString());
       byte[][] first = new byte[1][];
       operation.routingKeys(key -> { if (first[0] == null) first[0] = key; });
-      submitTo(first[0], operation);
+      if (operation.toString().equals(delayedName)) delayed.add(() -> submitTo(first[0], operation));
+      else submitTo(first[0], operation);
     }
 
     @Override
     public void flush() {}
+  }
+
+  /** Runs the loop until the coordinator sends a step of this name, and keeps that from its region. */
+  public void delay(String step) {
+    delayedName = step;
+    replicas.loop.until(() -> !delayed.isEmpty());
+    delayedName = null;
+  }
+
+  public void deliverDelayed() {
+    delayed.forEach(Runnable::run);
+    delayed.clear();
   }
 
   /** To the region that has the key. */

@@ -184,6 +184,24 @@ class RangeTransactionTest {
     assertConflict(changed);
   }
 
+  /** Each range is as it was read when it is checked, but "o" never existed without "e". */
+  @Test
+  void aReaderFailsIfEqualRangesWereNeverTrueTogether() {
+    regions.splitKnown("m");
+    OpenTransaction reader = begin(scan("e", "f"));
+    direct("e", put("e", "1"));
+    direct("o", put("o", "1"));
+    assertEquals("n o p", run(reader, scan("n", "q")));
+    List<RegionFailure> told = new ArrayList<>();
+    reader.commit(told::add);
+    regions.delay("ReadRange");
+    direct("o", delete("o"));
+    direct("e", delete("e"));
+    regions.deliverDelayed();
+    regions.replicas.loop.until(() -> !told.isEmpty());
+    assertInstanceOf(RegionFailure.Conflict.class, told.getFirst());
+  }
+
   @Test
   void aRollbackToASavepointUndoesWritesAndKeepsReads() {
     OpenTransaction open = begin(put("c", "1"));
