@@ -54,11 +54,11 @@ final class RangeCommands {
   /** About half of the keys exist, so a put is as often an insert as an overwrite. */
   Call anyWrite(boolean inTransaction) {
     return switch (random.nextInt(8)) {
-      case 0, 1 -> delete(anyKey());
+      case 0, 1 -> delete(round.keyToWrite(random));
       case 2 -> anyDeleteRange(inTransaction);
-      case 3 -> insert(anyKey());
+      case 3 -> insert(round.keyToWrite(random));
       case 4 -> put(someKeys());
-      default -> put(List.of(anyKey()));
+      default -> put(List.of(round.keyToWrite(random)));
     };
   }
 

@@ -3,6 +3,7 @@ package io.vertikv.proof.check.range;
 import io.vertikv.proof.check.range.RangeTransaction.Ending;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.random.RandomGenerator;
 
 /** The history of one set of keys. It is kept short, because each unknown outcome can double the checker's work. */
 final class RangeRound {
@@ -14,6 +15,7 @@ final class RangeRound {
   private long time;
   private int values;
   private int unknown;
+  private int lastWritten;
 
   RangeRound(int number) { keys = new RoundKeys(number); }
 
@@ -23,6 +25,12 @@ final class RangeRound {
   long now() { return ++time; }
 
   String newValue() { return "v" + ++values; }
+
+  /** Often the key of the last write, so that keys come and go while other transactions are open. */
+  int keyToWrite(RandomGenerator random) {
+    if (random.nextBoolean()) lastWritten = random.nextInt(RoundKeys.COUNT);
+    return lastWritten;
+  }
 
   void add(RangeTransaction transaction) {
     history.add(transaction);

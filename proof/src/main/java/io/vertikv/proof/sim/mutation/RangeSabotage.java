@@ -96,11 +96,14 @@ final class RangeSabotage extends ForwardingOperation {
     return new RangeSabotage(operation, tx -> InterceptedTx.of(tx, "put", arguments -> {
       byte[] key = (byte[]) arguments[0];
       byte[] value = (byte[]) arguments[1];
-      boolean isRecord = Arrays.equals(RedisUnits.INSTANCE.record(RedisUnits.INSTANCE.startOf(key),
-          Arrays.copyOfRange(key, Math.max(0, key.length - TransactionId.BYTES), key.length)), key);
-      tx.put(key, isRecord ? withoutRanges(value) : value);
+      tx.put(key, isRecord(key) ? withoutRanges(value) : value);
       return null;
     }));
+  }
+
+  private static boolean isRecord(byte[] key) {
+    byte[] id = Arrays.copyOfRange(key, Math.max(0, key.length - TransactionId.BYTES), key.length);
+    return Arrays.equals(RedisUnits.INSTANCE.record(RedisUnits.INSTANCE.startOf(key), id), key);
   }
 
   private static byte[] withoutRanges(byte[] record) {
@@ -162,10 +165,13 @@ final class RangeSabotage extends ForwardingOperation {
     }));
   }
 
-  /** Every key that exists has the same version. */
+  /** All keys have the same version. A record keeps its own, which is the timestamp of the prewrite. */
   static RegionOperation withoutVersions(RegionOperation operation) {
-    Version same = () -> 1;
-    return without(without(operation, Prewrite.class, "version", same), ReadUnits.class, "version", same);
+    if (!is(operation, Prewrite.class) && !is(operation, ReadUnits.class)) return operation;
+    return new RangeSabotage(operation, tx -> InterceptedTx.of(tx, "version", arguments -> {
+      byte[] key = (byte[]) arguments[0];
+      return isRecord(key) ? tx.version(key) : (Version) () -> 1;
+    }));
   }
 
   /** The method of an open transaction does nothing and returns the answer. */
