@@ -6,6 +6,7 @@ import io.vertikv.proof.sim.fault.PlacementFaults;
 import io.vertikv.proof.sim.fault.SimNemesis;
 import io.vertikv.proof.sim.invariant.Check;
 import io.vertikv.proof.sim.invariant.Checks;
+import io.vertikv.proof.sim.invariant.HeldRangesStay;
 import io.vertikv.proof.sim.invariant.KnownToAll;
 import io.vertikv.proof.sim.invariant.PlacementChecks;
 import io.vertikv.proof.sim.invariant.ReplicaCount;
@@ -66,6 +67,7 @@ public final class SimRun {
     checks = new ArrayList<>(Checks.all(cluster.ledger()));
     checks.add(new KnownToAll());
     checks.add(new StoreLives());
+    checks.add(new HeldRangesStay());
     checks.addAll(PlacementChecks.all(cluster.profile().placement()));
     clients = cluster.profile().front()
         ? new RespClients(cluster, random.of("clients"))

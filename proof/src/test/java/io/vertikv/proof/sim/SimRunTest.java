@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.vertikv.proof.check.range.RangeTally;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.store.rpc.RequestKind;
 import java.util.Set;
@@ -19,6 +20,7 @@ class SimRunTest {
   private static final int THREADS = 2;
   private static final int SEEDS = 420;
   private static final int QUICK_SEEDS = 40;
+  private static final int WRITE_SKEW_SEEDS_MAX = 60;
   private static final int NEW_SEEDS_SECONDS = 20;
   /** No build waits for longer than this, whatever the machine. */
   private static final int SECONDS_MAX = 900;
@@ -34,6 +36,7 @@ class SimRunTest {
       "has its clock set forward",
       "has no room for its log", "is going to fail a write", "finds no room to start", "refuses its damaged log",
       "applies the merge of", "asks CANCEL of a merge and hears Cancelled", "gets a snapshot from after a merge",
+      RangeTally.COMMITTED.label(), RangeTally.CONFLICTED.label(),
       "splits a region", "moves a replica", "has destroyed its replica of",
       "gives timestamps to others", "hands placement to", "sends a snapshot of placement to", "is lost",
       "obeys placement: AddLearner", "obeys placement: EnterJoint", "obeys placement: Split",
@@ -51,6 +54,18 @@ class SimRunTest {
     assertTrue(happened.containsAll(HAPPENS), () -> "in all seeds together there was only " + happened);
     for (RequestKind kind : RequestKind.values())
       assertTrue(happened.contains("gets a request of kind " + kind), () -> "no seed sent " + kind);
+  }
+
+  /** The checker has refused every other anomaly, or the seeds would not hold. */
+  @Test
+  void snapshotIsolationShowsWriteSkewAndNothingWorse() {
+    for (long seed = 1; seed <= WRITE_SKEW_SEEDS_MAX; seed++) {
+      SimPlan plan = new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, true);
+      SimResult result = SimRun.run(plan);
+      assertTrue(result.held(), () -> result.violation() + "\n" + plan.command());
+      if (result.happened().containsKey(RangeTally.WRITE_SKEW.label())) return;
+    }
+    fail("no write skew in " + WRITE_SKEW_SEEDS_MAX + " seeds");
   }
 
   /** A deposed leader gives an element to one client, and the next leader to another who has asked later. */

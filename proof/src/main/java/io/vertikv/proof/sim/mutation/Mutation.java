@@ -576,9 +576,7 @@ public enum Mutation {
   /** A new leader does not know the ranges of prepared transactions. */
   HELD_RANGES_FORGOTTEN {
     @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return RangeSabotage.recordingNoRanges(operation);
-    }
+    public byte[] row(byte[] key, byte[] stored) { return RangeSabotage.withoutRanges(key, stored); }
 
     @Override
     public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
@@ -829,6 +827,11 @@ public enum Mutation {
   /** As the executor gets it. */
   public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
     return operation;
+  }
+
+  /** The newest version of a key, as a store reads it from its engine. */
+  public byte[] row(byte[] key, byte[] stored) {
+    return stored;
   }
 
   /** As a session gets it. */

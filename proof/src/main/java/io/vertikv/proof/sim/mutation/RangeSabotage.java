@@ -19,6 +19,7 @@ import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.ReadRange;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.TransactionRecord;
+import io.vertikv.txn.mvcc.CommitRecord;
 import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OpenTransaction;
@@ -90,28 +91,19 @@ final class RangeSabotage extends ForwardingOperation {
     return confirming(operation, (tx, watched) -> !tx.region().range().contains(watched.range()));
   }
 
-  /** The leader holds the ranges, and its successor finds none in the record. */
-  static RegionOperation recordingNoRanges(RegionOperation operation) {
-    if (!is(operation, Prewrite.class)) return operation;
-    return new RangeSabotage(operation, tx -> InterceptedTx.of(tx, "put", arguments -> {
-      byte[] key = (byte[]) arguments[0];
-      byte[] value = (byte[]) arguments[1];
-      tx.put(key, isRecord(key) ? withoutRanges(value) : value);
-      return null;
-    }));
-  }
-
+  /** Of a transaction; a raw key has no other rows than its first. */
   private static boolean isRecord(byte[] key) {
-    byte[] id = Arrays.copyOfRange(key, Math.max(0, key.length - TransactionId.BYTES), key.length);
-    return Arrays.equals(RedisUnits.INSTANCE.record(RedisUnits.INSTANCE.startOf(key), id), key);
+    return RedisUnits.INSTANCE.ordered().contains(key) && !Arrays.equals(RedisUnits.INSTANCE.startOf(key), key);
   }
 
-  private static byte[] withoutRanges(byte[] record) {
-    List<KeyRange> ranges = TransactionRecord.decode(record).ranges();
-    if (ranges.isEmpty()) return record;
+  /** A row as the engine stores it. If it is the record of a transaction, the ranges at its end are left out. */
+  static byte[] withoutRanges(byte[] key, byte[] stored) {
+    if (!isRecord(key)) return stored;
+    List<KeyRange> ranges = TransactionRecord.decode(CommitRecord.value(stored)).ranges();
+    if (ranges.isEmpty()) return stored;
     ByteWriter tail = new ByteWriter().varint(ranges.size());
     for (KeyRange range : ranges) tail.sized(range.start()).sized(range.end());
-    byte[] head = Arrays.copyOf(record, record.length - tail.toByteArray().length);
+    byte[] head = Arrays.copyOf(stored, stored.length - tail.toByteArray().length);
     return new ByteWriter().raw(head).varint(0).toByteArray();
   }
 
@@ -165,12 +157,12 @@ final class RangeSabotage extends ForwardingOperation {
     }));
   }
 
-  /** All keys have the same version. A record keeps its own, which is the timestamp of the prewrite. */
+  /** All raw keys have the same version. A record keeps its own, which is the timestamp of the prewrite. */
   static RegionOperation withoutVersions(RegionOperation operation) {
     if (!is(operation, Prewrite.class) && !is(operation, ReadUnits.class)) return operation;
     return new RangeSabotage(operation, tx -> InterceptedTx.of(tx, "version", arguments -> {
       byte[] key = (byte[]) arguments[0];
-      return isRecord(key) ? tx.version(key) : (Version) () -> 1;
+      return RedisUnits.INSTANCE.ordered().contains(key) && !isRecord(key) ? (Version) () -> 1 : tx.version(key);
     }));
   }
 

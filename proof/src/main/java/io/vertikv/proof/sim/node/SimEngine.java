@@ -59,7 +59,7 @@ public final class SimEngine implements Engine {
     byte[] value = engine.get(family, key, tier);
     boolean state = family == Family.META && key.length == FLOORS_KEY && key[0] == 'r' && key[FLOORS_KEY - 1] == 1;
     if (value != null && state && mutation.hidesClock()) Arrays.fill(value, CLOCK_AT, CLOCK_AT + 8, (byte) 0);
-    return value;
+    return value != null && family == Family.WRITE ? mutation.row(key, value) : value;
   }
 
   /** As {@code GroupRecord} has it. */

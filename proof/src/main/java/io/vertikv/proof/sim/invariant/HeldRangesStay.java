@@ -1,0 +1,52 @@
+package io.vertikv.proof.sim.invariant;
+
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.resp.type.RedisUnits;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.ReadTier;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.action.TransactionRecord;
+import io.vertikv.txn.mvcc.MvccCursor;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * While a transaction is prepared, the committed rows of the ranges that it has read do not change. The histories show
+ * such a write only if it also overtakes the prewrite in another region, which is rare.
+ */
+public final class HeldRangesStay implements Check {
+  private long committed;
+  /** By the key of the record. */
+  private Map<Bytes, Map<Bytes, Bytes>> held = Map.of();
+
+  @Override
+  public void look(SimCluster cluster) {
+    if (!cluster.profile().ranges() || committed == cluster.ledger().committed()) return;
+    committed = cluster.ledger().committed();
+    Map<Bytes, Bytes> rows = new HashMap<>();
+    Map<Bytes, List<KeyRange>> records = new HashMap<>();
+    try (Cursor keys = new MvccCursor(cluster.ledger().reference().engine(), RedisUnits.INSTANCE.ordered(),
+        Direction.FORWARD, ReadTier.DISK)) {
+      while (keys.next()) {
+        byte[] key = keys.key();
+        if (Arrays.equals(RedisUnits.INSTANCE.startOf(key), key)) rows.put(Bytes.of(key), Bytes.of(keys.value()));
+        else records.put(Bytes.of(key), TransactionRecord.decode(keys.value()).ranges());
+      }
+    }
+    Map<Bytes, Map<Bytes, Bytes>> before = held;
+    held = new HashMap<>();
+    records.forEach((record, ranges) -> {
+      if (ranges.isEmpty()) return;
+      Map<Bytes, Bytes> now = new HashMap<>(rows);
+      now.keySet().removeIf(key -> ranges.stream().noneMatch(range -> range.contains(key.array())));
+      SimViolation.check(now.equals(before.getOrDefault(record, now)),
+          "ranges: a key was written in %s, which a prepared transaction holds", ranges);
+      held.put(record, now);
+    });
+  }
+}
