@@ -28,7 +28,7 @@ final class Conversation {
   /** What a command means for the commit. */
   enum Use {
     BEGIN,
-    /** Reads one region at one moment. */
+    /** Reads one key, and so at one moment. */
     ATOMIC_READ,
     READ,
     /** Writes, locks, or may do so. */

@@ -19,7 +19,7 @@ public abstract sealed class RawReader permits RawClient, RawTransaction {
 
   RawReader(Vertx vertx) { this.vertx = vertx; }
 
-  /** @param atomic the command reads one region at one moment */
+  /** @param atomic the command reads one key */
   abstract Future<Reply> read(List<Buffer> command, Line.Effect effect, boolean atomic);
 
   /** Null when there is none. */
@@ -63,7 +63,8 @@ public abstract sealed class RawReader permits RawClient, RawTransaction {
   /** One request of a scan. */
   public Future<Scan.Page> page(Scan scan) {
     if (scan.wantsNothing()) return Future.succeededFuture(new Scan.Page(List.of(), null));
-    return read(scan.command(), Line.Effect.SCAN, true).map(scan::page);
+    // In a transaction, the node may read one page in several steps.
+    return read(scan.command(), Line.Effect.SCAN, false).map(scan::page);
   }
 
   /**
