@@ -1,6 +1,7 @@
 package io.vertikv.proof;
 
 import io.vertikv.proof.benchmark.BenchmarkCommand;
+import io.vertikv.proof.benchmark.YcsbCommand;
 import io.vertikv.proof.chaos.AwayCommand;
 import io.vertikv.proof.chaos.BankCommand;
 import io.vertikv.proof.chaos.ChaosCommand;
@@ -62,7 +63,7 @@ public final class ProofMain {
         new FailoverCommand(), new RollingCommand(), new UpgradeCommand(), new AwayCommand(), new GrowCommand(),
         new HotCommand(), new BankCommand(), new BusyCommand(), new MemoryCommand(), new GrowthCommand(),
         new ScaleCommand(), new BenchmarkCommand(), new PauseCommand(), new ManyCommand(), new OracleCommand(),
-        new MonitoringCommand(), new MergeTrialCommand(),
+        new MonitoringCommand(), new MergeTrialCommand(), new YcsbCommand(),
         new MoveTestCommand(),
         new BackupTestCommand(), new KubernetesCommand(),
         new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand());

@@ -34,7 +34,7 @@ public final class Commands implements Runnable {
       "memory-test", "growth-bench", "scale-bench", "compare-bench", "pause-test", "many-test", "oracle-bench",
       "move-test",
       "backup-test",
-      "programs-test", "lua-test", "lua-fuzz-test", "kubernetes-test");
+      "programs-test", "lua-test", "lua-fuzz-test", "kubernetes-test", "ycsb-test");
   private static final int HELP_COLUMNS = 100;
 
   @CommandLine.Spec

@@ -2,6 +2,7 @@ package io.vertikv.proof.benchmark;
 
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.run.ChaosPorts;
+import io.vertikv.proof.run.Executables;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.RedisProcess;
 import io.vertikv.proof.run.TrialFailed;
@@ -28,9 +29,11 @@ final class Contenders {
   private static final int SPARE_CONNECTIONS = 1_000;
   private static final int POLL_MILLIS = 20;
   private static final int WAIT_MINUTES = 5;
+  /** The most that etcd advises. It keeps every revision, so a run may pass its default of 2 GiB. */
+  private static final long ETCD_QUOTA_BYTES = 8L << 30;
 
   @FunctionalInterface
-  private interface Condition {
+  interface Condition {
     boolean holds() throws IOException, InterruptedException;
   }
 
@@ -39,7 +42,8 @@ final class Contenders {
   private final int connectionsMax;
   private final List<NodeProcess> nodes = new ArrayList<>();
   private final List<RedisProcess> peers = new ArrayList<>();
-  /** The nodes of each cluster of VertiKV, by its process ids. */
+  private final List<Process> etcdMembers = new ArrayList<>();
+  /** The nodes of each cluster of VertiKV or etcd, by its process ids. */
   private final Map<List<Long>, List<ChaosPorts>> clusters = new HashMap<>();
   private int portsUsed;
   private boolean aborted;
@@ -109,6 +113,33 @@ final class Contenders {
     Contender cluster = new Contender(competitor.name(), false, 0, 0, started.stream().map(NodeProcess::pid).toList());
     clusters.put(cluster.pids(), ports);
     return split(cluster, 1);
+  }
+
+  /** Three members of etcd, which sync every write. They may have no leader yet. */
+  synchronized Contender etcd(Path program) throws IOException, InterruptedException {
+    String name = Executables.output(List.of(program.toString(), "--version")).lines().findFirst().orElse("etcd")
+        .replace(" Version:", "");
+    List<ChaosPorts> ports = ChaosPorts.free(NODES);
+    String members = ports.stream().map(each -> each.node() + "=http://127.0.0.1:" + each.node())
+        .collect(Collectors.joining(","));
+    List<Long> pids = new ArrayList<>();
+    for (ChaosPorts own : ports) {
+      String clientUrl = "http://127.0.0.1:" + own.redis();
+      String peerUrl = "http://127.0.0.1:" + own.node();
+      etcdMembers.add(new ProcessBuilder(program.toString(), "--name=" + own.node(), "--data-dir=" + newFolder(),
+          "--listen-client-urls=" + clientUrl, "--advertise-client-urls=" + clientUrl, "--listen-peer-urls=" + peerUrl,
+          "--initial-advertise-peer-urls=" + peerUrl, "--initial-cluster=" + members,
+          "--quota-backend-bytes=" + ETCD_QUOTA_BYTES).redirectErrorStream(true)
+          .redirectOutput(Files.createTempFile(folder, "etcd-", ".log").toFile()).start());
+      pids.add(etcdMembers.getLast().pid());
+    }
+    clusters.put(pids, ports);
+    return new Contender(name, true, ports.getFirst().redis(), ports.getLast().redis(), pids);
+  }
+
+  /** Of all nodes of a cluster of VertiKV or etcd. */
+  List<Integer> clientPorts(Contender cluster) {
+    return clusters.get(cluster.pids()).stream().map(ChaosPorts::redis).toList();
   }
 
   /**
@@ -181,7 +212,7 @@ final class Contenders {
     return new ChaosPorts(first, first + 1, first + 4);
   }
 
-  private static void await(String what, Condition condition) throws IOException, InterruptedException {
+  static void await(String what, Condition condition) throws IOException, InterruptedException {
     long untilNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(WAIT_MINUTES);
     while (!condition.holds()) {
       if (System.nanoTime() - untilNanos > 0) throw new TrialFailed("waited " + WAIT_MINUTES + " minutes for " + what);
@@ -211,6 +242,8 @@ final class Contenders {
     for (NodeProcess node : nodes) node.kill();
     // Replicas first, because a master that stops waits for them.
     for (RedisProcess peer : peers.reversed()) peer.close();
+    for (Process member : etcdMembers) member.destroyForcibly().waitFor();
+    etcdMembers.clear();
     nodes.clear();
     peers.clear();
     clusters.clear();
