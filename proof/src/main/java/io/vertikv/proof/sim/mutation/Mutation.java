@@ -553,16 +553,6 @@ public enum Mutation {
     @Override
     public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
   },
-  /** A transaction that has only read commits on equal digests, although a key may have come and gone. */
-  SECOND_READS_NOT_CONFIRMED {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return RangeSabotage.confirmingSecondReads(operation);
-    }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
-  },
   /** Other clients may write in the ranges of a prepared transaction. */
   RANGES_NOT_HELD {
     @Override

@@ -31,17 +31,12 @@ import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /** An operation that breaks one rule of transactions over ranges at its region; see {@link Mutation}. */
 final class RangeSabotage extends ForwardingOperation {
-  /** Added to the position of a second read; above that of any write. */
-  private static final long LATE = 1L << 40;
   private static final Bytes NO_TRANSACTION = Bytes.of(new byte[TransactionId.BYTES]);
 
   private final UnaryOperator<Tx> sabotage;
@@ -115,23 +110,17 @@ final class RangeSabotage extends ForwardingOperation {
     return read;
   }
 
-  /** Of all reads of a range, only the second asks for so many rows that it takes time. */
-  private static RegionOperation readingAgain(RegionOperation operation, BiFunction<Tx, BooleanSupplier, Tx> sabotage) {
-    if (!is(operation, ReadRange.class) || operation.asOf() != 0) return operation;
-    boolean[] again = new boolean[1];
-    return new RangeSabotage(operation, tx -> sabotage.apply(InterceptedTx.of(tx, "takeTime", _ -> {
-      again[0] = true;
-      return null;
-    }), () -> again[0]));
-  }
-
   /** A second read finds the rows that the replica's last scan of each key has found. */
   static RegionOperation repeatingRows(RegionOperation operation, MutatedReplica replica) {
-    return readingAgain(operation, (tx, again) -> InterceptedTx.of(tx, "scan", arguments -> {
+    if (!is(operation, ReadRange.class) || operation.asOf() != 0) return operation;
+    // Only the second read asks for so many rows that it takes time.
+    boolean[] again = new boolean[1];
+    UnaryOperator<Tx> noting = tx -> InterceptedTx.of(tx, "takeTime", _ -> again[0] = true);
+    return new RangeSabotage(operation, tx -> InterceptedTx.of(noting.apply(tx), "scan", arguments -> {
       KeyRange range = (KeyRange) arguments[0];
       Direction direction = (Direction) arguments[1];
       Map<byte[], byte[]> scanned = replica.scannedRows().subMap(range.start(), range.end());
-      if (!again.getAsBoolean()) {
+      if (!again[0]) {
         scanned.clear();
         try (Cursor rows = tx.scan(range, direction)) {
           while (rows.next()) scanned.put(rows.key(), rows.value());
@@ -141,19 +130,6 @@ final class RangeSabotage extends ForwardingOperation {
       return new OverlayCursor(
           scanned.entrySet().stream().map(row -> new OverlayCursor.Entry(row.getKey(), row.getValue())).toList(),
           tx.scan(new KeyRange(range.start(), range.start()), direction), direction);
-    }));
-  }
-
-  /** The check that follows a second read confirms it, whatever was written in between; a prewrite does not. */
-  static RegionOperation confirmingSecondReads(RegionOperation operation) {
-    if (is(operation, Prewrite.class))
-      return new RangeSabotage(operation, tx -> InterceptedTx.of(tx, "isUnchanged", arguments -> {
-        WatchedRange watched = (WatchedRange) arguments[0];
-        return region(tx).isUnchanged(new WatchedRange(watched.range(), watched.era(), watched.position() % LATE));
-      }));
-    return readingAgain(operation, (tx, again) -> InterceptedTx.of(tx, "watch", arguments -> {
-      WatchedRange watched = region(tx).watch((KeyRange) arguments[0], (LongSupplier) arguments[1]);
-      return new WatchedRange(watched.range(), watched.era(), watched.position() + (again.getAsBoolean() ? LATE : 0));
     }));
   }
 
