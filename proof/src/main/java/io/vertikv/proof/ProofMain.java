@@ -27,6 +27,7 @@ import io.vertikv.proof.lua.ScriptFuzzCommand;
 import io.vertikv.proof.memory.MemoryCommand;
 import io.vertikv.proof.pause.PauseCommand;
 import io.vertikv.proof.programs.ProgramsCommand;
+import io.vertikv.proof.pushdown.PushDownCommand;
 import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.proof.scale.ScaleCommand;
 import io.vertikv.proof.sim.SimCommand;
@@ -66,7 +67,8 @@ public final class ProofMain {
         new MonitoringCommand(), new MergeTrialCommand(), new YcsbCommand(),
         new MoveTestCommand(),
         new BackupTestCommand(), new KubernetesCommand(),
-        new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand());
+        new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand(),
+        new PushDownCommand());
   }
 
   private static String alias(String trial) {

@@ -16,7 +16,8 @@ import picocli.CommandLine;
 class TrialCommandTest {
   private static final String ALIASES = "away-test bank-test chaos failover-test grow-test hot-test many-test rolling-test "
       + "upgrade-test kubernetes-test busy-test oracle-bench backup-test move-test crash-test differential-test lua-test "
-      + "growth-bench lua-fuzz-test memory-test pause-test programs-test scale-bench compare-bench sim";
+      + "growth-bench lua-fuzz-test memory-test pause-test programs-test scale-bench compare-bench sim "
+      + "push-down-test";
 
   private final CommandLine program = Commands.of(NodeServices.NONE, ProofMain.commands());
 
