@@ -229,8 +229,10 @@ public final class RegionRouter implements RegionGateway {
   private void place(PendingOperation pending) {
     placement.look(pending);
     if (!order.keeps(pending, placement.alone)) open(pending);
-    // What follows in its lane must not take the short way past it.
-    if (!order.isEmpty()) sole = null;
+    if (order.isEmpty() || sole == null) return;
+    // What follows in its lane must not take the short way past it. What has taken it in this turn still needs a flush.
+    touch(sole);
+    sole = null;
   }
 
   /** By what {@link Placement#look} has just found. */
