@@ -3,6 +3,8 @@ package io.vertikv.proof.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.run.RespWire;
+import io.vertikv.proof.run.WireReply;
 import io.vertikv.resp.script.TcpTarget;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
