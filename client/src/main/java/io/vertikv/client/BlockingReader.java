@@ -34,7 +34,9 @@ public abstract sealed class BlockingReader permits BlockingClient, BlockingTran
   }
 
   /** Vert.x throws this checked exception without declaring it. */
-  private static <T> T awaitInterruptibly(Future<T> result) throws InterruptedException { return result.await(); }
+  private static <T> T awaitInterruptibly(Future<T> result) throws InterruptedException {
+    return result.await();
+  }
 
   static void requireMayBlock() {
     if (Context.isOnEventLoopThread() || Context.isOnWorkerThread())
@@ -46,12 +48,16 @@ public abstract sealed class BlockingReader permits BlockingClient, BlockingTran
   public Buffer get(Buffer key) { return await(() -> reader.get(key)); }
 
   /** In the order of the keys, null where there is none. */
-  public List<Buffer> getAll(List<Buffer> keys) { return await(() -> reader.getAll(keys)); }
+  public List<Buffer> getAll(List<Buffer> keys) {
+    return await(() -> reader.getAll(keys));
+  }
 
   public long ttlMillis(Buffer key) { return await(() -> reader.ttlMillis(key)); }
 
   /** Collects all entries in memory; for many, use {@link #iterate}. */
-  public List<KeyValue> scan(Scan scan) { return await(() -> reader.scan(scan)); }
+  public List<KeyValue> scan(Scan scan) {
+    return await(() -> reader.scan(scan));
+  }
 
   /** Each iterator scans anew, reads one page ahead, and may be dropped at any point. */
   public Iterable<KeyValue> iterate(Scan scan) {

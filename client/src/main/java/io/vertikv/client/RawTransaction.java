@@ -61,7 +61,8 @@ public final class RawTransaction extends RawReader {
   /** @throws IllegalArgumentException if the time to live is not positive, or is absurdly long */
   public Future<Void> put(Buffer key, Buffer value, long ttlMillis) {
     // A node refuses such a time without failing the transaction, and COMMIT may be on its way by then.
-    if (ttlMillis < 1 || ttlMillis > Long.MAX_VALUE / 2) throw new IllegalArgumentException("ttlMillis is " + ttlMillis);
+    if (ttlMillis < 1 || ttlMillis > Long.MAX_VALUE / 2)
+      throw new IllegalArgumentException("ttlMillis is " + ttlMillis);
     return write(Command.of("RAW.SET", key, value, Buffer.buffer("PX"), Command.number(ttlMillis)));
   }
 
@@ -112,7 +113,9 @@ public final class RawTransaction extends RawReader {
         : conversation.abort(VertikvException.of("ERR no savepoint is named " + name + ". Nothing was done."));
   }
 
-  private Future<Void> write(List<Buffer> command) { return conversation.hold(Command.copy(command), Conversation.Use.WRITE); }
+  private Future<Void> write(List<Buffer> command) {
+    return conversation.hold(Command.copy(command), Conversation.Use.WRITE);
+  }
 
   /**
    * Lets all writes take effect at one moment. After a failure with any code but {@link FailureCode#UNKNOWN}, nothing was written.
@@ -121,5 +124,7 @@ public final class RawTransaction extends RawReader {
   public Future<Void> commit() { return conversation.commit(readsSnapshot); }
 
   /** Discards the transaction, and releases its locks. It never fails, and does nothing once the transaction has ended. */
-  public Future<Void> rollback() { return conversation.rollBack(); }
+  public Future<Void> rollback() {
+    return conversation.rollBack();
+  }
 }

@@ -39,10 +39,14 @@ public final class Scan {
   }
 
   /** In descending order. */
-  public Scan backwards() { return new Scan(range, true, keysOnly, filter, limit, pageSize); }
+  public Scan backwards() {
+    return new Scan(range, true, keysOnly, filter, limit, pageSize);
+  }
 
   /** The value of each entry is null. */
-  public Scan keysOnly() { return new Scan(range, backwards, true, filter, limit, pageSize); }
+  public Scan keysOnly() {
+    return new Scan(range, backwards, true, filter, limit, pageSize);
+  }
 
   /** Only entries that pass this filter and any earlier one. The regions apply it. */
   public Scan where(Filter wanted) {

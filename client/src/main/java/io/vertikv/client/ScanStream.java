@@ -120,8 +120,9 @@ final class ScanStream implements ReadStream<KeyValue> {
       told = exceptionHandler;
     }
     if (told != null) told.handle(why);
-    else context.runOnContext(now -> {
-      throw new IllegalStateException("a scan without an exception handler has failed", why);
-    });
+    else
+      context.runOnContext(now -> {
+        throw new IllegalStateException("a scan without an exception handler has failed", why);
+      });
   }
 }

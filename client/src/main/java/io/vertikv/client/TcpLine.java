@@ -154,7 +154,8 @@ final class TcpLine implements Line {
   private static VertikvException translate(Throwable failure) {
     return failure instanceof TcpFailure
         ? new VertikvException(FailureCode.of(failure.getMessage()), failure.getMessage(), failure.getCause())
-        : new VertikvException(FailureCode.UNKNOWN, "UNKNOWN The reply cannot be decoded: " + failure.getMessage(), failure);
+        : new VertikvException(FailureCode.UNKNOWN, "UNKNOWN The reply cannot be decoded: " + failure.getMessage(),
+            failure);
   }
 
   private static Reply failure(String text) { return new Reply.Failure(VertikvException.of(text)); }

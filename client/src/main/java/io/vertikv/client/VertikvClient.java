@@ -80,10 +80,14 @@ public final class VertikvClient {
   }
 
   /** An ordered map of bytes, beside the keys of all commands. */
-  public RawClient raw() { return new RawClient(vertx, line); }
+  public RawClient raw() {
+    return new RawClient(vertx, line);
+  }
 
   /** Commands, raw keys and their transactions for threads that may block, such as virtual ones. */
-  public BlockingClient blocking() { return new BlockingClient(this); }
+  public BlockingClient blocking() {
+    return new BlockingClient(this);
+  }
 
   public TransactionClient transactions() { return new TransactionClient(vertx, line); }
 

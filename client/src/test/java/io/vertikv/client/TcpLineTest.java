@@ -60,7 +60,9 @@ class TcpLineTest {
         ClientOptions.defaults().withTimeoutMillis(timeoutMillis)).await();
   }
 
-  private static FailureCode code(Future<?> failing) { return assertThrows(VertikvException.class, failing::await).code(); }
+  private static FailureCode code(Future<?> failing) {
+    return assertThrows(VertikvException.class, failing::await).code();
+  }
 
   private void until(BooleanSupplier condition) {
     while (!condition.getAsBoolean()) vertx.timer(5).await();
@@ -107,7 +109,8 @@ class TcpLineTest {
   @Test
   void aCommitWhoseAnswerIsLostIsNotRepeated() {
     ScriptedNode node = node("COMMIT", HANG_UP);
-    assertEquals(FailureCode.UNKNOWN, code(connect(node).raw().run(tx -> tx.get(K).compose(value -> tx.put(K, value)))));
+    assertEquals(FailureCode.UNKNOWN,
+        code(connect(node).raw().run(tx -> tx.get(K).compose(value -> tx.put(K, value)))));
     assertEquals(List.of("BEGIN", "RAW.GET k", "RAW.SET k v", "COMMIT"), node.commands);
   }
 
@@ -132,7 +135,8 @@ class TcpLineTest {
     ScriptedNode node = new ScriptedNode(vertx, command -> command.startsWith("RAW.SET")
         ? "-MISCONF full\r\n"
         : command.equals("COMMIT") ? "-EXECABORT dropped\r\n" : usual(command));
-    assertEquals(FailureCode.NO_ROOM, code(connect(node).raw().run(tx -> tx.get(K).compose(value -> tx.put(K, value)))));
+    assertEquals(FailureCode.NO_ROOM,
+        code(connect(node).raw().run(tx -> tx.get(K).compose(value -> tx.put(K, value)))));
   }
 
   @Test

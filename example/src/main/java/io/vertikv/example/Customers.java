@@ -61,7 +61,9 @@ public final class Customers {
   }
 
   /** The regions count; no row crosses the network. */
-  public long countInDebt() { return db.run(RawMode.READ_ONLY, tx -> tx.count(RawRange.prefix(ROWS), BALANCE.lt(0))); }
+  public long countInDebt() {
+    return db.run(RawMode.READ_ONLY, tx -> tx.count(RawRange.prefix(ROWS), BALANCE.lt(0)));
+  }
 
   private static Buffer rowKey(long id) { return ROWS.with(id).pack(); }
 

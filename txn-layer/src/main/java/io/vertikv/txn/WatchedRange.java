@@ -16,7 +16,9 @@ import io.vertikv.store.bytes.KeyRange;
  */
 public record WatchedRange(KeyRange range, long era, long position) {
   /** The same point, for a part of the range. */
-  public WatchedRange narrowed(KeyRange part) { return new WatchedRange(part, era, position); }
+  public WatchedRange narrowed(KeyRange part) {
+    return new WatchedRange(part, era, position);
+  }
 
   public void writeTo(ByteWriter out) { out.sized(range.start()).sized(range.end()).u64(era).varint(position); }
 

@@ -15,7 +15,8 @@ public final class Aggregate {
   private final Operand operand;
 
   private Aggregate(AggregateKind kind, Operand operand) {
-    if (kind == AggregateKind.SUM && operand.isBytes()) throw new IllegalArgumentException("SUM takes NUMBER or a field");
+    if (kind == AggregateKind.SUM && operand.isBytes())
+      throw new IllegalArgumentException("SUM takes NUMBER or a field");
     this.kind = kind;
     this.operand = operand;
   }
@@ -30,10 +31,14 @@ public final class Aggregate {
   public static Aggregate sum(Operand operand) { return new Aggregate(AggregateKind.SUM, operand); }
 
   /** Skips rows whose operand is missing or null. */
-  public static Aggregate min(Operand operand) { return new Aggregate(AggregateKind.MIN, operand); }
+  public static Aggregate min(Operand operand) {
+    return new Aggregate(AggregateKind.MIN, operand);
+  }
 
   /** Skips rows whose operand is missing or null. */
-  public static Aggregate max(Operand operand) { return new Aggregate(AggregateKind.MAX, operand); }
+  public static Aggregate max(Operand operand) {
+    return new Aggregate(AggregateKind.MAX, operand);
+  }
 
   /** Reads the rest of the aggregate that begins with the keyword. */
   public static Aggregate parse(String keyword, QueryWords words) {

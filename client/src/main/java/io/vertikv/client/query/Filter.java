@@ -20,17 +20,23 @@ public abstract sealed class Filter permits FilterTerm, Junction {
   Filter() {}
 
   /** True if all of them are. Takes at least one. */
-  public static Filter all(List<Filter> filters) { return Junction.of(Junction.Connective.AND, filters); }
+  public static Filter all(List<Filter> filters) {
+    return Junction.of(Junction.Connective.AND, filters);
+  }
 
   /** True if any of them is. Takes at least one. */
-  public static Filter any(List<Filter> filters) { return Junction.of(Junction.Connective.OR, filters); }
+  public static Filter any(List<Filter> filters) {
+    return Junction.of(Junction.Connective.OR, filters);
+  }
 
   public Filter and(Filter other) { return all(List.of(this, other)); }
 
   public Filter or(Filter other) { return any(List.of(this, other)); }
 
   /** True wherever this is false, so also for rows that lack an operand. */
-  public Filter not() { return Junction.of(Junction.Connective.NOT, List.of(this)); }
+  public Filter not() {
+    return Junction.of(Junction.Connective.NOT, List.of(this));
+  }
 
   public abstract boolean test(RawRow row);
 
@@ -49,7 +55,9 @@ public abstract sealed class Filter permits FilterTerm, Junction {
   }
 
   /** Reads one filter, and leaves the words after it. */
-  public static Filter parse(QueryWords words) { return parse(words, 0); }
+  public static Filter parse(QueryWords words) {
+    return parse(words, 0);
+  }
 
   private static Filter parse(QueryWords words, int depth) {
     String word = words.keyword();

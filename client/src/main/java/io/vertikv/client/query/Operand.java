@@ -34,19 +34,29 @@ public final class Operand {
   }
 
   /** The bytes of the key. A string is compared with them as UTF-8. */
-  public static Operand key() { return new Operand(OperandSource.KEY, WHOLE); }
+  public static Operand key() {
+    return new Operand(OperandSource.KEY, WHOLE);
+  }
 
   /** The bytes of the value. A string is compared with them as UTF-8. */
-  public static Operand value() { return new Operand(OperandSource.VALUE, WHOLE); }
+  public static Operand value() {
+    return new Operand(OperandSource.VALUE, WHOLE);
+  }
 
   /** The value as a number in decimal text, such as {@code 42} or {@code -1.5e3}. Other values lack it. */
-  public static Operand number() { return new Operand(OperandSource.NUMBER, WHOLE); }
+  public static Operand number() {
+    return new Operand(OperandSource.NUMBER, WHOLE);
+  }
 
   /** A field of the key, counted from 0. A key lacks it unless it begins with that many fields of a tuple. */
-  public static Operand keyField(int index) { return field(OperandSource.KEY, index); }
+  public static Operand keyField(int index) {
+    return field(OperandSource.KEY, index);
+  }
 
   /** As {@link #keyField}, of the value. */
-  public static Operand valueField(int index) { return field(OperandSource.VALUE, index); }
+  public static Operand valueField(int index) {
+    return field(OperandSource.VALUE, index);
+  }
 
   private static Operand field(OperandSource source, long index) {
     if (source == OperandSource.NUMBER) throw new IllegalArgumentException("NUMBER has no fields");
@@ -69,7 +79,9 @@ public final class Operand {
   public Filter ge(Object constant) { return compared(FilterTerm.Relation.GE, constant); }
 
   /** @param prefix a string or bytes */
-  public Filter startsWith(Object prefix) { return compared(FilterTerm.Relation.PREFIX, prefix); }
+  public Filter startsWith(Object prefix) {
+    return compared(FilterTerm.Relation.PREFIX, prefix);
+  }
 
   private Filter compared(FilterTerm.Relation relation, Object constant) {
     return new FilterTerm(this, relation, Scalar.of(constant));

@@ -30,7 +30,7 @@ final class Scalar {
 
   /** Takes what {@link Tuple#of} takes. */
   static Object of(Object value) {
-    Object field = Tuple.of(new Object[] {value}).get(0);
+    Object field = Tuple.of(new Object[]{value}).get(0);
     return field instanceof Buffer bytes ? bytes.getBytes() : field;
   }
 

@@ -39,7 +39,8 @@ public final class ChannelConnection {
    */
   public static Future<ChannelConnection> subscribe(KnownNodes nodes, List<Buffer> command,
       Function<Response, Future<Void>> subscriber, Handler<TcpFailure> lost) {
-    return nodes.connect().compose(connection -> new ChannelConnection(nodes, connection, subscriber).start(command, lost));
+    return nodes.connect()
+        .compose(connection -> new ChannelConnection(nodes, connection, subscriber).start(command, lost));
   }
 
   private Future<ChannelConnection> start(List<Buffer> command, Handler<TcpFailure> lost) {

@@ -65,7 +65,9 @@ public final class KnownNodes {
   boolean isClosed() { return closed; }
 
   /** For a call that starts at this moment. */
-  long deadline() { return ticks + Math.min(timeoutTicks, Long.MAX_VALUE - ticks); }
+  long deadline() {
+    return ticks + Math.min(timeoutTicks, Long.MAX_VALUE - ticks);
+  }
 
   boolean isOver(long deadline) { return ticks > deadline; }
 
@@ -104,7 +106,9 @@ public final class KnownNodes {
   }
 
   /** Connects to the first node that accepts. */
-  Future<NodeConnection> connect() { return connectFrom(next(), count()); }
+  Future<NodeConnection> connect() {
+    return connectFrom(next(), count());
+  }
 
   private Future<NodeConnection> connectFrom(int node, int left) {
     return connect(node).recover(failure -> {
@@ -119,7 +123,8 @@ public final class KnownNodes {
   Future<NodeConnection> connect(int node) {
     if (closed) return Future.failedFuture(TcpFailure.closed());
     Redis client = Redis.createClient(context.owner(),
-        new RedisOptions(redis).setConnectionString((options.net().isSsl() ? "rediss://" : "redis://") + address(node)));
+        new RedisOptions(redis)
+            .setConnectionString((options.net().isSsl() ? "rediss://" : "redis://") + address(node)));
     return client.connect().timeout(connectMillis, TimeUnit.MILLISECONDS)
         .compose(connection -> greeted(connection).timeout(connectMillis, TimeUnit.MILLISECONDS)).transform(result -> {
           if (result.succeeded() && !closed) {
@@ -129,7 +134,8 @@ public final class KnownNodes {
           }
           client.close();
           if (closed) return Future.failedFuture(TcpFailure.closed());
-          if (isLoginRefused(result.cause())) return Future.failedFuture(TcpFailure.refused(result.cause().getMessage()));
+          if (isLoginRefused(result.cause()))
+            return Future.failedFuture(TcpFailure.refused(result.cause().getMessage()));
           avoid(node);
           return Future.failedFuture(TcpFailure.notSent(address(node), result.cause()));
         });

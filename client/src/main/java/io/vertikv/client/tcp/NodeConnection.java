@@ -76,7 +76,9 @@ final class NodeConnection {
   boolean isOpen() { return ended == null; }
 
   /** Is told when the connection ends, for whatever reason. */
-  void onEnd(Handler<TcpFailure> handler) { onEnd = handler; }
+  void onEnd(Handler<TcpFailure> handler) {
+    onEnd = handler;
+  }
 
   /** For subscriptions, whose messages belong to no call. */
   RedisConnection stream() { return connection; }
@@ -155,7 +157,9 @@ final class NodeConnection {
   }
 
   /** The library reads a line as Latin-1. */
-  private static String textOf(String line) { return new String(line.getBytes(ISO_8859_1), UTF_8); }
+  private static String textOf(String line) {
+    return new String(line.getBytes(ISO_8859_1), UTF_8);
+  }
 
   /** Replies come in order, so a call that is overdue ends the connection. */
   void expire() {

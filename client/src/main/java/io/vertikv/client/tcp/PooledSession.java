@@ -10,7 +10,8 @@ import java.util.Set;
 /** One caller's use of a connection of the {@link SessionPool}, from its first commands to its last. One call at a time. */
 public final class PooledSession {
   /** These may leave something in the session, so the connection is closed afterwards. */
-  private static final Set<String> LEAVE_STATE = Set.of("ASKING", "AUTH", "CLIENT", "HELLO", "MULTI", "QUIT", "READONLY",
+  private static final Set<String> LEAVE_STATE = Set.of("ASKING", "AUTH", "CLIENT", "HELLO", "MULTI", "QUIT",
+      "READONLY",
       "READWRITE", "REPLCONF", "RESET", "SCRIPT", "SELECT", "WATCH");
   /** After these, replies do not match commands one to one. */
   private static final Set<String> STREAMING = Set.of("MONITOR", "PSUBSCRIBE", "PSYNC", "PUNSUBSCRIBE", "SSUBSCRIBE",
@@ -74,7 +75,8 @@ public final class PooledSession {
 
   private Future<NodeReply> send(List<Buffer> command) {
     String name = name(command);
-    boolean silences = name.equals("CLIENT") && command.size() > 1 && command.get(1).toString().equalsIgnoreCase("REPLY");
+    boolean silences = name.equals("CLIENT") && command.size() > 1
+        && command.get(1).toString().equalsIgnoreCase("REPLY");
     if (STREAMING.contains(name) || silences)
       return Future.succeededFuture(new NodeReply(null, "ERR " + name + " cannot be used as a command of this client"));
     return connection.send(command).map(response -> new NodeReply(response, null))

@@ -31,7 +31,9 @@ public final class SessionPool {
   }
 
   /** Shows that some node accepts the client. */
-  public Future<Void> check() { return acquire().onSuccess(this::release).mapEmpty(); }
+  public Future<Void> check() {
+    return acquire().onSuccess(this::release).mapEmpty();
+  }
 
   Future<Lease> acquire() {
     if (nodes.isClosed()) return Future.failedFuture(TcpFailure.closed());
@@ -42,7 +44,8 @@ public final class SessionPool {
     }
     if (hasRoom()) return connect();
     if (waiters.size() >= nodes.options().waitingMax())
-      return Future.failedFuture(TcpFailure.refused("BUSY " + waiters.size() + " calls wait for a session. Nothing was done."));
+      return Future
+          .failedFuture(TcpFailure.refused("BUSY " + waiters.size() + " calls wait for a session. Nothing was done."));
     waiters.add(new Waiter(Promise.promise(), nodes.deadline()));
     return waiters.getLast().promise().future();
   }

@@ -47,7 +47,9 @@ public final class TcpOptions {
   }
 
   /** Uses TLS, and checks that a node's certificate is trusted and names the host of its address. */
-  public TcpOptions withTls(TrustOptions trust) { return withNet(net().setSsl(true).setTrustOptions(trust)); }
+  public TcpOptions withTls(TrustOptions trust) {
+    return withNet(net().setSsl(true).setTrustOptions(trust));
+  }
 
   /** The same, for nodes that ask for the client's certificate. */
   public TcpOptions withTls(TrustOptions trust, KeyCertOptions certificate) {
@@ -62,10 +64,14 @@ public final class TcpOptions {
   }
 
   /** How many transactions and calls of {@code command} may run at once, each on its own connection. Default: 256. */
-  public TcpOptions withSessionsMax(int sessionsMax) { return new TcpOptions(addresses, net, sessionsMax, waitingMax); }
+  public TcpOptions withSessionsMax(int sessionsMax) {
+    return new TcpOptions(addresses, net, sessionsMax, waitingMax);
+  }
 
   /** How many calls may wait for a session, and how many may be unanswered on the shared connections. Default: 10,000. */
-  public TcpOptions withWaitingMax(int waitingMax) { return new TcpOptions(addresses, net, sessionsMax, waitingMax); }
+  public TcpOptions withWaitingMax(int waitingMax) {
+    return new TcpOptions(addresses, net, sessionsMax, waitingMax);
+  }
 
   public List<String> addresses() { return addresses; }
 

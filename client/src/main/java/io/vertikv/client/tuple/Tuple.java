@@ -41,10 +41,14 @@ public final class Tuple implements Comparable<Tuple> {
   public static Tuple of(Object... values) { return new Tuple(TupleWriter.pack(new byte[0], values)); }
 
   /** @throws IllegalArgumentException if the bytes are not a packed tuple */
-  public static Tuple unpack(Buffer bytes) { return new Tuple(bytes.getBytes()); }
+  public static Tuple unpack(Buffer bytes) {
+    return new Tuple(bytes.getBytes());
+  }
 
   /** This tuple's fields, followed by the values. */
-  public Tuple with(Object... values) { return new Tuple(TupleWriter.pack(packed, values)); }
+  public Tuple with(Object... values) {
+    return new Tuple(TupleWriter.pack(packed, values));
+  }
 
   public Buffer pack() { return Buffer.buffer(packed); }
 

@@ -57,7 +57,9 @@ public final class TupleReader {
   }
 
   /** The field just read: null, or a Boolean, Long, Double, String, byte[] or UUID. */
-  public Object value() { return value; }
+  public Object value() {
+    return value;
+  }
 
   /** Bytes in the magnitude of the value. */
   static int lengthOf(long value) {

@@ -30,7 +30,7 @@ class TupleTest {
   void theBytesArePinned() {
     pinned("");
     pinned("002627", null, false, true);
-    pinned("016100ff6200", new byte[] {'a', 0, 'b'});
+    pinned("016100ff6200", new byte[]{'a', 0, 'b'});
     pinned("02c3a900ff00", "\u00e9\0");
     pinned("14" + "1501" + "15ff" + "160100" + "13fe" + "1300" + "12feff", 0, 1, 255, 256, -1, -255, -256);
     pinned("1c7fffffffffffffff" + "0c7fffffffffffffff", Long.MAX_VALUE, Long.MIN_VALUE);
@@ -59,7 +59,8 @@ class TupleTest {
   void malformedBytesAndOtherTypesAreRefused() {
     for (String hex : List.of("ff", "05", "0161", "016100ff", "02c300", "15", "1500", "13ff", "160001", "2100", "3000",
         "1c8000000000000000", "0c7ffffffffffffffe", "0c0000000000000000")) {
-      assertThrows(IllegalArgumentException.class, () -> Tuple.unpack(Buffer.buffer(HexFormat.of().parseHex(hex))), hex);
+      assertThrows(IllegalArgumentException.class, () -> Tuple.unpack(Buffer.buffer(HexFormat.of().parseHex(hex))),
+          hex);
     }
     assertThrows(IllegalArgumentException.class, () -> Tuple.of(List.of()));
     assertThrows(IllegalArgumentException.class, () -> Tuple.of(String.valueOf((char) 0xD800)));
@@ -81,7 +82,7 @@ class TupleTest {
       case 1 -> random.nextBoolean();
       case 2 -> random.nextLong() >> random.nextInt(64);
       case 3 -> (random.nextBoolean() ? 1L : -1L) * (1L << random.nextInt(64)) + random.nextInt(3) - 1;
-      case 4 -> new double[] {0.0, -0.0, Double.NaN, Double.NEGATIVE_INFINITY, Double.MIN_VALUE, random.nextGaussian(),
+      case 4 -> new double[]{0.0, -0.0, Double.NaN, Double.NEGATIVE_INFINITY, Double.MIN_VALUE, random.nextGaussian(),
           random.nextGaussian() * 1e300}[random.nextInt(7)];
       case 5 -> new String(some(0, 1, 'a', 0xFFFD, 0x1F600), 0, random.nextInt(3));
       case 6 -> Buffer.buffer(new String(some(0, 1, 0xFF), 0, random.nextInt(3)), "ISO-8859-1");

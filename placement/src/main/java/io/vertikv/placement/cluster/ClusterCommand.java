@@ -20,7 +20,9 @@ public sealed interface ClusterCommand {
    */
   record PutStore(long id, StoreAddresses addresses, StoreLabels labels, boolean gateway) implements ClusterCommand {
     /** Of a store that holds replicas. */
-    public PutStore(long id, StoreAddresses addresses, StoreLabels labels) { this(id, addresses, labels, false); }
+    public PutStore(long id, StoreAddresses addresses, StoreLabels labels) {
+      this(id, addresses, labels, false);
+    }
   }
 
   /**

@@ -47,15 +47,21 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
     return config.equals(PlacementConfig.PAUSED) ? with(PlacementConfig.founded(1)) : this;
   }
 
-  public ClusterState with(IdWindow line) { return new ClusterState(line, stores, config, rules, barriers, versions, pins); }
+  public ClusterState with(IdWindow line) {
+    return new ClusterState(line, stores, config, rules, barriers, versions, pins);
+  }
 
   private ClusterState with(PlacementConfig next) {
     return new ClusterState(ids, stores, next, rules, barriers, versions, pins);
   }
 
-  private ClusterState with(RuleBook book) { return new ClusterState(ids, stores, config, book, barriers, versions, pins); }
+  private ClusterState with(RuleBook book) {
+    return new ClusterState(ids, stores, config, book, barriers, versions, pins);
+  }
 
-  private ClusterState with(Versions next) { return new ClusterState(ids, stores, config, rules, barriers, next, pins); }
+  private ClusterState with(Versions next) {
+    return new ClusterState(ids, stores, config, rules, barriers, next, pins);
+  }
 
   private ClusterState with(PinnedBoundaries next) {
     return new ClusterState(ids, stores, config, rules, barriers, versions, next);

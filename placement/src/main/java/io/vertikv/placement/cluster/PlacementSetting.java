@@ -31,7 +31,8 @@ public enum PlacementSetting {
   SPLIT_LOAD_BALANCE_PERMILLE(24, 750, 500, 1_000, "largest share of the load that one half may keep"), //
   MERGE_REGION_BYTES(25, 20 << 20, 0, 1L << 40, "size below which a region is merged into a neighbour"), //
   MERGE_REGION_KEYS(26, 200_000, 0, 1L << 40, "keys below which a region is merged into a neighbour"), //
-  MERGE_AFTER_MILLIS(27, 3_600_000, 0, 604_800_000, "time after a split or a placement failover before a region may merge"), //
+  MERGE_AFTER_MILLIS(27, 3_600_000, 0, 604_800_000,
+      "time after a split or a placement failover before a region may merge"), //
   LOW_SPACE_PERMILLE(28, 200, 0, 900,
       "share of free disk space below which a store receives no replicas, unless it has under 30 and over 8 GiB free"), //
   SLOW_STORE_SCORE(29, 80, 2, 100, "slow score at which a store's leaders are evicted"), //

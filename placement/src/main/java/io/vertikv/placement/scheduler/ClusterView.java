@@ -71,7 +71,9 @@ public final class ClusterView {
   public OperatorTable operators() { return beliefs.operators(); }
 
   /** Without the gateways, so that no scheduler can choose one or count it in a mean. */
-  public List<StoreEntry> stores() { return beliefs.stores().stores(); }
+  public List<StoreEntry> stores() {
+    return beliefs.stores().stores();
+  }
 
   /** With the gateways. */
   public List<StoreEntry> members() { return beliefs.stores().members(); }

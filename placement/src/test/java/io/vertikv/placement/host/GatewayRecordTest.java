@@ -30,7 +30,8 @@ class GatewayRecordTest {
     gateway.gateway = true;
     for (int store = 1; store <= 4; store++) {
       cluster.node(store).name = "kv-" + store;
-      cluster.node(store).version = new ClusterVersion(new NodeVersion("", Feature.NEWEST), Feature.STORE_NAMES.since());
+      cluster.node(store).version = new ClusterVersion(new NodeVersion("", Feature.NEWEST),
+          Feature.STORE_NAMES.since());
       cluster.node(store).boot();
     }
     cluster.elect(2);

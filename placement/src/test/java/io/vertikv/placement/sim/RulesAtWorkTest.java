@@ -54,7 +54,9 @@ class RulesAtWorkTest {
         .filter(each -> rule.covers(each.region().start(), each.region().end()) == ruled).toList();
   }
 
-  private long ledInZone() { return regions(true).stream().filter(each -> ZONE.contains(each.leader().store())).count(); }
+  private long ledInZone() {
+    return regions(true).stream().filter(each -> ZONE.contains(each.leader().store())).count();
+  }
 
   @Test
   void regionsSplitAtTheEndsOfARuleAndOnlyThoseWithinGetItsReplicas() {

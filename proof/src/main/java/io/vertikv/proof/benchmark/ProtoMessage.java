@@ -36,9 +36,13 @@ record ProtoMessage(Buffer bytes) {
   }
 
   /** 0 if the field is absent. */
-  long number(int field) { return find(field).stream().mapToLong(Field::number).findFirst().orElse(0); }
+  long number(int field) {
+    return find(field).stream().mapToLong(Field::number).findFirst().orElse(0);
+  }
 
-  List<ProtoMessage> all(int field) { return find(field).stream().map(each -> new ProtoMessage(each.content())).toList(); }
+  List<ProtoMessage> all(int field) {
+    return find(field).stream().map(each -> new ProtoMessage(each.content())).toList();
+  }
 
   private List<Field> find(int field) {
     List<Field> found = new ArrayList<>();

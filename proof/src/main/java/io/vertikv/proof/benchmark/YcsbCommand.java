@@ -83,7 +83,9 @@ public final class YcsbCommand extends TrialCommand {
     checkAtLeast("--rounds", rounds, 1);
     check(seconds > 0, "--seconds = " + seconds + ": must be above 0");
     check(warmUp >= 0, "--warm-up = " + warmUp + ": must be at least 0");
-    Path program = etcd != null ? etcd : Executables.find(Executables.searchPath(), "etcd").stream().findFirst().orElse(null);
+    Path program = etcd != null
+        ? etcd
+        : Executables.find(Executables.searchPath(), "etcd").stream().findFirst().orElse(null);
     check(program != null && Files.isExecutable(program), "etcd was not found: put it on the PATH, or give --etcd");
     return ScratchFolder.use("vertikv-ycsb", out, folder -> measure(program, new Contenders(folder, 0, 0), out));
   }
@@ -147,7 +149,8 @@ public final class YcsbCommand extends TrialCommand {
   }
 
   private YcsbLoad newLoad(Vertx vertx) {
-    return new YcsbLoad(vertx.getOrCreateContext(), new BenchKeys(records, KEY_BYTES, VALUE_BYTES, ZIPF_EXPONENT), clients);
+    return new YcsbLoad(vertx.getOrCreateContext(), new BenchKeys(records, KEY_BYTES, VALUE_BYTES, ZIPF_EXPONENT),
+        clients);
   }
 
   /** The CPU time includes the background work that a turn leaves behind. */

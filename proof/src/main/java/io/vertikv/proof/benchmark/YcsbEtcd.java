@@ -51,7 +51,8 @@ record YcsbEtcd(EtcdCalls calls, boolean transactional) implements YcsbStore {
     ProtoMessage unchanged = new ProtoMessage().add(COMPARE_TARGET, TARGET_IS_REVISION).add(COMPARE_KEY, key)
         .add(COMPARE_REVISION, found.isEmpty() ? 0 : found.getFirst().number(RECORD_REVISION));
     ProtoMessage operation = new ProtoMessage().add(OPERATION_PUT, put(key, value).bytes());
-    return calls.call("KV/Txn", new ProtoMessage().add(TXN_COMPARE, unchanged.bytes()).add(TXN_SUCCESS, operation.bytes()))
+    return calls
+        .call("KV/Txn", new ProtoMessage().add(TXN_COMPARE, unchanged.bytes()).add(TXN_SUCCESS, operation.bytes()))
         .map(reply -> reply.number(TXN_SUCCEEDED) == 1);
   }
 
@@ -61,5 +62,7 @@ record YcsbEtcd(EtcdCalls calls, boolean transactional) implements YcsbStore {
     return calls.call("KV/Range", request).map(reply -> reply.all(RANGE_RECORDS));
   }
 
-  private static ProtoMessage put(Buffer key, Buffer value) { return new ProtoMessage().add(KEY, key).add(PUT_VALUE, value); }
+  private static ProtoMessage put(Buffer key, Buffer value) {
+    return new ProtoMessage().add(KEY, key).add(PUT_VALUE, value);
+  }
 }

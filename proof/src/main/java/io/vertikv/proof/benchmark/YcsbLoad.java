@@ -116,9 +116,10 @@ final class YcsbLoad {
 
   private static void next(BooleanSupplier goesOn, Supplier<Future<?>> operation, AtomicLong done, Promise<Void> end) {
     if (!goesOn.getAsBoolean()) end.complete();
-    else operation.get().onComplete(_ -> {
-      done.incrementAndGet();
-      next(goesOn, operation, done, end);
-    }, end::fail);
+    else
+      operation.get().onComplete(_ -> {
+        done.incrementAndGet();
+        next(goesOn, operation, done, end);
+      }, end::fail);
   }
 }

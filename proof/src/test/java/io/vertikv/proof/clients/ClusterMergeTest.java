@@ -100,7 +100,8 @@ class ClusterMergeTest {
       }
       client.ask("FLUSHALL");
       String restored = tool(new RestoreCommand(), backups.toString(), "--port", port());
-      for (int i = 0; i < KEYS; i++) assertEquals(new WireReply.Text(value(i)), client.ask("GET", "key:" + i), restored);
+      for (int i = 0; i < KEYS; i++)
+        assertEquals(new WireReply.Text(value(i)), client.ask("GET", "key:" + i), restored);
     }
   }
 

@@ -128,7 +128,8 @@ class PushDownTransactionsTest {
   @ValueSource(strings = {"BEGIN", "BEGIN SNAPSHOT RAW", "BEGIN READONLY RAW"})
   void theSlicesOfALongRangeCountEachKeyOnce(String begin) throws IOException {
     int keys = 17_000;
-    say(2, IntStream.range(0, keys).mapToObj(i -> " g" + i + " " + i % 2).collect(Collectors.joining("", "RAW.MSET", "")),
+    say(2,
+        IntStream.range(0, keys).mapToObj(i -> " g" + i + " " + i % 2).collect(Collectors.joining("", "RAW.MSET", "")),
         "OK");
     begin(begin);
     long odd = 0;

@@ -164,7 +164,8 @@ class TcpClientTest {
   @Test
   void aTransactionThatReadsSeveralKeysIsChecked() {
     db.putAll(Map.of(A, A, B, A));
-    try (BlockingTransaction one = db.begin(); BlockingTransaction two = db.begin();
+    try (BlockingTransaction one = db.begin();
+        BlockingTransaction two = db.begin();
         BlockingTransaction scan = db.begin()) {
       assertEquals("ab", keys(scan.scan(ALL)));
       assertEquals(A, one.get(A));

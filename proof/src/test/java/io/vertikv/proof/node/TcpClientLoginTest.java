@@ -88,7 +88,9 @@ class TcpClientLoginTest {
         assertThrows(VertikvException.class, () -> VertikvClient.connect(vertx, tcp, options).await()).code());
   }
 
-  private static PemTrustOptions trust(Path files) { return new PemTrustOptions().addCertPath(files + "/authority.pem"); }
+  private static PemTrustOptions trust(Path files) {
+    return new PemTrustOptions().addCertPath(files + "/authority.pem");
+  }
 
   private static PemKeyCertOptions certificate(Path files) {
     return new PemKeyCertOptions().setCertPath(files + "/store.pem").setKeyPath(files + "/store.key");

@@ -257,7 +257,9 @@ public final class CommandSpec {
   }
 
   /** @param rows how many rows of its range it will probably pass; must not throw */
-  public CommandSpec expectingRows(ToIntFunction<Args> rows) { return changed(copy -> copy.expectedRows = rows); }
+  public CommandSpec expectingRows(ToIntFunction<Args> rows) {
+    return changed(copy -> copy.expectedRows = rows);
+  }
 
   /** If it finds nothing it waits, except in a block. */
   public CommandSpec waiting(Wait how) {
@@ -370,7 +372,9 @@ public final class CommandSpec {
   }
 
   /** How many rows of its range it will probably pass; 0: not known. */
-  public int expectedRows(Args args) { return expectedRows.applyAsInt(args); }
+  public int expectedRows(Args args) {
+    return expectedRows.applyAsInt(args);
+  }
 
   /** Null: it never waits. */
   public Wait waits() { return wait; }

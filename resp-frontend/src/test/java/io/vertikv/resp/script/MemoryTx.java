@@ -476,7 +476,9 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
   public boolean settingsMayBeStale() { return false; }
 
   @Override
-  public Cursor changes(byte[] from, long afterTs) { throw new IllegalStateException("changes are read up to a timestamp"); }
+  public Cursor changes(byte[] from, long afterTs) {
+    throw new IllegalStateException("changes are read up to a timestamp");
+  }
 
   @Override
   public RetentionLeases leases() { return RetentionLeases.NONE; }

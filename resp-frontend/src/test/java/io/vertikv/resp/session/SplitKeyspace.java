@@ -144,7 +144,8 @@ public final class SplitKeyspace implements RegionGateway {
       if (!its.contains(of(key))) its.add(of(key));
     });
     if (its.isEmpty()) throw new AssertionError(operation + " says nothing about where it runs");
-    if ((toWalk.remove(operation) || its.size() > 1) && operation instanceof WalkingOperation walker && walker.walks()) {
+    if ((toWalk.remove(operation) || its.size() > 1) && operation instanceof WalkingOperation walker
+        && walker.walks()) {
       walk(walker);
       return;
     }

@@ -21,7 +21,8 @@ final class GatewayMarker {
     if (Files.exists(marker) == gateway) return;
     if (member)
       throw new ClusterRefused(gateway
-          ? "the data in " + data + " is that of a store with replicas, which cannot become a gateway: set roles = all, "
+          ? "the data in " + data
+              + " is that of a store with replicas, which cannot become a gateway: set roles = all, "
               + "or remove the store with `vertikv ctl stores remove` and start the gateway in an empty folder"
           : "the folder " + data + " is that of a gateway: set roles = gateway, or choose an empty folder with --data");
     try {

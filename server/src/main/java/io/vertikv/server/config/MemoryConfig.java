@@ -55,7 +55,9 @@ public record MemoryConfig(long blockCacheBytes, long memtableBytes, long versio
   }
 
   /** A gateway's engine holds only a few records of its own. */
-  private static long forData(Machine machine) { return machine.gateway() ? 64 * MIB : machine.memoryBytes(); }
+  private static long forData(Machine machine) {
+    return machine.gateway() ? 64 * MIB : machine.memoryBytes();
+  }
 
   private static long wholeMib(long bytes) { return bytes / MIB * MIB; }
 }

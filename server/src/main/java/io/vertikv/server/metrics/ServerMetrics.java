@@ -141,7 +141,8 @@ public final class ServerMetrics implements MultiCollector {
           now -> now.store().garbageForgotten()),
       counter("vertikv_region_merges", "Regions that a leader on this node has taken over.",
           now -> now.store().merges().merged.sum()),
-      counter("vertikv_region_merges_cancelled", "Merges that were given up after they had stopped a region's commands.",
+      counter("vertikv_region_merges_cancelled",
+          "Merges that were given up after they had stopped a region's commands.",
           now -> now.store().merges().cancelled.sum()),
       counter("vertikv_timestamps", "Timestamps issued by this node's oracle.",
           now -> now.store().loop().timestamps()));

@@ -51,7 +51,8 @@ class LeaseSizesTest {
     history.add(HistoryKeys.of(new byte[]{'a'}, 4));
     assertEquals(List.of(usage("snapshot", 5, 0)), measure(snapshot));
     history.addAll(
-        List.of(HistoryKeys.of(new byte[]{'a'}, 6), HistoryKeys.of(new byte[]{'z'}, 7), ChangeLog.key(LEFT.start(), 7, 7)));
+        List.of(HistoryKeys.of(new byte[]{'a'}, 6), HistoryKeys.of(new byte[]{'z'}, 7),
+            ChangeLog.key(LEFT.start(), 7, 7)));
     assertEquals(List.of(usage("snapshot", 5, 2)), measure(snapshot));
     assertEquals(List.of(), measure());
     assertEquals(List.of(usage("snapshot", 5, 0)), measure(snapshot));

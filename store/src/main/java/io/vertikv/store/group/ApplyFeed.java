@@ -65,7 +65,9 @@ final class ApplyFeed {
   long applied() { return applied; }
 
   /** Nothing is under way in the state machine. */
-  boolean idle() { return underWay.isEmpty() && (gated == null || stopped); }
+  boolean idle() {
+    return underWay.isEmpty() && (gated == null || stopped);
+  }
 
   /** The state machine is so far behind that what waits for it should not grow. */
   boolean full() {

@@ -164,7 +164,9 @@ public final class RaftGroup implements AckTarget {
   public void gate(ApplyGate gate) { applyFeed.gate(gate); }
 
   /** Before the start: the state machine can keep the membership as it is for a while. */
-  public void changeMembersOnly(BooleanSupplier when) { mayChangeMembers = when; }
+  public void changeMembersOnly(BooleanSupplier when) {
+    mayChangeMembers = when;
+  }
 
   /** True until its first snapshot is in place. */
   public boolean isEmpty() { return awaitsSnapshot; }
@@ -286,7 +288,9 @@ public final class RaftGroup implements AckTarget {
   }
 
   /** The leader tells its followers now what is committed. Call {@link #pump} at the end of the turn. */
-  public void announceCommit() { read(NOBODY); }
+  public void announceCommit() {
+    read(NOBODY);
+  }
 
   /** See {@link RaftNode#reportCommitted}. */
   public boolean reportCommitted(LogMark entry) {

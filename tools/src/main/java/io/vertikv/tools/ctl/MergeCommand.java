@@ -16,7 +16,8 @@ final class MergeCommand implements Callable<Integer> {
   @ArgGroup(multiplicity = "1")
   private Choice choice;
 
-  @Option(names = "--unpin", description = "Only allow the scheduler to merge there, once the regions are small and cold.")
+  @Option(names = "--unpin",
+      description = "Only allow the scheduler to merge there, once the regions are small and cold.")
   private boolean unpin;
 
   /** One of them. */

@@ -41,7 +41,8 @@ final class RulesCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException { return PlacementAsk.show(ctl, "rules", RulesCommand::print); }
 
   private static void print(JsonObject said, PrintWriter out) {
-    Table table = new Table("rule", "keys", "priority", "replicas", "on", "leader", "regions", "placed", "led", "state");
+    Table table = new Table("rule", "keys", "priority", "replicas", "on", "leader", "regions", "placed", "led",
+        "state");
     PlacementAsk.each(said.getJsonArray("rules"), rule -> table.row(rule.getString("rule"), rule.getString("keys"),
         rule.getLong("priority"), rule.getLong("replicas"), rule.getString("on"), rule.getString("leader"),
         rule.getLong("regions"), rule.getLong("placed"), rule.getLong("led"),

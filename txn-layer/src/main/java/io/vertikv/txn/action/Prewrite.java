@@ -120,7 +120,9 @@ public final class Prewrite extends Action {
   public byte[] key() { return key; }
 
   /** If so, {@link Verdict#PREPARED} means committed, and no verdict leaves anything to roll back. */
-  public boolean commitsAtOnce() { return open != null && open.atOnce(); }
+  public boolean commitsAtOnce() {
+    return open != null && open.atOnce();
+  }
 
   public Verdict verdict() { return verdict; }
 
@@ -224,7 +226,8 @@ public final class Prewrite extends Action {
       boolean there = tx.get(unit) != null;
       if (there != then.there() || there && tx.version(unit).commitTs() != then.commitTs()) return false;
       // An absent unit has no version. If it came and went since the snapshot, another transaction has written it first.
-      if (!there && open != null && open.snapshotTs() != 0 && LeaderDuties.of(tx).mayHaveDeleted(unit, open.snapshotTs()))
+      if (!there && open != null && open.snapshotTs() != 0
+          && LeaderDuties.of(tx).mayHaveDeleted(unit, open.snapshotTs()))
         return false;
     }
     return true;

@@ -32,7 +32,9 @@ public final class ChangeLog {
   }
 
   /** All of the log at this key. */
-  public static KeyRange at(byte[] start) { return new KeyRange(HistoryKeys.of(start, 0), HistoryKeys.of(start, 1)); }
+  public static KeyRange at(byte[] start) {
+    return new KeyRange(HistoryKeys.of(start, 0), HistoryKeys.of(start, 1));
+  }
 
   /** Changes behind one timestamp, up to and with another. */
   public static KeyRange between(byte[] start, long afterTs, long untilTs) {
@@ -43,7 +45,8 @@ public final class ChangeLog {
   public static Cursor read(EngineReader engine, List<byte[]> starts, long afterTs, long untilTs) {
     Changes changes = new Changes();
     try {
-      for (byte[] start : starts) changes.add(engine.cursor(Family.HISTORY, between(start, afterTs, untilTs), ReadTier.DISK));
+      for (byte[] start : starts)
+        changes.add(engine.cursor(Family.HISTORY, between(start, afterTs, untilTs), ReadTier.DISK));
     } catch (RuntimeException unread) {
       changes.close();
       throw unread;

@@ -182,7 +182,9 @@ final class GatheredTx extends BufferedTx {
   boolean writesOnSnapshot() { return writesOnSnapshot; }
 
   /** Before anything is read: the operations may scan the {@linkplain KeyUnits#ordered ordered keys}. */
-  void readRanges() { ranges = new RangeReads(this::miss, seed); }
+  void readRanges() {
+    ranges = new RangeReads(this::miss, seed);
+  }
 
   /** Null: see {@link #readRanges}. */
   RangeReads ranges() { return ranges; }
@@ -357,7 +359,9 @@ final class GatheredTx extends BufferedTx {
   }
 
   /** Names its records: regions refuse a prewrite that is old by their clocks. */
-  long clockMillis() { return Math.max(clockMillis, nowMillis()); }
+  long clockMillis() {
+    return Math.max(clockMillis, nowMillis());
+  }
 
   /** How often a unit was read again and found changed. */
   long changes() { return changes; }
@@ -374,7 +378,9 @@ final class GatheredTx extends BufferedTx {
   }
 
   /** What was ever read and is written, roughly. */
-  long bytes() { return readBytes + writtenBytes + (ranges == null ? 0 : ranges.bytes()); }
+  long bytes() {
+    return readBytes + writtenBytes + (ranges == null ? 0 : ranges.bytes());
+  }
 
   /** What was read of the unit of which most was. */
   long largestBytes() { return largestBytes; }
@@ -621,7 +627,9 @@ final class GatheredTx extends BufferedTx {
   public long expiryMillis() { return nowMillis(); }
 
   @Override
-  public Cursor changes(byte[] from, long afterTs) { throw new IllegalStateException("changes are read up to a timestamp"); }
+  public Cursor changes(byte[] from, long afterTs) {
+    throw new IllegalStateException("changes are read up to a timestamp");
+  }
 
   @Override
   public RetentionLeases leases() { return RetentionLeases.NONE; }

@@ -35,10 +35,11 @@ final class RangePhase {
   void fetch(Consumer<RegionFailure> then) {
     Query query = tx.ranges().wanted();
     if (query == null) then.accept(null);
-    else read(query, page -> {
-      tx.learn(page);
-      then.accept(null);
-    }, then);
+    else
+      read(query, page -> {
+        tx.learn(page);
+        then.accept(null);
+      }, then);
   }
 
   private void read(Query query, Consumer<ReadRange> then, Consumer<RegionFailure> failed) {
@@ -80,7 +81,8 @@ final class RangePhase {
     for (Span span : tx.ranges().spans()) for (WatchedRange part : span.parts) parts.add(new Part(span, part));
     List<List<Part>> steps = new ArrayList<>();
     for (List<Part> region : home.byRegion(parts, part -> part.watched().range().start())) {
-      for (int i = 0; i < region.size(); i += CHECKS_MAX) steps.add(region.subList(i, Math.min(region.size(), i + CHECKS_MAX)));
+      for (int i = 0; i < region.size(); i += CHECKS_MAX)
+        steps.add(region.subList(i, Math.min(region.size(), i + CHECKS_MAX)));
     }
     if (steps.isEmpty()) equal.accept(false);
     Set<Span> doubted = new LinkedHashSet<>();
@@ -89,7 +91,8 @@ final class RangePhase {
       CheckRanges check = new CheckRanges(step.stream().map(Part::watched).toList());
       home.steps().ask(check, failure -> {
         // A region that cannot be reached is reported by the read that follows.
-        for (int i = 0; i < step.size(); i++) if (failure != null || !check.isUnchanged(i)) doubted.add(step.get(i).span());
+        for (int i = 0; i < step.size(); i++)
+          if (failure != null || !check.isUnchanged(i)) doubted.add(step.get(i).span());
         if (--open[0] > 0) return;
         if (doubted.isEmpty()) equal.accept(false);
         else compare(doubted.iterator(), equal, failed);

@@ -60,7 +60,9 @@ final class RangeReads {
   void checkNothing() { checked = false; }
 
   /** Before an operation. @param rows that it will probably pass; 0: not known */
-  void expect(int rows) { firstRows = rows == 0 ? FIRST_ROWS : Math.min(rows, ReadRange.ROWS_MAX); }
+  void expect(int rows) {
+    firstRows = rows == 0 ? FIRST_ROWS : Math.min(rows, ReadRange.ROWS_MAX);
+  }
 
   /** The page that the last run has missed, asked for once; null: none. */
   Query wanted() {
@@ -97,12 +99,16 @@ final class RangeReads {
   long pageBytes() { return pageBytes; }
 
   /** Of what is kept until the transaction ends. */
-  long bytes() { return spanBytes + (long) SPAN_BYTES * (spans.size() - settled); }
+  long bytes() {
+    return spanBytes + (long) SPAN_BYTES * (spans.size() - settled);
+  }
 
   long hash(Row row) { return hasher.reset().putByteArray(row.key()).putByteArray(row.value()).getAsLong(); }
 
   /** @param range not empty */
-  Cursor cursor(KeyRange range, Direction direction) { return new PagedCursor(new Query(range, direction, firstRows)); }
+  Cursor cursor(KeyRange range, Direction direction) {
+    return new PagedCursor(new Query(range, direction, firstRows));
+  }
 
   private final class PagedCursor implements Cursor {
     private Query next;

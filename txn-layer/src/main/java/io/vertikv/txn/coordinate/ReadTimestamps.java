@@ -98,10 +98,11 @@ public final class ReadTimestamps {
       }
       Snapshot snapshot = open(scope, wanted, now);
       if (!demands) told.accept(snapshot);
-      else rounds.request(() -> home.loop().execute(() -> {
-        if (moment == 0) home.now(later -> told.accept(moved(snapshot, later)));
-        else told.accept(snapshot);
-      }));
+      else
+        rounds.request(() -> home.loop().execute(() -> {
+          if (moment == 0) home.now(later -> told.accept(moved(snapshot, later)));
+          else told.accept(snapshot);
+        }));
     });
   }
 
@@ -166,7 +167,9 @@ public final class ReadTimestamps {
   }
 
   /** A store keeps no history before this timestamp, so older snapshots need none from the others either. */
-  public synchronized void abandonBefore(long ts) { abandonedTs = Math.max(abandonedTs, ts); }
+  public synchronized void abandonBefore(long ts) {
+    abandonedTs = Math.max(abandonedTs, ts);
+  }
 
   /** The timestamp of the oldest snapshot that holds history; 0: there is none. */
   public synchronized long oldest(long nowMillis) {
@@ -176,7 +179,9 @@ public final class ReadTimestamps {
   }
 
   /** The number of open snapshots, including those that are too old to hold history. */
-  public synchronized long count() { return openCount; }
+  public synchronized long count() {
+    return openCount;
+  }
 
   private long leastTs(long nowMillis) {
     return Math.max(abandonedTs, Timestamps.of(Math.max(0, nowMillis - ageMillisMax), 0));

@@ -48,7 +48,9 @@ public final class HistoryBudget {
   }
 
   /** What the snapshots hold, as of the last {@link #enforce}. */
-  long heldBytes() { return samples.getLast().bytes - samples.getFirst().bytes; }
+  long heldBytes() {
+    return samples.getLast().bytes - samples.getFirst().bytes;
+  }
 
   /** Snapshots before this timestamp hold nothing. */
   long abandonedTs() { return abandonedTs; }

@@ -11,7 +11,9 @@ public interface RegionGateway {
   void submit(RegionOperation operation);
 
   /** A router treats the operation as one over several regions, even if its keys lie in one, so that it walks. */
-  default void submitWalk(RegionOperation operation) { submit(operation); }
+  default void submitWalk(RegionOperation operation) {
+    submit(operation);
+  }
 
   /**
    * Runs the read within this call, if its region is led on this loop and has its rows in memory and committed. Nothing else of its client

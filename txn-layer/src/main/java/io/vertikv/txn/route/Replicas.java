@@ -8,5 +8,7 @@ public interface Replicas {
   RoutedGateway.Replica find(long region);
 
   /** The answer to an operation for a region that is not found: where its keys have gone, if it was merged a short while ago. */
-  default RegionFailure absence(long region) { return new RegionFailure.NotLeader(0); }
+  default RegionFailure absence(long region) {
+    return new RegionFailure.NotLeader(0);
+  }
 }

@@ -48,7 +48,9 @@ class RangeTransactionTest {
     });
   }
 
-  private static TestOperation scan(String from, String to) { return scan(from, to, Direction.FORWARD, Integer.MAX_VALUE); }
+  private static TestOperation scan(String from, String to) {
+    return scan(from, to, Direction.FORWARD, Integer.MAX_VALUE);
+  }
 
   private static TestOperation delete(String key) {
     return new TestOperation(Mode.WRITE, null, tx -> {

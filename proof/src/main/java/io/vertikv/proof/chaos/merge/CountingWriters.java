@@ -39,7 +39,8 @@ final class CountingWriters implements AutoCloseable {
   CountingWriters(ChaosCluster cluster, int rate) {
     this.cluster = cluster;
     pauseNanos = TimeUnit.SECONDS.toNanos(CLIENTS) / rate;
-    for (int i = 0; i < CLIENTS; i++) threads.add(Thread.ofPlatform().daemon().name("writer " + i).start(new Client(i)));
+    for (int i = 0; i < CLIENTS; i++)
+      threads.add(Thread.ofPlatform().daemon().name("writer " + i).start(new Client(i)));
   }
 
   long acknowledged() {

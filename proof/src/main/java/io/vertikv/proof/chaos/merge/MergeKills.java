@@ -80,7 +80,8 @@ final class MergeKills {
     }
   }
 
-  private void killAt(MergeStep step, ChaosNode victim, CountingWriters writers) throws IOException, InterruptedException {
+  private void killAt(MergeStep step, ChaosNode victim, CountingWriters writers)
+      throws IOException, InterruptedException {
     placement.reach("regions/split?" + BOUNDARY);
     lead(0, cluster.node(0), 2);
     lead(1, cluster.node(1), 2);

@@ -80,7 +80,8 @@ public final class MergeTrialCommand extends TrialCommand {
     List<String> run(ChaosCluster cluster) throws IOException, InterruptedException;
   }
 
-  private List<String> onCluster(Path place, List<String> settings, Part part) throws IOException, InterruptedException {
+  private List<String> onCluster(Path place, List<String> settings, Part part)
+      throws IOException, InterruptedException {
     List<String> all = Stream.concat(Stream.of("--sync", sync), settings.stream()).toList();
     try (ChaosCluster cluster = ChaosCluster.of(NODES, Main.class, Files.createDirectories(place), all)) {
       cluster.start();

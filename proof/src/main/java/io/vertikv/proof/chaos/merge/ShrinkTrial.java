@@ -129,7 +129,8 @@ final class ShrinkTrial {
       boolean shrunk = deleting.isDone() && !merges && regions > 0 && regions * PART <= regionsAtFirst
           && footprints().stream().allMatch(this::isSmall);
       if (!shrunk && System.nanoTime() - shownNanos < PROGRESS_NANOS) continue;
-      report((shrunk ? "shrunk" : deleting.isDone() ? "deleted" : "deleting") + ", longest wait " + longestOfLine + " ms",
+      report(
+          (shrunk ? "shrunk" : deleting.isDone() ? "deleted" : "deleting") + ", longest wait " + longestOfLine + " ms",
           regions);
       if (shrunk) return true;
       shownNanos = System.nanoTime();

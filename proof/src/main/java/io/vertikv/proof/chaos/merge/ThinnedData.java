@@ -42,7 +42,8 @@ final class ThinnedData {
 
   /** @throws ChaosFailed if a kept value is wrong, or a deleted one is back */
   void verify() throws IOException {
-    send(_ -> true, i -> List.of("GET", key(i)), i -> isKept(i) ? new WireReply.Text(value(i)) : new WireReply.Nil(), 0);
+    send(_ -> true, i -> List.of("GET", key(i)), i -> isKept(i) ? new WireReply.Text(value(i)) : new WireReply.Nil(),
+        0);
   }
 
   private void send(IntPredicate chosen, IntFunction<List<String>> command, IntFunction<WireReply> expected,

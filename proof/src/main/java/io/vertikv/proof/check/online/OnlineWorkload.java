@@ -27,7 +27,9 @@ public interface OnlineWorkload {
   Question next(int client, int node, RandomGenerator random);
 
   /** While this is true, the client keeps its connection and rests only briefly. */
-  default boolean isInTransaction(int client) { return false; }
+  default boolean isInTransaction(int client) {
+    return false;
+  }
 
   /** The client's connection was lost between two questions. */
   default void disconnected(int client) {}

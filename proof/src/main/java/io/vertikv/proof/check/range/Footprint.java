@@ -109,7 +109,9 @@ final class Footprint {
   int readKeys() { return reads.keySet().stream().mapToInt(key -> 1 << key).sum(); }
 
   /** The keys that it asked for by name or found in a scan: all that a check of single keys would cover. */
-  int rows() { return rows; }
+  int rows() {
+    return rows;
+  }
 
   boolean mayStopEarly() { return mayStopEarly; }
 

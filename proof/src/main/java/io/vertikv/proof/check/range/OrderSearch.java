@@ -132,11 +132,11 @@ final class OrderSearch {
     Footprint footprint = event.footprint();
     int changes = footprint.changes(state.values());
     return switch (event.kind()) {
-      case READ, START -> new int[] {0};
-      case COMMIT -> new int[] {changes & state.open().get(footprint).writes()};
+      case READ, START -> new int[]{0};
+      case COMMIT -> new int[]{changes & state.open().get(footprint).writes()};
       case READ_AND_WRITE -> footprint.mayStopEarly()
           ? footprint.writes().keySet().stream().mapToInt(last -> changes & ((2 << last) - 1)).distinct().toArray()
-          : new int[] {changes};
+          : new int[]{changes};
     };
   }
 
@@ -189,7 +189,8 @@ final class OrderSearch {
       if (taken.event().kind() != Kind.COMMIT) continue;
       for (Taken other : commitsSinceStart.remove(footprint)) {
         if ((other.changed() & footprint.readKeys()) != 0
-            && (taken.changed() & other.event().footprint().readKeys()) != 0) pairs++;
+            && (taken.changed() & other.event().footprint().readKeys()) != 0)
+          pairs++;
       }
       commitsSinceStart.values().forEach(commits -> commits.add(taken));
     }
@@ -197,8 +198,12 @@ final class OrderSearch {
   }
 
   /** If there is no order: the first transaction that no order reaches past. */
-  RangeTransaction obstacle() { return events.get(furthest.done().nextClearBit(0)).footprint().transaction(); }
+  RangeTransaction obstacle() {
+    return events.get(furthest.done().nextClearBit(0)).footprint().transaction();
+  }
 
   /** The values in one of the orders that end at the {@link #obstacle}. */
-  List<String> valuesAtObstacle() { return furthest.values(); }
+  List<String> valuesAtObstacle() {
+    return furthest.values();
+  }
 }

@@ -32,7 +32,9 @@ final class RangeCommands {
     }
 
     /** A command whose reply says only that it was done. */
-    static Call of(List<String> words, List<RangeStep> steps) { return new Call(words, _ -> steps, steps); }
+    static Call of(List<String> words, List<RangeStep> steps) {
+      return new Call(words, _ -> steps, steps);
+    }
   }
 
   private final RangeRound round;
@@ -146,7 +148,8 @@ final class RangeCommands {
     for (int i = 0; i < pairs.size(); i += 2) {
       String name = text(pairs.get(i));
       expect(from.compareTo(name) <= 0 && name.compareTo(to) < 0, "keys within the page's range");
-      expect(previous == null || (backwards ? previous.compareTo(name) : name.compareTo(previous)) > 0, "keys in order");
+      expect(previous == null || (backwards ? previous.compareTo(name) : name.compareTo(previous)) > 0,
+          "keys in order");
       previous = name;
       int key = keys.position(name);
       if (keys.name(key).equals(name)) found.put(key, text(pairs.get(i + 1)));

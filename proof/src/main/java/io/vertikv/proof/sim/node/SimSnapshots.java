@@ -105,10 +105,11 @@ final class SimSnapshots implements SnapshotTransfer {
       boolean grows = !here.executor().region().range().contains(snapshot.record.range());
       if (grows) store.trace("gets a snapshot from after a merge", group.id(), 0);
       if (store.mutation().snapshotsIgnoreCoveredReplicas()) install(group.id(), snapshot, done);
-      else replica.makeRoom(snapshot.record, made -> {
-        if (made) install(group.id(), snapshot, done);
-        else loop.execute(() -> done.restored(false));
-      });
+      else
+        replica.makeRoom(snapshot.record, made -> {
+          if (made) install(group.id(), snapshot, done);
+          else loop.execute(() -> done.restored(false));
+        });
     }
 
     private void install(long region, Arrived snapshot, RestoreListener done) {
@@ -194,7 +195,8 @@ final class SimSnapshots implements SnapshotTransfer {
   }
 
   private static boolean fits(SimReplica replica, Arrived snapshot) {
-    return GroupSnapshots.misfit(replica.group(), replica.executor().region(), snapshot.record, snapshot.mark.membership())
+    return GroupSnapshots
+        .misfit(replica.group(), replica.executor().region(), snapshot.record, snapshot.mark.membership())
         .isEmpty();
   }
 

@@ -223,7 +223,8 @@ public final class FaultProfile {
     RegionConfig plain = new RegionConfig(random.nextInt(30_000), batchBytes, ENTRY_BYTES_MAX,
         batchBytes + random.nextInt(6_000),
         1 + random.nextInt(8), 1 + random.nextInt(3), random.nextInt(300) * SimScheduler.MILLI,
-        snapshotsSurvive || random.nextBoolean() ? 0 : 1 + random.nextInt(2_000), 1 + random.nextInt(50), RequestLimits.DEFAULT,
+        snapshotsSurvive || random.nextBoolean() ? 0 : 1 + random.nextInt(2_000), 1 + random.nextInt(50),
+        RequestLimits.DEFAULT,
         1 + random.nextInt(10), WORK_BYTES_MAX);
     for (SimWorkload each : List.of(new Registers(), new Counters(), new Lists(), new Bank())) {
       if (random.nextInt(3) != 0) workloads.add(each);
@@ -337,7 +338,9 @@ public final class FaultProfile {
   public boolean snapshots() { return snapshots; }
 
   /** No fault or setting of this run may end a snapshot. */
-  public boolean snapshotsSurvive() { return snapshotsSurvive; }
+  public boolean snapshotsSurvive() {
+    return snapshotsSurvive;
+  }
 
   /** The greatest age, since clocks are set by minutes. Where snapshots may end, some stores have little room for them. */
   public CleaningConfig cleaning() {
@@ -346,10 +349,14 @@ public final class FaultProfile {
   }
 
   /** Some clients run transactions over ranges of raw keys, among which regions are split too. */
-  public boolean ranges() { return ranges; }
+  public boolean ranges() {
+    return ranges;
+  }
 
   /** Other clients are few, so that the steps of the run go to {@link #ranges}. */
-  public boolean onlyRanges() { return onlyRanges; }
+  public boolean onlyRanges() {
+    return onlyRanges;
+  }
 
   /** Stores tell what happens to keys. */
   public boolean tells() {

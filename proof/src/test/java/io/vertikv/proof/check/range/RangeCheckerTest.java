@@ -40,7 +40,8 @@ class RangeCheckerTest {
 
   @Test
   void aPageDependsOnlyOnTheRangeThatItCovers() {
-    String history = TWO_KEYS + "A begin; A scan 0 %d 0=a 1=b; B begin; B get 0 a; B put 2 c; B commit; A put 0 d; A commit";
+    String history = TWO_KEYS
+        + "A begin; A scan 0 %d 0=a 1=b; B begin; B get 0 a; B put 2 c; B commit; A put 0 d; A commit";
     holds(history.formatted(2));
     finds("phantom", history.formatted(3));
   }
@@ -90,7 +91,8 @@ class RangeCheckerTest {
 
   @Test
   void aSnapshotTransactionDeletesOnlyWhatItsSnapshotHas() {
-    String history = TWO_KEYS + "A snapshot; A delete 0 4; B begin; B put 2 c; B commit; A commit; C begin; C scan 0 4%s; C commit";
+    String history = TWO_KEYS
+        + "A snapshot; A delete 0 4; B begin; B put 2 c; B commit; A commit; C begin; C scan 0 4%s; C commit";
     holds(history.formatted(" 2=c"));
     finds("real-time violation", history.formatted(""));
   }
@@ -115,7 +117,8 @@ class RangeCheckerTest {
 
   @Test
   void aTransactionMustSeeWhatWasCommittedBeforeItBegan() {
-    for (String begin : List.of("begin", "snapshot")) finds("real-time violation", TWO_KEYS + "A " + begin + "; A scan 0 4; A commit");
+    for (String begin : List.of("begin", "snapshot"))
+      finds("real-time violation", TWO_KEYS + "A " + begin + "; A scan 0 4; A commit");
   }
 
   @Test
@@ -153,7 +156,8 @@ class RangeCheckerTest {
 
   @Test
   void aRollbackToASavepointKeepsTheReads() {
-    finds("write skew", CROSSED_WRITES.formatted("begin").replace("B get 1 b", "B savepoint s; B get 1 b; B rollback s"));
+    finds("write skew",
+        CROSSED_WRITES.formatted("begin").replace("B get 1 b", "B savepoint s; B get 1 b; B rollback s"));
   }
 
   @Test
@@ -167,7 +171,8 @@ class RangeCheckerTest {
 
   @Test
   void anUnknownOutcomeDoesNotExcuseALostUpdate() {
-    String history = TWO_KEYS + "A snapshot; A put 0 c; B begin; B put 0 d; B commit; A unknown; C begin; C get 0 %s; C commit";
+    String history = TWO_KEYS
+        + "A snapshot; A put 0 c; B begin; B put 0 d; B commit; A unknown; C begin; C get 0 %s; C commit";
     holds(history.formatted("d"));
     finds("lost update", history.formatted("c"));
   }

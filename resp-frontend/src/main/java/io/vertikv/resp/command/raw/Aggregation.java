@@ -94,7 +94,8 @@ public final class Aggregation {
     if (reply instanceof RespReply.Bulk(byte[] array, int offset, int length)) {
       return Buffer.buffer(length).appendBytes(array, offset, length);
     }
-    if (reply instanceof RespReply.Array(List<RespReply> words)) return words.stream().map(Aggregation::itemOf).toList();
+    if (reply instanceof RespReply.Array(List<RespReply> words))
+      return words.stream().map(Aggregation::itemOf).toList();
     return null;
   }
 }

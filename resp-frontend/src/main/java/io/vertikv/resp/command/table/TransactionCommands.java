@@ -16,7 +16,8 @@ public final class TransactionCommands {
   private static final String OURS = "VertiKV";
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.session("BEGIN", -1).syntax("[PESSIMISTIC | OPTIMISTIC | SNAPSHOT [RAW] | READONLY [RAW | AT moment]]")
+      CommandSpec.session("BEGIN", -1)
+          .syntax("[PESSIMISTIC | OPTIMISTIC | SNAPSHOT [RAW] | READONLY [RAW | AT moment]]")
           .with(Flag.NOSCRIPT, Flag.FAST)
           .doc(TRANSACTIONS, OURS, "O(1)",
               "Starts a transaction whose commands are answered at once and take effect with COMMIT."),
@@ -38,9 +39,11 @@ public final class TransactionCommands {
           .with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.ALLOW_BUSY)
           .doc(TRANSACTIONS, "1.2.0", "O(1)", "Starts a transaction."),
       CommandSpec.session("RELEASE", 2).syntax("savepoint").with(Flag.NOSCRIPT, Flag.FAST, Flag.NO_MULTI)
-          .doc(TRANSACTIONS, OURS, "O(N) with N savepoints", "Forgets a savepoint and all later ones, and keeps the writes."),
+          .doc(TRANSACTIONS, OURS, "O(N) with N savepoints",
+              "Forgets a savepoint and all later ones, and keeps the writes."),
       CommandSpec.session("ROLLBACK", -1).syntax("[TO savepoint]").with(Flag.NOSCRIPT, Flag.FAST)
-          .doc(TRANSACTIONS, OURS, "O(1)", "Discards a transaction that was started by BEGIN, or its writes since a savepoint."),
+          .doc(TRANSACTIONS, OURS, "O(1)",
+              "Discards a transaction that was started by BEGIN, or its writes since a savepoint."),
       CommandSpec.session("SAVEPOINT", 2).syntax("savepoint").with(Flag.NOSCRIPT, Flag.FAST, Flag.NO_MULTI)
           .doc(TRANSACTIONS, OURS, "O(1)", "Names the present state of an open transaction, for ROLLBACK TO."),
       CommandSpec.session("UNWATCH", 1).with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.ALLOW_BUSY)

@@ -101,7 +101,9 @@ public final class RawScan implements AutoCloseable {
   public byte[] key() { return RawKeys.keyOf(place); }
 
   /** About the bytes of the key and its value, without decoding either. */
-  public int storedBytes() { return place.length + header.bodyLength(); }
+  public int storedBytes() {
+    return place.length + header.bodyLength();
+  }
 
   public Slice value() { return RawEntry.valueOf(header); }
 

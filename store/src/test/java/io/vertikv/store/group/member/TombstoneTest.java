@@ -58,7 +58,8 @@ class TombstoneTest {
     Tombstones stones = Tombstones.read(engine);
     List<Runnable> workers = new ArrayList<>();
     List<Long> durable = new ArrayList<>();
-    for (long group : List.of(7L, 8L, 9L)) stones.put(new Tombstone(group, 21), workers::add, loop, () -> durable.add(group));
+    for (long group : List.of(7L, 8L, 9L))
+      stones.put(new Tombstone(group, 21), workers::add, loop, () -> durable.add(group));
     assertEquals(1, workers.size());
     workers.removeFirst().run();
     stones.put(new Tombstone(10, 21), workers::add, loop, () -> durable.add(10L));

@@ -60,7 +60,9 @@ final class HistoryGarbage {
   private boolean isDue(long safePoint) { return !queue.isEmpty() && queue.peek().untilTs() <= safePoint; }
 
   /** Any thread, a moment's view: the last {@link #collect} left versions that may go. */
-  boolean hasMoreDue() { return moreDue; }
+  boolean hasMoreDue() {
+    return moreDue;
+  }
 
   private byte[] poll() {
     byte[] key = queue.poll().historyKey();

@@ -54,7 +54,8 @@ final class MergeEffects {
     left.join(right, packed(region, both, state.index), state.clockMillis);
     out.deleteRange(Family.META, RegionKeys.requests(region));
     for (RequestWindow.Entry done : left.entries())
-      out.put(Family.META, RegionKeys.requests(region, done.index()), RequestCodec.record(done.clockMillis(), done.groups()));
+      out.put(Family.META, RegionKeys.requests(region, done.index()),
+          RequestCodec.record(done.clockMillis(), done.groups()));
     out.put(Family.META, RegionKeys.floors(region), RequestCodec.floors(left));
   }
 
@@ -62,7 +63,8 @@ final class MergeEffects {
     long count = Math.min(lastIndex, Math.min(all.size(), REQUEST_RECORDS_MAX));
     List<RequestWindow.Entry> packed = new ArrayList<>();
     for (long i = 0; i < count; i++) {
-      List<RequestWindow.Entry> some = all.subList((int) (i * all.size() / count), (int) ((i + 1) * all.size() / count));
+      List<RequestWindow.Entry> some = all.subList((int) (i * all.size() / count),
+          (int) ((i + 1) * all.size() / count));
       List<RequestGroup> groups = some.stream().flatMap(done -> done.groups().stream()).toList();
       long index = lastIndex - count + 1 + i;
       long clockMillis = some.getLast().clockMillis();

@@ -270,7 +270,8 @@ public final class RegionApplier implements RegionWrite.Visitor {
         if (over.fits(record.epoch(), merge)) takeOver(over);
         else tell(List.of(), null);
       }
-      case MergeEntry.Cancel cancel -> become(cancel.epoch().equals(record.epoch()) ? record.reconfigured() : record, List.of());
+      case MergeEntry.Cancel cancel ->
+        become(cancel.epoch().equals(record.epoch()) ? record.reconfigured() : record, List.of());
     }
   }
 
@@ -296,7 +297,9 @@ public final class RegionApplier implements RegionWrite.Visitor {
   }
 
   /** Any thread: whether the region or an ancestor has taken part in a merge. */
-  public boolean tracksMerges() { return tracksMerges; }
+  public boolean tracksMerges() {
+    return tracksMerges;
+  }
 
   /** Any thread. */
   public InheritedLogs inheritedLogs() { return recorder.inherited(); }

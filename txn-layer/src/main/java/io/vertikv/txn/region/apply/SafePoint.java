@@ -42,7 +42,9 @@ public final class SafePoint {
   }
 
   /** True if history is kept only while it is demanded or leased. */
-  public boolean isOnlyOnDemand() { return demand != null && !retains(); }
+  public boolean isOnlyOnDemand() {
+    return demand != null && !retains();
+  }
 
   /** A replica has put versions into the history, in entries up to this timestamp. */
   void kept(long bytes, long commitTs) {
@@ -51,10 +53,14 @@ public final class SafePoint {
   }
 
   /** The bytes of all versions that were put into the history since the start. */
-  public long keptBytes() { return keptBytes.get(); }
+  public long keptBytes() {
+    return keptBytes.get();
+  }
 
   /** The timestamp of the newest entry that has put one there. */
-  public long keptUntilTs() { return keptUntilTs.get(); }
+  public long keptUntilTs() {
+    return keptUntilTs.get();
+  }
 
   long rememberedBytesMax() { return rememberedBytesMax.getAsLong(); }
 

@@ -78,7 +78,9 @@ public final class ReadingCursor implements Cursor {
     }
   }
 
-  private int compare(byte[] a, byte[] b) { return forward ? Arrays.compareUnsigned(a, b) : Arrays.compareUnsigned(b, a); }
+  private int compare(byte[] a, byte[] b) {
+    return forward ? Arrays.compareUnsigned(a, b) : Arrays.compareUnsigned(b, a);
+  }
 
   /** What is left of the range after this key; null: all of it. */
   private KeyRange beyond(byte[] last) {

@@ -42,7 +42,9 @@ final class AppliedReads {
   }
 
   /** A frozen replica may not know yet that another region has its keys, and has changed them. */
-  void freeze(boolean now) { frozen = now; }
+  void freeze(boolean now) {
+    frozen = now;
+  }
 
   /**
    * A read whose answer may be so old. A read of {@link Freshness#LINEARIZABLE} proves when it was asked for that this replica

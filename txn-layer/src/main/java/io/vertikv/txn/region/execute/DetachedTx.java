@@ -251,7 +251,9 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   public boolean settingsMayBeStale() { return false; }
 
   @Override
-  public Cursor changes(byte[] from, long afterTs) { throw new IllegalStateException("changes are read up to a timestamp"); }
+  public Cursor changes(byte[] from, long afterTs) {
+    throw new IllegalStateException("changes are read up to a timestamp");
+  }
 
   /** It is on a worker already. */
   @Override

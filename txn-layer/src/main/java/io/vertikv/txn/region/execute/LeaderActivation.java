@@ -33,7 +33,9 @@ final class LeaderActivation {
   void opened(long term) { openedTerm = term; }
 
   /** Whether the entries of all earlier terms are applied. */
-  boolean hasOpened(long term) { return openedTerm == term; }
+  boolean hasOpened(long term) {
+    return openedTerm == term;
+  }
 
   void lost() { heldTerm = 0; }
 

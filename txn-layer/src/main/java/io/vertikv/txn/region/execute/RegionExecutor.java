@@ -343,7 +343,9 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   // ---- merges
 
   /** Before the group starts. */
-  public void mergeThrough(MergeHost host, MergeCounters counters) { merging.serve(host, counters); }
+  public void mergeThrough(MergeHost host, MergeCounters counters) {
+    merging.serve(host, counters);
+  }
 
   /**
    * Begins to merge this region into its left neighbour. The outcome is logged, and shows in the regions' ranges.
@@ -353,13 +355,17 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   public String mergeInto(long left) { return merging.freezer.begin(left); }
 
   /** For the region that has, or ends at, the first key of the one that asks. The answer is given on the loop, now or later. */
-  public void asked(MergeQuestion question, Consumer<MergeAnswer> answer) { merging.decider.asked(question, answer); }
+  public void asked(MergeQuestion question, Consumer<MergeAnswer> answer) {
+    merging.decider.asked(question, answer);
+  }
 
   /** As applied; any thread. */
   public MergeState mergeState() { return mergeState; }
 
   /** This replica is frozen, or leads one side of a merge. */
-  public boolean isMerging() { return mergeState.isFrozen() || merging.freezer.busy() || merging.decider.busy(); }
+  public boolean isMerging() {
+    return mergeState.isFrozen() || merging.freezer.busy() || merging.decider.busy();
+  }
 
   /** The region has ended: operations that wait here or come later are sent on to this one. */
   public void mergedInto(RegionRoute route) {
@@ -369,10 +375,14 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   }
 
   /** Empty unless the region is known to be merged. Any thread. */
-  public Optional<RegionFailure> successor() { return Optional.ofNullable(successor); }
+  public Optional<RegionFailure> successor() {
+    return Optional.ofNullable(successor);
+  }
 
   /** The keys at which the region's change logs lie. Any thread. */
-  public List<byte[]> changeLogs() { return applier.inheritedLogs().starts(region().range()); }
+  public List<byte[]> changeLogs() {
+    return applier.inheritedLogs().starts(region().range());
+  }
 
   /** This replica's part in merges. */
   private final class Merging implements MergingReplica, ApplyGate {
@@ -722,10 +732,14 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   }
 
   /** The timestamp of the last write that this replica has applied. */
-  public long appliedTs() { return applier.appliedTs(); }
+  public long appliedTs() {
+    return applier.appliedTs();
+  }
 
   /** Versions that were replaced up to this timestamp may go. */
-  public long safePointTs() { return garbage.safePointTs(); }
+  public long safePointTs() {
+    return garbage.safePointTs();
+  }
 
   /** How many replaced versions were forgotten so far, and so are left to a scan. Any thread, a moment's view. */
   public long garbageForgotten() {

@@ -891,7 +891,9 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   public boolean settingsMayBeStale() { return false; }
 
   @Override
-  public Cursor changes(byte[] from, long afterTs) { throw new IllegalStateException("changes are read up to a timestamp"); }
+  public Cursor changes(byte[] from, long afterTs) {
+    throw new IllegalStateException("changes are read up to a timestamp");
+  }
 
   /** A scan on the loop reads only memory and counts its rows. */
   @Override

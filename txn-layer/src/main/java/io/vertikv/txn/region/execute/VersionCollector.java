@@ -72,7 +72,9 @@ final class VersionCollector {
   }
 
   /** The replaced versions of a region that was taken over are work for a scan too. */
-  void inherited() { forgottenBefore = forgottenBefore + 1; }
+  void inherited() {
+    forgottenBefore = forgottenBefore + 1;
+  }
 
   /** Any thread. */
   long forgotten() { return forgottenBefore + applier.get().garbageForgotten(); }

@@ -138,7 +138,9 @@ public final class LockTable implements Participant {
   }
 
   /** True while writes have to {@link #passRanges}. */
-  public boolean guardsRanges() { return watch.isActive() || !ranges.isEmpty(); }
+  public boolean guardsRanges() {
+    return watch.isActive() || !ranges.isEmpty();
+  }
 
   /** For a write. Those of steps were checked and noted by their prewrites, or are records, which no range read sees. */
   public void passRanges(byte[] key) {
@@ -151,7 +153,9 @@ public final class LockTable implements Participant {
   public void rangeDeleted() { watch.clear(); }
 
   /** Ends the watching of ranges if none was read for some time. */
-  public void endIdleWatch(long nanos) { watch.clearIfIdle(nanos); }
+  public void endIdleWatch(long nanos) {
+    watch.clearIfIdle(nanos);
+  }
 
   public boolean isClosed() { return region.closer() != null; }
 
@@ -553,7 +557,8 @@ public final class LockTable implements Participant {
   public void adopt(SortedMap<Bytes, Bytes> owners, long nanos) {
     owners.forEach((unit, owner) -> {
       if (region.hasLetGo(owner)) return;
-      take(rows.apply(unit.array()), all.computeIfAbsent(owner, name -> new LockHolder(name, null, nanos)), Mode.LOCKED);
+      take(rows.apply(unit.array()), all.computeIfAbsent(owner, name -> new LockHolder(name, null, nanos)),
+          Mode.LOCKED);
     });
   }
 

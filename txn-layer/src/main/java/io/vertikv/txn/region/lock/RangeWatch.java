@@ -43,7 +43,9 @@ final class RangeWatch {
   private int visits;
 
   /** @param regionVersion a range may leave in a split, be written elsewhere, and return in a merge */
-  RangeWatch(LongSupplier regionVersion) { this.regionVersion = regionVersion; }
+  RangeWatch(LongSupplier regionVersion) {
+    this.regionVersion = regionVersion;
+  }
 
   boolean isActive() { return era != 0; }
 

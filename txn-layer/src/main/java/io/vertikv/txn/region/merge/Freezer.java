@@ -65,7 +65,8 @@ public final class Freezer {
   /** Null: every peer is being sent the log as it grows. */
   private String laggard() {
     for (RaftStatus.PeerStatus peer : replica.group().status().peers()) {
-      if (!peer.active() || peer.state() != ProgressState.REPLICATING) return "peer " + peer.peer() + " does not follow";
+      if (!peer.active() || peer.state() != ProgressState.REPLICATING)
+        return "peer " + peer.peer() + " does not follow";
     }
     return null;
   }

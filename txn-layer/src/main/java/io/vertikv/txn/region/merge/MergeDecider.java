@@ -52,7 +52,9 @@ public final class MergeDecider {
   public boolean busy() { return stage != Stage.IDLE; }
 
   /** The replica has had its present epoch at least since this entry. */
-  public void epochSince(long appliedIndex) { epochIndex = appliedIndex; }
+  public void epochSince(long appliedIndex) {
+    epochIndex = appliedIndex;
+  }
 
   /** At any replica of the region that has, or ends at, the first key of the one that asks. */
   public void asked(MergeQuestion question, Consumer<MergeAnswer> answer) {
@@ -62,7 +64,8 @@ public final class MergeDecider {
       answer.accept(known);
     } else if (question.wish() == MergeQuestion.Wish.PREPARE) {
       String refusal = refusal(question);
-      answer.accept(refusal == null ? new MergeAnswer.Ready(replica.region().epoch()) : new MergeAnswer.Declined(refusal));
+      answer.accept(
+          refusal == null ? new MergeAnswer.Ready(replica.region().epoch()) : new MergeAnswer.Declined(refusal));
     } else if (!isAsked(question.merge())) {
       answer.accept(known);
     } else {

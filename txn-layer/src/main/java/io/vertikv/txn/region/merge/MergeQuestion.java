@@ -48,7 +48,9 @@ public record MergeQuestion(Wish wish, long right, long rightVersion, Bytes star
   }
 
   /** On the loop of the right replica. */
-  public static MergeQuestion look(Region right, RaftGroup group) { return of(Wish.LOOK, right, group, unfrozen(0)); }
+  public static MergeQuestion look(Region right, RaftGroup group) {
+    return of(Wish.LOOK, right, group, unfrozen(0));
+  }
 
   /** Of a replica that has no running group. */
   public static MergeQuestion look(long right, RegionRecord record) {

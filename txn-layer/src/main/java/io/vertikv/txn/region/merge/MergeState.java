@@ -50,7 +50,9 @@ public record MergeState(long endVersion, Frozen frozen) {
   public boolean isFrozen() { return frozen != null; }
 
   /** True if the region's end is the boundary with which a right neighbour of this version began. */
-  public boolean stillBorders(long rightVersion) { return endVersion <= rightVersion; }
+  public boolean stillBorders(long rightVersion) {
+    return endVersion <= rightVersion;
+  }
 
   /** @param now null: it is thawed */
   public MergeState with(Frozen now) { return new MergeState(endVersion, now); }

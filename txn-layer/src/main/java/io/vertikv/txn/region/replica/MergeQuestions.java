@@ -47,7 +47,8 @@ public final class MergeQuestions implements RequestDispatcher.RequestHandler {
     return new MergeHost() {
       @Override
       public void ask(MergeQuestion question, int attempt, Consumer<MergeAnswer> answer) {
-        MergeQuestions.this.ask(replica.loop(), question, attempt, said -> replica.guard().run(() -> answer.accept(said)));
+        MergeQuestions.this.ask(replica.loop(), question, attempt,
+            said -> replica.guard().run(() -> answer.accept(said)));
       }
 
       @Override

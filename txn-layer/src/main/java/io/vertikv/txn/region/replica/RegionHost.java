@@ -269,7 +269,9 @@ public final class RegionHost {
   }
 
   /** The replica with the greatest first key below this one; null: there is none. */
-  Hosted before(byte[] key) { return index.before(key); }
+  Hosted before(byte[] key) {
+    return index.before(key);
+  }
 
   /** Null: not on this store. */
   public Hosted region(long id) {

@@ -73,7 +73,8 @@ public final class ReplicaAbsorber {
   }
 
   /** After a restart the right replica may be anywhere before its freeze, or even before the split that makes it. */
-  private void closeRight(RegionHost.Hosted left, MergeEntry.TakeOver entry, Consumer<Runnable> then, long pauseMillis) {
+  private void closeRight(RegionHost.Hosted left, MergeEntry.TakeOver entry, Consumer<Runnable> then,
+      long pauseMillis) {
     if (left.group().isRetired()) return;
     Runnable again = () -> left.loop().execute(() -> left.loop().schedule(pauseMillis,
         () -> closeRight(left, entry, then, Math.min(PAUSE_MILLIS_MAX, 2 * pauseMillis))));
@@ -93,7 +94,8 @@ public final class ReplicaAbsorber {
         again.run();
       } else {
         right.executor().mergedInto(joined(own, right.region()));
-        close(right, () -> left.loop().execute(() -> left.guard().run(() -> then.accept(() -> release(right.id(), left)))));
+        close(right,
+            () -> left.loop().execute(() -> left.guard().run(() -> then.accept(() -> release(right.id(), left)))));
       }
     }));
   }
@@ -151,7 +153,8 @@ public final class ReplicaAbsorber {
       found.remove(left.id());
       found.keySet().removeAll(taken);
       found.values().removeIf(record -> !record.range().overlaps(wanted.range()));
-      boolean outdated = found.values().stream().anyMatch(record -> record.epoch().version() >= wanted.epoch().version());
+      boolean outdated = found.values().stream()
+          .anyMatch(record -> record.epoch().version() >= wanted.epoch().version());
       if (found.isEmpty()) {
         made.accept(this::end);
       } else if (outdated || left.loop().nanoTime() - sinceNanos > ROOM_NANOS_MAX) {

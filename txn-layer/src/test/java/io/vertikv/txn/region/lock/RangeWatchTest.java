@@ -18,7 +18,9 @@ class RangeWatchTest {
 
   private static byte[] key(int number) { return new ByteWriter().u32(number).toByteArray(); }
 
-  private WatchedRange watch(int from, int to) { return watch.watch(new KeyRange(key(from), key(to)), random::nextLong, 0); }
+  private WatchedRange watch(int from, int to) {
+    return watch.watch(new KeyRange(key(from), key(to)), random::nextLong, 0);
+  }
 
   @Test
   void onlyAWriteWithinTheRangeAndAfterTheReadCounts() {

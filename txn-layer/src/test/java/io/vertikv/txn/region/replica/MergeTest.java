@@ -183,7 +183,8 @@ class MergeTest {
     assertInstanceOf(ProposeOutcome.Dropped.class,
         group.proposeMembership(List.of(new PeerChange.Remove(RIGHT + 3)), group.addresses()));
     SplitOutcome split = new SplitOutcome();
-    right.split(right.region().epoch(), List.of(new SplitChild(20, bytes("t"), Map.of(11L, 21L, 12L, 22L, 13L, 23L))), split);
+    right.split(right.region().epoch(), List.of(new SplitChild(20, bytes("t"), Map.of(11L, 21L, 12L, 22L, 13L, 23L))),
+        split);
     assertTrue(split.told.contains("it is being merged"), split.told);
   }
 
@@ -418,8 +419,10 @@ class MergeTest {
   /** Returns a timestamp that the lease covers in both regions. */
   private long lease(RetentionLease.Kind... kinds) {
     long lasts = TimeUnit.HOURS.toMillis(1);
-    retain(new RetentionLeases(List.of(new RetentionLease(Bytes.utf8("reader"), Set.of(kinds), stores.clock.next(), lasts,
-        stores.loop.wallMillis() + lasts))), LEFT, RIGHT);
+    retain(
+        new RetentionLeases(List.of(new RetentionLease(Bytes.utf8("reader"), Set.of(kinds), stores.clock.next(), lasts,
+            stores.loop.wallMillis() + lasts))),
+        LEFT, RIGHT);
     return stores.clock.next();
   }
 

@@ -135,7 +135,9 @@ final class PeerStore {
   ReplicaDestroyer destroyer() { return life.destroyer; }
 
   /** Whether no replica is being destroyed or taken over. */
-  boolean isIdle() { return life.destroyer.isIdle() && life.absorber.isIdle(); }
+  boolean isIdle() {
+    return life.destroyer.isIdle() && life.absorber.isIdle();
+  }
 
   boolean hasLog(long region) { return life.host.shared.log().group(region).lastIndex() > 0; }
 
