@@ -160,6 +160,8 @@ public final class BatchQueue {
     index.dropOpen();
     openBytes = 0;
     openOutcomeBytes = 0;
+    // The commit was undone. The next writes may come after a snapshot has begun.
+    open.commitsLate = false;
     for (RegionOperation operation : open.gated) gate(last, operation);
     open.gated.clear();
     if (open.states.isEmpty()) return;
