@@ -123,7 +123,6 @@ final class InteractiveTransaction implements OpenTransaction {
   private void rest() {
     Runnable last = end;
     end = null;
-    if (last != null && snapshot != null) snapshot.release();
     if (last != null) last.run();
     else if (!locks.isEmpty())
       idle = home.loop().schedule(IDLE_MILLIS_MAX, () -> spoil(new RegionFailure.IdleTimeout()));
@@ -247,18 +246,24 @@ final class InteractiveTransaction implements OpenTransaction {
 
   @Override
   public void rollBack() {
-    end = locks::release;
+    end = this::release;
     flush();
   }
 
   @Override
   public void commit(Consumer<RegionFailure> told) {
     end = () -> finish(failure -> {
-      locks.release();
+      release();
       told.accept(failure);
       if (failure == null) tx.following().forEach(Runnable::run);
     });
     flush();
+  }
+
+  /** A commit needs the snapshot to its end: regions remember deletes only while they keep history. */
+  private void release() {
+    locks.release();
+    if (snapshot != null) snapshot.release();
   }
 
   private void finish(Consumer<RegionFailure> told) {
