@@ -1,7 +1,5 @@
 package io.vertikv.proof.benchmark;
 
-import static org.junit.jupiter.api.Assertions.fail;
-
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.tools.bench.keys.BenchKeys;
 import io.vertikv.tools.bench.keys.KeyGenerator;

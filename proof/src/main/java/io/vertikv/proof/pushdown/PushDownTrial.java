@@ -29,13 +29,11 @@ final class PushDownTrial {
   /** Keys are numbers from here on: all have the same length, so they are written in order. */
   private static final long FIRST_NUMBER = 1_000_000_000L;
 
-  private final RespWire wire;
   private final HeavyClient client;
   private final Plan plan;
   private final SplittableRandom random = new SplittableRandom(1);
 
   private PushDownTrial(RespWire wire, Plan plan) {
-    this.wire = wire;
     this.client = new HeavyClient(wire, why -> HeavyClient.check(false, "refused with " + why));
     this.plan = plan;
   }

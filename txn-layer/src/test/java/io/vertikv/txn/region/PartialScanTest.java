@@ -82,9 +82,8 @@ class PartialScanTest {
     open.submit(elsewhere);
     open.flush();
     await(elsewhere);
-    regions.delay("Decision");
     open.commit(Assertions::assertNull);
-    regions.replicas.loop.until(() -> regions.steps.contains("Decision"));
+    regions.delay("Decision");
   }
 
   /** The region has d, f and h. A key with a minus is deleted; any other is written. */

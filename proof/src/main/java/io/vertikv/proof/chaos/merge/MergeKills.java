@@ -36,7 +36,8 @@ final class MergeKills {
     ORDERED("is being merged into region"),
     FROZEN("is frozen here for its merge"),
     PROPOSED("takes over region"),
-    APPLIED("is merged into region");
+    APPLIED("is merged into region"),
+    LOG_DELETED("the log of merged region");
 
     private final String line;
 

@@ -7,6 +7,8 @@ import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.raft.RaftConfig;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.Family;
 import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.device.LogDevice;
 import io.vertikv.store.raftlog.writer.LogSink;
@@ -20,6 +22,7 @@ import io.vertikv.txn.mvcc.HistoryDemand;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.OpenTransaction;
+import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.merge.MergeHost;
 import io.vertikv.txn.route.RouteConfig;
@@ -359,6 +362,33 @@ public enum Mutation {
   MERGED_REPLICA_LEFT_OPEN {
     @Override
     public MergeHost merges(MergeHost host) { return new MergeSabotage(host, MergeSabotage.Fault.RIGHT_LEFT_OPEN); }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
+  },
+  /** The merged region does not know the requests that the right one has carried out. */
+  MERGE_WITHOUT_REQUESTS {
+    @Override
+    public void beforeMerge(long right, EngineBatch out) {
+      out.deleteRange(Family.META, RegionKeys.requests(right));
+      out.delete(Family.META, RegionKeys.floors(right));
+    }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
+  },
+  /** The merged region has the timestamp, clock, floors and counters of the left one alone. */
+  MERGE_WITHOUT_APPLIED_STATE {
+    @Override
+    public void beforeMerge(long right, EngineBatch out) { out.delete(Family.META, RegionKeys.appliedState(right)); }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
+  },
+  /** The log of a merged region is deleted while a crash can still undo the merge. */
+  MERGED_LOG_DELETED_BEFORE_FLUSH {
+    @Override
+    public boolean skipsFlushAfter(EngineBatch batch) { return Sabotage.hasOnlyStonesOfMerges(batch); }
 
     @Override
     public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
@@ -780,6 +810,11 @@ public enum Mutation {
   public MergeHost merges(MergeHost host) { return host; }
 
   public boolean keepsMergedReplicas() { return false; }
+
+  /** Adds what a store writes between closing the right replica and applying the merge. */
+  public void beforeMerge(long right, EngineBatch out) {}
+
+  public boolean skipsFlushAfter(EngineBatch batch) { return false; }
 
   public boolean snapshotsIgnoreCoveredReplicas() { return false; }
 

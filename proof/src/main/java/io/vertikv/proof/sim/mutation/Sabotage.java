@@ -23,6 +23,9 @@ import java.util.function.UnaryOperator;
 
 /** Ports that do something wrong; see {@link Mutation}. */
 public final class Sabotage {
+  /** As {@code Tombstone} has it. */
+  private static final int TOMBSTONE_KEY = 17;
+
   private Sabotage() {}
 
   static LogSink withoutHardState(LogSink sink) {
@@ -79,6 +82,13 @@ public final class Sabotage {
     EngineBatch data = new EngineBatch();
     copy(batch, data, (family, key) -> family != Family.META);
     return data;
+  }
+
+  static boolean hasOnlyStonesOfMerges(EngineBatch batch) {
+    Set<Boolean> stones = new HashSet<>();
+    copy(batch, new EngineBatch(), (family, key) -> stones.add(family == Family.META && key.length == TOMBSTONE_KEY
+        && key[0] == 'd' && new ByteReader(key, TOMBSTONE_KEY - Long.BYTES, Long.BYTES).u64() == 0));
+    return stones.equals(Set.of(true));
   }
 
   public static void keepFirstRowOfEachKey(EngineBatch batch) {

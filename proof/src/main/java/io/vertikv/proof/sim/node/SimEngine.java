@@ -38,6 +38,7 @@ public final class SimEngine implements Engine {
   private final double cold;
   private final Mutation mutation;
   private final Set<Bytes> warm = new TreeSet<>();
+  private boolean skipsFlush;
 
   /** @param cold the share of reads of keys not yet read that find them on the disk only */
   SimEngine(MemoryEngine engine, RandomGenerator random, double cold, Mutation mutation) {
@@ -94,10 +95,16 @@ public final class SimEngine implements Engine {
   public EngineSnapshot snapshot() { return engine.snapshot(); }
 
   @Override
-  public void write(EngineBatch batch) { engine.write(batch); }
+  public void write(EngineBatch batch) {
+    skipsFlush = mutation.skipsFlushAfter(batch);
+    engine.write(batch);
+  }
 
   @Override
-  public void flush() { engine.flush(); }
+  public void flush() {
+    if (!skipsFlush) engine.flush();
+    skipsFlush = false;
+  }
 
   @Override
   public TableFormat tableFormat() { return engine.tableFormat(); }

@@ -11,6 +11,7 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.server.core.CoreProbe;
+import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.loop.Loop;
@@ -208,6 +209,9 @@ final class SimProbe implements CoreProbe {
     public void closeRight(MergeEntry.TakeOver entry, Consumer<Runnable> closed) {
       host.closeRight(entry, release -> {
         store.trace("applies the merge of", entry.right(), 0);
+        EngineBatch lost = new EngineBatch();
+        mutation.beforeMerge(entry.right(), lost);
+        if (!lost.isEmpty()) store.engine().write(lost);
         closed.accept(release);
       });
     }

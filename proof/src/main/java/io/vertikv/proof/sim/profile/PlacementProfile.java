@@ -51,7 +51,6 @@ public final class PlacementProfile {
     commands = random.nextBoolean() ? 0 : random.nextDouble() * 0.02;
     zones = 1 + random.nextInt(4);
     for (SchedulerName each : SchedulerName.values()) if (random.nextBoolean()) schedulers.add(each);
-    schedulers.remove(SchedulerName.MERGE);
     if (alone || random.nextBoolean()) schedulers.add(SchedulerName.REPLICA_REPAIR);
     set(random);
   }
@@ -69,12 +68,13 @@ public final class PlacementProfile {
     settings.put(PlacementSetting.MOVE_STEP_MILLIS_MAX, 10_000L + random.nextInt(100_000));
     settings.put(PlacementSetting.QUICK_STEP_MILLIS_MAX, 5_000L + random.nextInt(30_000));
     settings.put(PlacementSetting.RESEND_MILLIS, 500L + random.nextInt(10_000));
-    settings.put(PlacementSetting.MERGE_REGION_BYTES, 0L);
-    settings.put(PlacementSetting.MERGE_REGION_KEYS, 0L);
     settings.put(PlacementSetting.SPLIT_REGION_KEYS, 2L + random.nextInt(40));
     settings.put(PlacementSetting.SPLIT_REGION_BYTES, 1_024L + random.nextInt(4_000));
     settings.put(PlacementSetting.SPLIT_LOAD, 2_000L + random.nextInt(100_000));
     settings.put(PlacementSetting.HOT_LOAD_MIN, 1L + random.nextInt(5_000));
+    settings.put(PlacementSetting.MERGE_REGION_BYTES, settings.get(PlacementSetting.SPLIT_REGION_BYTES) / 2);
+    settings.put(PlacementSetting.MERGE_REGION_KEYS, settings.get(PlacementSetting.SPLIT_REGION_KEYS) / 2);
+    settings.put(PlacementSetting.MERGE_AFTER_MILLIS, 1_000L + random.nextInt(20_000));
   }
 
   /** Timestamps come from the placement group, and its driver runs. */
