@@ -1,6 +1,7 @@
 package io.vertikv.proof.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.run.RespWire;
@@ -104,6 +105,18 @@ class PushDownTransactionsTest {
   }
 
   @Test
+  void aCommitInTheSamePacketWaitsForTheAggregate() throws IOException {
+    try (RespWire wire = RespWire.connect(node.port())) {
+      for (String command : List.of("BEGIN READONLY RAW", "RAW.AGGREGATE a z COUNT", "COMMIT", "RAW.DEL b"))
+        wire.write(List.of(command.split(" ", -1)));
+      wire.flush();
+      assertInstanceOf(WireReply.Number.class, wire.read());
+      assertEquals(new WireReply.Items(List.of(new WireReply.Nil(), new WireReply.Number(3))), wire.read());
+      assertEquals(new WireReply.Text("OK"), wire.read());
+    }
+  }
+
+  @Test
   void aChangeOutsideOfTheRangeDoesNot() throws IOException {
     begin("BEGIN");
     say(1, TOTALS, "(nil) 2 50 INT 30");
@@ -141,6 +154,6 @@ class PushDownTransactionsTest {
     }
     say(1, "COMMIT", "OK");
     assertEquals(keys / 2, odd);
-    assertTrue(slices > 1);
+    assertEquals(begin.contains("READONLY"), slices == 1, slices + " calls");
   }
 }

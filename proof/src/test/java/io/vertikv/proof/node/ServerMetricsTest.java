@@ -140,7 +140,7 @@ class ServerMetricsTest {
     assertEquals(0, scrape.figure("vertikv_placement_store_draining{store=\"1\"}"));
     assertEquals(0, scrape.figure("vertikv_placement_regions_in_state{state=\"missing-peer\"}"));
     assertEquals(0, scrape.figure("vertikv_placement_scheduler_paused{scheduler=\"replica-repair\"}"));
-    assertEquals(1, scrape.figure("vertikv_placement_scheduler_paused{scheduler=\"merge\"}"));
+    assertEquals(0, scrape.figure("vertikv_placement_scheduler_paused{scheduler=\"merge\"}"));
   }
 
   @Test

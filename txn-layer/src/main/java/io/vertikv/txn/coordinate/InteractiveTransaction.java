@@ -11,6 +11,7 @@ import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.route.WalkingOperation;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
@@ -92,6 +93,9 @@ final class InteractiveTransaction implements OpenTransaction {
   public boolean readsRanges() { return tx.ranges() != null; }
 
   @Override
+  public long asOf() { return tx.asOf(); }
+
+  @Override
   public boolean onlyReads() { return tx.asOf() != 0 && !tx.writesOnSnapshot(); }
 
   @Override
@@ -117,6 +121,9 @@ final class InteractiveTransaction implements OpenTransaction {
     runs = 0;
     if (running == null) rest();
     else if (spoiled != null) answer(spoiled);
+    // Without writes to merge or reads to check, it can ask the regions by itself.
+    else if (onlyReads() && running instanceof WalkingOperation walking && walking.walks())
+      walking.walk(() -> answer(null));
     else start();
   }
 

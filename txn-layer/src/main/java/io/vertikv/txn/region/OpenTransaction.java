@@ -53,6 +53,9 @@ public interface OpenTransaction extends RegionGateway {
 
   boolean onlyReads();
 
+  /** The timestamp of its snapshot; 0: it reads the newest state. */
+  long asOf();
+
   /** True if its operations may scan the {@linkplain io.vertikv.txn.split.KeyUnits#ordered ordered keys}: all nodes knew of that when it began. */
   boolean readsRanges();
 

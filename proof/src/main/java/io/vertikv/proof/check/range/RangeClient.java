@@ -114,12 +114,12 @@ final class RangeClient {
   private Call nextCall() {
     if (planned != null) return planned;
     commandsLeft--;
-    if (onlyReads || steps.isEmpty() && random.nextInt(4) > 0) return commands.anyRead();
+    if (onlyReads || steps.isEmpty() && random.nextInt(4) > 0) return commands.anyReadInTransaction();
     if (commandsLeft == 0 && random.nextInt(4) > 0) return commands.anyWrite(true);
     return switch (random.nextInt(8)) {
       case 0 -> commands.lock();
       case 1, 2 -> savepoint();
-      case 3, 4, 5 -> commands.anyRead();
+      case 3, 4, 5 -> commands.anyReadInTransaction();
       default -> commands.anyWrite(true);
     };
   }

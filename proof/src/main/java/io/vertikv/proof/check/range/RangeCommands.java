@@ -49,6 +49,15 @@ final class RangeCommands {
 
   Call anyRead() { return random.nextInt(4) == 0 ? get("RAW.MGET", someKeys(), RangeStep.Get::new) : anyScan(); }
 
+  /** Outside a transaction, the slices of an aggregate are not of one moment. */
+  Call anyReadInTransaction() {
+    int one = anyKey();
+    int other = anyKey();
+    return random.nextInt(5) > 0
+        ? anyRead()
+        : aggregate(keys.name(Math.min(one, other)), keys.after(Math.max(one, other)));
+  }
+
   Call lock() { return get("RAW.LOCK", someKeys(), RangeStep.LockedGet::new); }
 
   Call getAll() { return get("RAW.MGET", IntStream.range(0, RoundKeys.COUNT).boxed().toList(), RangeStep.Get::new); }
@@ -139,6 +148,34 @@ final class RangeCommands {
       return List.of(page(backwards ? next.orElse(from) : from, backwards ? to : next.orElse(to), pairs, backwards));
     }, List.of(), reply -> cursor(items(reply).getFirst(), from, to)
         .map(next -> scan(backwards ? from : next, backwards ? next : to, count, backwards)).orElse(null));
+  }
+
+  private Call aggregate(String from, String to) {
+    List<String> words = new ArrayList<>(List.of("RAW.AGGREGATE", from, to, "COUNT", "MIN", "KEY", "MAX", "KEY",
+        "WHERE", "OR", Integer.toString(RoundKeys.COUNT)));
+    for (String name : keys.all()) words.addAll(List.of("KEY", "EQ", "TEXT", name));
+    return new Call(words, reply -> {
+      String end = cursor(items(reply).getFirst(), from, to).orElse(to);
+      return provenBy(items(reply), keys.position(from), keys.position(end));
+    }, List.of(), reply -> cursor(items(reply).getFirst(), from, to).map(next -> aggregate(next, to)).orElse(null));
+  }
+
+  /** What a count and the first and last key say about the keys of a range. */
+  private List<RangeStep> provenBy(List<WireReply> reply, int from, int to) {
+    expect(reply.size() == 4 && reply.get(1) instanceof WireReply.Number, "a next key, a count and two keys");
+    long count = ((WireReply.Number) reply.get(1)).value();
+    int first = count == 0 ? to : keys.position(text(items(reply.get(2)).getLast()));
+    int last = count == 0 ? to : keys.position(text(items(reply.get(3)).getLast()));
+    int ends = first == last ? 1 : 2;
+    expect(count == 0 || from <= first && last < to && ends <= count && count <= last - first + 1,
+        "a count that fits its first and last key");
+    List<RangeStep> steps = new ArrayList<>();
+    for (int key = from; key < to; key++) {
+      if (key < first || key > last) steps.add(new RangeStep.Get(key, ABSENT));
+      else if (key == first || key == last || count == last - first + 1) steps.add(new RangeStep.Get(key, PRESENT));
+      else if (count == ends) steps.add(new RangeStep.Get(key, ABSENT));
+    }
+    return steps;
   }
 
   /** Keys of earlier rounds are left out: a write of unknown outcome may create one at any time. */

@@ -1,6 +1,5 @@
 package io.vertikv.resp.session.operation;
 
-import java.util.function.UnaryOperator;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.command.table.BoundCommand;
@@ -15,9 +14,11 @@ import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.route.WalkingOperation;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** One data command on its way to the region and back; at the same time its place in the line of replies. */
 public final class DataOperation extends DataReply implements PostponedReads.Read, WalkingOperation {
@@ -25,7 +26,8 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
   public static final int COMMAND_BYTES = 256;
 
   private final CommandRun run;
-  private final boolean inTransaction;
+  /** Null outside of one. */
+  private final OpenTransaction transaction;
   /** Nobody wants what comes of this submission; see {@link PostponedReads}. Read where it runs. */
   private volatile boolean postponed;
   private boolean back;
@@ -36,7 +38,7 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
     super(session, route, route.mode == Mode.READ && session.state().mayReadAnyReplica());
     run = new CommandRun(route, args, session.frontEnd().replyMemory());
     if (route.runsScript && session.frontEnd().monitorsScripts()) run.monitor(ScriptTrail.CALLS_BYTES_MAX);
-    inTransaction = session.state().transaction() != null;
+    transaction = session.state().transaction();
   }
 
   @Override
@@ -44,7 +46,7 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
 
   @Override
   public boolean isRepeatable() {
-    return route.mode == Mode.READ && !answered() && !inTransaction && tracked == null && !walks()
+    return route.mode == Mode.READ && !answered() && transaction == null && tracked == null && !walks()
         && !route.command.runsScript() && !session.frontEnd().events().tellsOfMisses();
   }
 
@@ -99,7 +101,7 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
   @Override
   public void routingKeys(Consumer<byte[]> each) {
     // An open transaction would read and lock the start of the range as a key.
-    if (inTransaction && route.onRange) return;
+    if (transaction != null && route.onRange) return;
     if (!run.routingKeys(session.frontEnd().databases().latest(), each)) each.accept(RedisKeys.first());
   }
 
@@ -127,7 +129,7 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
   @Override
   public void walk(Runnable over) {
     if (route.aggregates) {
-      ParallelAggregate.start(session, run, over);
+      ParallelAggregate.start(session, run, transaction == null ? 0 : transaction.asOf(), over);
       return;
     }
     KeyspaceWalk.start(session, run, () -> {

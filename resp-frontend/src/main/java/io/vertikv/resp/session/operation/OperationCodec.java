@@ -35,6 +35,7 @@ import java.util.function.Function;
  *       9, 10     as 1 and 2, of a client that caches: the outcome of each script names the keys that it has read
  *       11 monitored  kind u8 (1, 2, 9 or 10) | body: the outcome of each script ends with its calls ({@link ScriptTrail})
  *       12 traced   trace id 2 × u64 | span id u64 | an operation of another kind, from its version on
+ *       13 share    from sized | as of ts u64 | command
  * command: db varint | [0 | client sized | user sized] | count varint | argument sized*      with a {@link Caller}
  * watched: key | stored db varint | commit_ts u64 | flags u8: 1 existed, 2 had expired, 4 since varint follows
  * key:     db varint | name sized
@@ -53,6 +54,7 @@ final class OperationCodec {
   static final int TRACKED_BLOCK = 10;
   static final int MONITORED = 11;
   static final int TRACED = 12;
+  static final int PAST_SHARE = 13;
 
   private static final int VERSION = 1;
   private static final int EXISTED = 1;

@@ -14,7 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 
 /**
- * RAW.AGGREGATE outside of a transaction. The range is cut into pieces where regions are thought to end. Several pieces
+ * RAW.AGGREGATE outside of a transaction, or in one that only reads. The range is cut into pieces where regions are thought to end. Several pieces
  * are under way at a time, each with one slice, and the slices' replies are merged.
  *
  * <p>The pieces never overlap, and a piece goes on where the reply of its last slice says. So each key is counted once,
@@ -27,23 +27,28 @@ final class ParallelAggregate {
   private final Session session;
   private final CommandRun command;
   private final Aggregation aggregation;
+  private final long asOf;
   private final Runnable over;
   private final ArrayDeque<Piece> waiting = new ArrayDeque<>();
   private int running;
   private long nanos;
   private boolean ended;
 
-  private ParallelAggregate(Session session, CommandRun command, Runnable over) {
+  private ParallelAggregate(Session session, CommandRun command, long asOf, Runnable over) {
+    this.asOf = asOf;
     this.session = session;
     this.command = command;
     this.aggregation = Aggregation.of(command.args());
     this.over = over;
   }
 
-  /** @param over told once, never within this call: the command has its reply */
-  static void start(Session session, CommandRun command, Runnable over) {
+  /**
+   * @param asOf the timestamp of the snapshot to read; 0: each slice reads the newest state
+   * @param over told once, never within this call: the command has its reply
+   */
+  static void start(Session session, CommandRun command, long asOf, Runnable over) {
     try {
-      new ParallelAggregate(session, command, over).begin();
+      new ParallelAggregate(session, command, asOf, over).begin();
     } catch (CommandError error) {
       command.walked(RespReply.error(error.text()), 0, 0);
       session.loop().execute(over);
@@ -103,7 +108,7 @@ final class ParallelAggregate {
       Args args = command.args();
       byte[][] words = new byte[args.count()][];
       Arrays.setAll(words, i -> i == 1 ? from : i == 2 ? to : args.bytes(i));
-      return new ShareRun(place, ShareRun.AS_SAID,
+      return ShareRun.asOf(place, asOf,
           new CommandRun(command.route(), Args.of(args.db(), words), session.frontEnd().replyMemory()));
     }
 

@@ -26,16 +26,28 @@ final class ShareRun extends RegionVisit {
 
   private final CommandRun command;
   private final long database;
+  private final long asOf;
 
   /**
    * @param from     a key that must be in the region
    * @param database {@link #AS_SAID}, {@link #AS_STORED}, or the stored one by settings of this number less 1, which the region must have
    */
-  ShareRun(byte[] from, long database, CommandRun command) {
+  ShareRun(byte[] from, long database, CommandRun command) { this(from, database, 0, command); }
+
+  private ShareRun(byte[] from, long database, long asOf, CommandRun command) {
     super(from);
     this.database = database;
+    this.asOf = asOf;
     this.command = command;
   }
+
+  /** @param asOf the timestamp of the state that the command reads; 0: the newest */
+  static ShareRun asOf(byte[] from, long asOf, CommandRun command) {
+    return new ShareRun(from, AS_SAID, asOf, command);
+  }
+
+  @Override
+  public long asOf() { return asOf; }
 
   CommandRun command() { return command; }
 
@@ -49,8 +61,17 @@ final class ShareRun extends RegionVisit {
   @Override
   public boolean mayRunLong() { return command.route().aggregates; }
 
+  /** A read of the past that names no key waits for all that was prepared in the region before its timestamp. */
   @Override
-  public void keys(Databases databases, Consumer<byte[]> each) { each.accept(from()); }
+  public void keys(Databases databases, Consumer<byte[]> each) {
+    if (asOf == 0) each.accept(from());
+  }
+
+  @Override
+  public boolean routingKeys(Databases databases, Consumer<byte[]> each) {
+    each.accept(from());
+    return true;
+  }
 
   @Override
   public void run(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax) {
@@ -70,8 +91,9 @@ final class ShareRun extends RegionVisit {
 
   @Override
   void writeTo(ByteWriter out) {
-    OperationCodec.begin(database == AS_SAID ? OperationCodec.SHARE : OperationCodec.STORED_SHARE, out).sized(from());
-    if (database != AS_SAID) out.varint(database);
+    if (asOf != 0) OperationCodec.begin(OperationCodec.PAST_SHARE, out).sized(from()).u64(asOf);
+    else if (database == AS_SAID) OperationCodec.begin(OperationCodec.SHARE, out).sized(from());
+    else OperationCodec.begin(OperationCodec.STORED_SHARE, out).sized(from()).varint(database);
     command.writeTo(out);
   }
 

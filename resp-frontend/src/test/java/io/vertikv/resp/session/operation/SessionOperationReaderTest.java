@@ -267,6 +267,17 @@ class SessionOperationReaderTest {
   }
 
   @Test
+  void aShareOfASnapshotHasItsTimestamp() {
+    Args args = Args.of(3, "DBSIZE".getBytes(StandardCharsets.US_ASCII));
+    ByteWriter out = new ByteWriter();
+    ShareRun.asOf(new byte[]{9}, 0x0102, new CommandRun(here.routes().find(args), args, here.replyMemory()))
+        .writeTo(out);
+    assertEquals("010d 0109 0000000000000102 0301 06 444253495a45".replace(" ", ""),
+        HexFormat.of().formatHex(out.toByteArray()));
+    assertEquals(0x0102, reader.read(new ByteReader(out.toByteArray())).asOf());
+  }
+
+  @Test
   void aBlockIsRunThereAndItsSessionCommandsHere() {
     assertEquals("+OK +QUEUED +QUEUED +QUEUED +QUEUED *4 +OK +PONG +OK $-1",
         ask("MULTI", "SET a 1", "PING", "SELECT 1", "GET a", "EXEC"));
