@@ -137,6 +137,17 @@ class PushDownTransactionsTest {
     say(1, TOTALS, "(nil) 3 139 INT 99");
   }
 
+  @Test
+  void aSnapshotKeepsADeletedRangeWhileChangesAreLogged() throws IOException {
+    say(2, "RETENTION CREATE feed 60 CHANGES");
+    begin("BEGIN READONLY RAW");
+    say(2, "RAW.DELRANGE c e", "(nil)");
+    say(1, TOTALS, "(nil) 2 50 INT 30");
+    say(1, "RAW.GET d", "20");
+    say(1, "COMMIT", "OK");
+    say(2, "RETENTION DROP feed", "1");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"BEGIN", "BEGIN SNAPSHOT RAW", "BEGIN READONLY RAW"})
   void theSlicesOfALongRangeCountEachKeyOnce(String begin) throws IOException {

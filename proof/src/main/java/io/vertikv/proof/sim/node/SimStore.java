@@ -266,7 +266,7 @@ public final class SimStore {
     if (placement != null) placement.configure();
     if (front != null && cluster.mutation().rollsBackAlone()) front.rollBackAll(core.routing().home());
     core.everySecond();
-    boolean snapshots = cluster.profile().snapshots() || cluster.profile().ranges();
+    boolean snapshots = cluster.profile().snapshots() || cluster.profile().ranges() && !cluster.profile().copies();
     if (snapshots) core.collectGarbage();
     background.schedule(SECOND_MILLIS, this::everySecond);
   }

@@ -273,7 +273,8 @@ public final class FaultProfile {
     streams = front && quick && (odd && regionsMax % 4 == 1 || need == Need.STREAMS);
     users = front && quick && (odd && regionsMax % 4 == 3 || need == Need.USERS);
     writeBehind = new WriteBehind(random.nextInt(20_000), random.nextInt(4) * random.nextInt(10) * SimScheduler.MILLI);
-    copies = front && quick && !onlyRanges && (!odd && regionsMax % 2 == 1 || need == Need.COPIES) && !snapshotsSurvive;
+    copies = front && quick && !snapshotsSurvive
+        && (onlyRanges ? regionsMax % 3 == 0 : !odd && regionsMax % 2 == 1 || need == Need.COPIES);
     // Not beside leases: collecting garbage ends those by each store's clock, and the checks compare replicas byte for byte.
     snapshots = snapshotsSurvive || front && quick && odd && streams;
     boolean mayMerge = meddles && (need == Need.NOTHING || onlyRanges);

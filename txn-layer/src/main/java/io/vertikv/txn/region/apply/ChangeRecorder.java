@@ -46,12 +46,12 @@ final class ChangeRecorder {
     RegionWrite.decode(entry, effects);
     if (!state.leases.at(effects.clockMillis).keep(RetentionLease.Kind.CHANGES)) return false;
     before.catchUp(out, region);
+    List<KeyRange> deleted = new ArrayList<>(0);
     for (Part part : effects.parts.values()) {
       if (part.ts <= state.changesFloor) continue;
-      // They are gone in a moment anyway.
-      part.deleted.forEach(before::deleteAll);
+      deleted.addAll(part.deleted);
       byte[] described = describe(new CommittedWrite(part.ts, effects.clockMillis, region, state.settings,
-          part.settings == null ? state.settings : part.settings, part.deleted, part.rows, before));
+          part.settings == null ? state.settings : part.settings, part.deleted, part.rows, before.without(deleted)));
       if (described == null) return false;
       if (described.length == 0) continue;
       out.put(Family.HISTORY, ChangeLog.key(region.start(), part.ts, state.index), described);

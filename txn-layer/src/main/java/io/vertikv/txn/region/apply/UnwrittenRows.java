@@ -124,6 +124,24 @@ final class UnwrittenRows implements CommittedWrite.Rows {
     return found;
   }
 
+  /** A view in which these ranges are empty. Their rows stay here, because history may still have to keep them. */
+  CommittedWrite.Rows without(List<KeyRange> gone) {
+    if (gone.isEmpty()) return this;
+    return new CommittedWrite.Rows() {
+      @Override
+      public byte[] get(byte[] key) {
+        return gone.stream().anyMatch(range -> range.contains(key)) ? null : UnwrittenRows.this.get(key);
+      }
+
+      @Override
+      public Cursor scan(KeyRange range, Direction direction) {
+        List<KeyRange> left = range.without(gone);
+        return new ChainedCursor(direction == Direction.FORWARD ? left : left.reversed(),
+            piece -> UnwrittenRows.this.scan(piece, direction));
+      }
+    };
+  }
+
   @Override
   public byte[] get(byte[] key) {
     byte[] record = record(key);
