@@ -1,6 +1,7 @@
 package io.vertikv.proof.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -58,6 +59,8 @@ class PlacementTest {
       assertEquals(0, regions.getLong("gaps"));
       assertTrue(ctl(asked, "stores").contains("serving"));
       assertTrue(ctl(asked, "regions", "--key", "user:1").contains("replica-repair: nothing-to-do"));
+      assertFalse(ctl(asked, "schedulers").contains("paused"));
+      assertEquals("done\n", ctl(asked, "schedulers", "pause", "merge"));
       assertTrue(ctl(asked, "schedulers").contains("paused"));
       assertTrue(ctl(asked, "operators").startsWith("operator"));
 
@@ -96,8 +99,9 @@ class PlacementTest {
       ChaosNode dying = cluster.node((place + 2) % 3);
       long dead = dying.state().orElseThrow().store();
       awaitReady(cluster.node(3));
-      set(asked, "before");
+      // Once there is data, a store without a replica stays preparing.
       await(asked, "stores", said -> states(said).equals(List.of("serving", "serving", "serving", "serving")));
+      set(asked, "before");
       try (Jedis withoutReplica = new Jedis("127.0.0.1", cluster.node(3).redisPort(), 60_000)) {
         String info = withoutReplica.info();
         assertTrue(info.contains("db0:keys=1,"), info);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** {@code BEGIN READONLY}, on a whole node: the state of one moment, whatever is written meanwhile. */
 class ReadOnlyTest {
   private static final String TOO_OLD = "(error) TOOOLD Later writes have replaced that snapshot, and it is no longer kept "
-      + "(gc.retention). Start a new transaction.";
+      + "(gc.snapshot-age-max, gc.history-max, gc.retention). Start a new transaction.";
 
   private static String say(TcpTarget server, int client, String command) throws IOException {
     List<byte[]> words = Stream.of(command.split(" ")).map(word -> word.getBytes(StandardCharsets.UTF_8)).toList();
@@ -54,12 +54,20 @@ class ReadOnlyTest {
   }
 
   @Test
-  void withoutHistoryItSeesWhatNobodyHasChangedSince() throws IOException {
+  void itNeedsNoSetting() throws IOException {
     try (RunningNode node = RunningNode.start(Map.of()); TcpTarget server = new TcpTarget(node.host(), node.port())) {
       say(server, 1, "SET a 1", "OK");
       begin(server, 2, "BEGIN READONLY");
-      say(server, 2, "GET a", "\"1\"");
-      say(server, 1, "SET b 1", "OK");
+      say(server, 1, "MSET a 2 b 2", "OK");
+      say(server, 2, "MGET a b", "1) \"1\"\n2) (nil)");
+    }
+  }
+
+  @Test
+  void aMomentThatNobodyKeptIsGoneAfterAWrite() throws IOException {
+    try (RunningNode node = RunningNode.start(Map.of()); TcpTarget server = new TcpTarget(node.host(), node.port())) {
+      say(server, 1, "SET a 1", "OK");
+      begin(server, 2, "BEGIN READONLY AT -5000");
       say(server, 2, "GET c", TOO_OLD);
     }
   }
