@@ -20,7 +20,9 @@ public final class AdminPort implements AutoCloseable {
 
   private final String address;
   private final String password;
-  private final HttpClient http = HttpClient.newBuilder().connectTimeout(PATIENCE).build();
+  /** The upgrade to HTTP/2 has left an answer unfinished, and only HTTP/1.1 repeats a GET on a connection that was closed. */
+  private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(PATIENCE)
+      .build();
 
   public AdminPort(int port) { this(port, ""); }
 

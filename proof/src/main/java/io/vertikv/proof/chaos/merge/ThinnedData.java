@@ -19,7 +19,9 @@ final class ThinnedData {
   private static final int VALUE_BYTES = 8 << 10;
   private static final int POOL_BYTES = 16 << 20;
   private static final int BATCH = 64;
-  private static final int DELETES_PER_SECOND = 4_000;
+  private static final int DELETES_PER_SECOND = 3_000;
+  /** Deletes reach their rate after so many batches: all nodes compile that code at once, on the same processors. */
+  private static final int RAMP_BATCHES = 400;
 
   private final int port;
   private final int values;
@@ -59,7 +61,8 @@ final class ThinnedData {
           if (!reply.equals(expected.apply(i)))
             throw new ChaosFailed("%s %s was answered %.200s".formatted(command.apply(i).getFirst(), key(i), reply));
         }
-        LockSupport.parkNanos(beganNanos + batchNanos - System.nanoTime());
+        double share = Math.clamp((double) from / BATCH / RAMP_BATCHES, 0.05, 1);
+        LockSupport.parkNanos(beganNanos + (long) (batchNanos / share) - System.nanoTime());
       }
     }
   }
