@@ -31,7 +31,8 @@ final class AdminClient {
    * @param tls     null: Java's own trust store and key store
    */
   AdminClient(String address, String user, String password, SSLContext tls) {
-    HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(PATIENCE);
+    // A connection carries few requests, and the upgrade to HTTP/2 has left an answer unfinished.
+    HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(PATIENCE);
     this.http = (tls == null ? client : client.sslContext(tls)).build();
     this.address = address;
     byte[] credentials = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
