@@ -93,9 +93,9 @@ public final class RespClients implements SimTraffic {
     if (profile.streams()) online.add(new OnlineClients(cluster, random, new StreamWorkload(violation)));
     // Without a planted bug the profile never asks for the observer. It runs beside the users then, and loses its lease now and then.
     boolean drops = cluster.mutation() == Mutation.NONE;
+    boolean endsSnapshots = profile.flushes() || profile.loads() || profile.ranges();
     if (profile.copies() || drops && profile.users())
-      online.add(
-          new OnlineClients(cluster, random, new CopyWorkload(violation, profile.flushes() || profile.loads(), drops)));
+      online.add(new OnlineClients(cluster, random, new CopyWorkload(violation, endsSnapshots, drops)));
     // Below cluster version 11 no history is kept on demand.
     boolean survive = profile.snapshotsSurvive() && !cluster.programs().present();
     if (profile.snapshots()) online.add(new OnlineClients(cluster, random, new SnapshotWorkload(violation, survive)));
