@@ -41,6 +41,7 @@ import java.util.function.Consumer;
  */
 final class CommandRun implements OperationRun, ReplyMeter {
   private static final int HINTED_BYTES_MAX = 256;
+  private static final int EXPECTED_BYTES_MAX = 2 << 20;
 
   private final BoundCommand route;
   private final Args args;
@@ -295,6 +296,8 @@ final class CommandRun implements OperationRun, ReplyMeter {
   @Override
   public void writeOutcome(ByteWriter out) {
     out.varint(nanos).varint(hits).varint(misses).varint(expiredKeys);
+    // About its length in RESP. Growing in steps took a quarter of a leader's time for pages of a scan.
+    if (reply instanceof RespReply.Array) out.expect((int) Math.min(replyBytes, EXPECTED_BYTES_MAX));
     ReplyCodec.write(reply, out);
     if (scriptReads != null) scriptReads.writeTo(out);
     if (isMonitored()) trail.writeCalls(out);
