@@ -178,9 +178,7 @@ public abstract class BufferedTx implements Tx, Execution, RegionAccess {
   }
 
   private Cursor leftIn(KeyRange wanted, Direction direction) {
-    List<KeyRange> left = wanted.without(deletedRanges);
-    return new ChainedCursor(direction == Direction.FORWARD ? left : left.reversed(),
-        piece -> storedIn(piece, direction));
+    return ChainedCursor.without(deletedRanges, wanted, direction, piece -> storedIn(piece, direction));
   }
 
   private static List<OverlayCursor.Entry> entries(NavigableMap<byte[], byte[]> written) {

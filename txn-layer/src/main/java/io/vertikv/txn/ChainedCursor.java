@@ -18,6 +18,13 @@ public final class ChainedCursor implements Cursor {
     turn();
   }
 
+  /** Scans what is left of a range without the deleted ones; {@code scan} must go in that direction too. */
+  public static Cursor without(List<KeyRange> deleted, KeyRange range, Direction direction,
+      Function<KeyRange, Cursor> scan) {
+    List<KeyRange> left = range.without(deleted);
+    return new ChainedCursor(direction == Direction.FORWARD ? left : left.reversed(), scan);
+  }
+
   private void turn() { current = ranges.hasNext() ? scan.apply(ranges.next()) : null; }
 
   @Override

@@ -1,6 +1,7 @@
 package io.vertikv.proof.pushdown;
 
 import io.vertikv.proof.run.HeavyClient;
+import io.vertikv.proof.run.Median;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.TrialFailed;
@@ -130,8 +131,7 @@ final class PushDownTrial {
   }
 
   private static double median(List<Double> values) {
-    List<Double> sorted = values.stream().sorted().toList();
-    return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+    return Median.of(values.stream().mapToDouble(Double::doubleValue));
   }
 
   private static double secondsSince(long nanos) { return (System.nanoTime() - nanos) / 1e9; }

@@ -1,9 +1,11 @@
 package io.vertikv.resp.session.operation;
 
+import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
+import java.util.function.Consumer;
 
 /**
  * One step of a {@link RegionWalk}: what the region of a key is asked, its answer, and where that region ends.
@@ -26,6 +28,12 @@ public abstract class RegionVisit implements OperationRun {
   public byte[] end() { return end; }
 
   public abstract RespReply reply();
+
+  @Override
+  public boolean routingKeys(Databases databases, Consumer<byte[]> each) {
+    each.accept(from);
+    return true;
+  }
 
   abstract void writeTo(ByteWriter out);
 

@@ -68,12 +68,6 @@ final class ShareRun extends RegionVisit {
   }
 
   @Override
-  public boolean routingKeys(Databases databases, Consumer<byte[]> each) {
-    each.accept(from());
-    return true;
-  }
-
-  @Override
   public void run(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax) {
     if (database > AS_STORED) tx.region().settings().expect(database - 1);
     Databases databases = database == AS_SAID ? maps.at(tx) : maps.asStored();

@@ -48,12 +48,6 @@ public final class TaskRun extends RegionVisit {
   public void keys(Databases databases, Consumer<byte[]> each) {}
 
   @Override
-  public boolean routingKeys(Databases databases, Consumer<byte[]> each) {
-    each.accept(from());
-    return true;
-  }
-
-  @Override
   public void run(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax) {
     enter(tx);
     try {

@@ -135,9 +135,7 @@ final class UnwrittenRows implements CommittedWrite.Rows {
 
       @Override
       public Cursor scan(KeyRange range, Direction direction) {
-        List<KeyRange> left = range.without(gone);
-        return new ChainedCursor(direction == Direction.FORWARD ? left : left.reversed(),
-            piece -> UnwrittenRows.this.scan(piece, direction));
+        return ChainedCursor.without(gone, range, direction, piece -> UnwrittenRows.this.scan(piece, direction));
       }
     };
   }
@@ -156,10 +154,8 @@ final class UnwrittenRows implements CommittedWrite.Rows {
         above.add(new OverlayCursor.Entry(key.array(), record == GONE ? null : CommitRecord.value(record)));
     });
     above.sort(Comparator.comparing(OverlayCursor.Entry::key, Arrays::compareUnsigned));
-    List<KeyRange> left = range.without(deleted);
-    boolean forward = direction == Direction.FORWARD;
-    Cursor below = new ChainedCursor(forward ? left : left.reversed(),
+    Cursor below = ChainedCursor.without(deleted, range, direction,
         piece -> new MvccCursor(engine, piece, direction, ReadTier.DISK));
-    return new OverlayCursor(forward ? above : above.reversed(), below, direction);
+    return new OverlayCursor(direction == Direction.FORWARD ? above : above.reversed(), below, direction);
   }
 }
