@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 
 /** How many keys the databases have: the sums of what each region says, one after the other. When databases are swapped or regions merge meanwhile, it begins anew. */
 final class KeyspaceFigures extends RegionWalk<TaskRun> {
-  private static final byte[] LEAST = KeyCounts.LEAST;
+  private static final byte[] LEAST = KeyCounts.least();
 
   private final Consumer<List<Database>> then;
   private final ReplyPromise otherwise;

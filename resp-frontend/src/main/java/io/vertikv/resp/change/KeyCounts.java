@@ -18,17 +18,18 @@ import java.util.List;
  * @param databases how many the asking node has
  */
 public record KeyCounts(int databases) implements RegionTask {
-  /** Where a walk begins: before all keys that anybody stores. */
-  public static final byte[] LEAST = {0};
   /** Of a region that has taken over keys which the walk has counted. No settings have this number, so the walk begins anew. */
   private static final RespReply MERGED = RespReply.array(RespReply.integer(-1));
+
+  /** Where a walk begins: before all keys that anybody stores. */
+  public static byte[] least() { return new byte[]{0}; }
 
   @Override
   public boolean isOfClient() { return true; }
 
   @Override
   public RespReply run(Tx tx, byte[] from) {
-    if (!Arrays.equals(from, LEAST) && !Arrays.equals(from, tx.region().range().start())) return MERGED;
+    if (!Arrays.equals(from, least()) && !Arrays.equals(from, tx.region().range().start())) return MERGED;
     return read(tx,
         tx.region().settings().number() == 0
             ? new Databases(databases)
