@@ -301,7 +301,7 @@ public final class SimulatedCluster {
       case Step.AddLearner add -> addLearner(region, add);
       case Step.Promote promote -> change(region, promote);
       case Step.EnterJoint joint -> joint(region, joint);
-      case Step.LeaveJoint leave -> change(region, leave);
+      case Step.LeaveJoint _ -> leaveJoint(region);
       case Step.RemovePeer remove -> {
         removes++;
         change(region, remove);
@@ -340,7 +340,14 @@ public final class SimulatedCluster {
     removes++;
     start(region, CONF_CHANGE_MILLIS, () -> {
       setPeers(region, joint.after(region.region.peers()));
-      start(region, CONF_CHANGE_MILLIS, () -> setPeers(region, region.region.peers().afterJoint()));
+      leaveJoint(region);
+    });
+  }
+
+  /** Raft leaves a joint state once, whether by itself or by an order. */
+  private void leaveJoint(SimulatedRegion region) {
+    start(region, CONF_CHANGE_MILLIS, () -> {
+      if (region.region.peers().isJoint()) setPeers(region, region.region.peers().afterJoint());
     });
   }
 

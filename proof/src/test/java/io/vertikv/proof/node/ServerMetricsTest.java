@@ -3,6 +3,7 @@ package io.vertikv.proof.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.monitoring.MonitoringFiles;
 import io.vertikv.resp.session.stats.Stage;
@@ -40,6 +41,7 @@ class ServerMetricsTest {
   private static final Pattern LABEL_USE = Pattern.compile("(?:by \\(|\\$labels\\.|\\{\\{)(\\w+(?:, \\w+)*)");
   /** Prometheus adds these. */
   private static final Set<String> TARGET_LABELS = Set.of("vertikv_cluster", "namespace", "instance");
+  private static final String MERGE_PAUSED = "vertikv_placement_scheduler_paused{scheduler=\"merge\"}";
   private static final int ROUNDS = 40;
   private static final int PER_ROUND = 16;
 
@@ -50,7 +52,7 @@ class ServerMetricsTest {
 
   @BeforeAll
   @Timeout(120)
-  static void work(@TempDir Path certificates) throws IOException {
+  static void work(@TempDir Path certificates) throws IOException, InterruptedException {
     TlsFiles files = new TestAuthority("ours").writeTo(certificates, true);
     node = RunningNode.start(Map.of("sync", "always", "tls.cluster", "true", "tls.cert-file",
         files.certificate().toString(), "tls.key-file", files.key().toString(), "tls.ca-cert-file",
@@ -66,7 +68,15 @@ class ServerMetricsTest {
       scrape = Scrape.of(node.adminPort());
     while (!scrape.has("vertikv_netty_heap_bytes")
         || scrape.figures().getOrDefault("vertikv_placement_regions", 0.0) == 0
-        || scrape.figure("vertikv_placement_stores{state=\"serving\"}") == 0);
+        || scrape.figure("vertikv_placement_stores{state=\"serving\"}") == 0
+        || scrape.figure(MERGE_PAUSED) == 1);
+    // Not earlier: a new cluster starts this scheduler when its version rises.
+    try (AdminPort admin = new AdminPort(node.adminPort())) {
+      admin.change("schedulers/pause?name=merge");
+    }
+    do
+      scrape = Scrape.of(node.adminPort());
+    while (scrape.figure(MERGE_PAUSED) == 0);
   }
 
   private static double round(Jedis one, Jedis two, int round) {
@@ -140,7 +150,7 @@ class ServerMetricsTest {
     assertEquals(0, scrape.figure("vertikv_placement_store_draining{store=\"1\"}"));
     assertEquals(0, scrape.figure("vertikv_placement_regions_in_state{state=\"missing-peer\"}"));
     assertEquals(0, scrape.figure("vertikv_placement_scheduler_paused{scheduler=\"replica-repair\"}"));
-    assertEquals(0, scrape.figure("vertikv_placement_scheduler_paused{scheduler=\"merge\"}"));
+    assertEquals(1, scrape.figure(MERGE_PAUSED));
   }
 
   @Test
