@@ -31,7 +31,7 @@ final class AdminClient {
    * @param tls     null: Java's own trust store and key store
    */
   AdminClient(String address, String user, String password, SSLContext tls) {
-    // A connection carries few requests, and the upgrade to HTTP/2 has left an answer unfinished.
+    // A connection carries few requests, so an upgrade to HTTP/2 gains nothing.
     HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(PATIENCE);
     this.http = (tls == null ? client : client.sslContext(tls)).build();
     this.address = address;

@@ -20,7 +20,7 @@ public final class AdminPort implements AutoCloseable {
 
   private final String address;
   private final String password;
-  /** The upgrade to HTTP/2 has left an answer unfinished, and only HTTP/1.1 repeats a GET on a connection that was closed. */
+  /** Few requests share a connection, so an upgrade to HTTP/2 gains nothing. */
   private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(PATIENCE)
       .build();
 
