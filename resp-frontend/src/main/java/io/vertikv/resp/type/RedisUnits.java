@@ -28,6 +28,12 @@ public final class RedisUnits implements KeyUnits {
   }
 
   @Override
+  public boolean isInUnit(byte[] key) {
+    int nameAt = nameAt(key);
+    return nameAt == 0 || OrderedBytes.isWhole(key, nameAt);
+  }
+
+  @Override
   public byte[] endOf(byte[] start) {
     return nameAt(start) > 0 ? RedisKeys.after(start) : Arrays.copyOf(start, start.length + 1);
   }

@@ -59,7 +59,8 @@ final class HostedLoad implements RegionLoad {
     TreeMap<byte[], Integer> byUnit = new TreeMap<>(Arrays::compareUnsigned);
     int sampled = 0;
     for (RegionTraffic.Sample sample : samples) {
-      if (!range.contains(sample.lowest())) continue;
+      // A scan may be routed by any position, and a region must not begin there.
+      if (!range.contains(sample.lowest()) || !units.isInUnit(sample.lowest())) continue;
       byUnit.merge(units.startOf(sample.lowest()), 1, Integer::sum);
       sampled++;
     }

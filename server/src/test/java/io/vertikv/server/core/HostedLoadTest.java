@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.report.LoadBucket;
 import io.vertikv.placement.report.RegionFlow;
+import io.vertikv.resp.type.RawKeys;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.resp.type.RedisUnits;
 import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.region.RegionTraffic;
 import java.nio.charset.StandardCharsets;
@@ -59,6 +61,16 @@ class HostedLoadTest {
   private static boolean inBucket(byte[] key, List<LoadBucket> buckets, int at) {
     return Arrays.compareUnsigned(key, buckets.get(at).start().array()) >= 0
         && Arrays.compareUnsigned(key, buckets.get(at + 1).start().array()) < 0;
+  }
+
+  @Test
+  void positionsBetweenKeysAreLeftOut() {
+    byte[] raw = RawKeys.place(new byte[]{'a', 0});
+    byte[] cutName = Arrays.copyOf(key("name"), key("name").length - 3);
+    List<LoadBucket> buckets = buckets(
+        List.of(new byte[]{'r', 'a'}, new byte[]{'r', 'a', 0}, new byte[]{'r', 'a', 0, 0, -1, -1}, cutName, raw));
+
+    assertEquals(List.of(new LoadBucket(Bytes.of(raw), 1)), buckets);
   }
 
   @Test

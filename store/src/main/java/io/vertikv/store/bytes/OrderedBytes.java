@@ -71,6 +71,14 @@ public final class OrderedBytes {
     throw new MalformedBytes("escaped string without an end");
   }
 
+  /** Whether {@link #endOf} would find an end. A bound of a range may have none. */
+  public static boolean isWhole(byte[] bytes, int offset) {
+    for (int i = offset; i + 1 < bytes.length; i++) {
+      if (bytes[i] == ESCAPE && bytes[++i] != ESCAPED_ZERO) return bytes[i] == TERMINATOR;
+    }
+    return false;
+  }
+
   /** The string that was escaped at {@code offset}; its end is {@link #endOf}. */
   public static byte[] unescape(byte[] escaped, int offset) {
     int end = endOf(escaped, offset) - TERMINATOR_BYTES;

@@ -10,6 +10,11 @@ public interface KeyUnits {
   /** The least key of the unit that this key is part of: cut there, and the unit stays whole. */
   byte[] startOf(byte[] key);
 
+  /** False for a position between units, such as the bound of a range. It has no {@linkplain #startOf start}. */
+  default boolean isInUnit(byte[] key) {
+    return true;
+  }
+
   /** The least key behind all of the unit that begins with this key. */
   byte[] endOf(byte[] start);
 
