@@ -59,13 +59,16 @@ final class StoreTransitions {
 
   private static boolean settled(StoreEntry store, ClusterView view) {
     long bytes = 0;
+    long peers = 0;
     int serving = 0;
     for (StoreEntry other : view.stores()) {
       if (other.record().life() != StoreLife.SERVING) continue;
       bytes += other.bytes();
+      peers += other.peers();
       serving++;
     }
-    boolean share = serving == 0 || store.bytes() * 100 * serving >= bytes * SHARE_PERCENT;
+    // An empty region reports one byte.
+    boolean share = bytes <= peers || store.bytes() * 100 * serving >= bytes * SHARE_PERCENT;
     return share || view.now() - store.sinceMillis() >= view.get(PlacementSetting.PREPARING_MILLIS_MAX);
   }
 

@@ -99,9 +99,8 @@ class PlacementTest {
       ChaosNode dying = cluster.node((place + 2) % 3);
       long dead = dying.state().orElseThrow().store();
       awaitReady(cluster.node(3));
-      // Once there is data, a store without a replica stays preparing.
-      await(asked, "stores", said -> states(said).equals(List.of("serving", "serving", "serving", "serving")));
       set(asked, "before");
+      await(asked, "stores", said -> states(said).equals(List.of("serving", "serving", "serving", "serving")));
       try (Jedis withoutReplica = new Jedis("127.0.0.1", cluster.node(3).redisPort(), 60_000)) {
         String info = withoutReplica.info();
         assertTrue(info.contains("db0:keys=1,"), info);
