@@ -74,6 +74,12 @@ class SimRunTest {
     allHold(876_801_458, 1);
   }
 
+  /** A leader commits an entry and is closed by a merge in the same step. */
+  @Test
+  void theLastCommitOfAMergedReplicaIsSeen() throws InterruptedException {
+    allHold(451_058_141, 1);
+  }
+
   /** Other ones in every build; they are printed, and {@code -Dsim.seed=N} takes them back. */
   @Test
   @Tag("slow")

@@ -104,8 +104,12 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
     executor.applied(List.of(new LogEntry(appliedIndex, state.term(), EntryKind.NO_OP, Payload.NONE)));
   }
 
+  /** A merge may close the replica before the checks of this step look at it. */
   @Override
-  public void committed(long index) { executor.committed(index); }
+  public void committed(long index) {
+    store.ledger().of(region).look(store.id(), group());
+    executor.committed(index);
+  }
 
   @Override
   public void apply(List<LogEntry> entries) { executor.apply(entries); }
