@@ -107,7 +107,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   /** A merge may close the replica before the checks of this step look at it. */
   @Override
   public void committed(long index) {
-    store.ledger().of(region).look(store.id(), group());
+    if (hosted != null) store.ledger().of(region).look(store.id(), group());
     executor.committed(index);
   }
 
