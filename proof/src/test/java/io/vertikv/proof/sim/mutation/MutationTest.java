@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.vertikv.proof.sim.SimPlan;
 import io.vertikv.proof.sim.SimResult;
 import io.vertikv.proof.sim.SimRun;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,7 @@ class MutationTest {
 
   /** Where to begin looking, so that the build need not repeat seeds that are known to see nothing. */
   @ParameterizedTest
+  @Tag("slow")
   @CsvSource(textBlock = """
       HARD_STATE_NOT_WRITTEN, 1
       VOTE_NOT_WRITTEN, 11
