@@ -80,8 +80,7 @@ public final class CopyWorkload implements OnlineWorkload {
       return compared == LISTS ? null : ask(this::compare, "LRANGE", LIST + compared, "0", "-1");
     if (!stopped && random.nextInt(5) == 0) return ask(_ -> {}, "RETENTION", "RENEW", lease(), "" + ts);
     // A lease tells the time. No reply says that it is the last: others write on, and a short one may have met its limit of bytes.
-    if (stopped && writing == 0 && endTs == 0)
-      return ask(reply -> endTs = number(reply), "RETENTION", "CREATE", "end" + ++values, "1", "CHANGES");
+    if (stopped && writing == 0 && endTs == 0) return createEnd("end" + ++values);
     int count = stopped || behind ? 1_000 : random.nextInt(1, PAGE_MAX);
     return ask(reply -> behind = changed(reply) >= PAGE_MAX / 2, "CHANGES", "" + ts, "COUNT", "" + count);
   }
@@ -121,6 +120,15 @@ public final class CopyWorkload implements OnlineWorkload {
       ts = at;
       cursor = "0";
     }, _ -> abandoned.add(lease()));
+  }
+
+  /** A refused lease may exist in some regions, and many of them would reach the limit of leases. */
+  private Question createEnd(String name) {
+    List<String> command = List.of("RETENTION", "CREATE", name, "1", "CHANGES");
+    return new Question(command, reply -> {
+      if (reply instanceof WireReply.Number(long at)) endTs = at;
+      else violation.accept(String.join(" ", command) + " was answered: " + reply);
+    }, _ -> abandoned.add(name));
   }
 
   /** Nothing but a drop may end the changes. */
