@@ -80,6 +80,13 @@ class SimRunTest {
     allHold(451_058_141, 1);
   }
 
+  /** The check at a commit sees a change in one region while another region has split, and is repeated. */
+  @Test
+  void aChangeIsNotForgottenWhenAReadIsRepeated() {
+    SimResult result = SimRun.run(new SimPlan(2_119_786_330, SimPlan.STEPS, Mutation.NONE, false, true));
+    assertTrue(result.held(), result::violation);
+  }
+
   /** Other ones in every build; they are printed, and {@code -Dsim.seed=N} takes them back. */
   @Test
   @Tag("slow")

@@ -90,7 +90,7 @@ final class InteractiveCommit implements PrewritePhase.Listener {
   /** @param then if all is as it was read: whether a range had to be read again */
   private void check(Consumer<Boolean> then) {
     List<ReadUnits.Wanted> units = tx.touched().stream().map(unit -> ReadUnits.Wanted.first(unit.start)).toList();
-    ReadPhase.patiently(home, listener -> {
+    ReadPhase.patiently(home, tx, listener -> {
       // The prewrite compares with the snapshot; it only needs the clocks.
       if (tx.writesOnSnapshot()) ReadPhase.clocks(home, tx, id, units, listener);
       else ReadPhase.of(home, tx, id, units, listener);

@@ -190,7 +190,7 @@ final class InteractiveTransaction implements OpenTransaction {
 
   /** Reads the units, and the page that the last run has missed. @param then null: all is there, and nothing that was known has changed */
   private void gather(List<ReadUnits.Wanted> wanted, Consumer<RegionFailure> then) {
-    ReadPhase.patiently(home, told -> ReadPhase.of(home, tx, id, wanted, told), failure -> {
+    ReadPhase.patiently(home, tx, told -> ReadPhase.of(home, tx, id, wanted, told), failure -> {
       if (failure == null && readsRanges()) new RangePhase(home, tx).fetch(then);
       else then.accept(failure);
     });

@@ -69,11 +69,13 @@ final class ReadPhase {
    *
    * @param then null: it has succeeded; {@link RegionFailure.Conflict}: something that was known has changed
    */
-  static void patiently(Coordinator home, Consumer<Listener> phase, Consumer<RegionFailure> then) {
+  static void patiently(Coordinator home, GatheredTx tx, Consumer<Listener> phase, Consumer<RegionFailure> then) {
     long sinceNanos = home.loop().nanoTime();
+    // One region may show a change while another has moved. The next attempt would compare with the changed unit.
+    long changes = tx.changes();
     phase.accept(new Listener() {
       @Override
-      public void gathered(boolean same) { then.accept(same ? null : home.conflict()); }
+      public void gathered(boolean same) { then.accept(same && tx.changes() == changes ? null : home.conflict()); }
 
       @Override
       public void refused(RegionFailure failure) {
