@@ -22,6 +22,7 @@
   <modules>
     <module>client</module>
     <module>example</module>
+    <module>sql-layer</module>
     <module>lua</module>
     <module>raft</module>
     <module>store</module>
@@ -46,7 +47,7 @@
 
     <netty.version>4.2.22.Final</netty.version>
     <vertx.version>5.2.5</vertx.version>
-    <!-- vertx-web and what it uses. The BOM names a later patch, which not every Maven mirror has. -->
+    <!-- vertx-web and what it uses, and the PostgreSQL client of the tests. The BOM names a later patch, which not every Maven mirror has. -->
     <vertx-web.version>5.2.3</vertx-web.version>
     <!-- Only patches of 5.6: open-source Hazelcast refuses a member of another minor version. With 5.7, no node could be added
          during a rolling upgrade, and programs on the event bus would have to change at the same moment as the nodes. -->
@@ -66,9 +67,12 @@
     <htm.version>3.1.1</htm.version>
     <uplot.version>1.6.30</uplot.version>
     <picocli.version>4.7.7</picocli.version>
+    <!-- The SQL layer extends classes that are internal to H2, and stores statements in its dialect: see its package h2. -->
+    <h2.version>2.5.252</h2.version>
     <junit.version>6.1.3</junit.version>
     <jedis.version>8.0.2</jedis.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
+    <pgjdbc.version>42.7.15</pgjdbc.version>
     <lincheck.version>3.7</lincheck.version>
   </properties>
 
@@ -118,6 +122,7 @@
 
       <dependency><groupId>io.vertikv</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>example</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.vertikv</groupId><artifactId>sql-layer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>lua</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>store</artifactId><version>${project.version}</version></dependency>
@@ -164,6 +169,10 @@
       <dependency><groupId>org.mvnpm</groupId><artifactId>htm</artifactId><version>${htm.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
+      <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>
+      <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${pgjdbc.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-pg-client</artifactId><version>${vertx-web.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-sql-client</artifactId><version>${vertx-web.version}</version></dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>
       <dependency><groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><version>${lettuce.version}</version></dependency>
       <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><version>${lincheck.version}</version></dependency>

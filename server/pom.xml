@@ -16,6 +16,10 @@
       <artifactId>resp-frontend</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.vertikv</groupId>
+      <artifactId>sql-layer</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-hazelcast</artifactId>
     </dependency>

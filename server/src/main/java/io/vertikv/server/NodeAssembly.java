@@ -108,10 +108,11 @@ public final class NodeAssembly implements NodeServices {
     LeaseLimit leaseLimit = new LeaseLimit(store::leases, replication.ownNode());
     context.meters().getPrometheusRegistry().register(new LeaseMetrics(store::leases, leaseLimit::dropped));
     services.add(leaseLimit);
-    if (context.config().server().eventBus() && context.embedded())
+    if (context.config().server().eventBus() && context.embedded() || context.config().sql().isOn())
       services.add(new LocalBusService(context.vertx(), clients));
     if (context.config().server().eventBus() && cluster != null)
       services.add(new EventBusService(cluster, clients, member.store(), context.config().listen().onlyThisMachine()));
+    if (context.config().sql().isOn()) services.add(new SqlService(context));
     return services;
   }
 

@@ -57,6 +57,7 @@ public final class Commands implements Runnable {
             new CommandLine(new VersionCommand()), new CommandLine(new CommandLine.HelpCommand()))
         .forEach(command -> commands.addSubcommand(command.getCommandName(), command));
     commands.addSubcommand(new PlaygroundCommand());
+    commands.addSubcommand(new SqlServerCommand());
     more.forEach(commands::addSubcommand);
     commands.addSubcommand(new CtlCommand());
     commands.addSubcommand(new StoreCommand());

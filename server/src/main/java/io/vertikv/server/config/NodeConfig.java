@@ -17,7 +17,7 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
     LimitsConfig limits, MemoryConfig memory, RegionLimitsConfig region, CleaningConfig cleaning,
     DiagnosticsConfig watch,
     TlsConfig tls, StoreConfig store, AclConfig acl, ReplicationConfig replication, TracingConfig tracing,
-    ConsoleConfig console) {
+    ConsoleConfig console, SqlConfig sql) {
   /** Every setting there is, in the order of the reference file. */
   static final List<ConfigSection> ROOMS = List.of(
       new ConfigSection("", "The most common settings.", topLevel()),
@@ -25,6 +25,7 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
       new ConfigSection("server", "How Redis clients are served.", ServerConfig.SETTINGS),
       new ConfigSection("acl", "Users and permissions.", AclConfig.SETTINGS),
       new ConfigSection("console", "The web console.", ConsoleConfig.SETTINGS),
+      new ConfigSection("sql", "Limits of SQL, which sql-port turns on.", SqlConfig.SETTINGS),
       new ConfigSection("replication", "Replication from Redis, and RDB files.", ReplicationConfig.SETTINGS),
       new ConfigSection("tls", "Encryption. It is off until a certificate is set.", TlsConfig.SETTINGS),
       new ConfigSection("limits", "Limits for clients. They are checked before memory is allocated.",
@@ -61,6 +62,9 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
         && List.of(tls.plainPort() ? listen.port() : 0, listen.adminPort(), listen.nodePort()).contains(tls.port()))
       throw new IllegalArgumentException(
           "tls.port = " + tls.port() + ": must differ from port, admin-port and node-port");
+    if (sql.isOn() && List.of(listen.port(), listen.adminPort(), listen.nodePort(), tls.port()).contains(sql.port()))
+      throw new IllegalArgumentException(
+          "sql-port = " + sql.port() + ": must differ from port, admin-port, node-port and tls.port");
     if (cluster.clustered()) checkReachable(listen, cluster);
   }
 
@@ -113,11 +117,12 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
         ServerConfig.from(values), LimitsConfig.from(values), MemoryConfig.from(values),
         RegionLimitsConfig.from(values),
         CleaningConfig.from(values), DiagnosticsConfig.from(values), TlsConfig.from(values), StoreConfig.from(values),
-        AclConfig.from(values), ReplicationConfig.from(values), TracingConfig.from(values), ConsoleConfig.from(values));
+        AclConfig.from(values), ReplicationConfig.from(values), TracingConfig.from(values), ConsoleConfig.from(values),
+        SqlConfig.from(values));
   }
 
   private static List<Setting<?>> topLevel() {
-    return Stream.of(ListenConfig.SETTINGS, StorageConfig.TOP, ClusterConfig.SETTINGS).<Setting<?>>flatMap(List::stream)
+    return Stream.of(ListenConfig.SETTINGS, SqlConfig.TOP, StorageConfig.TOP, ClusterConfig.SETTINGS).<Setting<?>>flatMap(List::stream)
         .toList();
   }
 }

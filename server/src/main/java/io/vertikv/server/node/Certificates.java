@@ -79,7 +79,10 @@ public final class Certificates {
     inForce.applyTo(options, clients);
   }
 
-  /** The same for one that listens already. */
+  /** For a connection that asks for TLS after it was accepted. Any thread. */
+  public ServerSSLOptions forClients() { return inForce.forServer(clients); }
+
+  /** For a server that listens already. */
   public void renewed(Function<ServerSSLOptions, Future<Boolean>> server) {
     shown.add(contents -> server.apply(contents.forServer(clients)));
   }

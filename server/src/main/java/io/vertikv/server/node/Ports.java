@@ -34,6 +34,7 @@ public final class Ports {
     ports.put("admin-port", config.listen().adminPort());
     if (config.tls().plainPort()) ports.put("port", config.listen().port());
     ports.put("tls.port", config.tls().port());
+    ports.put("sql-port", config.sql().port());
     if (member) {
       ports.put("node-port", config.listen().nodePort());
       ports.put("discovery.port", config.discoveryPort());

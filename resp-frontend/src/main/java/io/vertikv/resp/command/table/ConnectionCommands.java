@@ -97,7 +97,10 @@ public final class ConnectionCommands {
           .with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.NO_AUTH, Flag.ALLOW_BUSY)
           .doc(CONNECTION, "6.2.0", "O(1)", "Resets the connection."),
       CommandSpec.session("SELECT", 2).syntax("index").with(Flag.LOADING, Flag.STALE, Flag.FAST)
-          .doc(CONNECTION, "1.0.0", "O(1)", "Changes the selected database."));
+          .doc(CONNECTION, "1.0.0", "O(1)", "Changes the selected database."),
+      CommandSpec.session("SQL.LOGIN", -1).syntax("[REMOTE]").with(Flag.NOSCRIPT, Flag.NO_MULTI)
+          .doc(SERVER, "VertiKV", "O(1)",
+              "Succeeds if the user may use SQL. REMOTE: for a client on another machine, which protected mode refuses."));
 
   /** With what it listens to. */
   public static final List<CommandSpec> TABLE = Stream.concat(OWN.stream(), PubSubCommands.TABLE.stream()).toList();

@@ -5,12 +5,13 @@ import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.session.Login;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import java.util.List;
 import java.util.Map;
 
-/** PING, ECHO, HELLO, AUTH, SELECT, READONLY, READWRITE, MONITOR, QUIT, RESET. */
+/** PING, ECHO, HELLO, AUTH, SELECT, READONLY, READWRITE, MONITOR, QUIT, RESET, SQL.LOGIN. */
 public final class ConnectionHandlers {
 
   private static final RespReply PONG = RespReply.simple("PONG");
@@ -30,17 +31,25 @@ public final class ConnectionHandlers {
   private ConnectionHandlers() {}
 
   public static Map<String, SessionCommand> all() {
-    return Map.of(
-        "READONLY", readReplicas(true),
-        "READWRITE", readReplicas(false),
-        "PING", SessionCommand.of(ConnectionHandlers::ping, (frontEnd, tx, args) -> pong(args)),
-        "ECHO", SessionCommand.ofNode((frontEnd, args) -> RespReply.bulk(args.bytes(1))),
-        "HELLO", ConnectionHandlers::hello,
-        "AUTH", ConnectionHandlers::auth,
-        "SELECT", ConnectionHandlers::select,
-        "QUIT", ConnectionHandlers::quit,
-        "MONITOR", ConnectionHandlers::monitor,
-        "RESET", ConnectionHandlers::reset);
+    return Map.ofEntries(
+        Map.entry("READONLY", readReplicas(true)),
+        Map.entry("READWRITE", readReplicas(false)),
+        Map.entry("PING", SessionCommand.of(ConnectionHandlers::ping, (frontEnd, tx, args) -> pong(args))),
+        Map.entry("ECHO", SessionCommand.ofNode((frontEnd, args) -> RespReply.bulk(args.bytes(1)))),
+        Map.entry("HELLO", ConnectionHandlers::hello),
+        Map.entry("AUTH", ConnectionHandlers::auth),
+        Map.entry("SELECT", ConnectionHandlers::select),
+        Map.entry("QUIT", ConnectionHandlers::quit),
+        Map.entry("MONITOR", ConnectionHandlers::monitor),
+        Map.entry("RESET", ConnectionHandlers::reset),
+        Map.entry("SQL.LOGIN", ConnectionHandlers::sqlLogin));
+  }
+
+  /** The user's rules have allowed the command by now, which is all that a SQL server asks. */
+  private static RespReply sqlLogin(Session session, Args args) {
+    if (args.count() > 2 || args.count() == 2 && !args.is(1, "REMOTE")) throw CommandError.SYNTAX;
+    if (args.count() == 2 && session.frontEnd().access().turnsStrangersAway()) throw new CommandError(Login.PROTECTED);
+    return RespReply.OK;
   }
 
   private static RespReply monitor(Session session, Args args) {

@@ -1,0 +1,30 @@
+package io.vertikv.server.config;
+
+import io.vertikv.server.config.setting.Setting;
+import io.vertikv.server.config.setting.SettingType;
+import io.vertikv.server.config.setting.SettingValues;
+import io.vertikv.sql.pg.SqlOptions;
+import java.util.List;
+
+/** SQL for PostgreSQL's clients. */
+public record SqlConfig(int port, int connectionsMax, long statementMillisMax, long memoryBytes) {
+  static final Setting<Integer> PORT = Setting.of("sql-port", SettingType.integer(0, 65535), "0",
+      "Port for PostgreSQL clients, usually 5432. 0: no SQL.");
+  static final Setting<Integer> CONNECTIONS_MAX = Setting.of("sql.connections-max", SettingType.integer(1, 10_000),
+      Integer.toString(SqlOptions.CONNECTIONS_MAX), "SQL connections at once. Each has a thread.");
+  static final Setting<Long> STATEMENT_TIMEOUT = Setting.of("sql.statement-timeout", SettingType.time(100, 86_400_000),
+      SqlOptions.STATEMENT_SECONDS_MAX + "s", "A statement is stopped after this time. A session may choose a shorter one.");
+  static final Setting<Long> MEMORY = Setting.of("sql.memory",
+      SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.heapBytes() / SqlOptions.HEAP_PARTS), "auto",
+      "A statement is stopped when the heap has grown by this much while it runs, and is half full.",
+      "auto: an eighth of the heap.");
+
+  static final List<Setting<?>> TOP = List.of(PORT);
+  static final List<Setting<?>> SETTINGS = List.of(CONNECTIONS_MAX, STATEMENT_TIMEOUT, MEMORY);
+
+  static SqlConfig from(SettingValues values) {
+    return new SqlConfig(values.get(PORT), values.get(CONNECTIONS_MAX), values.get(STATEMENT_TIMEOUT), values.get(MEMORY));
+  }
+
+  public boolean isOn() { return port != 0; }
+}

@@ -1,0 +1,2 @@
+/** Errors as PostgreSQL's clients know them. */
+package io.vertikv.sql.error;

@@ -1,0 +1,14 @@
+package io.vertikv.sql.h2;
+
+import io.vertikv.sql.setting.SessionSettings;
+import io.vertikv.sql.store.StoredCounters;
+import io.vertikv.sql.store.Waits;
+import java.util.LinkedHashMap;
+
+/**
+ * What the engine needs of a connection.
+ *
+ * @param currentValues the last number that each sequence has given, by the id of its counter; the latest is the last
+ */
+public record SqlContext(String user, int processId, SessionSettings settings, StoredCounters.Access counters, Waits waits,
+    LinkedHashMap<Long, Long> currentValues) {}

@@ -1,0 +1,18 @@
+package io.vertikv.sql.h2;
+
+import io.vertikv.sql.error.SqlError;
+import org.h2.api.TableEngine;
+import org.h2.command.ddl.CreateTableData;
+import org.h2.table.Table;
+
+/** H2 makes this class by its name, and asks it for every table. */
+public final class StoredTableEngine implements TableEngine {
+  @Override
+  public Table createTable(CreateTableData data) {
+    boolean isOwnCatalog = data.id == 0;
+    if (isOwnCatalog) return data.schema.getDatabase().getStore().createTable(data);
+    if (data.temporary) throw SqlError.unsupported("a temporary table");
+    data.columns.forEach(StoredFields::requireStorable);
+    return new StoredTable(data, StatementScope.current().change.layoutOf(data));
+  }
+}

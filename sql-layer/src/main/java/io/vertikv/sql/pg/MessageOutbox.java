@@ -1,0 +1,117 @@
+package io.vertikv.sql.pg;
+
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.store.Waits;
+import io.vertikv.sql.type.BinaryForm;
+import io.vertikv.sql.type.ColumnType;
+import io.vertikv.sql.type.ResultColumn;
+import io.vertikv.sql.type.TextForm;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetSocket;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Writes messages to a client. Its thread waits while the client does not read. */
+final class MessageOutbox {
+  private static final int FLUSH_BYTES = 64 << 10;
+  private static final int ROW_BYTES_MAX = 64 << 20;
+  private static final int ERROR_LENGTH_MAX = 4_096;
+
+  private final NetSocket socket;
+  private final Waits waits;
+  private Buffer out = Buffer.buffer();
+  private Future<Void> written = Future.succeededFuture();
+
+  MessageOutbox(NetSocket socket, Waits waits) {
+    this.socket = socket;
+    this.waits = waits;
+  }
+
+  void send(char type) { send(type, _ -> {}); }
+
+  /** If the body fails, nothing of the message is sent. */
+  void send(char type, Consumer<Buffer> body) {
+    int start = out.length();
+    try {
+      body.accept(out.appendByte((byte) type).appendInt(0));
+    } catch (RuntimeException failure) {
+      out = out.getBuffer(0, start);
+      throw failure;
+    }
+    out.setInt(start + 1, out.length() - start - 1);
+    if (out.length() >= FLUSH_BYTES) flush();
+  }
+
+  static Buffer string(Buffer out, String text) { return out.appendString(text).appendByte((byte) 0); }
+
+  void flush() {
+    if (out.length() == 0) return;
+    waits.await(written);
+    written = socket.write(out);
+    out = Buffer.buffer();
+  }
+
+  /** Sends the reason after all else, without waiting for the client. Any thread, once no other writes. */
+  Future<Void> last(SqlError reason) {
+    out.appendBuffer(report('E', "FATAL", reason));
+    return socket.write(out);
+  }
+
+  void error(SqlError error) { out.appendBuffer(report('E', "ERROR", error)); }
+
+  void warning(SqlError warning) { out.appendBuffer(report('N', "WARNING", warning)); }
+
+  /** What follows the first line of the message is its detail. */
+  private static Buffer report(char type, String severity, SqlError error) {
+    String text = error.getMessage().replace('\0', ' ');
+    String[] parts = text.substring(0, Math.min(text.length(), ERROR_LENGTH_MAX)).split("\n", 2);
+    Buffer body = Buffer.buffer();
+    for (String field : List.of("S" + severity, "V" + severity, "C" + error.state().code(), "M" + parts[0])) string(body, field);
+    if (parts.length > 1) string(body, "D" + parts[1]);
+    // pgjdbc prepares a statement anew only if the error names this routine of PostgreSQL.
+    if (text.equals(SqlError.RESULT_TYPE_CHANGED)) string(body, "RRevalidateCachedQuery");
+    return Buffer.buffer().appendByte((byte) type).appendInt(Integer.BYTES + body.length() + 1).appendBuffer(body).appendByte((byte) 0);
+  }
+
+  /** @param columns null: there are no rows */
+  void rowDescription(List<ResultColumn> columns, Formats formats) {
+    if (columns == null) {
+      send('n');
+      return;
+    }
+    formats.requireFor(columns.size());
+    send('T', body -> {
+      body.appendShort((short) columns.size());
+      for (int i = 0; i < columns.size(); i++) {
+        ColumnType type = columns.get(i).type();
+        // No table, no column number, and no modifier of the type.
+        string(body, columns.get(i).name()).appendInt(0).appendShort((short) 0).appendInt(type.oid()).appendShort((short) type.length())
+            .appendInt(-1).appendShort((short) (formats.isBinary(i) ? 1 : 0));
+      }
+    });
+  }
+
+  void row(Object[] row, List<ResultColumn> columns, Formats formats, ZoneId zone) {
+    send('D', body -> {
+      int first = body.appendShort((short) row.length).length();
+      for (int i = 0; i < row.length; i++) {
+        int start = body.appendInt(-1).length();
+        if (row[i] == null) continue;
+        if (formats.isBinary(i)) BinaryForm.write(columns.get(i).type(), row[i], body);
+        else body.appendString(TextForm.write(columns.get(i).type(), row[i], zone));
+        body.setInt(start - Integer.BYTES, body.length() - start);
+        if (body.length() - first > ROW_BYTES_MAX)
+          throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a row of the result is longer than " + ROW_BYTES_MAX + " bytes");
+      }
+    });
+  }
+
+  /** @param tag null for an empty query */
+  void complete(String tag) {
+    if (tag == null) send('I');
+    else send('C', body -> string(body, tag));
+  }
+}

@@ -1,0 +1,158 @@
+package io.vertikv.sql.pg;
+
+import io.vertikv.client.VertikvClient;
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.h2.SqlContext;
+import io.vertikv.sql.session.SqlSession;
+import io.vertikv.sql.setting.SessionSettings;
+import io.vertikv.sql.store.Waits;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
+import java.net.InetAddress;
+import java.util.LinkedHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One client, from its first byte to the end of its thread. */
+final class PgConnection {
+  private static final Logger LOG = LoggerFactory.getLogger(PgConnection.class);
+  private static final int CANCEL_REQUEST = 80_877_102;
+  private static final int TLS_REQUEST = 80_877_103;
+  private static final int GSS_REQUEST = 80_877_104;
+  private static final long LOGIN_MILLIS_MAX = 10_000;
+
+  private final SqlServer server;
+  private final SqlServer.Shared shared;
+  private final Context loop;
+  private final NetSocket socket;
+  private final Waits waits;
+  private final MessageInbox in;
+  private final MessageOutbox out;
+  private final int secret;
+  private final Promise<Void> ended = Promise.promise();
+  private long loginTimer;
+  private boolean askedForTls;
+  private boolean refused;
+  private PgLogin login;
+  /** Null until it has a thread. */
+  private StatementWatch.Watched watched;
+
+  PgConnection(SqlServer server, SqlServer.Shared shared, Context loop, NetSocket socket) {
+    this.server = server;
+    this.shared = shared;
+    this.loop = loop;
+    this.socket = socket;
+    waits = new Waits(loop.owner());
+    in = new MessageInbox(socket, loop, shared.messageBudget(), this::opens);
+    out = new MessageOutbox(socket, waits);
+    secret = shared.random().nextInt();
+  }
+
+  void begin() {
+    loginTimer = loop.owner().setTimer(LOGIN_MILLIS_MAX, _ -> end(SqlState.QUERY_CANCELED.error("canceling authentication due to timeout")));
+    socket.handler(bytes -> {
+      try {
+        in.received(bytes);
+      } catch (SqlError malformed) {
+        if (watched == null) end(malformed);
+        // The messages before it are still answered.
+        else in.end(malformed);
+      }
+    });
+    socket.exceptionHandler(failure -> end(new SqlError(SqlState.CONNECTION_FAILURE, "the connection has failed", failure)));
+    socket.closeHandler(_ -> end(SqlState.CONNECTION_FAILURE.error("the client has closed the connection")));
+  }
+
+  /** On the loop. Completes when the thread has ended. */
+  Future<Void> end(SqlError why) {
+    loop.owner().cancelTimer(loginTimer);
+    in.end(why);
+    if (watched != null) waits.stopForGood(why);
+    else if (!refused) close(why);
+    refused = true;
+    return ended.future();
+  }
+
+  private void close(SqlError why) {
+    if (why != null) out.last(why);
+    socket.close();
+  }
+
+  /** True if it was the message that starts a session. */
+  private boolean opens(PgMessage message) {
+    int code = message.integer();
+    if (code == CANCEL_REQUEST) {
+      server.cancel(message.integer(), message.integer());
+      refused = true;
+      socket.close();
+    } else if (code == TLS_REQUEST && !askedForTls && shared.options().tls() != null) {
+      socket.upgradeToSsl(shared.options().tls().get(), Buffer.buffer("S"))
+          .onFailure(failure -> LOG.debug("a SQL client has failed the handshake of TLS", failure));
+    } else if (code == GSS_REQUEST || code == TLS_REQUEST && !askedForTls) socket.write("N");
+    else {
+      if (shared.options().requiresTls() && !socket.isSsl())
+        throw SqlState.INVALID_AUTHORIZATION_SPECIFICATION.error("this server accepts only connections with TLS");
+      login = new PgLogin(code, message, !isLocal(socket.remoteAddress()));
+      server.startThread(this);
+      return true;
+    }
+    if (code == GSS_REQUEST && askedForTls) throw PgMessage.violation("a request for encryption was repeated");
+    askedForTls |= code == TLS_REQUEST;
+    return false;
+  }
+
+  private static boolean isLocal(SocketAddress peer) { return InetAddress.ofLiteral(peer.hostAddress().replaceFirst("%.*", "")).isLoopbackAddress(); }
+
+  /** On the loop. The future completes there when the thread has ended. */
+  Future<Void> start(int id, Thread.Builder builder, StatementWatch watch) {
+    Thread thread = builder.unstarted(() -> {
+      try {
+        serve(id);
+      } finally {
+        loop.runOnContext(_ -> {
+          watch.remove(watched);
+          in.release();
+          ended.complete();
+        });
+      }
+    });
+    watched = watch.add(thread, waits);
+    thread.start();
+    return ended.future();
+  }
+
+  private void serve(int id) {
+    SqlError reason = null;
+    VertikvClient client = null;
+    SqlSession session = null;
+    try {
+      SessionSettings settings = new SessionSettings(login.settings());
+      client = login.authenticate(in, out, waits, shared.store());
+      loop.owner().cancelTimer(loginTimer);
+      out.send('K', body -> body.appendInt(id).appendInt(secret));
+      SqlContext context = new SqlContext(login.user(), id, settings, shared.counters().through(client.raw(), waits), waits,
+          new LinkedHashMap<>());
+      session = new SqlSession(context, client.raw(), shared.catalogs(), shared.random(), out::warning);
+      new QueryProtocol(in, out, session, watched).serve();
+    } catch (ConnectionEnded end) {
+      reason = end.reason();
+    } catch (SqlError failure) {
+      reason = failure;
+    } finally {
+      in.end(SqlState.CONNECTION_FAILURE.error("the session has ended"));
+      close(reason);
+      if (session != null) session.closeTransaction();
+      if (client != null) client.close();
+    }
+  }
+
+  /** On the loop. */
+  void cancel(int givenSecret) {
+    if (givenSecret == secret) watched.stop(SqlState.QUERY_CANCELED.error("canceling statement due to user request"));
+  }
+}

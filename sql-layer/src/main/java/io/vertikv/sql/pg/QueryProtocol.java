@@ -1,0 +1,315 @@
+package io.vertikv.sql.pg;
+
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.session.SqlSession;
+import io.vertikv.sql.session.StatementResult;
+import io.vertikv.sql.text.SqlParser;
+import io.vertikv.sql.text.SqlStatement;
+import io.vertikv.sql.type.BinaryForm;
+import io.vertikv.sql.type.BoundParameters;
+import io.vertikv.sql.type.ColumnType;
+import io.vertikv.sql.type.Description;
+import io.vertikv.sql.type.ResultColumn;
+import io.vertikv.sql.type.TextForm;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Simple and extended queries, and COPY, for a client that has logged in. */
+final class QueryProtocol {
+  private static final Logger LOG = LoggerFactory.getLogger(QueryProtocol.class);
+
+  private static final class Prepared {
+    private final SqlStatement statement;
+    /** Once the client has been told types, they hold. */
+    private List<ColumnType> types;
+    private List<ResultColumn> toldColumns;
+
+    Prepared(SqlStatement statement, List<ColumnType> types) {
+      this.statement = statement;
+      this.types = types;
+    }
+  }
+
+  private final class Portal implements BoundParameters {
+    private final Prepared prepared;
+    private final List<byte[]> values;
+    private final Formats valueFormats;
+    private final Formats formats;
+    /** The client waits for the description, which is sent with the result. */
+    private boolean describes;
+    private List<ResultColumn> expected;
+    private StatementResult result;
+
+    Portal(Prepared prepared, List<byte[]> values, Formats valueFormats, Formats formats) {
+      this.prepared = prepared;
+      this.values = values;
+      this.valueFormats = valueFormats;
+      this.formats = formats;
+    }
+
+    @Override
+    public List<ColumnType> declaredTypes() { return prepared.types; }
+
+    @Override
+    public List<ResultColumn> expectedColumns() { return expected; }
+
+    @Override
+    public Object value(int index, ColumnType type) {
+      if (index >= values.size()) throw SqlState.UNDEFINED_PARAMETER.error("there is no parameter $" + (index + 1));
+      byte[] bytes = values.get(index);
+      if (bytes == null) return null;
+      return valueFormats.isBinary(index) ? BinaryForm.read(type, bytes) : TextForm.read(type, TextForm.utf8(bytes), session.settings().zone());
+    }
+  }
+
+  private final MessageInbox in;
+  private final MessageOutbox out;
+  private final SqlSession session;
+  private final StatementWatch.Watched watched;
+  private final NamedObjects<Prepared> statements = new NamedObjects<>("prepared statement", SqlState.INVALID_SQL_STATEMENT_NAME,
+      SqlState.DUPLICATE_PREPARED_STATEMENT, _ -> {});
+  private final NamedObjects<Portal> portals = new NamedObjects<>("portal", SqlState.INVALID_CURSOR_NAME, SqlState.DUPLICATE_CURSOR,
+      portal -> {
+        if (portal.result != null) portal.result.close();
+      });
+  /** After an error in an extended query, messages are dropped until Sync. */
+  private boolean skips;
+
+  QueryProtocol(MessageInbox in, MessageOutbox out, SqlSession session, StatementWatch.Watched watched) {
+    this.in = in;
+    this.out = out;
+    this.session = session;
+    this.watched = watched;
+  }
+
+  /** Returns when the client says goodbye. */
+  void serve() {
+    ready();
+    for (PgMessage message = in.take(); message.type() != 'X'; message = in.take()) {
+      boolean endsExchange = message.type() == 'S' || message.type() == 'Q' || message.type() == 'F';
+      if (skips && message.type() != 'S') continue;
+      try {
+        handle(message);
+      } catch (SqlError failure) {
+        fail(failure);
+      } catch (ConnectionEnded ended) {
+        throw ended;
+      } catch (RuntimeException | StackOverflowError defect) {
+        fail(new SqlError(SqlState.INTERNAL_ERROR, "internal error: " + defect, defect));
+      }
+      watched.end();
+      if (endsExchange) ready();
+    }
+  }
+
+  private void fail(SqlError failure) {
+    if (failure.state() == SqlState.CONNECTION_FAILURE || failure.state() == SqlState.ADMIN_SHUTDOWN) throw new ConnectionEnded(failure);
+    if (failure.state() == SqlState.INTERNAL_ERROR) LOG.error("a SQL statement has failed", failure);
+    watched.end();
+    session.fail();
+    skips = true;
+    out.error(failure);
+    // A client that sends COPY data, or has sent Flush, waits for nothing else.
+    out.flush();
+  }
+
+  private void ready() {
+    skips = false;
+    if (session.status() == SqlSession.Status.IDLE) portals.clear();
+    session.settings().report((name, value) -> out.send('S', body -> MessageOutbox.string(MessageOutbox.string(body, name), value)));
+    out.send('Z', body -> body.appendByte((byte) session.status().code()));
+    out.flush();
+  }
+
+  private void handle(PgMessage message) {
+    watched.begin(session.settings().timeoutMillis());
+    switch (message.type()) {
+      case 'Q' -> query(message);
+      case 'P' -> parse(message);
+      case 'B' -> bind(message);
+      case 'D' -> describe(message);
+      case 'E' -> execute(message);
+      case 'C' -> close(message);
+      case 'S' -> session.sync();
+      case 'H' -> out.flush();
+      case 'F' -> throw SqlError.unsupported("the function call message");
+      // What is left of a COPY that has failed.
+      case 'd', 'c', 'f' -> {}
+      default -> throw new ConnectionEnded(PgMessage.violation("invalid frontend message type " + (int) message.type()));
+    }
+  }
+
+  private void query(PgMessage message) {
+    String text = message.string();
+    message.end();
+    statements.remove("");
+    portals.remove("");
+    List<SqlStatement> all = SqlParser.parse(text);
+    for (int i = 0; i < all.size(); i++) {
+      if (i > 0) watched.begin(session.settings().timeoutMillis());
+      boolean last = i == all.size() - 1;
+      StatementResult result = run(all.get(i), BoundParameters.NONE, last);
+      if (result.columns() != null) out.rowDescription(result.columns(), Formats.TEXT);
+      sendRows(result, Formats.TEXT, 0);
+      if (last) session.sync();
+      out.complete(result.tag());
+    }
+  }
+
+  private void parse(PgMessage message) {
+    String name = message.string();
+    List<SqlStatement> all = SqlParser.parse(message.string());
+    if (all.size() > 1) throw SqlState.SYNTAX_ERROR.error("cannot insert multiple commands into a prepared statement");
+    List<ColumnType> types = new ArrayList<>();
+    for (int left = message.count(); left > 0; left--) types.add(ColumnType.ofOid(message.integer()));
+    message.end();
+    statements.put(name, new Prepared(all.getFirst(), types), message.size());
+    out.send('1');
+  }
+
+  private void bind(PgMessage message) {
+    String name = message.string();
+    Prepared prepared = statements.get(message.string());
+    Formats valueFormats = Formats.read(message);
+    List<byte[]> values = new ArrayList<>();
+    for (int left = message.count(); left > 0; left--) {
+      int length = message.integer();
+      values.add(length == -1 ? null : message.bytes(length));
+    }
+    valueFormats.requireFor(values.size());
+    Formats formats = Formats.read(message);
+    message.end();
+    int needed = Math.max(prepared.types.size(), prepared.statement instanceof SqlStatement.Data data ? data.parameters() : 0);
+    if (values.size() != needed)
+      throw PgMessage.violation("bind message supplies " + values.size() + " parameters, but the prepared statement requires " + needed);
+    portals.put(name, new Portal(prepared, values, valueFormats, formats), message.size());
+    out.send('2');
+  }
+
+  private void describe(PgMessage message) {
+    char kind = message.code();
+    String name = message.string();
+    message.end();
+    if (kind == 'S') describe(statements.get(name));
+    else if (kind == 'P') describe(portals.get(name), name);
+    else throw PgMessage.violation("invalid DESCRIBE message subtype " + (int) kind);
+  }
+
+  private void describe(Prepared prepared) {
+    Description description = session.describe(prepared.statement, prepared.types);
+    prepared.types = description.parameters();
+    prepared.toldColumns = description.columns();
+    out.send('t', body -> {
+      body.appendShort((short) prepared.types.size());
+      prepared.types.forEach(type -> body.appendInt(type.oid()));
+    });
+    out.rowDescription(description.columns(), Formats.TEXT);
+  }
+
+  /** If the portal runs next, its result describes it, which saves a look at the catalog's version. */
+  private void describe(Portal portal, String name) {
+    Prepared prepared = portal.prepared;
+    PgMessage next = in.peek();
+    portal.describes = portal.result == null && prepared.statement instanceof SqlStatement.Data && next != null && next.executes(name);
+    if (portal.describes) return;
+    prepared.toldColumns = portal.result == null ? session.describe(prepared.statement, prepared.types).columns() : portal.result.columns();
+    out.rowDescription(prepared.toldColumns, portal.formats);
+  }
+
+  private void execute(PgMessage message) {
+    Portal portal = portals.get(message.string());
+    int rowsMax = message.integer();
+    message.end();
+    if (portal.result == null) start(portal);
+    else session.requireNotFailed();
+    if (sendRows(portal.result, portal.formats, rowsMax)) out.complete(portal.result.tag());
+    else out.send('s');
+  }
+
+  private void start(Portal portal) {
+    Prepared prepared = portal.prepared;
+    // A client cannot wait for this result before it has sent Sync or Flush.
+    PgMessage next = in.peek();
+    portal.expected = portal.describes ? null : prepared.toldColumns;
+    portal.result = run(prepared.statement, portal, next != null && next.type() == 'S');
+    if (portal.result.columns() != null) portal.formats.requireFor(portal.result.columns().size());
+    if (!portal.describes) return;
+    prepared.toldColumns = portal.result.columns();
+    out.rowDescription(prepared.toldColumns, portal.formats);
+  }
+
+  /** False if it has stopped at the limit. @param rowsMax 0: no limit */
+  private boolean sendRows(StatementResult result, Formats formats, int rowsMax) {
+    for (long sent = 0; rowsMax <= 0 || sent < rowsMax || result.columns() == null; sent++) {
+      Object[] row = result.next();
+      if (row == null) return true;
+      out.row(row, result.columns(), formats, session.settings().zone());
+    }
+    return false;
+  }
+
+  private void close(PgMessage message) {
+    char kind = message.code();
+    if (kind != 'S' && kind != 'P') throw PgMessage.violation("invalid CLOSE message subtype " + (int) kind);
+    (kind == 'S' ? statements : portals).remove(message.string());
+    out.send('3');
+  }
+
+  private StatementResult run(SqlStatement statement, BoundParameters parameters, boolean last) {
+    return switch (statement) {
+      case SqlStatement.Copy copy ->
+        new StatementResult("COPY " + (copy.table() == null ? copyOut(copy, last) : session.copyIn(copy, this::beginCopyIn)));
+      case SqlStatement.Deallocate(String name, boolean discards) -> {
+        session.requireNotFailed();
+        if (name == null) statements.clear();
+        else statements.remove(name);
+        if (discards) session.settings().reset();
+        yield new StatementResult(discards ? "DISCARD ALL" : name == null ? "DEALLOCATE ALL" : "DEALLOCATE");
+      }
+      default -> session.run(statement, parameters, last);
+    };
+  }
+
+  private void announceCopy(char type, int columns) {
+    // The format is text, as a whole and for each column.
+    out.send(type, body -> body.appendByte((byte) 0).appendShort((short) columns).appendBytes(new byte[columns * Short.BYTES]));
+  }
+
+  private Supplier<byte[]> beginCopyIn(int columns) {
+    announceCopy('G', columns);
+    out.flush();
+    return () -> {
+      PgMessage message = in.take();
+      return switch (message.type()) {
+        case 'd' -> message.bytes(message.size());
+        case 'H', 'S' -> new byte[0];
+        case 'c' -> null;
+        case 'f' -> throw SqlState.QUERY_CANCELED.error("COPY from stdin failed: " + message.string());
+        default -> throw new ConnectionEnded(PgMessage.violation("unexpected message type " + (int) message.type() + " during COPY"));
+      };
+    };
+  }
+
+  private long copyOut(SqlStatement.Copy copy, boolean last) {
+    StatementResult result = session.run(copy.rows(), BoundParameters.NONE, last);
+    List<ResultColumn> columns = Objects.requireNonNullElse(result.columns(), List.of());
+    announceCopy('H', columns.size());
+    if (copy.format().header()) copyLine(columns.stream().map(ResultColumn::name).toList(), copy);
+    long count = 0;
+    for (Object[] row; (row = result.next()) != null; count++) {
+      List<String> fields = new ArrayList<>();
+      for (Object value : row)
+        fields.add(value == null ? null : TextForm.write(columns.get(fields.size()).type(), value, session.settings().zone()));
+      copyLine(fields, copy);
+    }
+    out.send('c');
+    return count;
+  }
+
+  private void copyLine(List<String> fields, SqlStatement.Copy copy) { out.send('d', body -> body.appendString(CopyLines.of(fields, copy.format()))); }
+}

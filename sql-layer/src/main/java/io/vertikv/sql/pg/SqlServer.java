@@ -1,0 +1,86 @@
+package io.vertikv.sql.pg;
+
+import io.vertikv.client.ClientOptions;
+import io.vertikv.client.VertikvClient;
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.session.CatalogCache;
+import io.vertikv.sql.store.StoredCounters;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetServerOptions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/**
+ * Listens for PostgreSQL's clients. Deploy one instance. Each connection gets a platform thread: H2 computes without pauses, and a few
+ * such statements would occupy all carriers of virtual threads.
+ */
+public final class SqlServer extends VerticleBase {
+  /** H2 parses and computes by recursion. */
+  private static final long STACK_BYTES = 4 << 20;
+
+  /** What the connections share. */
+  record Shared(SqlOptions options, Function<ClientOptions, Future<VertikvClient>> store, RandomGenerator random, CatalogCache catalogs,
+      StoredCounters counters, Semaphore messageBudget) {}
+
+  private final Shared shared;
+  /** Those that have a thread, by the number that clients know them by. */
+  private final Map<Integer, PgConnection> connections = new HashMap<>();
+  private StatementWatch watch;
+  private NetServer server;
+  private int lastId;
+  private boolean stopping;
+
+  /**
+   * @param store connects to the cluster as a user
+   * @param random one that nobody can foretell; any thread
+   */
+  public SqlServer(SqlOptions options, Function<ClientOptions, Future<VertikvClient>> store, RandomGenerator random) {
+    int budget = Math.clamp(options.memoryBytes(), MessageInbox.MESSAGE_BYTES_MAX, Integer.MAX_VALUE);
+    shared = new Shared(options, store, random, new CatalogCache(), new StoredCounters(), new Semaphore(budget));
+  }
+
+  @Override
+  public Future<?> start() {
+    watch = new StatementWatch(vertx, shared.options);
+    server = vertx.createNetServer(new NetServerOptions().setTcpNoDelay(true).setTcpKeepAlive(true).setReuseAddress(true));
+    return server.connectHandler(socket -> new PgConnection(this, shared, context, socket).begin())
+        .listen(shared.options.port(), shared.options.host());
+  }
+
+  /** Once it has started. */
+  public int port() { return server.actualPort(); }
+
+  /** On the event loop, as the next two. @throws SqlError if there is no room */
+  void startThread(PgConnection connection) {
+    if (stopping) throw SqlState.CANNOT_CONNECT_NOW.error("the database system is shutting down");
+    if (connections.size() >= shared.options.connectionsMax())
+      throw SqlState.TOO_MANY_CONNECTIONS.error("sorry, too many clients already (sql.connections-max)");
+    do lastId = lastId % Integer.MAX_VALUE + 1;
+    while (connections.containsKey(lastId));
+    int id = lastId;
+    connections.put(id, connection);
+    connection.start(id, Thread.ofPlatform().name("sql-" + id).daemon().stackSize(STACK_BYTES), watch)
+        .onComplete(_ -> connections.remove(id));
+  }
+
+  void cancel(int id, int secret) {
+    PgConnection connection = connections.get(id);
+    if (connection != null) connection.cancel(secret);
+  }
+
+  /** Commits that are under way finish; all other statements are stopped. */
+  @Override
+  public Future<?> stop() {
+    stopping = true;
+    SqlError why = SqlState.ADMIN_SHUTDOWN.error("terminating connection due to administrator command");
+    return Future.join(List.copyOf(connections.values()).stream().map(connection -> connection.end(why)).toList())
+        .eventually(server::close);
+  }
+}

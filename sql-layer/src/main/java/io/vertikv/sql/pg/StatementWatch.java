@@ -1,0 +1,100 @@
+package io.vertikv.sql.pg;
+
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.store.Waits;
+import io.vertx.core.Vertx;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Stops statements that take too long or too much memory. H2 does not count what it holds, so the watch goes by the heap: it stops
+ * a statement that allocates while the long-lived part of the heap grows by more than the limit and is more than half full.
+ * It runs on the server's event loop, and only while there are connections.
+ */
+final class StatementWatch {
+  private static final long TICK_MILLIS = 20;
+  /** A statement that has allocated less than this part of the limit is not the cause. */
+  private static final int SUSPECT_PART = 8;
+
+  /** One connection's statements. */
+  final class Watched {
+    private final Thread thread;
+    private final Waits waits;
+    /** Odd while a statement runs. */
+    private volatile long phase;
+    private volatile long limitMillis;
+    /** These belong to the loop. */
+    private long seenPhase;
+    private long millis;
+    private long heapAtLeast;
+    private long allocatedAtStart;
+
+    private Watched(Thread thread, Waits waits) {
+      this.thread = thread;
+      this.waits = waits;
+    }
+
+    /** On the connection's thread. @param ownMillis the session's limit; 0: none */
+    synchronized void begin(long ownMillis) {
+      limitMillis = ownMillis == 0 ? options.statementMillisMax() : Math.min(ownMillis, options.statementMillisMax());
+      phase = (phase + 1) | 1;
+    }
+
+    synchronized void end() {
+      phase += phase & 1;
+      waits.resume();
+    }
+
+    /** Any thread. Does nothing between statements. */
+    synchronized void stop(SqlError why) {
+      if ((phase & 1) == 1) waits.stop(why);
+    }
+
+    private synchronized void look() {
+      if ((phase & 1) == 0) return;
+      if (phase != seenPhase) {
+        seenPhase = phase;
+        millis = 0;
+        heapAtLeast = Long.MAX_VALUE;
+        allocatedAtStart = threads.getThreadAllocatedBytes(thread.threadId());
+      } else millis += TICK_MILLIS;
+      long heap = heap();
+      heapAtLeast = Math.min(heapAtLeast, heap);
+      if (millis >= limitMillis) stop(SqlState.QUERY_CANCELED.error("canceling statement due to statement timeout"));
+      else if (heap - heapAtLeast > options.memoryBytes() && heap > Runtime.getRuntime().maxMemory() / 2
+          && threads.getThreadAllocatedBytes(thread.threadId()) - allocatedAtStart > options.memoryBytes() / SUSPECT_PART)
+        stop(SqlState.OUT_OF_MEMORY.error("out of memory: the statement needs more than sql.memory, " + options.memoryBytes() + " bytes"));
+    }
+  }
+
+  private final Vertx vertx;
+  private final SqlOptions options;
+  private final com.sun.management.ThreadMXBean threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+  private final List<MemoryPoolMXBean> longLived = ManagementFactory.getMemoryPoolMXBeans().stream()
+      .filter(pool -> pool.getType() == MemoryType.HEAP && !pool.getName().matches(".*(Eden|Young).*")).toList();
+  private final Set<Watched> all = new HashSet<>();
+  private long timer;
+
+  StatementWatch(Vertx vertx, SqlOptions options) {
+    this.vertx = vertx;
+    this.options = options;
+  }
+
+  private long heap() { return longLived.stream().mapToLong(pool -> pool.getUsage().getUsed()).sum(); }
+
+  Watched add(Thread thread, Waits waits) {
+    if (all.isEmpty()) timer = vertx.setPeriodic(TICK_MILLIS, _ -> all.forEach(Watched::look));
+    Watched watched = new Watched(thread, waits);
+    all.add(watched);
+    return watched;
+  }
+
+  void remove(Watched watched) {
+    if (all.remove(watched) && all.isEmpty()) vertx.cancelTimer(timer);
+  }
+}

@@ -1,0 +1,327 @@
+package io.vertikv.sql.session;
+
+import io.vertikv.client.RawClient;
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.h2.H2Database;
+import io.vertikv.sql.h2.IndexNeeded;
+import io.vertikv.sql.h2.SqlContext;
+import io.vertikv.sql.setting.SessionSettings;
+import io.vertikv.sql.store.CatalogUpkeep;
+import io.vertikv.sql.store.IndexBuild;
+import io.vertikv.sql.store.IndexLayout;
+import io.vertikv.sql.store.Restart;
+import io.vertikv.sql.store.RetryPauses;
+import io.vertikv.sql.store.StoreTransaction;
+import io.vertikv.sql.text.SqlParser;
+import io.vertikv.sql.text.SqlStatement;
+import io.vertikv.sql.text.Tokens;
+import io.vertikv.sql.type.BoundParameters;
+import io.vertikv.sql.type.ColumnType;
+import io.vertikv.sql.type.Description;
+import io.vertikv.sql.type.PgType;
+import io.vertikv.sql.type.ResultColumn;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the statements of one connection, on its thread, by PostgreSQL's rules: statements outside of a block form a transaction that
+ * {@link #sync} commits, and after {@link #fail} a block accepts only its end or a return to a savepoint.
+ */
+public final class SqlSession {
+  private static final Logger LOG = LoggerFactory.getLogger(SqlSession.class);
+
+  /** With the codes of the protocol. */
+  public enum Status {
+    IDLE('I'), IN_BLOCK('T'), FAILED('E');
+
+    private final char code;
+
+    Status(char code) { this.code = code; }
+
+    public char code() { return code; }
+  }
+
+  private final SqlContext context;
+  private final RawClient raw;
+  private final CatalogCache catalogs;
+  private final RandomGenerator random;
+  private final Consumer<SqlError> warnings;
+  private Status status = Status.IDLE;
+  /** Null until a statement needs it. */
+  private SqlTransaction current;
+
+  public SqlSession(SqlContext context, RawClient raw, CatalogCache catalogs, RandomGenerator random, Consumer<SqlError> warnings) {
+    this.context = context;
+    this.raw = raw;
+    this.catalogs = catalogs;
+    this.random = random;
+    this.warnings = warnings;
+  }
+
+  public Status status() { return status; }
+
+  public SessionSettings settings() { return context.settings(); }
+
+  public Description describe(SqlStatement statement, List<ColumnType> declared) {
+    if (statement instanceof SqlStatement.Show show) return new Description(List.of(), show(show).columns());
+    if (!(statement instanceof SqlStatement.Data data)) return new Description(List.of(), null);
+    requireNotFailed();
+    boolean apart = current == null;
+    try {
+      return attempt(apart, StoreTransaction.Isolation.ONE_READ, transaction -> transaction.describe(data, declared));
+    } finally {
+      if (apart) closeTransaction();
+    }
+  }
+
+  /**
+   * Not for COPY and DEALLOCATE.
+   *
+   * @param last {@link #sync} comes next. A statement that is alone in its transaction is tried again after a conflict.
+   */
+  public StatementResult run(SqlStatement statement, BoundParameters parameters, boolean last) {
+    boolean alone = last && status == Status.IDLE && current == null;
+    if (!(statement instanceof SqlStatement.Commit || statement instanceof SqlStatement.Rollback
+        || statement instanceof SqlStatement.RollbackTo || statement instanceof SqlStatement.Empty)) requireNotFailed();
+    return switch (statement) {
+      case SqlStatement.Data data -> data(data, parameters, alone);
+      case SqlStatement.Definition definition -> define(definition, alone);
+      case SqlStatement.Show show -> show(show);
+      default -> new StatementResult(control(statement));
+    };
+  }
+
+  public void requireNotFailed() {
+    if (status == Status.FAILED)
+      throw SqlState.IN_FAILED_SQL_TRANSACTION.error("current transaction is aborted, commands ignored until end of transaction block");
+  }
+
+  private void requireWritable(String verb) {
+    if (settings().isReadOnly())
+      throw SqlState.READ_ONLY_SQL_TRANSACTION.error("cannot execute " + verb.replace(" 0", "") + " in a read-only transaction");
+  }
+
+  private StatementResult data(SqlStatement.Data statement, BoundParameters parameters, boolean alone) {
+    boolean writes = statement.target() != null || statement.locks();
+    if (writes) requireWritable(statement.verb());
+    return attempt(alone, alone && !writes ? StoreTransaction.Isolation.ONE_READ : isolation(), transaction -> {
+      StatementResult result = transaction.run(statement, parameters);
+      if (result.needsReads() && transaction.store().isolation() == StoreTransaction.Isolation.ONE_READ)
+        throw new Restart(Restart.Cause.NEEDS_SNAPSHOT);
+      transaction.store().settle();
+      if (alone && writes) result.readAll();
+      if (alone && result.isComplete()) commit();
+      return result;
+    });
+  }
+
+  private StoreTransaction.Isolation isolation() {
+    return settings().isReadOnly() ? StoreTransaction.Isolation.SNAPSHOT : StoreTransaction.Isolation.SERIALIZABLE;
+  }
+
+  /** Does the work in the present transaction, or begins one. The first work of a transaction must confirm its catalog. */
+  private <T> T attempt(boolean repeats, StoreTransaction.Isolation wanted, Function<SqlTransaction, T> work) {
+    if (current != null) return work.apply(current);
+    StoreTransaction.Isolation isolation = wanted;
+    RetryPauses pauses = new RetryPauses(context.waits(), random);
+    for (H2Database outdated = null;;) {
+      try {
+        H2Database database = outdated == null ? catalogs.newest(raw, context.waits()) : catalogs.reload(outdated, raw, context.waits());
+        outdated = null;
+        current = new SqlTransaction(context, database, new StoreTransaction(raw, context.waits(), database.catalog(), isolation));
+        return withConfirmedErrors(current, work);
+      } catch (Restart restart) {
+        if (restart.why() == Restart.Cause.CATALOG_CHANGED) outdated = current.shared();
+        else isolation = StoreTransaction.Isolation.SNAPSHOT;
+        closeTransaction();
+        context.waits().check();
+      } catch (SqlError failure) {
+        if (!repeats) throw failure;
+        closeTransaction();
+        pauses.after(failure);
+      }
+    }
+  }
+
+  /** An unknown table, for one, may only be unknown to an outdated catalog. */
+  private static <T> T withConfirmedErrors(SqlTransaction transaction, Function<SqlTransaction, T> work) {
+    try {
+      return work.apply(transaction);
+    } catch (SqlError failure) {
+      transaction.store().confirm();
+      throw failure;
+    }
+  }
+
+  private StatementResult define(SqlStatement.Definition statement, boolean alone) {
+    requireWritable(statement.tag());
+    Set<Long> built = new HashSet<>();
+    try {
+      while (!tryToDefine(statement, alone, built)) continue;
+    } finally {
+      if (!built.isEmpty()) {
+        closeTransaction();
+        clean(built);
+      }
+    }
+    return new StatementResult(statement.tag());
+  }
+
+  /** False if it had to build an index first. */
+  private boolean tryToDefine(SqlStatement.Definition statement, boolean alone, Set<Long> built) {
+    try {
+      return attempt(alone, isolation(), transaction -> {
+        transaction.define(statement, alone ? built : null);
+        if (alone) commit();
+        return true;
+      });
+    } catch (IndexNeeded needed) {
+      closeTransaction();
+      IndexLayout index = needed.shape().withId(context.counters().newId());
+      built.add(index.id());
+      new IndexBuild(upkeep(), needed.tableId(), index,
+          (_, _) -> SqlState.UNIQUE_VIOLATION.error("could not create unique index: the table has duplicate keys")).run();
+      return false;
+    }
+  }
+
+  private CatalogUpkeep upkeep() {
+    return new CatalogUpkeep(raw, context.waits(), random, catalogs.newest(raw, context.waits()).catalog());
+  }
+
+  /** The statement's outcome is settled by then, and what is left over is cleaned with the next change. */
+  private void clean(Set<Long> ownBuilds) {
+    try {
+      context.waits().resume();
+      upkeep().clean(ownBuilds);
+    } catch (SqlError failure) {
+      LOG.warn("the keys of dropped tables and indexes stay until the next VACUUM or change of the schema: {}", failure.getMessage());
+    }
+  }
+
+  private StatementResult show(SqlStatement.Show show) {
+    ColumnType text = PgType.TEXT.single();
+    if (show.name().equals("all")) {
+      return new StatementResult("SHOW", List.of(new ResultColumn("name", text), new ResultColumn("setting", text)),
+          SessionSettings.names().stream().map(name -> new Object[]{name, settings().get(name)}).toList());
+    }
+    return new StatementResult("SHOW", List.of(new ResultColumn(SessionSettings.shownName(show.name()), text)),
+        List.<Object[]>of(new Object[]{settings().get(show.name())}));
+  }
+
+  /** Returns the tag. */
+  private String control(SqlStatement statement) {
+    return switch (statement) {
+      case SqlStatement.Begin(Boolean readOnly) -> {
+        if (status != Status.IDLE) warnings.accept(SqlState.ACTIVE_SQL_TRANSACTION.error("there is already a transaction in progress"));
+        if (readOnly != null) settings().set("transaction_read_only", readOnly.toString(), true);
+        status = Status.IN_BLOCK;
+        yield "BEGIN";
+      }
+      case SqlStatement.Commit _ -> endBlock(status != Status.FAILED);
+      case SqlStatement.Rollback _ -> endBlock(false);
+      case SqlStatement.Savepoint(String name) -> inBlock("SAVEPOINT", transaction -> transaction.savepoint(name));
+      case SqlStatement.Release(String name) -> inBlock("RELEASE", transaction -> transaction.release(name));
+      case SqlStatement.RollbackTo(String name) -> inBlock("ROLLBACK", transaction -> transaction.rollBackTo(name));
+      case SqlStatement.SetSetting(String name, String value, boolean local) -> {
+        if (name == null) settings().reset();
+        else settings().set(name, value, local);
+        yield "SET";
+      }
+      case SqlStatement.Maintenance(String tag) -> {
+        if (tag.equals("VACUUM")) vacuum();
+        yield tag;
+      }
+      default -> null;
+    };
+  }
+
+  private void vacuum() {
+    requireWritable("VACUUM");
+    if (status != Status.IDLE || current != null) throw SqlState.ACTIVE_SQL_TRANSACTION.error("VACUUM cannot run inside a transaction block");
+    upkeep().clean(Set.of());
+  }
+
+  private String inBlock(String tag, Consumer<SqlTransaction> work) {
+    if (status == Status.IDLE) throw SqlState.NO_ACTIVE_SQL_TRANSACTION.error("savepoints can only be used in transaction blocks");
+    return attempt(false, isolation(), transaction -> {
+      work.accept(transaction);
+      status = Status.IN_BLOCK;
+      return tag;
+    });
+  }
+
+  private String endBlock(boolean commits) {
+    if (status == Status.IDLE) warnings.accept(SqlState.NO_ACTIVE_SQL_TRANSACTION.error("there is no transaction in progress"));
+    status = Status.IDLE;
+    if (!commits) closeTransaction();
+    sync();
+    return commits ? "COMMIT" : "ROLLBACK";
+  }
+
+  /** Commits what has run outside of a block. */
+  public void sync() {
+    if (status != Status.IDLE) return;
+    settings().endTransaction();
+    if (current != null) commit();
+  }
+
+  private void commit() {
+    H2Database changed = current.commit();
+    closeTransaction();
+    if (changed == null) return;
+    catalogs.committed(changed);
+    clean(Set.of());
+  }
+
+  /** After any error. Without a savepoint nothing of the transaction can be kept, so its locks go at once. */
+  public void fail() {
+    if (current != null && !(status != Status.IDLE && current.hasSavepoints())) closeTransaction();
+    if (status == Status.IDLE) settings().endTransaction();
+    else status = Status.FAILED;
+  }
+
+  /**
+   * Inserts the rows of a COPY, and returns their number.
+   *
+   * @param begin is told the number of columns, and returns the pieces of the data and then null
+   */
+  public long copyIn(SqlStatement.Copy copy, IntFunction<Supplier<byte[]>> begin) {
+    requireNotFailed();
+    requireWritable("COPY");
+    List<ResultColumn> columns = attempt(false, isolation(), transaction -> transaction.describe(copy.rows(), List.of())).columns();
+    SqlStatement.Data insert = (SqlStatement.Data) SqlParser.parse("insert into " + copy.table()
+        + columns.stream().map(column -> Tokens.quoted(column.name())).collect(Collectors.joining(", ", " (", ")"))
+        + IntStream.rangeClosed(1, columns.size()).mapToObj(i -> "$" + i)
+            .collect(Collectors.joining(", ", " overriding system value values (", ")"))).getFirst();
+    List<ColumnType> types = columns.stream().map(ResultColumn::type).toList();
+    CopyReader rows = new CopyReader(copy.format(), types, settings().zone(), begin.apply(columns.size()));
+    long count = 0;
+    try {
+      for (List<Object> row; (row = rows.next()) != null; count++) current.run(insert, BoundParameters.of(types, row));
+    } catch (SqlError failure) {
+      // A duplicate is found some lines later.
+      if (failure.state() == SqlState.UNIQUE_VIOLATION) throw failure;
+      throw new SqlError(failure.state(), failure.getMessage() + "\nCOPY, line " + rows.line() + ".", failure);
+    }
+    current.store().settle();
+    return count;
+  }
+
+  /** Rolls back what has not been committed. */
+  public void closeTransaction() {
+    if (current != null) current.close();
+    current = null;
+  }
+}

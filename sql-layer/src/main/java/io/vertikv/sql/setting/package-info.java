@@ -1,0 +1,2 @@
+/** What SET and SHOW are about. */
+package io.vertikv.sql.setting;

@@ -1,0 +1,74 @@
+package io.vertikv.sql.store;
+
+import io.vertikv.client.KeyValue;
+import io.vertikv.client.Scan;
+import io.vertikv.sql.error.SqlState;
+import io.vertx.core.buffer.Buffer;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * Builds an index on a table that is in use. The catalog first names it as unfinished. Every transaction checks the catalog at its
+ * commit, so from then on all writers keep it up to date. Small transactions then add the entries of the other rows.
+ */
+public final class IndexBuild {
+  private static final int BATCH_MAX = 1_000;
+  /** An unfinished index whose builder has shown no progress for so long may be removed. */
+  private static final long LEASE_MILLIS = 60_000;
+
+  private final CatalogUpkeep upkeep;
+  private final long tableId;
+  private final IndexLayout index;
+  private final BiFunction<IndexLayout, Object[], RuntimeException> duplicate;
+  private int batch = BATCH_MAX;
+
+  /** @param tableId of the table's rows */
+  public IndexBuild(CatalogUpkeep upkeep, long tableId, IndexLayout index, BiFunction<IndexLayout, Object[], RuntimeException> duplicate) {
+    this.upkeep = upkeep;
+    this.tableId = tableId;
+    this.index = index;
+    this.duplicate = duplicate;
+  }
+
+  /** Leaves the index complete, and still marked as unfinished. */
+  public void run() {
+    upkeep.transact((transaction, catalog) -> {
+      catalog.withLayouts(table -> table.rows().id() == tableId
+          ? table.withBuilding(Stream.concat(table.building().stream(), Stream.of(index)).distinct().toList())
+          : table).replace(catalog, transaction);
+      renewLease(transaction);
+    });
+    // Rows that this scan misses were written later, with their entries. So it needs no transaction.
+    for (Scan rest = Scan.of(SqlKeys.entries(tableId)).keysOnly().pageSize(BATCH_MAX); rest != null;) {
+      Scan.Page page = upkeep.page(rest);
+      for (List<Buffer> keys = page.entries().stream().map(KeyValue::key).toList(); !keys.isEmpty();)
+        keys = keys.subList(fill(keys), keys.size());
+      rest = page.rest();
+    }
+  }
+
+  /** Returns how many of the rows are done. Each conflict quarters the batch, and a single row is locked. */
+  private int fill(List<Buffer> keys) {
+    int[] done = {0};
+    upkeep.transact((transaction, catalog) -> {
+      TableLayout table = catalog.layouts().filter(each -> each.building().contains(index)).findAny().orElseThrow(
+          () -> SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE.error("the table was changed while its index was built"));
+      if (done[0] > 0) batch = Math.max(1, done[0] / 4);
+      done[0] = Math.min(batch, keys.size());
+      List<Buffer> rows = done[0] == 1
+          ? Collections.singletonList(transaction.lock(keys.getFirst()))
+          : transaction.getAll(keys.subList(0, done[0]));
+      new TableWriter(transaction, table, duplicate).fill(index, rows.stream().filter(Objects::nonNull).map(table::decode).toList());
+      renewLease(transaction);
+    });
+    batch = Math.min(BATCH_MAX, 2 * batch);
+    return done[0];
+  }
+
+  private void renewLease(StoreTransaction transaction) {
+    transaction.await(transaction.open().put(SqlKeys.build(index.id()), Buffer.buffer(), LEASE_MILLIS));
+  }
+}

@@ -1,0 +1,55 @@
+package io.vertikv.sql.store;
+
+import io.vertikv.client.RawRange;
+import io.vertikv.client.tuple.Tuple;
+import io.vertikv.client.tuple.TupleReader;
+import io.vertikv.sql.error.SqlState;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * All keys of the layer. They are tuples.
+ *
+ * <pre>
+ * ("sql", "version")                      a hash of the catalog, which every transaction reads
+ * ("sql", "catalog", kind, schema, name)  a {@link CatalogEntry}
+ * ("sql", "counter", id)                  the next number of a sequence or of a table's row ids; id 0 counts the ids
+ * ("sql", "build", id)                    exists while a session builds this index
+ * ("sql", "garbage", id)                  the keys of this id are still to be deleted
+ * ("sql", id, column, ...)                a row or an index entry, see {@link IndexLayout}
+ * </pre>
+ */
+final class SqlKeys {
+  private static final Tuple ROOT = Tuple.of("sql");
+  static final Buffer VERSION = ROOT.with("version").pack();
+  static final Tuple CATALOG = ROOT.with("catalog");
+  static final Tuple GARBAGE = ROOT.with("garbage");
+
+  private SqlKeys() {}
+
+  static Buffer counter(long id) { return ROOT.with("counter", id).pack(); }
+
+  static Buffer build(long id) { return ROOT.with("build", id).pack(); }
+
+  static Buffer entry(long id, List<Object> fields) {
+    List<Object> all = new ArrayList<>(fields.size() + 2);
+    all.add("sql");
+    all.add(id);
+    all.addAll(fields);
+    return Tuple.of(all.toArray()).pack();
+  }
+
+  static RawRange entries(long id) { return RawRange.prefix(ROOT.with(id)); }
+
+  /** Behind the key and all tuples that begin with it. */
+  static Buffer behind(Buffer key) { return key.copy().appendByte((byte) 0xFF); }
+
+  /** Unlike {@link Tuple#get}, it gives bytes as an array. */
+  static List<Object> fields(Buffer packed) {
+    List<Object> fields = new ArrayList<>();
+    for (TupleReader reader = new TupleReader(packed.getBytes()); !reader.atEnd(); fields.add(reader.value()))
+      if (!reader.next()) throw SqlState.DATA_CORRUPTED.error("a value under the raw keys of SQL is not a tuple");
+    return fields;
+  }
+}

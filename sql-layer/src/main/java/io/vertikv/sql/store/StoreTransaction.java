@@ -1,0 +1,177 @@
+package io.vertikv.sql.store;
+
+import io.vertikv.client.KeyValue;
+import io.vertikv.client.RawClient;
+import io.vertikv.client.RawMode;
+import io.vertikv.client.RawRange;
+import io.vertikv.client.RawTransaction;
+import io.vertikv.sql.error.SqlState;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/**
+ * A transaction on raw keys that was planned with a catalog from a cache. It reads the catalog's version too, so it gives no result if
+ * that catalog is outdated, and does not commit if the catalog changes. Only for one thread, which it blocks.
+ */
+public final class StoreTransaction {
+  private static final int UNCHECKED_MAX = 500;
+
+  public enum Isolation {
+    /** One request for the version and the keys, which is atomic without a transaction. It becomes a snapshot if it begins with a scan. */
+    ONE_READ,
+    SNAPSHOT,
+    SERIALIZABLE
+  }
+
+  private record Unchecked(Future<Buffer> before, Supplier<RuntimeException> duplicate) {}
+
+  private final RawClient raw;
+  private final Waits waits;
+  private final Buffer version;
+  private final ReadCache cache = new ReadCache();
+  private final Deque<Unchecked> unchecked = new ArrayDeque<>();
+  private Isolation isolation;
+  private RawTransaction open;
+  private Future<Buffer> storedVersion;
+  private boolean confirmed;
+  private Buffer lastLocked;
+
+  public StoreTransaction(RawClient raw, Waits waits, StoredCatalog catalog, Isolation isolation) {
+    this.raw = raw;
+    this.waits = waits;
+    this.version = catalog.version();
+    this.isolation = isolation;
+  }
+
+  public Isolation isolation() { return isolation; }
+
+  ReadCache cache() { return cache; }
+
+  /** Begins the transaction, if that has not happened. */
+  public RawTransaction open() {
+    if (open != null) return open;
+    if (isolation == Isolation.ONE_READ) {
+      if (confirmed) throw new Restart(Restart.Cause.NEEDS_SNAPSHOT);
+      isolation = Isolation.SNAPSHOT;
+    }
+    open = raw.begin(isolation == Isolation.SNAPSHOT ? RawMode.READ_ONLY : RawMode.SERIALIZABLE);
+    storedVersion = open.get(SqlKeys.VERSION);
+    return open;
+  }
+
+  <T> T await(Future<T> future) {
+    confirm();
+    return waits.await(future);
+  }
+
+  /** @throws Restart if the catalog is outdated */
+  public void confirm() {
+    if (confirmed) return;
+    if (isolation == Isolation.ONE_READ) expect(waits.await(raw.get(SqlKeys.VERSION)));
+    else {
+      open();
+      expect(waits.await(storedVersion));
+    }
+  }
+
+  private void expect(Buffer stored) {
+    if (!Objects.equals(stored, version)) throw new Restart(Restart.Cause.CATALOG_CHANGED);
+    confirmed = true;
+  }
+
+  Buffer get(Buffer key) { return getAll(List.of(key)).getFirst(); }
+
+  /** Null where a key is absent. */
+  List<Buffer> getAll(List<Buffer> keys) {
+    List<KeyValue> known = keys.stream().map(cache::get).toList();
+    List<Buffer> unknown = new ArrayList<>();
+    for (int i = 0; i < keys.size(); i++) if (known.get(i) == null) unknown.add(keys.get(i));
+    Iterator<Buffer> read = unknown.isEmpty() ? Collections.emptyIterator() : read(unknown).iterator();
+    List<Buffer> values = new ArrayList<>(keys.size());
+    for (int i = 0; i < keys.size(); i++) {
+      values.add(known.get(i) == null ? read.next() : known.get(i).value());
+      if (known.get(i) == null) cache.put(keys.get(i), values.getLast());
+    }
+    return values;
+  }
+
+  private List<Buffer> read(List<Buffer> keys) {
+    if (isolation != Isolation.ONE_READ || confirmed) return await(open().getAll(keys));
+    List<Buffer> withVersion = new ArrayList<>(keys);
+    withVersion.add(SqlKeys.VERSION);
+    List<Buffer> values = waits.await(raw.getAll(withVersion));
+    expect(values.getLast());
+    return values;
+  }
+
+  /** Reads the key, and makes its other writers wait. */
+  Buffer lock(Buffer key) {
+    if (key.equals(lastLocked)) return get(key);
+    Buffer value = await(writable().lock(key));
+    lastLocked = key;
+    cache.put(key, value);
+    return value;
+  }
+
+  private RawTransaction writable() {
+    if (isolation != Isolation.SERIALIZABLE)
+      throw SqlState.READ_ONLY_SQL_TRANSACTION.error("cannot write in a read-only transaction");
+    return open();
+  }
+
+  /** @param value null deletes the key */
+  void put(Buffer key, Buffer value) {
+    waits.await(value == null ? writable().delete(key) : writable().put(key, value));
+    cache.put(key, value);
+  }
+
+  /** Writes a key that must be absent. Many such checks share a round trip, so the error may come as late as {@link #settle}. */
+  void insert(Buffer key, Buffer value, Supplier<RuntimeException> duplicate) {
+    KeyValue known = cache.get(key);
+    if (known == null) unchecked.add(new Unchecked(writable().get(key), duplicate));
+    else if (known.value() != null) throw duplicate.get();
+    put(key, value);
+    if (unchecked.size() >= UNCHECKED_MAX) settle();
+  }
+
+  /** Ends a statement: waits for all that it has left unchecked. */
+  public void settle() {
+    confirm();
+    for (Unchecked next; (next = unchecked.poll()) != null;) if (await(next.before) != null) throw next.duplicate.get();
+  }
+
+  long count(RawRange range) { return await(open().count(range)); }
+
+  public void savepoint(int number) {
+    confirm();
+    if (isolation == Isolation.SERIALIZABLE) waits.await(open().savepoint(Integer.toString(number)));
+  }
+
+  public void rollBackTo(int savepoint) {
+    cache.clear();
+    unchecked.clear();
+    if (isolation == Isolation.SERIALIZABLE) waits.await(open().rollbackTo(Integer.toString(savepoint)));
+  }
+
+  public void release(int savepoint) {
+    if (isolation == Isolation.SERIALIZABLE) waits.await(open().release(Integer.toString(savepoint)));
+  }
+
+  public void commit() {
+    settle();
+    if (open != null) waits.awaitToTheEnd(open.commit());
+  }
+
+  /** Does not wait, and does nothing after a commit. */
+  public void rollBack() {
+    if (open != null) open.rollback();
+  }
+}

@@ -1,0 +1,84 @@
+package io.vertikv.sql.store;
+
+import io.vertikv.client.tuple.Tuple;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * How a table lies in keys. A row is a tuple: field 0 is its row id if the table has no primary key, and each column has a field that
+ * no other column has ever had. So adding or dropping a column changes no row.
+ *
+ * @param building indexes that writers keep up to date and that readers do not use yet
+ * @param fields of the columns, in their order
+ * @param missing for each field, its value in a row that was written before the column was added
+ */
+public record TableLayout(IndexLayout rows, List<IndexLayout> indexes, List<IndexLayout> building, List<Integer> fields,
+    List<Object> missing) {
+  public static final int ROW_ID = 0;
+
+  public static TableLayout empty(long id) {
+    return new TableLayout(new IndexLayout(id, IndexLayout.Kind.ROWS, List.of()), List.of(), List.of(), List.of(),
+        Collections.singletonList(null));
+  }
+
+  public TableLayout withIndexes(IndexLayout newRows, List<IndexLayout> newIndexes) {
+    // An unfinished index holds keys of rows.
+    return new TableLayout(newRows, List.copyOf(newIndexes), newRows.equals(rows) ? building : List.of(), fields, missing);
+  }
+
+  public TableLayout withBuilding(List<IndexLayout> unfinished) {
+    return new TableLayout(rows, indexes, List.copyOf(unfinished), fields, missing);
+  }
+
+  public TableLayout withColumns(List<Integer> newFields, List<Object> newMissing) {
+    return new TableLayout(rows, indexes, List.of(), List.copyOf(newFields), newMissing);
+  }
+
+  /** The rows first. */
+  public List<IndexLayout> all() { return Stream.of(List.of(rows), indexes, building).flatMap(List::stream).toList(); }
+
+  Object[] decode(Buffer value) {
+    List<Object> stored = SqlKeys.fields(value);
+    Object[] row = new Object[missing.size()];
+    for (int i = 0; i < row.length; i++) row[i] = i < stored.size() ? stored.get(i) : missing.get(i);
+    return row;
+  }
+
+  /** Lists are nested tuples, as bytes. */
+  Buffer pack() {
+    return Tuple.of(pack(rows), packAll(indexes), packAll(building), Tuple.of(fields.toArray()).pack(),
+        Tuple.of(missing.toArray()).pack()).pack();
+  }
+
+  private static Buffer packAll(List<IndexLayout> indexes) {
+    return Tuple.of(indexes.stream().map(TableLayout::pack).toArray()).pack();
+  }
+
+  private static Buffer pack(IndexLayout index) {
+    Tuple packed = Tuple.of(index.id(), index.kind().name());
+    for (IndexLayout.Part part : index.parts()) packed = packed.with(part.field(), part.descending(), part.nullsLast());
+    return packed.pack();
+  }
+
+  static TableLayout unpack(Buffer packed) {
+    Tuple layout = Tuple.unpack(packed);
+    return new TableLayout(index(layout.getBytes(0)), indexes(layout.getBytes(1)), indexes(layout.getBytes(2)),
+        SqlKeys.fields(layout.getBytes(3)).stream().map(field -> ((Long) field).intValue()).toList(),
+        SqlKeys.fields(layout.getBytes(4)));
+  }
+
+  private static List<IndexLayout> indexes(Buffer packed) {
+    return SqlKeys.fields(packed).stream().map(each -> index(Buffer.buffer((byte[]) each))).toList();
+  }
+
+  private static IndexLayout index(Buffer packed) {
+    Tuple index = Tuple.unpack(packed);
+    List<IndexLayout.Part> parts = new ArrayList<>();
+    for (int i = 2; i < index.size(); i += 3)
+      parts.add(new IndexLayout.Part((int) index.getLong(i), index.getBoolean(i + 1), index.getBoolean(i + 2)));
+    return new IndexLayout(index.getLong(0), IndexLayout.Kind.valueOf(index.getString(1)), List.copyOf(parts));
+  }
+}

@@ -1,0 +1,89 @@
+package io.vertikv.sql.store;
+
+import io.vertikv.client.VertikvException;
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
+import io.vertx.core.Future;
+import io.vertx.core.Timer;
+import io.vertx.core.Vertx;
+import java.util.concurrent.locks.LockSupport;
+
+/** Where the thread of a connection waits, and how other threads stop its statement. */
+public final class Waits {
+  private final Vertx vertx;
+  private volatile Thread waiter;
+  private volatile SqlError stop;
+  private boolean forGood;
+  private volatile Runnable onStop = () -> {};
+
+  public Waits(Vertx vertx) { this.vertx = vertx; }
+
+  /** Any thread. The first reason counts, until {@link #resume}. */
+  public void stop(SqlError why) {
+    if (stop == null) stop = why;
+    onStop.run();
+    LockSupport.unpark(waiter);
+  }
+
+  /** @param action stops a computation; any thread runs it */
+  public void onStop(Runnable action) { onStop = action; }
+
+  /** As {@link #stop}, for all later statements too. */
+  public synchronized void stopForGood(SqlError why) {
+    forGood = true;
+    stop = why;
+    stop(why);
+  }
+
+  public synchronized void resume() {
+    if (!forGood) stop = null;
+  }
+
+  public void check() {
+    SqlError why = stop;
+    if (why != null) throw why;
+  }
+
+  public void sleep(long millis) {
+    Timer timer = vertx.timer(Math.max(1, millis));
+    try {
+      await(timer);
+    } finally {
+      timer.cancel();
+    }
+  }
+
+  /** @throws SqlError if the future fails, or the statement is stopped */
+  public <T> T await(Future<T> future) { return await(future, true); }
+
+  /** For a commit, whose outcome the client must learn. */
+  <T> T awaitToTheEnd(Future<T> future) { return await(future, false); }
+
+  private <T> T await(Future<T> future, boolean stoppable) {
+    Thread thread = Thread.currentThread();
+    waiter = thread;
+    if (!future.isComplete()) future.onComplete(_ -> LockSupport.unpark(thread));
+    while (!future.isComplete()) {
+      if (stoppable) check();
+      LockSupport.park();
+    }
+    if (future.succeeded()) return future.result();
+    if (future.cause() instanceof VertikvException failure) throw translate(failure, !stoppable);
+    throw new SqlError(SqlState.CONNECTION_FAILURE, "the connection is lost", future.cause());
+  }
+
+  private static SqlError translate(VertikvException failure, boolean commits) {
+    String text = failure.getMessage();
+    SqlState state = switch (failure.code()) {
+      case CONFLICT, TOO_OLD, TRY_AGAIN, BUSY -> SqlState.SERIALIZATION_FAILURE;
+      case UNKNOWN -> commits ? SqlState.STATEMENT_COMPLETION_UNKNOWN : SqlState.SERIALIZATION_FAILURE;
+      case DEADLOCK -> SqlState.DEADLOCK_DETECTED;
+      case LOCK_TIMEOUT -> SqlState.LOCK_NOT_AVAILABLE;
+      case NO_SERVER -> SqlState.CANNOT_CONNECT_NOW;
+      case NO_ROOM -> SqlState.DISK_FULL;
+      case NOT_AUTHENTICATED -> SqlState.INVALID_PASSWORD;
+      case WRONG_TYPE, ABORTED, ERROR -> text.startsWith("NOPERM") ? SqlState.INSUFFICIENT_PRIVILEGE : SqlState.SYSTEM_ERROR;
+    };
+    return new SqlError(state, state == SqlState.SERIALIZATION_FAILURE ? "could not serialize access: " + text : text, failure);
+  }
+}

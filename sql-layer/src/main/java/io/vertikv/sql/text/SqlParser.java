@@ -1,0 +1,146 @@
+package io.vertikv.sql.text;
+
+import io.vertikv.sql.error.SqlError;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Sorts statements into kinds, and parses those that the engine does not run. */
+public final class SqlParser {
+  private static final Set<String> OF_CODE_OR_FILES = Set.of("runscript", "script", "backup", "load", "do", "call",
+      "shutdown", "checkpoint");
+  private static final Set<String> NOT_SUPPORTED = Set.of("grant", "revoke", "listen", "notify", "unlisten", "declare",
+      "fetch", "move", "close", "prepare", "execute", "lock", "reindex", "cluster", "refresh", "reassign", "import");
+  private static final Set<String> ISOLATION_WORDS = Set.of("isolation", "level", "serializable", "repeatable", "read",
+      "committed", "uncommitted", "not", "deferrable", ",");
+
+  private SqlParser() {}
+
+  /** At least one statement. @throws SqlError if any is malformed or refused */
+  public static List<SqlStatement> parse(String text) {
+    List<SqlStatement> statements = new ArrayList<>();
+    for (List<SqlToken> tokens : Tokens.split(SqlLexer.tokens(text), ";"))
+      if (!tokens.isEmpty()) statements.add(statement(tokens));
+    return statements.isEmpty() ? List.of(new SqlStatement.Empty()) : statements;
+  }
+
+  private static SqlStatement statement(List<SqlToken> tokens) {
+    if (tokens.getFirst().isGroup()) return DataStatements.parse(tokens);
+    TokenReader in = new TokenReader(tokens);
+    String verb = in.next(first -> first.kind() == SqlToken.Kind.WORD).text();
+    return switch (verb) {
+      case "select", "with", "values", "table", "explain", "insert", "update", "delete", "merge" -> DataStatements.parse(tokens);
+      case "create", "alter", "drop", "comment" -> Definitions.parse(tokens);
+      case "vacuum", "analyze" -> new SqlStatement.Maintenance(verb.toUpperCase(Locale.ROOT));
+      default -> {
+        SqlStatement statement = ownStatement(verb, in);
+        in.expectEnd();
+        yield statement;
+      }
+    };
+  }
+
+  private static SqlStatement ownStatement(String verb, TokenReader in) {
+    return switch (verb) {
+      case "begin", "start" -> new SqlStatement.Begin(readOnly(skipNoise(in)));
+      case "commit", "end" -> {
+        skipNoise(in);
+        yield new SqlStatement.Commit();
+      }
+      case "rollback", "abort" -> skipNoise(in).skip("to") ? new SqlStatement.RollbackTo(savepoint(in)) : new SqlStatement.Rollback();
+      case "savepoint" -> new SqlStatement.Savepoint(in.name());
+      case "release" -> new SqlStatement.Release(savepoint(in));
+      case "set" -> set(in);
+      case "reset" -> new SqlStatement.SetSetting(in.skip("all") ? null : setting(in), null, false);
+      case "show" -> new SqlStatement.Show(setting(in));
+      case "deallocate" -> {
+        in.skip("prepare");
+        yield new SqlStatement.Deallocate(in.skip("all") ? null : in.name(), false);
+      }
+      case "discard" -> {
+        in.expect("all");
+        yield new SqlStatement.Deallocate(null, true);
+      }
+      case "truncate" -> truncate(in);
+      case "copy" -> copy(in);
+      default -> throw refusal(verb);
+    };
+  }
+
+  private static SqlError refusal(String verb) {
+    if (OF_CODE_OR_FILES.contains(verb)) return SqlError.forbidden(verb.toUpperCase(Locale.ROOT));
+    return NOT_SUPPORTED.contains(verb) ? SqlError.unsupported(verb.toUpperCase(Locale.ROOT)) : SqlLexer.syntaxErrorAt(verb);
+  }
+
+  private static TokenReader skipNoise(TokenReader in) {
+    if (!in.skip("work")) in.skip("transaction");
+    return in;
+  }
+
+  private static String savepoint(TokenReader in) {
+    in.skip("savepoint");
+    return in.name();
+  }
+
+  /** Reads the modes of a transaction. Any isolation level is accepted, because serializable satisfies all of them. */
+  private static Boolean readOnly(TokenReader in) {
+    Boolean readOnly = null;
+    while (!in.atEnd()) {
+      if (in.skip("read", "only")) readOnly = true;
+      else if (in.skip("read", "write")) readOnly = false;
+      else in.next(word -> word.isOneOf(ISOLATION_WORDS));
+    }
+    return readOnly;
+  }
+
+  private static String setting(TokenReader in) {
+    if (in.skip("time", "zone")) return "timezone";
+    if (in.skip("transaction", "isolation", "level")) return "transaction_isolation";
+    if (in.skip("schema")) return "search_path";
+    return in.qualifiedName().stream().map(SqlToken::text).collect(Collectors.joining());
+  }
+
+  private static SqlStatement set(TokenReader in) {
+    boolean local = in.skip("local");
+    in.skip("session");
+    boolean lasting = in.skip("characteristics", "as");
+    if (in.skip("transaction")) {
+      Boolean readOnly = readOnly(in);
+      String prefix = lasting ? "default_transaction_" : "transaction_";
+      return readOnly == null
+          ? new SqlStatement.SetSetting(prefix + "isolation", "serializable", !lasting)
+          : new SqlStatement.SetSetting(prefix + "read_only", readOnly ? "on" : "off", !lasting);
+    }
+    String name = setting(in);
+    if (!in.skip("=")) in.skip("to");
+    if (in.skip("default") || in.skip("local")) return new SqlStatement.SetSetting(name, null, local);
+    if (in.atEnd()) throw in.unexpected();
+    String value = in.rest().stream().map(token -> token.is(",") ? ", " : token.text()).collect(Collectors.joining());
+    return new SqlStatement.SetSetting(name, value, local);
+  }
+
+  private static SqlStatement truncate(TokenReader in) {
+    in.skip("table");
+    List<String> tables = new ArrayList<>();
+    do {
+      in.skip("only");
+      tables.add(Tokens.sql(in.qualifiedName()));
+    } while (in.skip(","));
+    boolean restarts = !in.skip("continue", "identity") && in.skip("restart", "identity");
+    return new SqlStatement.Truncate(tables, restarts, !in.skip("restrict") && in.skip("cascade"));
+  }
+
+  private static SqlStatement copy(TokenReader in) {
+    List<SqlToken> table = in.peek().isGroup() ? null : in.qualifiedName();
+    List<SqlToken> inner = in.peek().isGroup() ? in.next().inner() : Tokens.template("*");
+    SqlStatement.Data rows = DataStatements.parse(table == null ? inner : Tokens.template("select $1 from $2", inner, table));
+    boolean copiesIn = table != null && in.skip("from");
+    if (!copiesIn) in.expect("to");
+    if (in.peek().isString() || in.peek().is("program"))
+      throw SqlError.forbidden("COPY with a file or a program (psql's \\copy reads the client's files)");
+    in.expect(copiesIn ? "stdin" : "stdout");
+    return new SqlStatement.Copy(rows, copiesIn ? Tokens.sql(table) : null, CopyFormat.read(in));
+  }
+}

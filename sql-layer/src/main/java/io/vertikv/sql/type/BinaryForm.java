@@ -1,0 +1,151 @@
+package io.vertikv.sql.type;
+
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
+import io.vertx.core.buffer.Buffer;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+
+/** Values in the binary format of PostgreSQL's protocol. */
+public final class BinaryForm {
+  private static final LocalDateTime EPOCH = LocalDateTime.of(2000, 1, 1, 0, 0);
+  private static final int NANOS_PER_MICRO = 1_000;
+  private static final byte JSONB_VERSION = 1;
+  /** A numeric has digits of base 10,000. */
+  private static final int GROUP = 4;
+  private static final short NEGATIVE = 0x4000;
+
+  private BinaryForm() {}
+
+  /** @param value not null */
+  public static void write(ColumnType type, Object value, Buffer out) {
+    if (!type.array()) {
+      write(type.element(), value, out);
+      return;
+    }
+    List<?> elements = (List<?>) value;
+    out.appendInt(elements.isEmpty() ? 0 : 1).appendInt(elements.stream().anyMatch(Objects::isNull) ? 1 : 0)
+        .appendInt(type.element().oid());
+    if (!elements.isEmpty()) out.appendInt(elements.size()).appendInt(1);
+    for (Object element : elements) {
+      int start = out.appendInt(-1).length();
+      if (element != null) write(type.element(), element, out).setInt(start - Integer.BYTES, out.length() - start);
+    }
+  }
+
+  private static Buffer write(PgType type, Object value, Buffer out) {
+    return switch (type) {
+      case BOOL -> out.appendByte((byte) ((Boolean) value ? 1 : 0));
+      case BYTEA -> out.appendBytes((byte[]) value);
+      case INT2 -> out.appendShort(((Long) value).shortValue());
+      case INT4 -> out.appendInt(((Long) value).intValue());
+      case INT8 -> out.appendLong((Long) value);
+      case FLOAT4 -> out.appendFloat(((Double) value).floatValue());
+      case FLOAT8 -> out.appendDouble((Double) value);
+      case NUMERIC -> writeNumeric(TextForm.bounded((BigDecimal) value), out);
+      case TEXT, VARCHAR, BPCHAR, NAME, JSON -> out.appendString((String) value);
+      case JSONB -> out.appendByte(JSONB_VERSION).appendString((String) value);
+      case DATE -> out.appendInt(Math.toIntExact(ChronoUnit.DAYS.between(EPOCH.toLocalDate(), (LocalDate) value)));
+      case TIME -> out.appendLong(((LocalTime) value).toNanoOfDay() / NANOS_PER_MICRO);
+      case TIMESTAMP -> out.appendLong(ChronoUnit.MICROS.between(EPOCH, (LocalDateTime) value));
+      case TIMESTAMPTZ -> out.appendLong(ChronoUnit.MICROS.between(EPOCH.atOffset(ZoneOffset.UTC), (OffsetDateTime) value));
+      case UUID -> out.appendLong(((UUID) value).getMostSignificantBits()).appendLong(((UUID) value).getLeastSignificantBits());
+    };
+  }
+
+  private static Buffer writeNumeric(BigDecimal number, Buffer out) {
+    int scale = Math.max(0, number.scale());
+    int fractionGroups = Math.ceilDiv(scale, GROUP);
+    String digits = number.signum() == 0 ? "" : number.abs().setScale(fractionGroups * GROUP).unscaledValue().toString();
+    int groups = Math.ceilDiv(digits.length(), GROUP);
+    if (scale > Short.MAX_VALUE || groups > Short.MAX_VALUE)
+      throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("value overflows numeric format");
+    out.appendShort((short) groups).appendShort((short) (groups == 0 ? 0 : groups - fractionGroups - 1))
+        .appendShort(number.signum() < 0 ? NEGATIVE : 0).appendShort((short) scale);
+    for (int end = digits.length() - (groups - 1) * GROUP; end <= digits.length(); end += GROUP)
+      out.appendShort((short) Integer.parseInt(digits, Math.max(0, end - GROUP), end, 10));
+    return out;
+  }
+
+  public static Object read(ColumnType type, byte[] bytes) {
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    try {
+      Object value = type.array() ? readArray(type.element(), in) : read(type.element(), in);
+      if (in.hasRemaining()) throw new BufferUnderflowException();
+      return value;
+    } catch (BufferUnderflowException | DateTimeException malformed) {
+      throw new SqlError(SqlState.INVALID_BINARY_REPRESENTATION, "incorrect binary data format for type " + type.sqlName(),
+          malformed);
+    }
+  }
+
+  private static List<Object> readArray(PgType type, ByteBuffer in) {
+    int dimensions = in.getInt();
+    if (dimensions != 0 && dimensions != 1) throw SqlError.unsupported("an array of several dimensions");
+    // Skips the flag for nulls, the type, and below the lower bound.
+    in.getLong();
+    int count = dimensions == 0 ? 0 : (int) (in.getLong() >> Integer.SIZE);
+    List<Object> elements = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      int length = in.getInt();
+      elements.add(length == -1 ? null : read(type.single(), take(in, length)));
+    }
+    return elements;
+  }
+
+  private static byte[] take(ByteBuffer in, int length) {
+    if (length < 0 || length > in.remaining()) throw new BufferUnderflowException();
+    byte[] bytes = new byte[length];
+    in.get(bytes);
+    return bytes;
+  }
+
+  private static Object read(PgType type, ByteBuffer in) {
+    return switch (type) {
+      case BOOL -> in.get() != 0;
+      case BYTEA -> take(in, in.remaining());
+      case INT2 -> Long.valueOf(in.getShort());
+      case INT4 -> Long.valueOf(in.getInt());
+      case INT8 -> Long.valueOf(in.getLong());
+      case FLOAT4 -> Double.valueOf(in.getFloat());
+      case FLOAT8 -> Double.valueOf(in.getDouble());
+      case NUMERIC -> readNumeric(in);
+      case TEXT, VARCHAR, BPCHAR, NAME, JSON -> TextForm.utf8(take(in, in.remaining()));
+      case JSONB -> {
+        if (in.get() != JSONB_VERSION) throw new BufferUnderflowException();
+        yield read(PgType.JSON, in);
+      }
+      case DATE -> EPOCH.toLocalDate().plusDays(in.getInt());
+      case TIME -> LocalTime.ofNanoOfDay(in.getLong() * NANOS_PER_MICRO);
+      case TIMESTAMP -> EPOCH.plus(in.getLong(), ChronoUnit.MICROS);
+      case TIMESTAMPTZ -> EPOCH.plus(in.getLong(), ChronoUnit.MICROS).atOffset(ZoneOffset.UTC);
+      case UUID -> new UUID(in.getLong(), in.getLong());
+    };
+  }
+
+  private static BigDecimal readNumeric(ByteBuffer in) {
+    int groups = in.getShort();
+    int weight = in.getShort();
+    short sign = in.getShort();
+    int scale = Short.toUnsignedInt(in.getShort());
+    if (sign != 0 && sign != NEGATIVE) throw SqlError.unsupported("a numeric that is not finite");
+    BigInteger base = BigInteger.TEN.pow(GROUP);
+    BigInteger digits = BigInteger.ZERO;
+    for (int i = 0; i < groups; i++) digits = digits.multiply(base).add(BigInteger.valueOf(in.getShort()));
+    return new BigDecimal(sign == 0 ? digits : digits.negate(), (groups - weight - 1) * GROUP).setScale(scale, RoundingMode.DOWN);
+  }
+}

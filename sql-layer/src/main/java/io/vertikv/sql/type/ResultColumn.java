@@ -1,0 +1,3 @@
+package io.vertikv.sql.type;
+
+public record ResultColumn(String name, ColumnType type) {}

@@ -1,0 +1,138 @@
+package io.vertikv.tools;
+
+import io.vertikv.client.VertikvClient;
+import io.vertikv.client.tcp.TcpOptions;
+import io.vertikv.server.node.Ports;
+import io.vertikv.server.node.StartRefused;
+import io.vertikv.server.shell.ExitCode;
+import io.vertikv.sql.pg.SqlOptions;
+import io.vertikv.sql.pg.SqlServer;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.net.ServerSSLOptions;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/** {@code vertikv sql-server}: the SQL layer in a process of its own. */
+@Command(name = "sql-server", sortOptions = false, header = "Serve SQL for a cluster, in a process without data.",
+    description = "Clients log in as users of the cluster. Any number of these servers may run.")
+final class SqlServerCommand implements Callable<Integer> {
+  private static final int PORT_MAX = 65_535;
+
+  static final class OwnCertificate {
+    @Option(names = "--tls-cert-file", required = true, paramLabel = "FILE",
+        description = "Certificate for SQL clients, as PEM. They must then use TLS.")
+    private Path certificate;
+    @Option(names = "--tls-key-file", required = true, paramLabel = "FILE", description = "Its private key.")
+    private Path key;
+  }
+
+  static final class ClientCertificate {
+    @Option(names = "--cert", required = true, paramLabel = "FILE", description = "Certificate for nodes that ask for one.")
+    private Path certificate;
+    @Option(names = "--key", required = true, paramLabel = "FILE", description = "Its private key.")
+    private Path key;
+  }
+
+  @CommandLine.Spec
+  private CommandSpec spec;
+  @Option(names = "--nodes", required = true, split = ",", paramLabel = "HOST:PORT", description = "Redis ports of some nodes.")
+  private List<String> nodes;
+  @Option(names = {"--port", "--sql-port"}, defaultValue = "5432",
+      description = "Port for PostgreSQL clients, by default ${DEFAULT-VALUE}. 0: any free one.")
+  private int port;
+  @Option(names = "--bind", paramLabel = "HOST", defaultValue = "127.0.0.1",
+      description = "Address to listen on, by default ${DEFAULT-VALUE}.")
+  private String bind;
+  @Option(names = "--connections-max", paramLabel = "N", defaultValue = "" + SqlOptions.CONNECTIONS_MAX,
+      description = "Connections at once, by default ${DEFAULT-VALUE}.")
+  private int connectionsMax;
+  @Option(names = "--statement-timeout", paramLabel = "SECONDS", defaultValue = "" + SqlOptions.STATEMENT_SECONDS_MAX,
+      description = "A statement is stopped after this time, by default ${DEFAULT-VALUE}.")
+  private int statementSeconds;
+  @ArgGroup(exclusive = false)
+  private OwnCertificate own;
+  @Option(names = "--tls", description = "Connect to the nodes over TLS. --cacert and --cert imply it.")
+  private boolean tls;
+  @Option(names = "--cacert", paramLabel = "FILE", description = "CA certificates that verify the nodes; by default Java's trust store.")
+  private Path authorities;
+  @ArgGroup(exclusive = false)
+  private ClientCertificate forNodes;
+  @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
+  private boolean help;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    if (port < 0 || port > PORT_MAX) throw refused("--port = " + port + ": must be from 0 to " + PORT_MAX);
+    if (connectionsMax < 1 || statementSeconds < 1) throw refused("--connections-max and --statement-timeout must be at least 1");
+    TcpOptions cluster = cluster();
+    Vertx vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true)
+        .setEventLoopPoolSize(Runtime.getRuntime().availableProcessors()));
+    ServerSSLOptions certificate = own == null ? null : new ServerSSLOptions().setKeyCertOptions(identity(vertx, own.certificate, own.key));
+    TcpOptions secured = cluster.withNet(towardsNodes(vertx, cluster.net()));
+    SqlOptions options = new SqlOptions(bind, port, connectionsMax, TimeUnit.SECONDS.toMillis(statementSeconds),
+        Runtime.getRuntime().maxMemory() / SqlOptions.HEAP_PARTS, own == null ? null : () -> certificate, own != null);
+    SqlServer server = new SqlServer(options, user -> VertikvClient.connect(vertx, secured, user), new SecureRandom());
+    String deployment = Ports.explain(vertx.deployVerticle(server), "port", bind, port).await();
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+      vertx.undeploy(deployment).await();
+      Runtime.getRuntime().halt(ExitCode.OK);
+    }));
+    PrintWriter out = spec.commandLine().getOut();
+    out.println("SQL on " + Ports.reachable(bind, server.port()) + ", for the cluster at " + String.join(", ", nodes));
+    out.flush();
+    // Only a signal ends it.
+    new CountDownLatch(1).await();
+    return ExitCode.OK;
+  }
+
+  private CommandLine.ParameterException refused(String why) { return new CommandLine.ParameterException(spec.commandLine(), why); }
+
+  private TcpOptions cluster() {
+    try {
+      return TcpOptions.of(nodes.toArray(String[]::new));
+    } catch (IllegalArgumentException malformed) {
+      throw refused("--nodes: " + malformed.getMessage());
+    }
+  }
+
+  private NetClientOptions towardsNodes(Vertx vertx, NetClientOptions net) {
+    if (authorities != null) net.setTrustOptions(new PemTrustOptions().addCertValue(read(authorities)));
+    if (forNodes != null) net.setKeyCertOptions(identity(vertx, forNodes.certificate, forNodes.key));
+    return net.setSsl(tls || authorities != null || forNodes != null);
+  }
+
+  private static PemKeyCertOptions identity(Vertx vertx, Path certificate, Path key) {
+    PemKeyCertOptions identity = new PemKeyCertOptions().setCertValue(read(certificate)).setKeyValue(read(key));
+    try {
+      identity.getKeyManagerFactory(vertx);
+      return identity;
+    } catch (Exception unusable) {
+      throw new StartRefused(certificate + " and " + key + " are not a certificate with its key: " + unusable.getMessage(), unusable);
+    }
+  }
+
+  private static Buffer read(Path file) {
+    try {
+      return Buffer.buffer(Files.readAllBytes(file));
+    } catch (IOException unreadable) {
+      throw new StartRefused(file + " cannot be read: " + unreadable, unreadable);
+    }
+  }
+}
