@@ -31,6 +31,7 @@ import io.vertikv.proof.pushdown.PushDownCommand;
 import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.proof.scale.ScaleCommand;
 import io.vertikv.proof.sim.SimCommand;
+import io.vertikv.proof.sql.PgbenchCommand;
 import io.vertikv.server.NodeAssembly;
 import io.vertikv.tools.Main;
 import java.util.ArrayList;
@@ -68,7 +69,7 @@ public final class ProofMain {
         new MoveTestCommand(),
         new BackupTestCommand(), new KubernetesCommand(),
         new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand(),
-        new PushDownCommand());
+        new PushDownCommand(), new PgbenchCommand());
   }
 
   private static String alias(String trial) {

@@ -2,6 +2,7 @@ package io.vertikv.proof.programs;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A small program that uses a library and checks the results. Its arguments are a name for its keys and the servers'
@@ -14,8 +15,11 @@ import java.util.List;
  */
 record LibraryProgram(String name, String source, List<String> interpreter, List<String> manifests,
     List<String> installer) {
-  static final List<LibraryProgram> ALL = List.of(node("bullmq", "bullmq.mjs"), sidekiq(), redisson(),
-      node("rate-limiter-flexible", "rate-limiter.mjs"));
+  static final List<LibraryProgram> OF_REDIS = List.of(node("bullmq", "bullmq.mjs"), sidekiq(),
+      java("redisson", "Locks.java.txt"), node("rate-limiter-flexible", "rate-limiter.mjs"));
+  static final List<LibraryProgram> OF_SQL = List.of(new LibraryProgram("psql", "psql.sh", List.of("sh"), List.of(), List.of()),
+      node("pg", "pg.mjs"), java("hibernate", "Shop.java.txt"));
+  static final List<LibraryProgram> ALL = Stream.concat(OF_REDIS.stream(), OF_SQL.stream()).toList();
 
   private static LibraryProgram node(String name, String source) {
     return new LibraryProgram(name, source, List.of("node"), List.of("package.json", "package-lock.json"),
@@ -26,10 +30,10 @@ record LibraryProgram(String name, String source, List<String> interpreter, List
     return new LibraryProgram("sidekiq", "sidekiq-jobs.rb", List.of("ruby"), List.of(), List.of());
   }
 
-  private static LibraryProgram redisson() {
+  private static LibraryProgram java(String name, String source) {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String copy = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
-    return new LibraryProgram("redisson", "Locks.java.txt", List.of(java, "-XX:TieredStopAtLevel=1", "-cp", "lib/*"),
+    return new LibraryProgram(name, source, List.of(java, "-XX:TieredStopAtLevel=1", "-cp", "lib/*"),
         List.of("pom.xml"), List.of("mvn", "-B", "-q", copy, "-DoutputDirectory=lib"));
   }
 }

@@ -15,38 +15,41 @@ import picocli.CommandLine.Option;
 
 /** {@code vertikv trial programs}. */
 @Command(name = "programs",
-    header = "Run BullMQ, Sidekiq, Redisson and rate-limiter-flexible on three nodes with eight regions.",
-    description = "Needs node, npm, mvn, ruby and sidekiq on the PATH. Installs the other libraries into ~/.cache/vertikv/programs. Fails if a result is wrong or a program is missing.")
+    header = "Run BullMQ, Sidekiq, Redisson, rate-limiter-flexible, psql, pg and Hibernate on three nodes.",
+    description = "Needs node, npm, mvn, ruby, sidekiq and psql on the PATH. Installs the other libraries into ~/.cache/vertikv/programs. Fails if a result is wrong or a program is missing.")
 public final class ProgramsCommand extends TrialCommand {
   private static final int NODES = 3;
   private static final int REGIONS = 8;
 
   @Option(names = "--only", paramLabel = "NAME", split = ",",
-      description = "Some of: bullmq, sidekiq, redisson, rate-limiter-flexible. Default: all.")
+      description = "Some of: bullmq, sidekiq, redisson, rate-limiter-flexible, psql, pg, hibernate. Default: all.")
   private List<String> only;
 
   @Option(names = "--redis", paramLabel = "HOST:PORT",
-      description = "Use this server instead of starting nodes. The programs leave keys there.")
+      description = "Use this server instead of starting nodes, for the programs of Redis. They leave keys there.")
   private String redis;
 
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     check(redis == null || redis.matches(".+:[0-9]{1,5}"), "--redis = " + redis + ": must be host:port");
-    List<LibraryProgram> programs = only == null ? LibraryProgram.ALL : only.stream().map(this::named).toList();
+    List<LibraryProgram> possible = redis == null ? LibraryProgram.ALL : LibraryProgram.OF_REDIS;
+    List<LibraryProgram> programs = only == null ? possible : only.stream().map(this::named).toList();
     check(!programs.isEmpty(), "--only: must name a program");
+    check(possible.containsAll(programs), "--redis: the programs of SQL need nodes of their own");
     return ScratchFolder.use("vertikv-programs", out, folder -> run(programs, folder, out));
   }
 
   private boolean run(List<LibraryProgram> programs, Path folder, PrintWriter out)
       throws IOException, InterruptedException {
     ProgramsTrial trial = new ProgramsTrial(cache(), folder, out);
-    if (redis != null) return trial.run(programs, List.of(redis));
+    if (redis != null) return trial.run(programs, List.of(redis), List.of());
     try (ChaosCluster cluster = ChaosCluster.of(NODES, Main.class, folder, List.of("--sync", "always"))) {
+      List<String> sql = cluster.serveSql().stream().map(port -> "127.0.0.1:" + port).toList();
       cluster.start();
       EvenSplit.into(REGIONS, cluster, NODES);
       out.println(NODES + " nodes serve " + REGIONS + " regions");
       out.flush();
-      return trial.run(programs, cluster.nodes().stream().map(node -> "127.0.0.1:" + node.redisPort()).toList());
+      return trial.run(programs, cluster.nodes().stream().map(node -> "127.0.0.1:" + node.redisPort()).toList(), sql);
     } catch (ChaosFailed failed) {
       out.println("FAILED: " + failed.getMessage());
       return false;

@@ -31,7 +31,7 @@ public final class H2Session implements AutoCloseable {
   private static final int PLANS_MAX = 64;
   private static final int KEPT_SQL_LENGTH_MAX = 4_096;
 
-  private record PlanKey(String sql, List<ColumnType> declared) {}
+  private record PlanKey(String sql, List<ColumnType> declared, List<String> names) {}
 
   private record Plan(PlanKey key, CommandContainer command, Description description, boolean isKept) {}
 
@@ -80,7 +80,7 @@ public final class H2Session implements AutoCloseable {
   }
 
   private Plan plan(SqlStatement.Data statement, List<ColumnType> declared) {
-    PlanKey key = new PlanKey(Tokens.sql(statement.tokens()), declared);
+    PlanKey key = new PlanKey(Tokens.sql(statement.tokens()), declared, statement.names());
     Plan kept = plans.remove(key);
     if (kept != null) return kept;
     List<ColumnType> types = ParameterTypes.infer(session, statement, declared);
@@ -90,13 +90,15 @@ public final class H2Session implements AutoCloseable {
     // H2 keeps results of subqueries and views in the plan, and cannot know when other processes change a table.
     boolean isKept = !types.isEmpty() && statement.flat() && statement.upsert() == null && sql.length() <= KEPT_SQL_LENGTH_MAX
         && !prepared.needRecompile() && command.getDependencies().stream().noneMatch(used -> used instanceof Table && !(used instanceof StoredTable));
-    return new Plan(key, command, new Description(types, command.isQuery() ? columns(command.queryMeta()) : null), isKept);
+    return new Plan(key, command, new Description(types, command.isQuery() ? columns(command.queryMeta(), statement.names()) : null), isKept);
   }
 
-  private static List<ResultColumn> columns(ResultInterface result) {
+  private static List<ResultColumn> columns(ResultInterface result, List<String> names) {
     List<ResultColumn> columns = new ArrayList<>();
-    for (int i = 0; i < result.getVisibleColumnCount(); i++)
-      columns.add(new ResultColumn(result.getAlias(i), H2Values.typeOf(result.getColumnType(i))));
+    for (int i = 0; i < result.getVisibleColumnCount(); i++) {
+      String name = names.size() == result.getVisibleColumnCount() && !names.get(i).isEmpty() ? names.get(i) : result.getAlias(i);
+      columns.add(new ResultColumn(name, H2Values.typeOf(result.getColumnType(i))));
+    }
     return columns;
   }
 

@@ -24,10 +24,10 @@ final class DataStatements {
     });
     int selects = Tokens.count(tokens, token -> token.is("select") || token.is("table") || token.is("with"));
     SqlToken first = Tokens.at(tokens, 0);
-    if (first.isOneOf(CHANGES)) return change(tokens, parameters[0], selects == 0);
+    if (first.isOneOf(CHANGES)) return change(tokens, parameters[0], selects == 0, ColumnNames.of(written));
     boolean locks = Tokens.find(tokens, 0, "for", "update") < tokens.size();
     return new SqlStatement.Data(first.is("explain") ? "EXPLAIN" : "SELECT", tokens, tokens, parameters[0], null, locks,
-        first.is("select") && selects == 1, constantAfter(tokens, "limit") + constantAfter(tokens, "offset"), null);
+        first.is("select") && selects == 1, constantAfter(tokens, "limit") + constantAfter(tokens, "offset"), null, ColumnNames.of(written));
   }
 
   private static int constantAfter(List<SqlToken> tokens, String word) {
@@ -35,7 +35,7 @@ final class DataStatements {
     return next.kind() == SqlToken.Kind.NUMBER && SMALL_NUMBER.matcher(next.text()).matches() ? Integer.parseInt(next.text()) : 0;
   }
 
-  private static SqlStatement.Data change(List<SqlToken> tokens, int parameters, boolean flat) {
+  private static SqlStatement.Data change(List<SqlToken> tokens, int parameters, boolean flat, List<String> names) {
     int returning = Tokens.find(tokens, 0, "returning");
     List<SqlToken> body = tokens.subList(0, returning);
     TokenReader in = new TokenReader(body);
@@ -58,7 +58,7 @@ final class DataStatements {
       whole = Tokens.template("select $1 from " + (verb.equals("delete") ? "old" : "final") + " table ($2) as $3",
           tokens.subList(returning + 1, tokens.size()), body, alias);
     return new SqlStatement.Data(verb.equals("insert") ? "INSERT 0" : verb.toUpperCase(Locale.ROOT), whole, body, parameters,
-        table.getLast().text(), false, flat, 0, upsert);
+        table.getLast().text(), false, flat, 0, upsert, names);
   }
 
   private static SqlStatement.Upsert upsert(TokenReader in, List<SqlToken> table, List<SqlToken> alias, int parameters) {

@@ -65,6 +65,7 @@ final class Dialect {
     SqlToken token = peek(0);
     if (token.isName() && peek(1).isGroup()) checkCall(token, peek(1).inner());
     if (token.is("::")) cast();
+    else if (token.kind() == SqlToken.Kind.SYMBOL && token.text().contains("~~")) like(token.text());
     else if (token.is("&")) bitAnd();
     else if (token.kind() == SqlToken.Kind.BRACKETS) subscript(token);
     else if (token.kind() != SqlToken.Kind.WORD) keep();
@@ -192,6 +193,10 @@ final class Dialect {
 
   private static List<SqlToken> bytes(String literal) {
     return Tokens.template("x'" + HexFormat.of().formatHex((byte[]) TextForm.read(PgType.BYTEA.single(), literal, null)) + "'");
+  }
+
+  private void like(String symbol) {
+    replace(1, Tokens.template((symbol.startsWith("!") ? "not " : "") + (symbol.endsWith("*") ? "ilike" : "like")));
   }
 
   private void bitAnd() {

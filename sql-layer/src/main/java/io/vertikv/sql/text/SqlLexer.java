@@ -15,7 +15,8 @@ final class SqlLexer {
   static final int NESTING_MAX = 200;
   private static final int PARAMETERS_MAX = 65_535;
   private static final int NUMBER_LENGTH_MAX = 100_000;
-  private static final List<String> LONG_SYMBOLS = List.of("!~*", "::", "<=", ">=", "<>", "!=", "||", "!~", "~*");
+  /** The longest first. */
+  private static final List<String> LONG_SYMBOLS = List.of("!~~*", "!~~", "~~*", "!~*", "~~", "::", "<=", ">=", "<>", "!=", "||", "!~", "~*");
   private static final String SYMBOLS = "+-*/%=<>~&,.;:";
   private static final String OTHER_OPERATORS = "@#^?|!";
   private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$([\\p{L}_][\\p{L}\\w]*)?\\$");

@@ -56,9 +56,10 @@ public sealed interface SqlStatement {
    * @param flat it has no subquery
    * @param rowsWanted by a constant LIMIT; 0: not known
    * @param upsert null without ON CONFLICT
+   * @param names see {@link ColumnNames#of}
    */
   record Data(String verb, List<SqlToken> tokens, List<SqlToken> body, int parameters, String target, boolean locks,
-      boolean flat, int rowsWanted, Upsert upsert) implements SqlStatement {}
+      boolean flat, int rowsWanted, Upsert upsert, List<String> names) implements SqlStatement {}
 
   /**
    * ON CONFLICT. Without columns and a constraint, it is about all unique indexes.

@@ -56,6 +56,13 @@ public final class ChaosCluster implements AutoCloseable {
     nodes.get(node).on(SmallDisk.mount(nodes.get(node).data()));
   }
 
+  /** Gives each node a SQL port, and returns these in the order of the nodes. Before {@link #start}. */
+  public List<Integer> serveSql() throws IOException {
+    List<Integer> ports = ChaosPorts.free(nodes.size()).stream().map(ChaosPorts::admin).toList();
+    for (ChaosNode node : nodes) node.configure("--sql-port", ports.get(node.index()).toString());
+    return ports;
+  }
+
   /** Starts all and waits until they serve and have a leader. */
   public void start() throws IOException, InterruptedException {
     startFounders();

@@ -1,0 +1,2 @@
+/** SQL beside PostgreSQL. */
+package io.vertikv.proof.sql;

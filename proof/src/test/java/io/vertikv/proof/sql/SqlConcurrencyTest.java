@@ -1,0 +1,172 @@
+package io.vertikv.proof.sql;
+
+import static io.vertikv.proof.sql.SqlNode.ask;
+import static io.vertikv.proof.sql.SqlNode.inBackground;
+import static io.vertikv.proof.sql.SqlNode.run;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.vertikv.client.RawRange;
+import io.vertikv.client.VertikvClient;
+import io.vertikv.client.tcp.TcpOptions;
+import io.vertikv.client.tuple.Tuple;
+import io.vertikv.sql.pg.SqlOptions;
+import io.vertikv.sql.pg.SqlServer;
+import io.vertx.core.Vertx;
+import java.security.SecureRandom;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Two SQL servers on one store: the node's own, and one that reaches it over TCP. */
+@Timeout(120)
+class SqlConcurrencyTest {
+  private static final int WRITERS = 4;
+
+  private final SqlNode node = new SqlNode();
+  private int secondPort;
+  private Connection here;
+  private Connection there;
+
+  @BeforeEach
+  void connect() throws SQLException {
+    Vertx vertx = node.node().vertx();
+    SqlServer second = new SqlServer(new SqlOptions("127.0.0.1", 0, 20, 60_000, 1 << 28, null, false),
+        user -> VertikvClient.connect(vertx, TcpOptions.of("127.0.0.1:" + node.node().port()), user), new SecureRandom());
+    vertx.deployVerticle(second).await();
+    secondPort = second.port();
+    here = node.connect();
+    there = SqlNode.connect(secondPort, "");
+    run(here, "create table t (id int primary key, v int)", "insert into t values (1, 0), (2, 0)");
+  }
+
+  @AfterEach
+  void close() throws SQLException {
+    there.close();
+    node.close();
+  }
+
+  @Test
+  void aChangeOfTheSchemaShowsAtOnceAtTheOtherServer() throws SQLException {
+    try (PreparedStatement all = there.prepareStatement("select * from t where id = ?")) {
+      all.setInt(1, 1);
+      // From its fifth run on, the driver uses a named statement and remembers its columns.
+      for (int i = 0; i < 7; i++) assertEquals(List.of("1|0"), SqlNode.lines(all.executeQuery()));
+      run(here, "alter table t add column w text default 'new'");
+      assertEquals(List.of("1|0|new"), SqlNode.lines(all.executeQuery()));
+    }
+    run(there, "create view sums as select sum(v) as total from t");
+    assertEquals("0", ask(here, "select total from sums"));
+    run(there, "update t set v = 4");
+    assertEquals("8", ask(here, "select total from sums"));
+    run(here, "drop table t cascade");
+    assertEquals("ERROR 42P01", ask(there, "insert into t values (3, 0)"));
+  }
+
+  @Test
+  void aWriterWithTheOldCatalogCannotCommit() throws SQLException {
+    run(there, "begin", "insert into t values (3, 7)");
+    run(here, "create index on t (v)");
+    assertEquals("ERROR 40001", ask(there, "commit"));
+    assertEquals("0", ask(there, "select count(*) from t where v = 7"));
+  }
+
+  @Test
+  void writeSkewAndPhantomsAreConflicts() throws SQLException {
+    for (Connection each : List.of(here, there)) run(each, "begin", "select count(*) from t where v = 1");
+    run(here, "insert into t values (3, 1)");
+    run(there, "insert into t values (4, 1)");
+    run(here, "commit");
+    assertEquals("ERROR 40001", ask(there, "commit"));
+  }
+
+  @Test
+  void aReadOnlyBlockSeesOneMoment() throws SQLException {
+    run(there, "begin read only", "select v from t where id = 1");
+    run(here, "update t set v = 1", "alter table t drop column v");
+    assertEquals("0", ask(there, "select v from t where id = 2"));
+    assertEquals("OK 0", ask(there, "commit"));
+  }
+
+  @Test
+  void anUpdateWaitsForALockAndSeesItsResult() throws Exception {
+    run(here, "begin", "select * from t where v = 0 for update");
+    FutureTask<String> rival = inBackground(() -> ask(there, "update t set v = v * 10 where id = 2 returning v"));
+    assertThrows(TimeoutException.class, () -> rival.get(300, TimeUnit.MILLISECONDS));
+    run(here, "update t set v = 5 where id = 2", "commit");
+    assertEquals("50", rival.get());
+  }
+
+  @Test
+  void singleStatementsAreTriedAgainAndSerialsDiffer() throws Exception {
+    run(here, "create table log (id serial primary key)");
+    for (FutureTask<Void> writer : writers((sql, _, round) -> {
+      run(sql, "update t set v = v + 1", "insert into t values (3, 1) on conflict (id) do update set v = t.v", "insert into log default values");
+      return round < 24;
+    })) writer.get();
+    assertEquals("100\n100", ask(there, "select v from t where id < 3"));
+    assertEquals("100", ask(there, "select count(distinct id) from log"));
+  }
+
+  @Test
+  void keysAndIndexesAreBuiltOnATableInUse() throws Exception {
+    run(here, "create table busy (id int not null, code int, v int)", "insert into busy select g, g, 0 from generate_series(1, 1500) g");
+    AtomicBoolean building = new AtomicBoolean(true);
+    List<FutureTask<Void>> writers = writers((sql, writer, round) -> {
+      int id = 10_000 * (writer + 1) + round;
+      run(sql, "insert into busy values (%d, %d, 0)".formatted(id, id));
+      // Until the primary key exists, these would read the whole table.
+      if (ask(sql, "select count(*) from pg_indexes where tablename = 'busy'").equals("0")) return true;
+      run(sql, "update busy set code = -code, v = v + 1 where id = " + (1 + round * 7 % 1500), "delete from busy where id = " + (id - 3));
+      return building.get();
+    });
+    run(there, "alter table busy add primary key (id)", "create unique index on busy (code)", "create index on busy (v desc)");
+    building.set(false);
+    for (FutureTask<Void> writer : writers) writer.get();
+
+    String scanned = ask(here, "select id, code, v from busy order by id + 0");
+    assertNotEquals("0", ask(here, "select count(*) from busy where v > 0"));
+    assertEquals(scanned, ask(here, "select id, code, v from busy where code > -999999 order by id + 0"));
+    assertEquals(scanned, ask(here, "select id, code, v from busy where v >= 0 order by id + 0"));
+    assertEquals(2 + 3 * scanned.lines().count(), storedEntries());
+  }
+
+  @Test
+  void failedBuildsAndDroppedTablesLeaveNoKeys() throws SQLException {
+    assertEquals("ERROR 23505", ask(here, "create unique index on t (v)"));
+    run(here, "insert into t values (3, 0)");
+    assertEquals(3, storedEntries());
+    run(there, "create index on t (v)", "truncate t", "insert into t values (1, 1)", "drop table t");
+    assertEquals(0, storedEntries());
+  }
+
+  /** Rows and index entries. */
+  private long storedEntries() {
+    return node.store().count(new RawRange(Tuple.of("sql", 0).pack(), Tuple.of("sql").packEnd()));
+  }
+
+  private interface Round {
+    /** False ends the writer. */
+    boolean run(Connection sql, int writer, int round) throws SQLException;
+  }
+
+  private List<FutureTask<Void>> writers(Round work) {
+    return IntStream.range(0, WRITERS).mapToObj(writer -> SqlNode.<Void>inBackground(() -> {
+      try (Connection sql = SqlNode.connect(writer % 2 == 0 ? node.port() : secondPort, "")) {
+        for (int round = 0; work.run(sql, writer, round);) round++;
+      }
+      return null;
+    })).toList();
+  }
+}

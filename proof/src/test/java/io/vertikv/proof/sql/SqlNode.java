@@ -1,0 +1,102 @@
+package io.vertikv.proof.sql;
+
+import io.vertikv.client.BlockingClient;
+import io.vertikv.client.VertikvClient;
+import io.vertikv.embedded.Vertikv;
+import io.vertikv.embedded.VertikvOptions;
+import io.vertikv.proof.run.ChaosPorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+
+/** A node with SQL in this process, and JDBC connections to it. */
+final class SqlNode implements AutoCloseable {
+  private final Vertikv node;
+  private final int port;
+  private final List<Connection> connections = new CopyOnWriteArrayList<>();
+
+  /** @param settings names and values by turns */
+  SqlNode(String... settings) {
+    port = freePort();
+    VertikvOptions options = VertikvOptions.defaults().withEventBus().with("sql-port", Integer.toString(port));
+    for (int i = 0; i < settings.length; i += 2) options = options.with(settings[i], settings[i + 1]);
+    node = Vertikv.start(options);
+  }
+
+  static int freePort() {
+    try {
+      return ChaosPorts.free(1).getFirst().admin();
+    } catch (IOException none) {
+      throw new UncheckedIOException(none);
+    }
+  }
+
+  int port() { return port; }
+
+  Vertikv node() { return node; }
+
+  BlockingClient store() { return VertikvClient.create(node.vertx()).blocking(); }
+
+  Connection connect() throws SQLException { return connect(""); }
+
+  /** It is closed with the node. @param options of the URL, each after an ampersand */
+  Connection connect(String options) throws SQLException {
+    Connection connection = connect(port, options);
+    connections.add(connection);
+    return connection;
+  }
+
+  static Connection connect(int port, String options) throws SQLException {
+    return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/vertikv?user=default" + options);
+  }
+
+  /** Rows as lines with bars between their values; or the number of changed rows; or ERROR and its SQLSTATE. */
+  static String ask(Connection connection, String sql) {
+    try (Statement statement = connection.createStatement()) {
+      statement.setEscapeProcessing(false);
+      return statement.execute(sql) ? String.join("\n", lines(statement.getResultSet())) : "OK " + statement.getUpdateCount();
+    } catch (SQLException failure) {
+      return "ERROR " + failure.getSQLState();
+    }
+  }
+
+  static void run(Connection connection, String... statements) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      for (String sql : statements) statement.execute(sql);
+    }
+  }
+
+  /** @param columns none: all */
+  static List<String> lines(ResultSet rows, String... columns) throws SQLException {
+    List<String> lines = new ArrayList<>();
+    while (rows.next()) {
+      StringJoiner line = new StringJoiner("|");
+      for (String column : columns) line.add(rows.getString(column));
+      for (int i = 1; columns.length == 0 && i <= rows.getMetaData().getColumnCount(); i++) line.add(rows.getString(i));
+      lines.add(line.toString());
+    }
+    return lines;
+  }
+
+  static <T> FutureTask<T> inBackground(Callable<T> work) {
+    FutureTask<T> task = new FutureTask<>(work);
+    Thread.ofPlatform().daemon().start(task);
+    return task;
+  }
+
+  @Override
+  public void close() throws SQLException {
+    for (Connection connection : connections) connection.close();
+    node.close();
+  }
+}

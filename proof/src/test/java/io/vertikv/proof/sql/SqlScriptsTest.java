@@ -1,0 +1,70 @@
+package io.vertikv.proof.sql;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Statements with what PostgreSQL 15 answers. {@code -Dsql.record=JDBC_URL} empties the schema public of that PostgreSQL, and writes its
+ * answers into the files.
+ */
+@Timeout(120)
+class SqlScriptsTest {
+  @ParameterizedTest
+  @ValueSource(strings = {"rows", "types", "schema", "transactions"})
+  void answersAreThoseOfPostgresql(String name) throws IOException, SQLException {
+    Path file = Path.of("src/test/resources/sql", name + ".txt");
+    String postgres = System.getProperty("sql.record");
+    if (postgres != null) {
+      try (Connection connection = DriverManager.getConnection(postgres + "&preferQueryMode=simple")) {
+        SqlNode.run(connection, "drop schema public cascade", "create schema public");
+        Files.write(file, play(Files.readAllLines(file), connection));
+      }
+    }
+    List<String> expected = Files.readAllLines(file);
+    try (SqlNode node = new SqlNode()) {
+      String[] wanted = String.join("\n", expected).split("\n(?=> )");
+      String[] played = String.join("\n", play(expected, node.connect("&preferQueryMode=simple"))).split("\n(?=> )");
+      assertEquals("", IntStream.range(0, wanted.length).filter(i -> !wanted[i].equals(played[i]))
+          .mapToObj(i -> "\n" + wanted[i] + "\nand here:" + played[i].replaceFirst(".*", "")).collect(Collectors.joining()));
+    }
+  }
+
+  private static List<String> play(List<String> script, Connection connection) {
+    List<String> played = new ArrayList<>();
+    for (String line : script) {
+      if (line.startsWith("#") || line.startsWith("> ")) played.add(line);
+      if (line.startsWith("> ")) played.addAll(answer(connection, line.substring(2)));
+    }
+    return played;
+  }
+
+  private static List<String> answer(Connection connection, String sql) {
+    try (Statement statement = connection.createStatement()) {
+      statement.setEscapeProcessing(false);
+      if (!statement.execute(sql)) return sql.matches("(insert|update|delete).*") ? List.of("OK " + statement.getUpdateCount()) : List.of();
+      ResultSet rows = statement.getResultSet();
+      StringJoiner names = new StringJoiner("|", "(", ")");
+      for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) names.add(rows.getMetaData().getColumnLabel(i));
+      return Stream.concat(Stream.of(names.toString()), SqlNode.lines(rows).stream()).toList();
+    } catch (SQLException failure) {
+      return List.of("ERROR " + failure.getSQLState());
+    }
+  }
+}
