@@ -172,6 +172,7 @@
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${pgjdbc.version}</version></dependency>
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-pg-client</artifactId><version>${vertx-web.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-sql-client-codec</artifactId><version>${vertx-web.version}</version></dependency>
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-sql-client</artifactId><version>${vertx-web.version}</version></dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>
       <dependency><groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><version>${lettuce.version}</version></dependency>

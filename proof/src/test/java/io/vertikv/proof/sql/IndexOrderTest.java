@@ -22,7 +22,7 @@ class IndexOrderTest {
       text; '', 'a', 'a' || chr(1), 'ab', 'b', E'\\uD7FF', '😀', E'\\U0010FFFF', E'\\uE000', E'\\uFFFD' || 'a'; 'aa'
       char(3); '', 'a', 'a b', 'ab'; 'a ', 'abcd'
       bytea; x'', x'00', x'0000', x'00ff', x'01', x'ff'; x'80'
-      bool; false, true; 't'
+      bool; false, true; 't'::bool
       uuid; '00000000-0000-0000-0000-000000000001'::uuid, 'ffffffff-0000-0000-0000-000000000000'::uuid; '80000000-0000-0000-0000-000000000000'
       date; date '0001-01-01', date '1969-12-31', date '1970-01-01'; timestamp '1969-12-31 12:00:00', '1970-01-01'
       timestamptz; '1969-12-31 23:59:59.999999+00'::timestamptz, '1970-01-01 03:00:00+02'::timestamptz; date '1970-01-01'

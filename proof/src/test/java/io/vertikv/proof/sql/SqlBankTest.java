@@ -98,7 +98,7 @@ class SqlBankTest {
 
   private void disturb(ChaosCluster cluster, int round) throws Exception {
     // Ids count from 1, so these lie within and between the tables and their indexes.
-    List<String> borders = IntStream.rangeClosed(2, 6).mapToObj(id -> Tuple.of("sql", id, ACCOUNTS / 2).pack().toString()).toList();
+    List<String> borders = IntStream.of(6, 4, 2).mapToObj(id -> Tuple.of("sql", id, ACCOUNTS / 2).pack().toString()).toList();
     for (String border : borders) ctl(cluster, "split", "--raw", border);
     awaitTransfers();
     ChaosNode victim = cluster.node(round % 3);

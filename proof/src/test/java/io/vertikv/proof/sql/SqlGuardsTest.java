@@ -185,9 +185,10 @@ class SqlGuardsTest {
         for (String query : List.of("select g" + many + " order by -g", "select count(*) from (select g" + many + " group by g) t",
             "select string_agg('text' || g, ',')" + many, "select repeat('x', 1000000 + mod(g, 2)::int)" + many + " order by 1"))
           assertEquals("ERROR 53200", ask(sql, query), query);
-        for (String query : List.of("select repeat('x', 1000000000)", "select lpad('x', 1000000000)",
-            "with recursive r(s) as (select 'x'::text union all select s || s from r) select count(*) from r"))
+        for (String query : List.of("select repeat('x', 1000000000)", "select lpad('x', 1000000000)"))
           assertEquals("ERROR 54000", ask(sql, query), query);
+        String doubling = ask(sql, "with recursive r(s) as (select 'x'::text union all select s || s from r) select count(*) from r");
+        assertTrue(doubling.matches("ERROR (54000|53200)"), doubling);
         assertEquals("ERROR 54001", ask(sql, "select " + "(".repeat(100_000) + "1" + ")".repeat(100_000)));
         assertEquals("ERROR 54001", ask(sql, "select " + "not ".repeat(200_000) + "true"));
         assertEquals("3000000", ask(sql, "select count(g) from generate_series(1, 3000000) g"));

@@ -29,9 +29,9 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class SqlLogicTest {
-  private static final List<String> SLICE = List.of("select1", "index/delete/10/slt_good_0", "index/view/10/slt_good_0");
+  private static final List<String> SLICE = List.of("select1", "index/delete/10/slt_good_0", "index/view/10/slt_good_1");
   private static final int SLICE_QUERIES = 700;
-  private static final List<String> ALL = List.of("select1", "select2", "select3", "index/delete/10/slt_good_0", "index/view/10/slt_good_0",
+  private static final List<String> ALL = List.of("select1", "select2", "select3", "index/delete/10/slt_good_0", "index/view/10/slt_good_1",
       "index/between/10/slt_good_0", "index/commute/100/slt_good_0", "index/in/10/slt_good_0", "index/orderby/10/slt_good_0",
       "index/orderby_nosort/100/slt_good_0", "index/random/10/slt_good_0", "random/aggregates/slt_good_0", "random/groupby/slt_good_0",
       "random/select/slt_good_0", "random/expr/slt_good_0");

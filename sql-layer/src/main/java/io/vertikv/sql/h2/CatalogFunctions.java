@@ -3,6 +3,7 @@ package io.vertikv.sql.h2;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.text.Tokens;
+import io.vertikv.sql.type.ColumnType;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -85,6 +86,12 @@ public final class CatalogFunctions {
     DbObject object = catalog().object(oid);
     return object != null && relation(Tokens.quoted(object.getName())) == object;
   }
+
+  /** All types are in pg_catalog. */
+  public static boolean pgTypeIsVisible(int oid) { return ColumnType.ofOid(oid) != null; }
+
+  /** There are no temporary schemas. */
+  public static boolean pgIsOtherTempSchema(Value... unused) { return false; }
 
   /** No table is a partition. */
   public static int pgPartitionAncestors(int oid) { return oid; }

@@ -1,13 +1,17 @@
 package io.vertikv.sql.h2;
 
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.TextForm;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import org.h2.api.ErrorCode;
 import org.h2.engine.Constants;
 import org.h2.engine.SessionLocal;
+import org.h2.message.DbException;
 import org.h2.table.Column;
 import org.h2.util.JSR310Utils;
 import org.h2.value.DataType;
@@ -59,6 +63,7 @@ final class H2Values {
     String name = switch (type.element()) {
       case TEXT, VARCHAR, BPCHAR, NAME -> "varchar";
       case JSONB -> "json";
+      case TIME -> "time(6)";
       default -> type.element().sqlName();
     };
     return "cast(?" + number + " as " + name + (type.array() ? " array)" : ")");
@@ -96,12 +101,23 @@ final class H2Values {
   }
 
   /** H2 would store the text itself in a column of type json or bytea; PostgreSQL parses it. */
-  static Value forColumn(Value value, Column column) {
+  static Value forColumn(Value value, Column column, SessionLocal session) {
+    if (value != null && column.getType().getValueType() == Value.NUMERIC) return fitted(value, column, session);
     if (value == null || !DataType.isCharacterStringType(value.getValueType())) return value;
     return switch (column.getType().getValueType()) {
       case Value.JSON -> ValueJson.fromJson(value.getString());
       case Value.VARBINARY -> ValueVarbinary.getNoCopy((byte[]) TextForm.read(PgType.BYTEA.single(), value.getString(), null));
       default -> value;
     };
+  }
+
+  /** H2 has one error for a string and a number that are too long. */
+  private static Value fitted(Value number, Column column, SessionLocal session) {
+    try {
+      return number.convertForAssignTo(column.getType(), session, column.getName());
+    } catch (DbException failure) {
+      if (failure.getErrorCode() != ErrorCode.VALUE_TOO_LONG_2) throw failure;
+      throw new SqlError(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "numeric field overflow in column " + column.getName(), failure);
+    }
   }
 }

@@ -120,7 +120,7 @@ final class SchemaChange {
     boolean sameForAll = byDefault == null || byDefault.isConstant() || byDefault instanceof CurrentDateTimeValueFunction;
     if (column.isIdentity() || column.isGenerated() || !sameForAll)
       throw SqlError.unsupported("adding a column whose value differs from row to row to a table that has rows");
-    Value value = byDefault == null ? ValueNull.INSTANCE : H2Values.forColumn(byDefault.getValue(session), column);
+    Value value = byDefault == null ? ValueNull.INSTANCE : H2Values.forColumn(byDefault.getValue(session), column, session);
     if (value == ValueNull.INSTANCE && !column.isNullable())
       throw SqlState.NOT_NULL_VIOLATION.error("column \"" + column.getName() + "\" contains null values");
     return StoredFields.field(value.convertForAssignTo(column.getType(), session, column.getName()));
@@ -138,12 +138,18 @@ final class SchemaChange {
     boolean empty = isEmpty(table);
     // Entries of other indexes hold the keys of the rows, which must then stay.
     IndexLayout shape = isPrimary && (empty || table.layout.indexes().isEmpty()) ? asRows : wanted;
-    IndexLayout index = built == null || empty ? filled(table, shape, empty) : complete(table, shape);
+    IndexLayout index = built == null || empty || !isAsStored(table) ? filled(table, shape, empty) : complete(table, shape);
     TableLayout rest = table.layout.withBuilding(table.layout.building().stream().filter(other -> !other.equals(index)).toList());
     table.layout = index.kind() == IndexLayout.Kind.ROWS
         ? rest.withIndexes(index, rest.indexes())
         : rest.withIndexes(rest.rows(), Stream.concat(rest.indexes().stream(), Stream.of(index)).toList());
     return index;
+  }
+
+  /** Other writers cannot keep up an index on what an earlier action of this statement has made. */
+  private boolean isAsStored(StoredTable table) {
+    return scope.database.catalog().entries().stream().map(CatalogEntry::layout).filter(Objects::nonNull)
+        .anyMatch(stored -> stored.rows().equals(table.layout.rows()) && stored.fields().equals(table.layout.fields()));
   }
 
   private IndexLayout complete(StoredTable table, IndexLayout shape) {

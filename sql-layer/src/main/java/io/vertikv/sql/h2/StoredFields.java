@@ -35,7 +35,7 @@ import org.h2.value.ValueVarchar;
 
 /** Between H2's values and the tuple fields that are stored. Fields sort as their values do. docs/sql.md lists them. */
 final class StoredFields {
-  private static final int MICRO_DIGITS = 6;
+  static final int MICRO_DIGITS = 6;
   private static final long NANOS_PER_MICRO = 1_000;
   private static final long MICROS_PER_SECOND = 1_000_000;
   private static final long MICROS_PER_DAY = 86_400 * MICROS_PER_SECOND;

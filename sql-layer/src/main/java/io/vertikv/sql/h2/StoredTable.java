@@ -85,13 +85,13 @@ final class StoredTable extends TableBase {
   @Override
   public void convertInsertRow(SessionLocal session, Row row, Boolean overridingSystem) {
     for (Column column : columns) {
-      Value value = H2Values.forColumn(row.getValue(column.getColumnId()), column);
+      Value value = H2Values.forColumn(row.getValue(column.getColumnId()), column, session);
       if (column.isIdentity() && (value == null || Boolean.FALSE.equals(overridingSystem)))
         value = ValueBigint.get(SequenceFunctions.next(column.getSequence()));
       else if (column.isIdentity() && column.isGeneratedAlways() && overridingSystem == null)
         throw SqlState.GENERATED_ALWAYS.error("cannot insert a non-DEFAULT value into column \"" + column.getName() + "\"");
       else if (value == null && !column.isGenerated() && column.getDefaultExpression() != null)
-        value = H2Values.forColumn(column.getDefaultExpression().getValue(session), column);
+        value = H2Values.forColumn(column.getDefaultExpression().getValue(session), column, session);
       row.setValue(column.getColumnId(), value);
     }
     super.convertInsertRow(session, row, true);
@@ -99,7 +99,7 @@ final class StoredTable extends TableBase {
 
   @Override
   public void convertUpdateRow(SessionLocal session, Row row, boolean fromTrigger) {
-    for (int i = 0; i < columns.length; i++) row.setValue(i, H2Values.forColumn(row.getValue(i), columns[i]));
+    for (int i = 0; i < columns.length; i++) row.setValue(i, H2Values.forColumn(row.getValue(i), columns[i], session));
     super.convertUpdateRow(session, row, fromTrigger);
   }
 

@@ -5,12 +5,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
-/** Rewrites the two kinds of queries on pg_catalog that psql and JDBC send and that the engine cannot parse. */
+/** Rewrites the two kinds of queries on pg_catalog that psql, JDBC and Hibernate send and that the engine cannot parse. */
 final class CatalogQueries {
   /** Of what does not exist here. */
   private static final Set<String> EMPTY_TABLES = Set.of("pg_policy", "pg_statistic_ext", "pg_publication", "pg_trigger",
       "pg_inherits", "pg_rewrite");
   private static final String EXPAND = "_pg_expandarray";
+  /** Of an array of columns, under an alias. */
+  private static final String POSITIONS = "generate_series(1, 32) $2(n) on $2.n <= cardinality($1)";
 
   private CatalogQueries() {}
 
@@ -34,7 +36,7 @@ final class CatalogQueries {
   }
 
   /**
-   * {@code _pg_expandarray(a)} in a select list makes a row (x, n) of each element and its position. This joins the positions
+   * {@code _pg_expandarray(a)} makes a row (x, n) of each element and its position. This joins the positions
    * instead, and lets the element stand for the row.
    */
   private static List<SqlToken> expand(List<SqlToken> query) {
@@ -46,6 +48,9 @@ final class CatalogQueries {
         array = token.inner().getLast().inner();
         out.addAll(Tokens.template("positions.n"));
         i += 2;
+      } else if (Tokens.has(query, i, "join", "information_schema", ".", EXPAND) && Tokens.has(query, i + 6, "on")) {
+        out.addAll(Tokens.template("join " + POSITIONS + " and", query.get(i + 4).inner(), query.subList(i + 5, i + 6)));
+        i += 6;
       } else if (Tokens.has(query, i, "information_schema", ".", EXPAND)) {
         i += 3;
         out.addAll(Tokens.template("$1[positions.n]", Tokens.at(query, i).inner()));
@@ -53,7 +58,7 @@ final class CatalogQueries {
         out.add(token);
         i += 2;
       } else if (token.is("where") && array != null) {
-        out.addAll(Tokens.template("join generate_series(1, 32) positions(n) on positions.n <= cardinality($1) where", array));
+        out.addAll(Tokens.template("join " + POSITIONS + " where", array, Tokens.template("positions")));
       } else out.add(new SqlToken(token.kind(), token.text(), expand(token.inner())));
     }
     return out;

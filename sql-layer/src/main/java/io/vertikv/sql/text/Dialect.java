@@ -94,6 +94,12 @@ final class Dialect {
         at += 2;
       }
       case "interval" -> interval();
+      case "for" -> {
+        // All locks are exclusive.
+        int words = Tokens.has(in, at + 1, "no", "key", "update") ? 4 : Tokens.has(in, at + 1, "key", "share") ? 3 : 2;
+        if (words > 2 || peek(1).is("share")) replace(words, Tokens.template("for update"));
+        else keep();
+      }
       case "stored" -> {
         if (peek(-1).isGroup() && peek(-2).is("as")) at++;
         else keep();
@@ -153,7 +159,11 @@ final class Dialect {
     if (brackets.inner().isEmpty() && !peek(-1).is("array")) replace(1, Tokens.template("array"));
     // This column of pg_index counts from 0.
     else if (peek(-1).text().endsWith("indoption")) replace(1, Tokens.template("[$1 + 1]", brackets.inner()));
-    else keep();
+    else if (peek(-1).isName() && !peek(-1).is("array") && brackets.inner().stream().allMatch(each -> each.isName() || each.is("."))) {
+      // Beyond the array's end PostgreSQL gives null, and JDBC's query for foreign keys relies on it.
+      List<SqlToken> array = in.subList(peek(-2).is(".") && at >= 3 ? at - 3 : at - 1, at);
+      replace(1, Tokens.template("[case when $1 between 1 and cardinality($2) then $1 end]", brackets.inner(), array));
+    } else keep();
   }
 
   private void cast() {
