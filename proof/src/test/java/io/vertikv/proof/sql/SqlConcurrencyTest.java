@@ -14,6 +14,8 @@ import io.vertikv.client.tuple.Tuple;
 import io.vertikv.sql.pg.SqlOptions;
 import io.vertikv.sql.pg.SqlServer;
 import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.io.StringReader;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -23,11 +25,14 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyManager;
 
 /** Two SQL servers on one store: the node's own, and one that reaches it over TCP. */
 @Timeout(120)
@@ -149,6 +154,30 @@ class SqlConcurrencyTest {
     assertEquals(3, storedEntries());
     run(there, "create index on t (v)", "truncate t", "insert into t values (1, 1)", "drop table t");
     assertEquals(0, storedEntries());
+  }
+
+  @Test
+  void aCopyIntoANewTableIsWrittenAheadAndSeenWithTheCommit() throws SQLException, IOException {
+    String rows = IntStream.range(0, 300).mapToObj(i -> i + "\t" + "x".repeat(30_000) + "\n").collect(Collectors.joining());
+    CopyManager copy = there.unwrap(PGConnection.class).getCopyAPI();
+    run(there, "begin", "create table loaded (id int primary key, v text)");
+    copy.copyIn("copy loaded from stdin", new StringReader(rows));
+    run(here, "vacuum");
+    assertEquals(302, storedEntries());
+    assertEquals("ERROR 42P01", ask(here, "select * from loaded"));
+    run(there, "delete from loaded where id = 0", "commit", "vacuum");
+    assertEquals("299", ask(here, "select count(*) from loaded"));
+
+    run(there, "begin", "truncate loaded");
+    assertEquals("23505", assertThrows(SQLException.class, () -> copy.copyIn("copy loaded from stdin", new StringReader(rows + "0\ty"))).getSQLState());
+    run(there, "rollback", "begin", "truncate loaded");
+    copy.copyIn("copy loaded from stdin", new StringReader("1\ty"));
+    // As if the leases had run out.
+    node.store().deleteRange(RawRange.prefix(Tuple.of("sql", "build")));
+    run(here, "vacuum");
+    assertEquals("ERROR 40001", ask(there, "commit"));
+    assertEquals("299", ask(here, "select count(*) from loaded"));
+    assertEquals(301, storedEntries());
   }
 
   /** Rows and index entries. */

@@ -39,6 +39,12 @@ class TidyTest {
   }
 
   @Test
+  void sqlNeedsOnlyTheClientAndKeepsH2InOnePackage() {
+    assertEquals(NO_VIOLATIONS, sources.main("sql-layer").lines("^import (static )?io\\.vertikv\\.(?!client\\.|sql\\.).*"));
+    assertEquals(NO_VIOLATIONS, sources.main().except("/sql/h2/").lines("^import (static )?org\\.h2\\..*"));
+  }
+
+  @Test
   void packagesUseOnlyWhatLiesBelowThem() {
     Map<String, String> above = new TreeMap<>(Map.of("store", "placement|txn|resp|server|tools|proof", "placement",
         "txn|resp|server|tools|proof", "txn-layer", "resp|server|tools|proof", "resp-frontend", "server|tools|proof",

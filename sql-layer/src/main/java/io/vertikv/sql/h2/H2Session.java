@@ -5,6 +5,7 @@ import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.StoreTransaction;
 import io.vertikv.sql.store.StoredCatalog;
+import io.vertikv.sql.store.TableLayout;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.text.Tokens;
 import io.vertikv.sql.type.BoundParameters;
@@ -18,7 +19,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.h2.command.CommandContainer;
+import org.h2.command.Parser;
 import org.h2.command.Prepared;
+import org.h2.constraint.Constraint;
+import org.h2.constraint.ConstraintReferential;
 import org.h2.engine.SessionLocal;
 import org.h2.expression.ParameterInterface;
 import org.h2.result.ResultInterface;
@@ -128,6 +132,16 @@ public final class H2Session implements AutoCloseable {
       long changed = plan.command.executeUpdate(null).getUpdateCount();
       keep(plan);
       return new H2Result(changed);
+    });
+  }
+
+  /** Of a table whose new rows can be checked without reading another table; else null. */
+  public TableLayout layoutIfIndependent(String name) {
+    return begin(null).call(() -> {
+      if (!(new Parser(session).parseTableName(name) instanceof StoredTable table)) return null;
+      for (Constraint constraint : table.getConstraints())
+        if (constraint instanceof ConstraintReferential && constraint.getTable() == table) return null;
+      return table.layout;
     });
   }
 

@@ -135,7 +135,7 @@ final class SchemaChange {
       return table.layout.all().stream().filter(index -> index.hasShapeOf(wanted) || isPrimary && index.hasShapeOf(asRows))
           .filter(index -> table.storedIndexes().stream().noneMatch(taken -> taken.layout.equals(index))).findFirst().orElseThrow();
     }
-    boolean empty = isEmpty(table);
+    boolean empty = type == CommandInterface.CREATE_TABLE || isEmpty(table);
     // Entries of other indexes hold the keys of the rows, which must then stay.
     IndexLayout shape = isPrimary && (empty || table.layout.indexes().isEmpty()) ? asRows : wanted;
     IndexLayout index = built == null || empty || !isAsStored(table) ? filled(table, shape, empty) : complete(table, shape);

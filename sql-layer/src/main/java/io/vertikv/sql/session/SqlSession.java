@@ -307,16 +307,16 @@ public final class SqlSession {
             .collect(Collectors.joining(", ", " overriding system value values (", ")"))).getFirst();
     List<ColumnType> types = columns.stream().map(ResultColumn::type).toList();
     CopyReader rows = new CopyReader(copy.format(), types, settings().zone(), begin.apply(columns.size()));
-    long count = 0;
     try {
-      for (List<Object> row; (row = rows.next()) != null; count++) current.run(insert, BoundParameters.of(types, row));
+      return current.insertAll(copy.table(), insert, () -> {
+        List<Object> row = rows.next();
+        return row == null ? null : BoundParameters.of(types, row);
+      });
     } catch (SqlError failure) {
       // A duplicate is found some lines later.
       if (failure.state() == SqlState.UNIQUE_VIOLATION) throw failure;
       throw new SqlError(failure.state(), failure.getMessage() + "\nCOPY, line " + rows.line() + ".", failure);
     }
-    current.store().settle();
-    return count;
   }
 
   /** Rolls back what has not been committed. */

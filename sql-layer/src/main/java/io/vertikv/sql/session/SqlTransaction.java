@@ -4,8 +4,10 @@ import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.h2.H2Database;
 import io.vertikv.sql.h2.H2Session;
 import io.vertikv.sql.h2.SqlContext;
+import io.vertikv.sql.store.BulkLoad;
 import io.vertikv.sql.store.StoreTransaction;
 import io.vertikv.sql.store.StoredCatalog;
+import io.vertikv.sql.store.TableLayout;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.type.BoundParameters;
 import io.vertikv.sql.type.ColumnType;
@@ -13,6 +15,7 @@ import io.vertikv.sql.type.Description;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** One transaction: its part in the store, the catalog that it sees, and its savepoints. */
 final class SqlTransaction {
@@ -57,6 +60,20 @@ final class SqlTransaction {
     unread.removeIf(StatementResult::isComplete);
     if (!result.isComplete()) unread.add(result);
     return result;
+  }
+
+  /** Runs the statement for each row, and returns their number. */
+  long insertAll(String table, SqlStatement.Data insert, Supplier<BoundParameters> rows) {
+    finishResults();
+    TableLayout layout = ownsDatabase && savepoints.isEmpty() ? engine.layoutIfIndependent(table) : null;
+    boolean isNew = layout != null && !shared.catalog().has(layout) && !store.hasUsed(layout);
+    long count = 0;
+    try (BulkLoad load = isNew ? new BulkLoad(store, layout) : null) {
+      for (BoundParameters row; (row = rows.get()) != null; count++) engine.run(isNew ? load.part() : store, insert, row);
+      if (isNew) load.finish();
+    }
+    store.settle();
+    return count;
   }
 
   /** A query does not see what is changed after it has begun. */

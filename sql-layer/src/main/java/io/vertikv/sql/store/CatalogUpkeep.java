@@ -7,6 +7,7 @@ import io.vertikv.client.Scan;
 import io.vertikv.client.tuple.Tuple;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -66,6 +67,9 @@ public final class CatalogUpkeep {
         .replace(current, transaction));
     for (KeyValue mark : waits.await(raw.scan(Scan.of(RawRange.prefix(SqlKeys.GARBAGE))))) {
       long id = Tuple.unpack(mark.key()).getLong(2);
+      boolean isLoad = mark.value().toString().equals(BulkLoad.LOADING);
+      if (isLoad && (waits.await(raw.get(SqlKeys.build(id))) != null
+          || !waits.await(raw.compareAndSet(mark.key(), mark.value(), Buffer.buffer())))) continue;
       waits.await(raw.deleteRange(SqlKeys.entries(id)));
       waits.await(raw.deleteAll(List.of(SqlKeys.counter(id), mark.key())));
     }

@@ -16,8 +16,6 @@ import java.util.stream.Stream;
  */
 public final class IndexBuild {
   private static final int BATCH_MAX = 1_000;
-  /** An unfinished index whose builder has shown no progress for so long may be removed. */
-  private static final long LEASE_MILLIS = 60_000;
 
   private final CatalogUpkeep upkeep;
   private final long tableId;
@@ -39,7 +37,7 @@ public final class IndexBuild {
       catalog.withLayouts(table -> table.rows().id() == tableId
           ? table.withBuilding(Stream.concat(table.building().stream(), Stream.of(index)).distinct().toList())
           : table).replace(catalog, transaction);
-      renewLease(transaction);
+      transaction.renewLease(index.id());
     });
     // Rows that this scan misses were written later, with their entries. So it needs no transaction.
     for (Scan rest = Scan.of(SqlKeys.entries(tableId)).keysOnly().pageSize(BATCH_MAX); rest != null;) {
@@ -62,13 +60,9 @@ public final class IndexBuild {
           ? Collections.singletonList(transaction.lock(keys.getFirst()))
           : transaction.getAll(keys.subList(0, done[0]));
       new TableWriter(transaction, table, duplicate).fill(index, rows.stream().filter(Objects::nonNull).map(table::decode).toList());
-      renewLease(transaction);
+      transaction.renewLease(index.id());
     });
     batch = Math.min(BATCH_MAX, 2 * batch);
     return done[0];
-  }
-
-  private void renewLease(StoreTransaction transaction) {
-    transaction.await(transaction.open().put(SqlKeys.build(index.id()), Buffer.buffer(), LEASE_MILLIS));
   }
 }

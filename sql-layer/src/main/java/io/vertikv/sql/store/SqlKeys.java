@@ -15,7 +15,7 @@ import java.util.List;
  * ("sql", "version")                      a hash of the catalog, which every transaction reads
  * ("sql", "catalog", kind, schema, name)  a {@link CatalogEntry}
  * ("sql", "counter", id)                  the next number of a sequence or of a table's row ids; id 0 counts the ids
- * ("sql", "build", id)                    exists while a session builds this index
+ * ("sql", "build", id)                    a lease, while a session builds this index or loads this table
  * ("sql", "garbage", id)                  the keys of this id are still to be deleted
  * ("sql", id, column, ...)                a row or an index entry, see {@link IndexLayout}
  * </pre>
@@ -29,6 +29,8 @@ final class SqlKeys {
   private SqlKeys() {}
 
   static Buffer counter(long id) { return ROOT.with("counter", id).pack(); }
+
+  static Buffer garbage(long id) { return GARBAGE.with(id).pack(); }
 
   static Buffer build(long id) { return ROOT.with("build", id).pack(); }
 

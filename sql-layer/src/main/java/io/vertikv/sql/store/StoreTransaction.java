@@ -12,9 +12,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -23,6 +25,10 @@ import java.util.function.Supplier;
  */
 public final class StoreTransaction {
   private static final int UNCHECKED_MAX = 500;
+  /** What a node keeps for a key, besides its bytes. */
+  private static final int KEY_BYTES = 200;
+  /** What a session has been building without progress for so long may be removed. */
+  private static final long LEASE_MILLIS = 60_000;
 
   public enum Isolation {
     /** One request for the version and the keys, which is atomic without a transaction. It becomes a snapshot if it begins with a scan. */
@@ -38,6 +44,8 @@ public final class StoreTransaction {
   private final Buffer version;
   private final ReadCache cache = new ReadCache();
   private final Deque<Unchecked> unchecked = new ArrayDeque<>();
+  private final Set<Long> usedTables = new HashSet<>();
+  private long writtenBytes;
   private Isolation isolation;
   private RawTransaction open;
   private Future<Buffer> storedVersion;
@@ -51,6 +59,21 @@ public final class StoreTransaction {
     this.isolation = isolation;
   }
 
+  /** A new one for keys that no stored catalog names. */
+  StoreTransaction beside() {
+    StoreTransaction other = new StoreTransaction(raw, waits, StoredCatalog.EMPTY, Isolation.SERIALIZABLE);
+    other.confirmed = true;
+    return other;
+  }
+
+  void use(TableLayout table) { usedTables.add(table.rows().id()); }
+
+  public boolean hasUsed(TableLayout table) { return usedTables.contains(table.rows().id()); }
+
+  long writtenBytes() { return writtenBytes; }
+
+  void renewLease(long id) { waits.await(writable().put(SqlKeys.build(id), Buffer.buffer(), LEASE_MILLIS)); }
+
   public Isolation isolation() { return isolation; }
 
   ReadCache cache() { return cache; }
@@ -63,7 +86,7 @@ public final class StoreTransaction {
       isolation = Isolation.SNAPSHOT;
     }
     open = raw.begin(isolation == Isolation.SNAPSHOT ? RawMode.READ_ONLY : RawMode.SERIALIZABLE);
-    storedVersion = open.get(SqlKeys.VERSION);
+    if (!confirmed) storedVersion = open.get(SqlKeys.VERSION);
     return open;
   }
 
@@ -130,6 +153,7 @@ public final class StoreTransaction {
   /** @param value null deletes the key */
   void put(Buffer key, Buffer value) {
     waits.await(value == null ? writable().delete(key) : writable().put(key, value));
+    writtenBytes += KEY_BYTES + key.length() + (value == null ? 0 : value.length());
     cache.put(key, value);
   }
 

@@ -78,6 +78,8 @@ public final class StoredCatalog {
 
   Stream<TableLayout> layouts() { return entries.stream().map(CatalogEntry::layout).filter(Objects::nonNull); }
 
+  public boolean has(TableLayout table) { return ids().contains(table.rows().id()); }
+
   private Set<Long> ids() {
     return Stream.concat(entries.stream().map(CatalogEntry::id), layouts().flatMap(table -> table.all().stream()).map(IndexLayout::id))
         .filter(id -> id != 0).collect(Collectors.toSet());
@@ -91,7 +93,7 @@ public final class StoredCatalog {
       if (!value.equals(old.stored.get(key))) transaction.put(key, value);
     });
     Set<Long> used = ids();
-    for (long id : old.ids()) if (!used.contains(id)) transaction.put(SqlKeys.GARBAGE.with(id).pack(), Buffer.buffer());
+    for (long id : old.ids()) if (!used.contains(id)) transaction.put(SqlKeys.garbage(id), Buffer.buffer());
     transaction.put(SqlKeys.VERSION, version);
   }
 }

@@ -24,6 +24,7 @@ public final class TableReader {
   public TableReader(StoreTransaction transaction, TableLayout layout) {
     this.transaction = transaction;
     this.layout = layout;
+    transaction.use(layout);
   }
 
   /**

@@ -22,6 +22,7 @@ public final class TableWriter {
   public TableWriter(StoreTransaction transaction, TableLayout layout, BiFunction<IndexLayout, Object[], RuntimeException> duplicate) {
     this.transaction = transaction;
     this.layout = layout;
+    transaction.use(layout);
     this.indexes = layout.all();
     this.duplicate = duplicate;
   }

@@ -10,6 +10,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Where the thread of a connection waits, and how other threads stop its statement. */
 public final class Waits {
+  private static final String TOO_LARGE = "ERR the transaction has read and written too much";
+
   private final Vertx vertx;
   private volatile Thread waiter;
   private volatile SqlError stop;
@@ -82,7 +84,9 @@ public final class Waits {
       case NO_SERVER -> SqlState.CANNOT_CONNECT_NOW;
       case NO_ROOM -> SqlState.DISK_FULL;
       case NOT_AUTHENTICATED -> SqlState.INVALID_PASSWORD;
-      case WRONG_TYPE, ABORTED, ERROR -> text.startsWith("NOPERM") ? SqlState.INSUFFICIENT_PRIVILEGE : SqlState.SYSTEM_ERROR;
+      case WRONG_TYPE, ABORTED, ERROR -> text.startsWith("NOPERM")
+          ? SqlState.INSUFFICIENT_PRIVILEGE
+          : text.startsWith(TOO_LARGE) ? SqlState.PROGRAM_LIMIT_EXCEEDED : SqlState.SYSTEM_ERROR;
     };
     return new SqlError(state, state == SqlState.SERIALIZATION_FAILURE ? "could not serialize access: " + text : text, failure);
   }
