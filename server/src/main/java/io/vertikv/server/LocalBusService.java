@@ -37,7 +37,8 @@ final class LocalBusService implements Service {
   public Future<?> start() {
     if (claims.putIfAbsent(OWNER, address) != null)
       return Future.failedFuture(
-          new StartRefused("server.event-bus = true or sql-port: another node already serves the event bus of this Vert.x"));
+          new StartRefused(
+              "server.event-bus = true or sql-port: another node already serves the event bus of this Vert.x"));
     consumers = new BusGateway(address, frontEnd.loops(), true, new SecureRandom()).listenLocally(vertx.eventBus());
     return Future.all(consumers.stream().map(MessageConsumer::completion).toList());
   }

@@ -32,20 +32,27 @@ final class SqlService implements Service {
   @Override
   public Future<?> start() {
     SqlConfig sql = config.sql();
-    Supplier<ServerSSLOptions> tls = context.certificates().<Supplier<ServerSSLOptions>>map(files -> files::forClients).orElse(null);
-    SqlOptions options = new SqlOptions(config.listen().bind(), sql.port(), sql.connectionsMax(), sql.statementMillisMax(),
+    Supplier<ServerSSLOptions> tls = context.certificates().<Supplier<ServerSSLOptions>>map(files -> files::forClients)
+        .orElse(null);
+    SqlOptions options = new SqlOptions(config.listen().bind(), sql.port(), sql.connectionsMax(),
+        sql.statementMillisMax(),
         sql.memoryBytes(), tls, !config.tls().plainPort());
-    SqlServer server = new SqlServer(options, user -> Future.succeededFuture(VertikvClient.create(context.vertx(), user)),
+    SqlServer server = new SqlServer(options,
+        user -> Future.succeededFuture(VertikvClient.create(context.vertx(), user)),
         new SecureRandom());
-    return Ports.explain(context.vertx().deployVerticle(server).onSuccess(id -> deployment = id), "sql-port", options.host(), sql.port());
+    return Ports.explain(context.vertx().deployVerticle(server).onSuccess(id -> deployment = id), "sql-port",
+        options.host(), sql.port());
   }
 
   @Override
-  public Future<?> stop() { return deployment == null ? Future.succeededFuture() : context.vertx().undeploy(deployment); }
+  public Future<?> stop() {
+    return deployment == null ? Future.succeededFuture() : context.vertx().undeploy(deployment);
+  }
 
   @Override
   public Optional<OpenPort> listening() {
     String host = config.listen().bind();
-    return Optional.of(new OpenPort("SQL", host, config.sql().port(), "psql -h " + host + " -p " + config.sql().port() + " -U default"));
+    return Optional.of(new OpenPort("SQL", host, config.sql().port(),
+        "psql -h " + host + " -p " + config.sql().port() + " -U default"));
   }
 }

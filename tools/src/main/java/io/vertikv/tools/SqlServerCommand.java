@@ -44,7 +44,8 @@ final class SqlServerCommand implements Callable<Integer> {
   }
 
   static final class ClientCertificate {
-    @Option(names = "--cert", required = true, paramLabel = "FILE", description = "Certificate for nodes that ask for one.")
+    @Option(names = "--cert", required = true, paramLabel = "FILE",
+        description = "Certificate for nodes that ask for one.")
     private Path certificate;
     @Option(names = "--key", required = true, paramLabel = "FILE", description = "Its private key.")
     private Path key;
@@ -52,7 +53,8 @@ final class SqlServerCommand implements Callable<Integer> {
 
   @CommandLine.Spec
   private CommandSpec spec;
-  @Option(names = "--nodes", required = true, split = ",", paramLabel = "HOST:PORT", description = "Redis ports of some nodes.")
+  @Option(names = "--nodes", required = true, split = ",", paramLabel = "HOST:PORT",
+      description = "Redis ports of some nodes.")
   private List<String> nodes;
   @Option(names = {"--port", "--sql-port"}, defaultValue = "5432",
       description = "Port for PostgreSQL clients, by default ${DEFAULT-VALUE}. 0: any free one.")
@@ -70,7 +72,8 @@ final class SqlServerCommand implements Callable<Integer> {
   private OwnCertificate own;
   @Option(names = "--tls", description = "Connect to the nodes over TLS. --cacert and --cert imply it.")
   private boolean tls;
-  @Option(names = "--cacert", paramLabel = "FILE", description = "CA certificates that verify the nodes; by default Java's trust store.")
+  @Option(names = "--cacert", paramLabel = "FILE",
+      description = "CA certificates that verify the nodes; by default Java's trust store.")
   private Path authorities;
   @ArgGroup(exclusive = false)
   private ClientCertificate forNodes;
@@ -80,11 +83,14 @@ final class SqlServerCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (port < 0 || port > PORT_MAX) throw refused("--port = " + port + ": must be from 0 to " + PORT_MAX);
-    if (connectionsMax < 1 || statementSeconds < 1) throw refused("--connections-max and --statement-timeout must be at least 1");
+    if (connectionsMax < 1 || statementSeconds < 1)
+      throw refused("--connections-max and --statement-timeout must be at least 1");
     TcpOptions cluster = cluster();
     Vertx vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true)
         .setEventLoopPoolSize(Runtime.getRuntime().availableProcessors()));
-    ServerSSLOptions certificate = own == null ? null : new ServerSSLOptions().setKeyCertOptions(identity(vertx, own.certificate, own.key));
+    ServerSSLOptions certificate = own == null
+        ? null
+        : new ServerSSLOptions().setKeyCertOptions(identity(vertx, own.certificate, own.key));
     TcpOptions secured = cluster.withNet(towardsNodes(vertx, cluster.net()));
     SqlOptions options = new SqlOptions(bind, port, connectionsMax, TimeUnit.SECONDS.toMillis(statementSeconds),
         Runtime.getRuntime().maxMemory() / SqlOptions.HEAP_PARTS, own == null ? null : () -> certificate, own != null);
@@ -102,7 +108,9 @@ final class SqlServerCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private CommandLine.ParameterException refused(String why) { return new CommandLine.ParameterException(spec.commandLine(), why); }
+  private CommandLine.ParameterException refused(String why) {
+    return new CommandLine.ParameterException(spec.commandLine(), why);
+  }
 
   private TcpOptions cluster() {
     try {
@@ -124,7 +132,8 @@ final class SqlServerCommand implements Callable<Integer> {
       identity.getKeyManagerFactory(vertx);
       return identity;
     } catch (Exception unusable) {
-      throw new StartRefused(certificate + " and " + key + " are not a certificate with its key: " + unusable.getMessage(), unusable);
+      throw new StartRefused(
+          certificate + " and " + key + " are not a certificate with its key: " + unusable.getMessage(), unusable);
     }
   }
 

@@ -36,11 +36,13 @@ final class ProgramsTrial {
   }
 
   /** True if all programs were run and passed. A failure of one does not stop the others. */
-  boolean run(List<LibraryProgram> programs, List<String> redis, List<String> sql) throws IOException, InterruptedException {
+  boolean run(List<LibraryProgram> programs, List<String> redis, List<String> sql)
+      throws IOException, InterruptedException {
     int failed = 0;
     for (LibraryProgram program : programs) {
       try {
-        out.println("ok      " + program.name() + " " + run(program, LibraryProgram.OF_SQL.contains(program) ? sql : redis));
+        out.println(
+            "ok      " + program.name() + " " + run(program, LibraryProgram.OF_SQL.contains(program) ? sql : redis));
       } catch (TrialFailed failure) {
         out.println("FAILED  " + program.name() + ": " + failure.getMessage());
         failed++;

@@ -27,13 +27,16 @@ public final class PgbenchCommand extends TrialCommand {
       select (select sum(abalance) from pgbench_accounts) = (select sum(delta) from pgbench_history)
         and (select sum(bbalance) from pgbench_branches) = (select sum(delta) from pgbench_history)""";
 
-  @Option(names = "--scale", paramLabel = "N", defaultValue = "4", description = "In 100,000 accounts. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--scale", paramLabel = "N", defaultValue = "4",
+      description = "In 100,000 accounts. Default: ${DEFAULT-VALUE}.")
   private int scale;
   @Option(names = "--clients", paramLabel = "N", defaultValue = "16", description = "Default: ${DEFAULT-VALUE}.")
   private int clients;
-  @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "Turns of each load. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--rounds", paramLabel = "N", defaultValue = "3",
+      description = "Turns of each load. Default: ${DEFAULT-VALUE}.")
   private int rounds;
-  @Option(names = "--seconds", paramLabel = "N", defaultValue = "5", description = "Of one turn. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--seconds", paramLabel = "N", defaultValue = "5",
+      description = "Of one turn. Default: ${DEFAULT-VALUE}.")
   private int seconds;
   @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "30",
       description = "Of each load on VertiKV, for its compiler. Default: ${DEFAULT-VALUE}.")
@@ -59,14 +62,17 @@ public final class PgbenchCommand extends TrialCommand {
     });
   }
 
-  private void compare(PostgresProcess postgres, String ours, PrintWriter out) throws IOException, InterruptedException {
-    out.printf(Locale.ROOT, "%s; %d processors, scale %d, %d clients. Medians of %d turns of %d s.%n", postgres.run("postgres", "--version"),
+  private void compare(PostgresProcess postgres, String ours, PrintWriter out)
+      throws IOException, InterruptedException {
+    out.printf(Locale.ROOT, "%s; %d processors, scale %d, %d clients. Medians of %d turns of %d s.%n",
+        postgres.run("postgres", "--version"),
         Runtime.getRuntime().availableProcessors(), scale, clients, rounds, seconds);
     out.printf("%-30s%12s%12s%8s%n", "", "VertiKV", "PostgreSQL", "ratio");
     row(out, "pgbench -i, seconds", initialize(postgres, ours), initialize(postgres, postgres.url()));
     for (String script : List.of("select-only", "tpcb-like")) {
       for (String protocol : List.of("simple", "prepared")) {
-        rate(postgres, ours, script, protocol, protocol.equals("simple") ? warmUpSeconds : Math.ceilDiv(warmUpSeconds, 3));
+        rate(postgres, ours, script, protocol,
+            protocol.equals("simple") ? warmUpSeconds : Math.ceilDiv(warmUpSeconds, 3));
         double[] own = new double[rounds];
         double[] theirs = new double[rounds];
         for (int round = 0; round < rounds; round++) {
@@ -76,7 +82,8 @@ public final class PgbenchCommand extends TrialCommand {
         row(out, script + ", " + protocol, Median.of(Arrays.stream(own)), Median.of(Arrays.stream(theirs)));
       }
     }
-    if (!postgres.run("psql", "-XAt", "-c", SUMS_AGREE, ours).equals("t")) throw new TrialFailed("the balances do not match the history");
+    if (!postgres.run("psql", "-XAt", "-c", SUMS_AGREE, ours).equals("t"))
+      throw new TrialFailed("the balances do not match the history");
     out.println("the balances of accounts and branches match the history");
   }
 
@@ -94,7 +101,8 @@ public final class PgbenchCommand extends TrialCommand {
   /** Transactions per second. */
   private double rate(PostgresProcess postgres, String url, String script, String protocol, int time)
       throws IOException, InterruptedException {
-    String printed = postgres.run("pgbench", "--no-vacuum", "--builtin=" + script, "--protocol=" + protocol, "--client=" + clients,
+    String printed = postgres.run("pgbench", "--no-vacuum", "--builtin=" + script, "--protocol=" + protocol,
+        "--client=" + clients,
         "--time=" + time, "--max-tries=0", url);
     Matcher rate = RATE.matcher(printed);
     if (!rate.find()) throw new TrialFailed("pgbench has printed no rate: " + printed);

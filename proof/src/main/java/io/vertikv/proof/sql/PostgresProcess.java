@@ -32,7 +32,9 @@ final class PostgresProcess implements AutoCloseable {
     if (isRoot()) Executables.output(List.of("chown", "nobody", postgres.folder.toString()));
     postgres.asOwner("initdb", "--auth=trust", "--username=postgres", "--no-sync");
     postgres.asOwner("pg_ctl", "--wait", "--log=" + postgres.folder.resolve("log"),
-        "--options=-p " + postgres.port + " -k '' -h 127.0.0.1 -c default_transaction_isolation=serializable -c log_min_messages=fatal", "start");
+        "--options=-p " + postgres.port
+            + " -k '' -h 127.0.0.1 -c default_transaction_isolation=serializable -c log_min_messages=fatal",
+        "start");
     return postgres;
   }
 
@@ -44,7 +46,8 @@ final class PostgresProcess implements AutoCloseable {
       }
     }
     folders.addAll(Executables.searchPath());
-    return Executables.find(folders, "initdb").stream().findFirst().orElseThrow(() -> new TrialFailed("there is no initdb on the PATH"))
+    return Executables.find(folders, "initdb").stream().findFirst()
+        .orElseThrow(() -> new TrialFailed("there is no initdb on the PATH"))
         .getParent();
   }
 
@@ -62,7 +65,8 @@ final class PostgresProcess implements AutoCloseable {
 
   /** Runs one of its programs, and returns what that has printed. */
   String run(String program, String... arguments) throws IOException, InterruptedException {
-    return Executables.output(Stream.concat(Stream.of(programs.resolve(program).toString()), Stream.of(arguments)).toList());
+    return Executables
+        .output(Stream.concat(Stream.of(programs.resolve(program).toString()), Stream.of(arguments)).toList());
   }
 
   @Override

@@ -35,7 +35,8 @@ class IndexOrderTest {
       for (String line : TYPES.lines().toList()) {
         String[] parts = line.split("; ");
         run(sql, "create table plain (v " + parts[0] + ", n int)");
-        for (String value : (parts[1] + ", null").split(", ")) run(sql, "insert into plain values (" + value + ", 1), (" + value + ", 2)");
+        for (String value : (parts[1] + ", null").split(", "))
+          run(sql, "insert into plain values (" + value + ", 1), (" + value + ", 2)");
         for (String order : List.of("v, n", "v desc, n", "v nulls first, n desc")) {
           run(sql, "create table indexed as select * from plain; create unique index on indexed (" + order + ")");
           compare(sql, "select min(v), max(v), count(*) from %s");

@@ -72,9 +72,11 @@ class SqlBankTest {
       ports.addAll(cluster.serveSql());
       cluster.start();
       ports.add(SqlNode.freePort());
-      String nodes = cluster.nodes().stream().map(node -> "127.0.0.1:" + node.redisPort()).collect(Collectors.joining(","));
+      String nodes = cluster.nodes().stream().map(node -> "127.0.0.1:" + node.redisPort())
+          .collect(Collectors.joining(","));
       try (NodeProcess server = NodeProcess.launch(Program.own(Main.class).command(List.of(),
-          List.of("sql-server", "--nodes", nodes, "--port", ports.getLast().toString())), folder.resolve("sql-server.log"))) {
+          List.of("sql-server", "--nodes", nodes, "--port", ports.getLast().toString())),
+          folder.resolve("sql-server.log"))) {
         define("create table if not exists accounts (id int primary key, balance int not null);"
             + "create index if not exists by_balance on accounts (balance);"
             + "create table if not exists transfers (id text primary key, payer int references accounts, payee int, amount int);"
@@ -92,17 +94,20 @@ class SqlBankTest {
       }
       checkWithVertx();
     }
-    System.out.printf("%d kills, splits and merges: %,d transfers acknowledged, %d of unknown outcome, %,d audits%n", rounds,
+    System.out.printf("%d kills, splits and merges: %,d transfers acknowledged, %d of unknown outcome, %,d audits%n",
+        rounds,
         acknowledged.size(), unknown.size(), audits.get());
   }
 
   private void disturb(ChaosCluster cluster, int round) throws Exception {
     // Ids count from 1, so these lie within and between the tables and their indexes.
-    List<String> borders = IntStream.of(6, 4, 2).mapToObj(id -> Tuple.of("sql", id, ACCOUNTS / 2).pack().toString()).toList();
+    List<String> borders = IntStream.of(6, 4, 2).mapToObj(id -> Tuple.of("sql", id, ACCOUNTS / 2).pack().toString())
+        .toList();
     for (String border : borders) ctl(cluster, "split", "--raw", border);
     awaitTransfers();
     ChaosNode victim = cluster.node(round % 3);
-    FutureTask<Void> build = SqlNode.inBackground(() -> define("drop index if exists by_payee", "create index if not exists by_payee on transfers (payee)"));
+    FutureTask<Void> build = SqlNode.inBackground(
+        () -> define("drop index if exists by_payee", "create index if not exists by_payee on transfers (payee)"));
     victim.kill();
     awaitTransfers();
     victim.start();
@@ -127,7 +132,8 @@ class SqlBankTest {
   }
 
   private void ctl(ChaosCluster cluster, String... words) throws Exception {
-    String[] all = Stream.concat(Stream.of(words), Stream.of("--admin", cluster.node(0).adminAddress())).toArray(String[]::new);
+    String[] all = Stream.concat(Stream.of(words), Stream.of("--admin", cluster.node(0).adminAddress()))
+        .toArray(String[]::new);
     await(() -> tool(new CtlCommand(), all));
   }
 
@@ -184,7 +190,8 @@ class SqlBankTest {
   private void audit(Connection sql) throws SQLException {
     try (Statement statement = sql.createStatement()) {
       assertEquals(List.of(ACCOUNTS + "|" + TOTAL),
-          SqlNode.lines(statement.executeQuery("select count(*), sum(balance) from accounts where balance > -1000000")));
+          SqlNode
+              .lines(statement.executeQuery("select count(*), sum(balance) from accounts where balance > -1000000")));
       audits.incrementAndGet();
     }
   }
@@ -224,9 +231,13 @@ class SqlBankTest {
     Vertx vertx = Vertx.vertx();
     try {
       PgConnection sql = PgConnection.connect(vertx,
-          new PgConnectOptions().setHost("127.0.0.1").setPort(ports.getFirst()).setUser("default").setDatabase("vertikv")).await();
-      assertEquals(TOTAL, sql.preparedQuery("select sum(balance) from accounts where id > $1").execute(io.vertx.sqlclient.Tuple.of(0)).await()
-          .iterator().next().getLong(0));
+          new PgConnectOptions().setHost("127.0.0.1").setPort(ports.getFirst()).setUser("default")
+              .setDatabase("vertikv"))
+          .await();
+      assertEquals(TOTAL,
+          sql.preparedQuery("select sum(balance) from accounts where id > $1").execute(io.vertx.sqlclient.Tuple.of(0))
+              .await()
+              .iterator().next().getLong(0));
     } finally {
       vertx.close().await();
     }

@@ -48,7 +48,8 @@ class SqlConcurrencyTest {
   void connect() throws SQLException {
     Vertx vertx = node.node().vertx();
     SqlServer second = new SqlServer(new SqlOptions("127.0.0.1", 0, 20, 60_000, 1 << 28, null, false),
-        user -> VertikvClient.connect(vertx, TcpOptions.of("127.0.0.1:" + node.node().port()), user), new SecureRandom());
+        user -> VertikvClient.connect(vertx, TcpOptions.of("127.0.0.1:" + node.node().port()), user),
+        new SecureRandom());
     vertx.deployVerticle(second).await();
     secondPort = second.port();
     here = node.connect();
@@ -117,7 +118,8 @@ class SqlConcurrencyTest {
   void singleStatementsAreTriedAgainAndSerialsDiffer() throws Exception {
     run(here, "create table log (id serial primary key)");
     for (FutureTask<Void> writer : writers((sql, _, round) -> {
-      run(sql, "update t set v = v + 1", "insert into t values (3, 1) on conflict (id) do update set v = t.v", "insert into log default values");
+      run(sql, "update t set v = v + 1", "insert into t values (3, 1) on conflict (id) do update set v = t.v",
+          "insert into log default values");
       return round < 24;
     })) writer.get();
     assertEquals("100\n100", ask(there, "select v from t where id < 3"));
@@ -126,17 +128,20 @@ class SqlConcurrencyTest {
 
   @Test
   void keysAndIndexesAreBuiltOnATableInUse() throws Exception {
-    run(here, "create table busy (id int not null, code int, v int)", "insert into busy select g, g, 0 from generate_series(1, 1500) g");
+    run(here, "create table busy (id int not null, code int, v int)",
+        "insert into busy select g, g, 0 from generate_series(1, 1500) g");
     AtomicBoolean building = new AtomicBoolean(true);
     List<FutureTask<Void>> writers = writers((sql, writer, round) -> {
       int id = 10_000 * (writer + 1) + round;
       run(sql, "insert into busy values (%d, %d, 0)".formatted(id, id));
       // Until the primary key exists, these would read the whole table.
       if (ask(sql, "select count(*) from pg_indexes where tablename = 'busy'").equals("0")) return true;
-      run(sql, "update busy set code = -code, v = v + 1 where id = " + (1 + round * 7 % 1500), "delete from busy where id = " + (id - 3));
+      run(sql, "update busy set code = -code, v = v + 1 where id = " + (1 + round * 7 % 1500),
+          "delete from busy where id = " + (id - 3));
       return building.get();
     });
-    run(there, "alter table busy add primary key (id)", "create unique index on busy (code)", "create index on busy (v desc)");
+    run(there, "alter table busy add primary key (id)", "create unique index on busy (code)",
+        "create index on busy (v desc)");
     building.set(false);
     for (FutureTask<Void> writer : writers) writer.get();
 
@@ -158,7 +163,8 @@ class SqlConcurrencyTest {
 
   @Test
   void aCopyIntoANewTableIsWrittenAheadAndSeenWithTheCommit() throws SQLException, IOException {
-    String rows = IntStream.range(0, 300).mapToObj(i -> i + "\t" + "x".repeat(30_000) + "\n").collect(Collectors.joining());
+    String rows = IntStream.range(0, 300).mapToObj(i -> i + "\t" + "x".repeat(30_000) + "\n")
+        .collect(Collectors.joining());
     CopyManager copy = there.unwrap(PGConnection.class).getCopyAPI();
     run(there, "begin", "create table loaded (id int primary key, v text)");
     copy.copyIn("copy loaded from stdin", new StringReader(rows));
@@ -169,7 +175,9 @@ class SqlConcurrencyTest {
     assertEquals("299", ask(here, "select count(*) from loaded"));
 
     run(there, "begin", "truncate loaded");
-    assertEquals("23505", assertThrows(SQLException.class, () -> copy.copyIn("copy loaded from stdin", new StringReader(rows + "0\ty"))).getSQLState());
+    assertEquals("23505",
+        assertThrows(SQLException.class, () -> copy.copyIn("copy loaded from stdin", new StringReader(rows + "0\ty")))
+            .getSQLState());
     run(there, "rollback", "begin", "truncate loaded");
     copy.copyIn("copy loaded from stdin", new StringReader("1\ty"));
     // As if the leases had run out.

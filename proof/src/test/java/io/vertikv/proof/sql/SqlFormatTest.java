@@ -38,12 +38,14 @@ class SqlFormatTest {
   void whatWasStoredIsReadAndWrittenOn() throws IOException, SQLException {
     if (Boolean.getBoolean("rewrite")) rewrite();
     try (SqlNode node = new SqlNode()) {
-      for (String line : Files.readAllLines(STORED)) node.store().put(bytes(line.split(" ")[0]), bytes(line.split(" ")[1]));
+      for (String line : Files.readAllLines(STORED))
+        node.store().put(bytes(line.split(" ")[0]), bytes(line.split(" ")[1]));
       Connection sql = node.connect();
       run(sql, "set time zone 'UTC'");
 
       assertEquals("2|null|20.00|6\n1|é|-1.50|5", ask(sql, "select * from p where price < 99 order by price desc"));
-      assertEquals("1|t|0.5|\\x00|00000000-0000-0000-0000-000000000001|[1]|2027-01-02|03:04:05.6|1969-01-02 03:04:05|2027-01-02 02:04:05+00|old",
+      assertEquals(
+          "1|t|0.5|\\x00|00000000-0000-0000-0000-000000000001|[1]|2027-01-02|03:04:05.6|1969-01-02 03:04:05|2027-01-02 02:04:05+00|old",
           ask(sql, "select * from c where p = 1"));
       assertEquals("éé", ask(sql, "select max(twice) from loud"));
       assertEquals("ERROR 23505", ask(sql, "insert into p (id, name, n) values (9, 'é', 0)"));
@@ -60,7 +62,9 @@ class SqlFormatTest {
     try (SqlNode node = new SqlNode()) {
       run(node.connect(), SCHEMA.split(";\n"));
       Files.write(STORED, node.store().scan(Scan.of(RawRange.all())).stream()
-          .map(entry -> HexFormat.of().formatHex(entry.key().getBytes()) + " " + HexFormat.of().formatHex(entry.value().getBytes())).toList());
+          .map(entry -> HexFormat.of().formatHex(entry.key().getBytes()) + " "
+              + HexFormat.of().formatHex(entry.value().getBytes()))
+          .toList());
     }
   }
 }

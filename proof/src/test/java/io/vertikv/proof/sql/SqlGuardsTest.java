@@ -90,8 +90,10 @@ class SqlGuardsTest {
     try (SqlNode node = new SqlNode()) {
       Connection sql = node.connect("&preferQueryMode=simple");
       run(sql, "create table kept (a int)");
-      for (String statement : TO_CODE_AND_FILES.lines().toList()) assertEquals("ERROR 42501", ask(sql, withFile(statement)), statement);
-      for (String statement : OTHER_WAYS.lines().toList()) assertTrue(ask(sql, withFile(statement)).startsWith("ERROR"), statement);
+      for (String statement : TO_CODE_AND_FILES.lines().toList())
+        assertEquals("ERROR 42501", ask(sql, withFile(statement)), statement);
+      for (String statement : OTHER_WAYS.lines().toList())
+        assertTrue(ask(sql, withFile(statement)).startsWith("ERROR"), statement);
       assertEquals("0", ask(sql, "select count(*) from kept"));
     }
     try (Stream<Path> files = Files.list(folder)) {
@@ -99,16 +101,20 @@ class SqlGuardsTest {
     }
   }
 
-  private String withFile(String statement) { return statement.replace("FILE'", folder.resolve("file") + "'").replace("\\n", "\n"); }
+  private String withFile(String statement) {
+    return statement.replace("FILE'", folder.resolve("file") + "'").replace("\\n", "\n");
+  }
 
   /** A user who may write raw keys can change the catalog. */
   @Test
   void aStoredStatementGetsNoMoreRightsThanAClient() {
     for (String sql : List.of("create alias f for 'java.lang.System.currentTimeMillis'", "script to 'FILE'",
         "create table t as select * from csvread('FILE')")) {
-      CatalogEntry entry = new CatalogEntry(CatalogEntry.Kind.TABLE, "public", "t", withFile(sql), 0, TableLayout.empty(1));
+      CatalogEntry entry = new CatalogEntry(CatalogEntry.Kind.TABLE, "public", "t", withFile(sql), 0,
+          TableLayout.empty(1));
       SqlState state = assertThrows(SqlError.class, () -> new H2Database(new StoredCatalog(List.of(entry)))).state();
-      assertTrue(state == SqlState.FEATURE_NOT_SUPPORTED || state == SqlState.INSUFFICIENT_PRIVILEGE, sql + ": " + state);
+      assertTrue(state == SqlState.FEATURE_NOT_SUPPORTED || state == SqlState.INSUFFICIENT_PRIVILEGE,
+          sql + ": " + state);
     }
   }
 
@@ -120,14 +126,16 @@ class SqlGuardsTest {
       store.command(("ACL SETUSER shop" + rules + " +sql.login").split(" "));
       store.command(("ACL SETUSER cache" + rules).split(" "));
       store.command("ACL SETUSER reader on >secret %R~* +@transaction +@read +@connection +sql.login".split(" "));
-      assertTrue(assertThrows(VertikvException.class, () -> store.command("SQL.LOGIN", "REMOTE")).getMessage().startsWith("DENIED"));
+      assertTrue(assertThrows(VertikvException.class, () -> store.command("SQL.LOGIN", "REMOTE")).getMessage()
+          .startsWith("DENIED"));
 
       Connection shop = node.connect("&user=shop&password=secret");
       run(shop, "create table t (a serial primary key)", "insert into t values (1)");
       assertEquals("shop", ask(shop, "select current_user"));
       Connection reader = node.connect("&user=reader&password=secret");
       assertEquals("1", ask(reader, "select count(*) from t"));
-      for (String change : List.of("delete from t", "insert into t values (2)", "drop table t")) assertEquals("ERROR 42501", ask(reader, change));
+      for (String change : List.of("delete from t", "insert into t values (2)", "drop table t"))
+        assertEquals("ERROR 42501", ask(reader, change));
       assertEquals("28000", refusal(node, "&user=cache&password=secret"));
       assertEquals("28P01", refusal(node, "&user=shop&password=wrong"));
       assertEquals("28P01", refusal(node, "&user=nobody&password=secret"));
@@ -141,14 +149,18 @@ class SqlGuardsTest {
     }
   }
 
-  private static String refusal(SqlNode node, String options) { return assertThrows(SQLException.class, () -> node.connect(options)).getSQLState(); }
+  private static String refusal(SqlNode node, String options) {
+    return assertThrows(SQLException.class, () -> node.connect(options)).getSQLState();
+  }
 
   @Test
   void tlsIsRequiredWhereThePlainPortIsClosed() throws SQLException, IOException {
     new TestAuthority("sql").writeTo(folder, true);
     try (SqlNode node = new SqlNode("tls.cert-file", folder.resolve("store.pem").toString(), "tls.key-file",
-        folder.resolve("store.key").toString(), "tls.auth-clients", "no", "tls.port", Integer.toString(SqlNode.freePort()), "tls.plain-port", "false")) {
-      assertEquals("1", ask(node.connect("&sslmode=verify-full&sslrootcert=" + folder.resolve("authority.pem")), "select 1"));
+        folder.resolve("store.key").toString(), "tls.auth-clients", "no", "tls.port",
+        Integer.toString(SqlNode.freePort()), "tls.plain-port", "false")) {
+      assertEquals("1",
+          ask(node.connect("&sslmode=verify-full&sslrootcert=" + folder.resolve("authority.pem")), "select 1"));
       assertEquals("28000", refusal(node, "&sslmode=disable"));
     }
   }
@@ -160,7 +172,8 @@ class SqlGuardsTest {
       Connection other = node.connect();
       assertEquals("53300", refusal(node, ""));
       busy.setQueryTimeout(1);
-      FutureTask<String> canceled = inBackground(() -> assertThrows(SQLException.class, () -> busy.execute(endless)).getSQLState());
+      FutureTask<String> canceled = inBackground(
+          () -> assertThrows(SQLException.class, () -> busy.execute(endless)).getSQLState());
       assertEquals("1", ask(other, "select 1"));
       assertEquals("57014", canceled.get());
       run(other, "set statement_timeout = '100ms'");
@@ -176,18 +189,22 @@ class SqlGuardsTest {
   @Tag("slow")
   void aStatementCannotFillTheHeap() throws Exception {
     int port = SqlNode.freePort();
-    List<String> flags = Stream.concat(Stream.of("-XX:-UseSerialGC", "-XX:+UseG1GC"), NodeProcess.memoryFlags(384, folder).stream()).toList();
+    List<String> flags = Stream
+        .concat(Stream.of("-XX:-UseSerialGC", "-XX:+UseG1GC"), NodeProcess.memoryFlags(384, folder).stream()).toList();
     try (NodeProcess node = NodeProcess.launch(Main.class, flags, folder.resolve("data"), folder.resolve("log"),
         List.of("--sql-port", Integer.toString(port)))) {
       node.awaitPort();
       try (Connection sql = SqlNode.connect(port, "")) {
         String many = " from generate_series(1, 1000000000) g";
-        for (String query : List.of("select g" + many + " order by -g", "select count(*) from (select g" + many + " group by g) t",
-            "select string_agg('text' || g, ',')" + many, "select repeat('x', 1000000 + mod(g, 2)::int)" + many + " order by 1"))
+        for (String query : List.of("select g" + many + " order by -g",
+            "select count(*) from (select g" + many + " group by g) t",
+            "select string_agg('text' || g, ',')" + many,
+            "select repeat('x', 1000000 + mod(g, 2)::int)" + many + " order by 1"))
           assertEquals("ERROR 53200", ask(sql, query), query);
         for (String query : List.of("select repeat('x', 1000000000)", "select lpad('x', 1000000000)"))
           assertEquals("ERROR 54000", ask(sql, query), query);
-        String doubling = ask(sql, "with recursive r(s) as (select 'x'::text union all select s || s from r) select count(*) from r");
+        String doubling = ask(sql,
+            "with recursive r(s) as (select 'x'::text union all select s || s from r) select count(*) from r");
         assertTrue(doubling.matches("ERROR (54000|53200)"), doubling);
         assertEquals("ERROR 54001", ask(sql, "select " + "(".repeat(100_000) + "1" + ")".repeat(100_000)));
         assertEquals("ERROR 54001", ask(sql, "select " + "not ".repeat(200_000) + "true"));
@@ -212,9 +229,11 @@ class SqlGuardsTest {
       assertEquals("22021", firstError(node, login, message('Q', "select '\u00ff'\0")));
       byte[] parse = message('P', "\0select $1::int\0\0\0");
       assertEquals("08P01", firstError(node, login, parse, message('B', "\0\0\0\0\0\1\u007f\u00ff\u00ff\u00ff")));
-      assertEquals("22P03", firstError(node, login, parse, message('B', "\0\0\0\1\0\1\0\1\0\0\0\1x\0\0"), message('E', "\0\0\0\0\0"), message('S', "")));
+      assertEquals("22P03", firstError(node, login, parse, message('B', "\0\0\0\1\0\1\0\1\0\0\0\1x\0\0"),
+          message('E', "\0\0\0\0\0"), message('S', "")));
 
-      byte[] exchange = ByteBuffer.allocate(200).put(parse).put(message('B', "\0\0\0\0\0\1\0\0\0\0017\0\0")).put(message('D', "P\0"))
+      byte[] exchange = ByteBuffer.allocate(200).put(parse).put(message('B', "\0\0\0\0\0\1\0\0\0\0017\0\0"))
+          .put(message('D', "P\0"))
           .put(message('E', "\0\0\0\0\0")).put(message('S', "")).array();
       SplittableRandom random = new SplittableRandom(1);
       for (int i = 0; i < 200; i++) {

@@ -29,11 +29,15 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class SqlLogicTest {
-  private static final List<String> SLICE = List.of("select1", "index/delete/10/slt_good_0", "index/view/10/slt_good_1");
+  private static final List<String> SLICE = List.of("select1", "index/delete/10/slt_good_0",
+      "index/view/10/slt_good_1");
   private static final int SLICE_QUERIES = 700;
-  private static final List<String> ALL = List.of("select1", "select2", "select3", "index/delete/10/slt_good_0", "index/view/10/slt_good_1",
-      "index/between/10/slt_good_0", "index/commute/100/slt_good_0", "index/in/10/slt_good_0", "index/orderby/10/slt_good_0",
-      "index/orderby_nosort/100/slt_good_0", "index/random/10/slt_good_0", "random/aggregates/slt_good_0", "random/groupby/slt_good_0",
+  private static final List<String> ALL = List.of("select1", "select2", "select3", "index/delete/10/slt_good_0",
+      "index/view/10/slt_good_1",
+      "index/between/10/slt_good_0", "index/commute/100/slt_good_0", "index/in/10/slt_good_0",
+      "index/orderby/10/slt_good_0",
+      "index/orderby_nosort/100/slt_good_0", "index/random/10/slt_good_0", "random/aggregates/slt_good_0",
+      "random/groupby/slt_good_0",
       "random/select/slt_good_0", "random/expr/slt_good_0");
   private static final List<String> FAILED = List.of("failed");
 
@@ -49,14 +53,18 @@ class SqlLogicTest {
       for (String file : all ? ALL : SLICE) {
         String schema = file.replace('/', '_');
         SqlNode.run(ours, "create schema " + schema, "set search_path to " + schema);
-        try (Connection h2 = DriverManager.getConnection("jdbc:h2:mem:;MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;DEFAULT_NULL_ORDERING=HIGH");
+        try (
+            Connection h2 = DriverManager
+                .getConnection("jdbc:h2:mem:;MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;DEFAULT_NULL_ORDERING=HIGH");
             InputStream text = getClass().getResourceAsStream("/test/" + file + ".test")) {
           long last = all ? Long.MAX_VALUE : queries + SLICE_QUERIES;
           for (String record : new String(text.readAllBytes(), UTF_8).split("\r?\n\r?\n"))
-            if (queries < last) play(record.lines().filter(line -> !line.isEmpty() && !line.startsWith("#")).toList(), ours, h2);
+            if (queries < last)
+              play(record.lines().filter(line -> !line.isEmpty() && !line.startsWith("#")).toList(), ours, h2);
         }
         SqlNode.run(ours, "drop schema " + schema + " cascade");
-        System.out.printf("after %s: %,d queries, %,d as the files expect, %d unlike H2's own store%n", file, queries, asInTheFiles, differences.size());
+        System.out.printf("after %s: %,d queries, %,d as the files expect, %d unlike H2's own store%n", file, queries,
+            asInTheFiles, differences.size());
       }
     }
     assertEquals("", String.join("\n", differences.subList(0, Math.min(10, differences.size()))));
@@ -68,9 +76,12 @@ class SqlLogicTest {
     String[] head = record.getFirst().split(" ");
     int end = record.contains("----") ? record.indexOf("----") : record.size();
     String sql = String.join("\n", record.subList(1, end));
-    if (head[0].equals("skipif") && !head[1].equals("postgresql") || head[0].equals("onlyif") && head[1].equals("postgresql"))
+    if (head[0].equals("skipif") && !head[1].equals("postgresql")
+        || head[0].equals("onlyif") && head[1].equals("postgresql"))
       play(record.subList(1, record.size()), ours, h2);
-    if (head[0].equals("statement") && SqlNode.ask(ours, sql).startsWith("ERROR") != SqlNode.ask(h2, sql).startsWith("ERROR")) differences.add(sql);
+    if (head[0].equals("statement")
+        && SqlNode.ask(ours, sql).startsWith("ERROR") != SqlNode.ask(h2, sql).startsWith("ERROR"))
+      differences.add(sql);
     if (!head[0].equals("query")) return;
     queries++;
     List<String> expected = record.subList(Math.min(end + 1, record.size()), record.size());
@@ -78,13 +89,16 @@ class SqlLogicTest {
     List<String> theirs = values(h2, sql, head[1], head[2]);
     if (matches(own, expected)) asInTheFiles++;
     // Where H2 misses the order of the file too, the order is not defined or not SQLite's.
-    boolean onlyOrderDiffers = !matches(theirs, expected) && own.stream().sorted().toList().equals(theirs.stream().sorted().toList());
+    boolean onlyOrderDiffers = !matches(theirs, expected)
+        && own.stream().sorted().toList().equals(theirs.stream().sorted().toList());
     if (!own.equals(theirs) && !onlyOrderDiffers) differences.add(sql + ": " + own + ", H2: " + theirs);
   }
 
   private static boolean matches(List<String> values, List<String> expected) throws NoSuchAlgorithmException {
-    byte[] hash = MessageDigest.getInstance("MD5").digest(values.stream().map(value -> value + "\n").collect(Collectors.joining()).getBytes(UTF_8));
-    return values.equals(expected) || expected.equals(List.of(values.size() + " values hashing to " + HexFormat.of().formatHex(hash)));
+    byte[] hash = MessageDigest.getInstance("MD5")
+        .digest(values.stream().map(value -> value + "\n").collect(Collectors.joining()).getBytes(UTF_8));
+    return values.equals(expected)
+        || expected.equals(List.of(values.size() + " values hashing to " + HexFormat.of().formatHex(hash)));
   }
 
   private static List<String> values(Connection connection, String sql, String types, String order) {

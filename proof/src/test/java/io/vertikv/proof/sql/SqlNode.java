@@ -64,7 +64,9 @@ final class SqlNode implements AutoCloseable {
   static String ask(Connection connection, String sql) {
     try (Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
-      return statement.execute(sql) ? String.join("\n", lines(statement.getResultSet())) : "OK " + statement.getUpdateCount();
+      return statement.execute(sql)
+          ? String.join("\n", lines(statement.getResultSet()))
+          : "OK " + statement.getUpdateCount();
     } catch (SQLException failure) {
       return "ERROR " + failure.getSQLState();
     }

@@ -42,7 +42,8 @@ class SqlScriptsTest {
       String[] wanted = String.join("\n", expected).split("\n(?=> )");
       String[] played = String.join("\n", play(expected, node.connect("&preferQueryMode=simple"))).split("\n(?=> )");
       assertEquals("", IntStream.range(0, wanted.length).filter(i -> !wanted[i].equals(played[i]))
-          .mapToObj(i -> "\n" + wanted[i] + "\nand here:" + played[i].replaceFirst(".*", "")).collect(Collectors.joining()));
+          .mapToObj(i -> "\n" + wanted[i] + "\nand here:" + played[i].replaceFirst(".*", ""))
+          .collect(Collectors.joining()));
     }
   }
 
@@ -58,7 +59,8 @@ class SqlScriptsTest {
   private static List<String> answer(Connection connection, String sql) {
     try (Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
-      if (!statement.execute(sql)) return sql.matches("(insert|update|delete).*") ? List.of("OK " + statement.getUpdateCount()) : List.of();
+      if (!statement.execute(sql))
+        return sql.matches("(insert|update|delete).*") ? List.of("OK " + statement.getUpdateCount()) : List.of();
       ResultSet rows = statement.getResultSet();
       StringJoiner names = new StringJoiner("|", "(", ")");
       for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) names.add(rows.getMetaData().getColumnLabel(i));

@@ -40,7 +40,8 @@ class TidyTest {
 
   @Test
   void sqlNeedsOnlyTheClientAndKeepsH2InOnePackage() {
-    assertEquals(NO_VIOLATIONS, sources.main("sql-layer").lines("^import (static )?io\\.vertikv\\.(?!client\\.|sql\\.).*"));
+    assertEquals(NO_VIOLATIONS,
+        sources.main("sql-layer").lines("^import (static )?io\\.vertikv\\.(?!client\\.|sql\\.).*"));
     assertEquals(NO_VIOLATIONS, sources.main().except("/sql/h2/").lines("^import (static )?org\\.h2\\..*"));
   }
 

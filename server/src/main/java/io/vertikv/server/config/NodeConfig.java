@@ -122,7 +122,8 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
   }
 
   private static List<Setting<?>> topLevel() {
-    return Stream.of(ListenConfig.SETTINGS, SqlConfig.TOP, StorageConfig.TOP, ClusterConfig.SETTINGS).<Setting<?>>flatMap(List::stream)
+    return Stream.of(ListenConfig.SETTINGS, SqlConfig.TOP, StorageConfig.TOP, ClusterConfig.SETTINGS)
+        .<Setting<?>>flatMap(List::stream)
         .toList();
   }
 }

@@ -13,7 +13,8 @@ public record SqlConfig(int port, int connectionsMax, long statementMillisMax, l
   static final Setting<Integer> CONNECTIONS_MAX = Setting.of("sql.connections-max", SettingType.integer(1, 10_000),
       Integer.toString(SqlOptions.CONNECTIONS_MAX), "SQL connections at once. Each has a thread.");
   static final Setting<Long> STATEMENT_TIMEOUT = Setting.of("sql.statement-timeout", SettingType.time(100, 86_400_000),
-      SqlOptions.STATEMENT_SECONDS_MAX + "s", "A statement is stopped after this time. A session may choose a shorter one.");
+      SqlOptions.STATEMENT_SECONDS_MAX + "s",
+      "A statement is stopped after this time. A session may choose a shorter one.");
   static final Setting<Long> MEMORY = Setting.of("sql.memory",
       SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.heapBytes() / SqlOptions.HEAP_PARTS), "auto",
       "A statement is stopped when the heap has grown by this much while it runs, and is half full.",
@@ -23,7 +24,8 @@ public record SqlConfig(int port, int connectionsMax, long statementMillisMax, l
   static final List<Setting<?>> SETTINGS = List.of(CONNECTIONS_MAX, STATEMENT_TIMEOUT, MEMORY);
 
   static SqlConfig from(SettingValues values) {
-    return new SqlConfig(values.get(PORT), values.get(CONNECTIONS_MAX), values.get(STATEMENT_TIMEOUT), values.get(MEMORY));
+    return new SqlConfig(values.get(PORT), values.get(CONNECTIONS_MAX), values.get(STATEMENT_TIMEOUT),
+        values.get(MEMORY));
   }
 
   public boolean isOn() { return port != 0; }

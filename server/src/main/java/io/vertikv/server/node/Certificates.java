@@ -80,7 +80,9 @@ public final class Certificates {
   }
 
   /** For a connection that asks for TLS after it was accepted. Any thread. */
-  public ServerSSLOptions forClients() { return inForce.forServer(clients); }
+  public ServerSSLOptions forClients() {
+    return inForce.forServer(clients);
+  }
 
   /** For a server that listens already. */
   public void renewed(Function<ServerSSLOptions, Future<Boolean>> server) {

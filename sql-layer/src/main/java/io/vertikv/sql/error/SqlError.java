@@ -19,7 +19,8 @@ public final class SqlError extends RuntimeException {
 
   /** For whatever would run code or use a file on the server. */
   public static SqlError forbidden(String what) {
-    return SqlState.INSUFFICIENT_PRIVILEGE.error(what + " is not allowed: no statement runs code or uses files on the server");
+    return SqlState.INSUFFICIENT_PRIVILEGE
+        .error(what + " is not allowed: no statement runs code or uses files on the server");
   }
 
   public SqlState state() { return state; }

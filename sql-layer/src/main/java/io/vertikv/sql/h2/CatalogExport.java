@@ -64,7 +64,9 @@ final class CatalogExport {
       else add(CatalogEntry.Kind.VIEW, table, ((TableView) table).getCreateSQL(false, false), 0, null);
     }
     for (Constraint constraint : schema.getAllConstraints()) {
-      add(constraint.getConstraintType().isUnique() ? CatalogEntry.Kind.UNIQUE_CONSTRAINT : CatalogEntry.Kind.CONSTRAINT, constraint,
+      add(constraint.getConstraintType().isUnique()
+          ? CatalogEntry.Kind.UNIQUE_CONSTRAINT
+          : CatalogEntry.Kind.CONSTRAINT, constraint,
           constraint.getCreateSQL(), 0, null);
     }
   }
@@ -75,18 +77,22 @@ final class CatalogExport {
 
   private void add(StoredTable table) {
     IndexLayout rows = table.layout.rows();
-    List<IndexLayout> all = table.storedIndexes().stream().map(index -> index.layout).sorted(Comparator.comparingLong(IndexLayout::id)).toList();
-    if (!rows.parts().isEmpty() && !all.contains(rows)) throw SqlError.unsupported("dropping the primary key that orders a table's rows");
+    List<IndexLayout> all = table.storedIndexes().stream().map(index -> index.layout)
+        .sorted(Comparator.comparingLong(IndexLayout::id)).toList();
+    if (!rows.parts().isEmpty() && !all.contains(rows))
+      throw SqlError.unsupported("dropping the primary key that orders a table's rows");
     table.layout = table.layout.withIndexes(rows, all.stream().filter(index -> !index.equals(rows)).toList());
     add(CatalogEntry.Kind.TABLE, table, table.getCreateSQLForMeta(), 0, table.layout);
-    for (StoredIndex index : table.storedIndexes()) add(CatalogEntry.Kind.INDEX, index, index.getCreateSQL(), index.layout.id(), null);
+    for (StoredIndex index : table.storedIndexes())
+      add(CatalogEntry.Kind.INDEX, index, index.getCreateSQL(), index.layout.id(), null);
   }
 
   private void nameParts(StoredTable table) {
     Schema schema = table.getSchema();
     for (Column column : table.getColumns()) {
       if (column.getSequence() != null && column.getSequence().getName().startsWith("SYSTEM_SEQUENCE_"))
-        rename(column.getSequence(), table.getName() + "_" + column.getName() + "_seq", name -> schema.findSequence(name) != null);
+        rename(column.getSequence(), table.getName() + "_" + column.getName() + "_seq",
+            name -> schema.findSequence(name) != null);
     }
     Predicate<String> isIndex = name -> schema.findIndex(session, name) != null;
     for (Constraint constraint : table.getConstraints()) {
@@ -98,20 +104,25 @@ final class CatalogExport {
         rename(index, constraint.getName() + (constraint.getConstraintType().isUnique() ? "" : "_idx"), isIndex);
     }
     for (StoredIndex index : table.storedIndexes())
-      if (index.getName().matches("INDEX_\\p{XDigit}+")) rename(index, table.getName() + joined(Arrays.stream(index.getColumns())) + "_idx", isIndex);
+      if (index.getName().matches("INDEX_\\p{XDigit}+"))
+        rename(index, table.getName() + joined(Arrays.stream(index.getColumns())) + "_idx", isIndex);
   }
 
   private static String suffix(Constraint constraint) {
     Set<Column> used = constraint.getReferencedColumns(constraint.getTable());
     return switch (constraint.getConstraintType()) {
       case PRIMARY_KEY -> "_pkey";
-      case UNIQUE -> joined(Arrays.stream(((ConstraintUnique) constraint).getColumns()).map(each -> each.column)) + "_key";
-      case REFERENTIAL -> joined(Arrays.stream(((ConstraintReferential) constraint).getColumns()).map(each -> each.column)) + "_fkey";
+      case UNIQUE ->
+        joined(Arrays.stream(((ConstraintUnique) constraint).getColumns()).map(each -> each.column)) + "_key";
+      case REFERENTIAL ->
+        joined(Arrays.stream(((ConstraintReferential) constraint).getColumns()).map(each -> each.column)) + "_fkey";
       default -> (used.size() == 1 ? joined(used.stream()) : "") + "_check";
     };
   }
 
-  private static String joined(Stream<Column> columns) { return columns.map(column -> "_" + column.getName()).collect(Collectors.joining()); }
+  private static String joined(Stream<Column> columns) {
+    return columns.map(column -> "_" + column.getName()).collect(Collectors.joining());
+  }
 
   private void rename(SchemaObject object, String wanted, Predicate<String> isTaken) {
     String name = wanted;

@@ -51,7 +51,9 @@ public final class CatalogFunctions {
   }
 
   public static Integer arrayUpper(Value array, int dimension) {
-    return dimension == 1 && array instanceof ValueArray list && list.getList().length > 0 ? list.getList().length : null;
+    return dimension == 1 && array instanceof ValueArray list && list.getList().length > 0
+        ? list.getList().length
+        : null;
   }
 
   /** A table, view, index or sequence by its name or OID; null if there is none. */
@@ -60,7 +62,8 @@ public final class CatalogFunctions {
     if (name.matches("\\d{1,10}")) return catalog().object((int) Long.parseLong(name));
     List<String> parts = Tokens.nameParts(name);
     List<String> schemas = parts.size() > 1 ? List.of(parts.get(parts.size() - 2)) : context().settings().searchPath();
-    return schemas.stream().map(schema -> catalog().relation(schema, parts.getLast())).filter(Objects::nonNull).findFirst().orElse(null);
+    return schemas.stream().map(schema -> catalog().relation(schema, parts.getLast())).filter(Objects::nonNull)
+        .findFirst().orElse(null);
   }
 
   public static Integer toRegclass(String name) {
@@ -88,7 +91,9 @@ public final class CatalogFunctions {
   }
 
   /** All types are in pg_catalog. */
-  public static boolean pgTypeIsVisible(int oid) { return ColumnType.ofOid(oid) != null; }
+  public static boolean pgTypeIsVisible(int oid) {
+    return ColumnType.ofOid(oid) != null;
+  }
 
   /** There are no temporary schemas. */
   public static boolean pgIsOtherTempSchema(Value... unused) { return false; }
@@ -97,25 +102,36 @@ public final class CatalogFunctions {
   public static int pgPartitionAncestors(int oid) { return oid; }
 
   /** Every user owns everything. */
-  public static String pgGetUserbyid(int oid) { return oid == PgCatalog.OWNER_OID ? context().user() : null; }
+  public static String pgGetUserbyid(int oid) {
+    return oid == PgCatalog.OWNER_OID ? context().user() : null;
+  }
 
-  public static String formatType(int oid, Integer modifier) { return PgDefinitions.type(oid, modifier == null ? -1 : modifier); }
+  public static String formatType(int oid, Integer modifier) {
+    return PgDefinitions.type(oid, modifier == null ? -1 : modifier);
+  }
 
   /** The catalog holds expressions as their text. */
-  public static String pgGetExpr(String expression, Value... unused) { return expression; }
+  public static String pgGetExpr(String expression, Value... unused) {
+    return expression;
+  }
 
   public static String pgGetConstraintdef(int oid, Value... unused) {
     return catalog().object(oid) instanceof Constraint constraint ? PgDefinitions.constraint(constraint) : null;
   }
 
-  public static String pgGetViewdef(String view, Value... unused) { return relation(view) instanceof TableView found ? found.getQuerySQL() : null; }
+  public static String pgGetViewdef(String view, Value... unused) {
+    return relation(view) instanceof TableView found ? found.getQuerySQL() : null;
+  }
 
   public static String pgGetIndexdef(int oid) { return pgGetIndexdef(oid, 0, false); }
 
   /** @param column from 1; 0: the whole statement */
   public static String pgGetIndexdef(int oid, int column, boolean unusedPretty) {
-    if (!(catalog().object(oid) instanceof Index index) || column < 0 || column > index.getColumns().length) return null;
-    return column == 0 ? PgDefinitions.index(index) : index.getColumns()[column - 1].getSQL(HasSQL.QUOTE_ONLY_WHEN_REQUIRED);
+    if (!(catalog().object(oid) instanceof Index index) || column < 0 || column > index.getColumns().length)
+      return null;
+    return column == 0
+        ? PgDefinitions.index(index)
+        : index.getColumns()[column - 1].getSQL(HasSQL.QUOTE_ONLY_WHEN_REQUIRED);
   }
 
   public static String objDescription(int oid, Value... unused) {

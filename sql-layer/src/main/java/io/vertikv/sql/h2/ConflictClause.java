@@ -49,7 +49,8 @@ final class ConflictClause {
       if (clause.update() != null && !affected.add(Tuple.of(values.toArray()).with(index.layout.id())))
         throw SqlState.CARDINALITY_VIOLATION.error("ON CONFLICT DO UPDATE command cannot affect row a second time");
       if (table.reader().find(index.layout, values, clause.update() != null) == null) continue;
-      if (clause.update() == null || !update(table, index, session, row)) throw DbException.get(ErrorCode.DUPLICATE_KEY_1, index.getName());
+      if (clause.update() == null || !update(table, index, session, row))
+        throw DbException.get(ErrorCode.DUPLICATE_KEY_1, index.getName());
       for (int i = 0; i < row.getColumnCount(); i++) row.setValue(i, updated.getValue(i));
       return true;
     }
@@ -60,19 +61,23 @@ final class ConflictClause {
     boolean named = clause.constraint() != null || !clause.columns().isEmpty();
     List<StoredIndex> found = table.storedIndexes().stream().filter(index -> index.getIndexType().isUnique())
         .filter(index -> !named || index.getName().equals(clause.constraint())
-            || Arrays.stream(index.getColumns()).map(Column::getName).collect(Collectors.toSet()).equals(Set.copyOf(clause.columns())))
+            || Arrays.stream(index.getColumns()).map(Column::getName).collect(Collectors.toSet())
+                .equals(Set.copyOf(clause.columns())))
         .toList();
     if (found.isEmpty() && named)
-      throw SqlState.INVALID_COLUMN_REFERENCE.error("there is no unique constraint matching the ON CONFLICT specification");
+      throw SqlState.INVALID_COLUMN_REFERENCE
+          .error("there is no unique constraint matching the ON CONFLICT specification");
     return found;
   }
 
   private boolean update(StoredTable table, StoredIndex index, SessionLocal session, Row row) {
-    List<Column> used = Stream.concat(clause.excluded().stream().map(table::getColumn), Arrays.stream(index.getColumns())).toList();
+    List<Column> used = Stream
+        .concat(clause.excluded().stream().map(table::getColumn), Arrays.stream(index.getColumns())).toList();
     Prepared update = updates.computeIfAbsent(index, _ -> session.prepare(updateSql(index, used)));
     for (Parameter parameter : update.getParameters()) {
       int at = parameter.getIndex();
-      parameter.setValue(at < parameters.size() ? parameters.get(at) : row.getValue(used.get(at - parameters.size()).getColumnId()));
+      parameter.setValue(
+          at < parameters.size() ? parameters.get(at) : row.getValue(used.get(at - parameters.size()).getColumnId()));
     }
     updated = null;
     return update.update() > 0;

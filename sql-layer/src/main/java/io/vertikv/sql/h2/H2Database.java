@@ -104,7 +104,8 @@ public final class H2Database {
       for (Method method : functions.getDeclaredMethods()) {
         if (!Modifier.isPublic(method.getModifiers()) || !added.add(method.getName())) continue;
         String name = method.getName().replaceAll("\\p{Upper}", "_$0").toLowerCase(Locale.ROOT);
-        FunctionAlias alias = FunctionAlias.newInstance(schema, 0, name, functions.getName() + "." + method.getName(), false);
+        FunctionAlias alias = FunctionAlias.newInstance(schema, 0, name, functions.getName() + "." + method.getName(),
+            false);
         alias.setDeterministic(functions == TextFunctions.class);
         schema.add(alias);
       }
@@ -141,7 +142,8 @@ public final class H2Database {
   void takeBack(H2Session session) { idle.offerFirst(session); }
 
   List<Schema> userSchemas() {
-    return database.getAllSchemasNoMeta().stream().filter(schema -> schema.getId() >= 0 && !OWN_SCHEMAS.contains(schema.getName()))
+    return database.getAllSchemasNoMeta().stream()
+        .filter(schema -> schema.getId() >= 0 && !OWN_SCHEMAS.contains(schema.getName()))
         .sorted(Comparator.comparing(Schema::getName)).toList();
   }
 

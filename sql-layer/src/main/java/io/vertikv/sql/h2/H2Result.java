@@ -14,7 +14,8 @@ public final class H2Result {
   private final long changed;
   private ResultInterface rows;
 
-  H2Result(StatementScope scope, SessionLocal session, List<ResultColumn> columns, ResultInterface rows, Runnable onEnd) {
+  H2Result(StatementScope scope, SessionLocal session, List<ResultColumn> columns, ResultInterface rows,
+      Runnable onEnd) {
     this.scope = scope;
     this.session = session;
     this.columns = columns;
@@ -50,7 +51,8 @@ public final class H2Result {
         return null;
       }
       Object[] row = new Object[columns.size()];
-      for (int i = 0; i < row.length; i++) row[i] = H2Values.toJava(rows.currentRow()[i], columns.get(i).type(), session);
+      for (int i = 0; i < row.length; i++)
+        row[i] = H2Values.toJava(rows.currentRow()[i], columns.get(i).type(), session);
       return row;
     });
   }

@@ -63,7 +63,8 @@ public final class H2Session implements AutoCloseable {
     session.setQueryTimeout(0);
     session.clearViewIndexCache();
     SessionSettings settings = context.settings();
-    List<String> path = settings.searchPath().stream().filter(name -> session.getDatabase().findSchema(name) != null).toList();
+    List<String> path = settings.searchPath().stream().filter(name -> session.getDatabase().findSchema(name) != null)
+        .toList();
     if (!path.equals(searchPath) || !settings.zone().equals(zone)) {
       plans.clear();
       zone = settings.zone();
@@ -88,19 +89,26 @@ public final class H2Session implements AutoCloseable {
     Plan kept = plans.remove(key);
     if (kept != null) return kept;
     List<ColumnType> types = ParameterTypes.infer(session, statement, declared);
-    String sql = types.isEmpty() ? key.sql : Tokens.sql(statement.tokens(), number -> H2Values.parameter(number, types.get(number - 1)));
+    String sql = types.isEmpty()
+        ? key.sql
+        : Tokens.sql(statement.tokens(), number -> H2Values.parameter(number, types.get(number - 1)));
     Prepared prepared = session.prepare(sql);
     CommandContainer command = new CommandContainer(session, sql, prepared);
     // H2 keeps results of subqueries and views in the plan, and cannot know when other processes change a table.
-    boolean isKept = !types.isEmpty() && statement.flat() && statement.upsert() == null && sql.length() <= KEPT_SQL_LENGTH_MAX
-        && !prepared.needRecompile() && command.getDependencies().stream().noneMatch(used -> used instanceof Table && !(used instanceof StoredTable));
-    return new Plan(key, command, new Description(types, command.isQuery() ? columns(command.queryMeta(), statement.names()) : null), isKept);
+    boolean isKept = !types.isEmpty() && statement.flat() && statement.upsert() == null
+        && sql.length() <= KEPT_SQL_LENGTH_MAX
+        && !prepared.needRecompile() && command.getDependencies().stream()
+            .noneMatch(used -> used instanceof Table && !(used instanceof StoredTable));
+    return new Plan(key, command,
+        new Description(types, command.isQuery() ? columns(command.queryMeta(), statement.names()) : null), isKept);
   }
 
   private static List<ResultColumn> columns(ResultInterface result, List<String> names) {
     List<ResultColumn> columns = new ArrayList<>();
     for (int i = 0; i < result.getVisibleColumnCount(); i++) {
-      String name = names.size() == result.getVisibleColumnCount() && !names.get(i).isEmpty() ? names.get(i) : result.getAlias(i);
+      String name = names.size() == result.getVisibleColumnCount() && !names.get(i).isEmpty()
+          ? names.get(i)
+          : result.getAlias(i);
       columns.add(new ResultColumn(name, H2Values.typeOf(result.getColumnType(i))));
     }
     return columns;
@@ -122,13 +130,15 @@ public final class H2Session implements AutoCloseable {
       requireColumns(parameters.expectedColumns(), plan.description.columns());
       List<ColumnType> types = plan.description.parameters();
       List<Value> values = new ArrayList<>();
-      for (int i = 0; i < statement.parameters(); i++) values.add(H2Values.toH2(parameters.value(i, types.get(i)), types.get(i), session));
+      for (int i = 0; i < statement.parameters(); i++)
+        values.add(H2Values.toH2(parameters.value(i, types.get(i)), types.get(i), session));
       List<? extends ParameterInterface> slots = plan.command.getParameters();
       for (int i = 0; i < slots.size(); i++) slots.get(i).setValue(values.get(i), true);
       if (statement.upsert() != null) scope.conflicts = new ConflictClause(statement.upsert(), types, values);
       session.setLazyQueryExecution(statement.flat());
       if (plan.command.isQuery())
-        return new H2Result(scope, session, plan.description.columns(), plan.command.executeQuery(0, 0, false), () -> keep(plan));
+        return new H2Result(scope, session, plan.description.columns(), plan.command.executeQuery(0, 0, false),
+            () -> keep(plan));
       long changed = plan.command.executeUpdate(null).getUpdateCount();
       keep(plan);
       return new H2Result(changed);
@@ -146,7 +156,8 @@ public final class H2Session implements AutoCloseable {
   }
 
   private static void requireColumns(List<ResultColumn> expected, List<ResultColumn> planned) {
-    if (expected != null && !expected.equals(planned)) throw SqlState.FEATURE_NOT_SUPPORTED.error(SqlError.RESULT_TYPE_CHANGED);
+    if (expected != null && !expected.equals(planned))
+      throw SqlState.FEATURE_NOT_SUPPORTED.error(SqlError.RESULT_TYPE_CHANGED);
   }
 
   /**

@@ -72,7 +72,8 @@ final class H2Values {
   static Object toJava(Value value, ColumnType type, SessionLocal session) {
     if (value == ValueNull.INSTANCE) return null;
     if (type.array())
-      return Arrays.stream(((ValueArray) value).getList()).map(each -> toJava(each, type.element().single(), session)).toList();
+      return Arrays.stream(((ValueArray) value).getList()).map(each -> toJava(each, type.element().single(), session))
+          .toList();
     return switch (type.element()) {
       case BOOL -> value.getBoolean();
       case BYTEA -> value.getBytesNoCopy();
@@ -91,7 +92,8 @@ final class H2Values {
   static Value toH2(Object value, ColumnType type, SessionLocal session) {
     if (value == null) return ValueNull.INSTANCE;
     if (type.array())
-      return ValueArray.get(((List<?>) value).stream().map(each -> toH2(each, type.element().single(), session)).toArray(Value[]::new),
+      return ValueArray.get(
+          ((List<?>) value).stream().map(each -> toH2(each, type.element().single(), session)).toArray(Value[]::new),
           session);
     return switch (type.element()) {
       case JSON, JSONB -> ValueJson.fromJson((String) value);
@@ -106,7 +108,8 @@ final class H2Values {
     if (value == null || !DataType.isCharacterStringType(value.getValueType())) return value;
     return switch (column.getType().getValueType()) {
       case Value.JSON -> ValueJson.fromJson(value.getString());
-      case Value.VARBINARY -> ValueVarbinary.getNoCopy((byte[]) TextForm.read(PgType.BYTEA.single(), value.getString(), null));
+      case Value.VARBINARY ->
+        ValueVarbinary.getNoCopy((byte[]) TextForm.read(PgType.BYTEA.single(), value.getString(), null));
       default -> value;
     };
   }
@@ -117,7 +120,8 @@ final class H2Values {
       return number.convertForAssignTo(column.getType(), session, column.getName());
     } catch (DbException failure) {
       if (failure.getErrorCode() != ErrorCode.VALUE_TOO_LONG_2) throw failure;
-      throw new SqlError(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "numeric field overflow in column " + column.getName(), failure);
+      throw new SqlError(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "numeric field overflow in column " + column.getName(),
+          failure);
     }
   }
 }

@@ -27,7 +27,8 @@ import org.h2.value.Value;
 final class ParameterTypes {
   private static final Set<String> COUNTS = Set.of("limit", "offset", "first", "next");
   /** What may stand between a parameter and the operand whose type it takes. */
-  private static final Set<String> BETWEEN = Set.of("+", "-", "*", "/", "%", "=", "<", ">", "<=", ">=", "<>", "!=", "between",
+  private static final Set<String> BETWEEN = Set.of("+", "-", "*", "/", "%", "=", "<", ">", "<=", ">=", "<>", "!=",
+      "between",
       "and", "in", "not", "any", "all");
 
   private final SessionLocal session;
@@ -40,7 +41,8 @@ final class ParameterTypes {
   }
 
   static List<ColumnType> infer(SessionLocal session, SqlStatement.Data statement, List<ColumnType> declared) {
-    ColumnType[] types = Arrays.copyOf(declared.toArray(ColumnType[]::new), Math.max(declared.size(), statement.parameters()));
+    ColumnType[] types = Arrays.copyOf(declared.toArray(ColumnType[]::new),
+        Math.max(declared.size(), statement.parameters()));
     if (!Arrays.asList(types).contains(null)) return List.of(types);
     ParameterTypes inference = new ParameterTypes(session, types);
     List<SqlToken> all = new ArrayList<>(statement.tokens());
@@ -68,7 +70,8 @@ final class ParameterTypes {
   private void fromEngine(List<SqlToken> tokens) {
     List<Parameter> parameters;
     try {
-      parameters = session.prepare(Tokens.sql(tokens, number -> H2Values.parameter(number, types[number - 1]))).getParameters();
+      parameters = session.prepare(Tokens.sql(tokens, number -> H2Values.parameter(number, types[number - 1])))
+          .getParameters();
     } catch (DbException needsTypes) {
       // If the statement has another fault, that shows again when it is planned with all types.
       return;
@@ -85,7 +88,9 @@ final class ParameterTypes {
     for (String name : qualified ? new String[]{Tokens.at(tokens, at - 2).text()} : session.getSchemaSearchPath()) {
       Schema schema = session.getDatabase().findSchema(name);
       Table table = schema == null ? null : schema.findTableOrView(session, tokens.get(at).text());
-      if (table != null) for (Column column : table.getColumns()) columns.putIfAbsent(column.getName(), H2Values.typeOf(column.getType()));
+      if (table != null)
+        for (Column column : table.getColumns())
+          columns.putIfAbsent(column.getName(), H2Values.typeOf(column.getType()));
     }
   }
 
@@ -100,7 +105,8 @@ final class ParameterTypes {
       } else if (token.isGroup()) {
         SqlToken before = Tokens.at(tokens, i - 1);
         ColumnType near = before.isOneOf(BETWEEN) && !before.is("and") ? neighbour(tokens, i, -1) : null;
-        if (before.is("coalesce")) near = typeAt(token.inner(), 0) == null ? typeAt(token.inner(), 2) : typeAt(token.inner(), 0);
+        if (before.is("coalesce"))
+          near = typeAt(token.inner(), 0) == null ? typeAt(token.inner(), 2) : typeAt(token.inner(), 0);
         boolean isArray = near != null && (before.is("any") || before.is("all"));
         fromNeighbours(token.inner(), isArray ? new ColumnType(near.element(), true) : near);
       }
@@ -109,7 +115,9 @@ final class ParameterTypes {
 
   private ColumnType neighbour(List<SqlToken> tokens, int from, int step) {
     int at = from + step;
-    if (!Tokens.at(tokens, at).isOneOf(BETWEEN) || Tokens.at(tokens, at).is("and") && !Tokens.at(tokens, at - 2).is("between")) return null;
+    if (!Tokens.at(tokens, at).isOneOf(BETWEEN)
+        || Tokens.at(tokens, at).is("and") && !Tokens.at(tokens, at - 2).is("between"))
+      return null;
     while (Tokens.at(tokens, at).isOneOf(BETWEEN) || Tokens.at(tokens, at).isParameter()) at += step;
     return typeAt(tokens, at);
   }
@@ -118,7 +126,8 @@ final class ParameterTypes {
     int at = start;
     while (Tokens.at(tokens, at + 1).is(".")) at += 2;
     SqlToken token = Tokens.at(tokens, at);
-    if (token.kind() == SqlToken.Kind.NUMBER) return (token.text().matches("\\d{1,9}") ? PgType.INT4 : PgType.NUMERIC).single();
+    if (token.kind() == SqlToken.Kind.NUMBER)
+      return (token.text().matches("\\d{1,9}") ? PgType.INT4 : PgType.NUMERIC).single();
     if (token.isGroup() && Tokens.at(tokens, at - 1).is("count")) return PgType.INT8.single();
     if (token.isGroup() && token.inner().size() <= 3) return typeAt(token.inner(), 0);
     return token.isName() ? columns.get(token.text()) : null;

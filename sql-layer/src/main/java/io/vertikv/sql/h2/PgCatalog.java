@@ -41,7 +41,8 @@ final class PgCatalog {
   private static final int BTREE_OID = 403;
   private static final int FIRST_USER_OID = 16_384;
   /** Words that H2 reserves and that are not in JDBC's list of standard ones. */
-  private static final List<String> KEYWORDS = List.of("if", "ilike", "limit", "minus", "offset", "qualify", "returning", "rownum", "top");
+  private static final List<String> KEYWORDS = List.of("if", "ilike", "limit", "minus", "offset", "qualify",
+      "returning", "rownum", "top");
 
   private final Set<String> schemas = new HashSet<>();
   private final Map<List<String>, DbObject> relations = new HashMap<>();
@@ -57,9 +58,11 @@ final class PgCatalog {
     add("pg_am", "oid", BTREE_OID, "amname", "btree");
     KEYWORDS.forEach(word -> add("pg_get_keywords", "word", word));
     for (PgType type : PgType.values()) {
-      add("pg_type", "oid", type.oid(), "typname", type.catalogName(), "typlen", type.length(), "typarray", type.arrayOid(),
+      add("pg_type", "oid", type.oid(), "typname", type.catalogName(), "typlen", type.length(), "typarray",
+          type.arrayOid(),
           "typinput", type.catalogName() + "in");
-      add("pg_type", "oid", type.arrayOid(), "typname", "_" + type.catalogName(), "typlen", -1, "typelem", type.oid(), "typinput",
+      add("pg_type", "oid", type.arrayOid(), "typname", "_" + type.catalogName(), "typlen", -1, "typelem", type.oid(),
+          "typinput",
           "pg_catalog.array_in");
     }
     userSchemas.forEach(this::addSchema);
@@ -69,7 +72,8 @@ final class PgCatalog {
   private void add(String table, Object... cells) {
     Map<String, Object> row = new HashMap<>();
     for (int i = 0; i < cells.length; i += 2) row.put((String) cells[i], cells[i + 1]);
-    rows.computeIfAbsent(table, _ -> new LinkedHashMap<>()).computeIfAbsent(cells[1].toString(), _ -> new ArrayList<>()).add(row);
+    rows.computeIfAbsent(table, _ -> new LinkedHashMap<>()).computeIfAbsent(cells[1].toString(), _ -> new ArrayList<>())
+        .add(row);
   }
 
   /** @param key of the first column; null: all rows */
@@ -118,7 +122,8 @@ final class PgCatalog {
 
   private void addClass(SchemaObject object, String kind, Object... more) {
     relations.putIfAbsent(List.of(object.getSchema().getName(), object.getName()), object);
-    Stream<Object> cells = Stream.of("oid", oid(object), "relname", object.getName(), "relnamespace", oid(object.getSchema()), "relkind", kind);
+    Stream<Object> cells = Stream.of("oid", oid(object), "relname", object.getName(), "relnamespace",
+        oid(object.getSchema()), "relkind", kind);
     add("pg_class", Stream.concat(cells, Arrays.stream(more)).toArray());
     if (object.getComment() != null) add("pg_description", "objoid", oid(object), "description", object.getComment());
   }
@@ -130,11 +135,13 @@ final class PgCatalog {
       table.getConstraints().forEach(constraint -> types.add(constraint.getConstraintType()));
       // psql asks for foreign keys only if a table has triggers, which is how PostgreSQL checks them.
       addClass(table, "r", "relam", HEAP_OID, "relhasindex", !stored.storedIndexes().isEmpty(), "relchecks",
-          Collections.frequency(types, Constraint.Type.CHECK), "relhastriggers", types.contains(Constraint.Type.REFERENTIAL));
+          Collections.frequency(types, Constraint.Type.CHECK), "relhastriggers",
+          types.contains(Constraint.Type.REFERENTIAL));
       add("pg_tables", "tablename", table.getName(), "schemaname", schema);
     } else {
       addClass(table, "v");
-      add("pg_views", "viewname", table.getName(), "schemaname", schema, "definition", ((TableView) table).getQuerySQL());
+      add("pg_views", "viewname", table.getName(), "schemaname", schema, "definition",
+          ((TableView) table).getQuerySQL());
     }
     addColumns(table, table.getColumns());
   }
@@ -144,11 +151,15 @@ final class PgCatalog {
       Column column = columns[number - 1];
       ColumnType type = H2Values.typeOf(column.getType());
       Expression byDefault = column.getDefaultExpression();
-      add("pg_attribute", "attrelid", oid(owner), "attname", column.getName(), "attnum", number, "atttypid", type.oid(), "atttypmod",
-          PgDefinitions.modifier(column.getType()), "attlen", type.length(), "attnotnull", !column.isNullable(), "atthasdef",
-          byDefault != null, "attidentity", !column.isIdentity() ? "" : column.isGeneratedAlways() ? "a" : "d", "attgenerated",
+      add("pg_attribute", "attrelid", oid(owner), "attname", column.getName(), "attnum", number, "atttypid", type.oid(),
+          "atttypmod",
+          PgDefinitions.modifier(column.getType()), "attlen", type.length(), "attnotnull", !column.isNullable(),
+          "atthasdef",
+          byDefault != null, "attidentity", !column.isIdentity() ? "" : column.isGeneratedAlways() ? "a" : "d",
+          "attgenerated",
           column.isGenerated() ? "s" : "");
-      if (byDefault != null) add("pg_attrdef", "adrelid", oid(owner), "adnum", number, "adbin", PgDefinitions.expression(byDefault));
+      if (byDefault != null)
+        add("pg_attrdef", "adrelid", oid(owner), "adnum", number, "adbin", PgDefinitions.expression(byDefault));
       if (column.getComment() != null)
         add("pg_description", "objoid", oid(owner), "objsubid", number, "description", column.getComment());
     }
@@ -159,11 +170,13 @@ final class PgCatalog {
     IndexType type = index.getIndexType();
     addClass(index, "i", "relam", BTREE_OID);
     addColumns(index, index.getColumns());
-    add("pg_index", "indrelid", oid(index.getTable()), "indexrelid", oid(index), "indnatts", columns.length, "indnkeyatts",
+    add("pg_index", "indrelid", oid(index.getTable()), "indexrelid", oid(index), "indnatts", columns.length,
+        "indnkeyatts",
         columns.length, "indisunique", type.isUnique(), "indisprimary", type.isPrimaryKey(), "indnullsnotdistinct",
         type.getNullsDistinct() == NullsDistinct.NOT_DISTINCT, "indkey", numbers(columns), "indoption",
         Arrays.stream(columns).map(column -> column.sortType & SortOrder.DESCENDING).toArray(Integer[]::new));
-    add("pg_indexes", "tablename", index.getTable().getName(), "schemaname", index.getSchema().getName(), "indexname", index.getName(),
+    add("pg_indexes", "tablename", index.getTable().getName(), "schemaname", index.getSchema().getName(), "indexname",
+        index.getName(),
         "indexdef", PgDefinitions.index(index));
   }
 
@@ -173,14 +186,18 @@ final class PgCatalog {
 
   private void addConstraint(Constraint constraint) {
     Stream<Object> own = switch (constraint) {
-      case ConstraintUnique key -> Stream.of("contype", key.getConstraintType() == Constraint.Type.PRIMARY_KEY ? "p" : "u", "conindid",
-          oid(key.getIndex()), "conkey", numbers(key.getColumns()));
-      case ConstraintReferential key -> Stream.of("contype", "f", "conindid", oid(key.getReferencedConstraint().getIndex()), "conkey",
-          numbers(key.getColumns()), "confrelid", oid(key.getRefTable()), "confkey", numbers(key.getRefColumns()), "confupdtype",
-          PgDefinitions.code(key.getUpdateAction()), "confdeltype", PgDefinitions.code(key.getDeleteAction()));
+      case ConstraintUnique key ->
+        Stream.of("contype", key.getConstraintType() == Constraint.Type.PRIMARY_KEY ? "p" : "u", "conindid",
+            oid(key.getIndex()), "conkey", numbers(key.getColumns()));
+      case ConstraintReferential key ->
+        Stream.of("contype", "f", "conindid", oid(key.getReferencedConstraint().getIndex()), "conkey",
+            numbers(key.getColumns()), "confrelid", oid(key.getRefTable()), "confkey", numbers(key.getRefColumns()),
+            "confupdtype",
+            PgDefinitions.code(key.getUpdateAction()), "confdeltype", PgDefinitions.code(key.getDeleteAction()));
       default -> Stream.of("contype", "c");
     };
-    add("pg_constraint", Stream.concat(Stream.of("conrelid", oid(constraint.getTable()), "oid", oid(constraint), "conname",
-        constraint.getName(), "connamespace", oid(constraint.getSchema())), own).toArray());
+    add("pg_constraint",
+        Stream.concat(Stream.of("conrelid", oid(constraint.getTable()), "oid", oid(constraint), "conname",
+            constraint.getName(), "connamespace", oid(constraint.getSchema())), own).toArray());
   }
 }

@@ -81,10 +81,13 @@ final class PgCatalogTable extends MetaTable {
   public ArrayList<Row> generateRows(SessionLocal session, SearchRow first, SearchRow last) {
     StatementScope scope = StatementScope.current();
     Value key = first == null || last == null ? null : first.getValue(0);
-    boolean isLookup = key != null && key.equals(last.getValue(0)) && key.getValueType() == columns[0].getType().getValueType();
+    boolean isLookup = key != null && key.equals(last.getValue(0))
+        && key.getValueType() == columns[0].getType().getValueType();
     ArrayList<Row> rows = new ArrayList<>();
-    for (Map<String, Object> known : scope.database.pgCatalog().rows(getName(), isLookup ? key.getString() : null, scope.context)) {
-      Value[] values = defaults.entrySet().stream().map(column -> known.getOrDefault(column.getKey(), column.getValue()))
+    for (Map<String, Object> known : scope.database.pgCatalog().rows(getName(), isLookup ? key.getString() : null,
+        scope.context)) {
+      Value[] values = defaults.entrySet().stream()
+          .map(column -> known.getOrDefault(column.getKey(), column.getValue()))
           .map(value -> ValueToObjectConverter.objectToValue(session, value, Value.UNKNOWN)).toArray(Value[]::new);
       rows.add(Row.get(values, 1, scope.nextRow()));
     }

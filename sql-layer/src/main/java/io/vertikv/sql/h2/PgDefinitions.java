@@ -23,11 +23,13 @@ final class PgDefinitions {
   private PgDefinitions() {}
 
   static String name(DbObject object) {
-    return ParserUtil.quoteIdentifier(new StringBuilder(), object.getName(), HasSQL.QUOTE_ONLY_WHEN_REQUIRED).toString();
+    return ParserUtil.quoteIdentifier(new StringBuilder(), object.getName(), HasSQL.QUOTE_ONLY_WHEN_REQUIRED)
+        .toString();
   }
 
   static int modifier(TypeInfo type) {
-    if (type.getValueType() == Value.NUMERIC) return ((int) type.getPrecision() << Short.SIZE | type.getScale()) + MODIFIER_OFFSET;
+    if (type.getValueType() == Value.NUMERIC)
+      return ((int) type.getPrecision() << Short.SIZE | type.getScale()) + MODIFIER_OFFSET;
     PgType element = H2Values.typeOf(type).element();
     return element == PgType.VARCHAR || element == PgType.BPCHAR ? (int) type.getPrecision() + MODIFIER_OFFSET : -1;
   }
@@ -37,11 +39,13 @@ final class PgDefinitions {
     if (type == null) return "-";
     int size = modifier - MODIFIER_OFFSET;
     if (modifier < 0 || type.array()) return type.sqlName();
-    return type.sqlName() + "(" + (type.element() == PgType.NUMERIC ? (size >> Short.SIZE) + "," + (short) size : size) + ")";
+    return type.sqlName() + "(" + (type.element() == PgType.NUMERIC ? (size >> Short.SIZE) + "," + (short) size : size)
+        + ")";
   }
 
   static String expression(Expression expression) {
-    return expression.getSQL(HasSQL.QUOTE_ONLY_WHEN_REQUIRED, Expression.WITHOUT_PARENTHESES).replace(H2Database.FUNCTIONS + ".", "");
+    return expression.getSQL(HasSQL.QUOTE_ONLY_WHEN_REQUIRED, Expression.WITHOUT_PARENTHESES)
+        .replace(H2Database.FUNCTIONS + ".", "");
   }
 
   static String index(Index index) {
@@ -50,14 +54,17 @@ final class PgDefinitions {
   }
 
   private static String columns(IndexColumn[] columns) {
-    return IndexColumn.writeColumns(new StringBuilder("("), columns, HasSQL.QUOTE_ONLY_WHEN_REQUIRED).append(')').toString();
+    return IndexColumn.writeColumns(new StringBuilder("("), columns, HasSQL.QUOTE_ONLY_WHEN_REQUIRED).append(')')
+        .toString();
   }
 
   static String constraint(Constraint constraint) {
     return switch (constraint) {
       case ConstraintUnique key -> key.getConstraintType().getSqlName() + " " + columns(key.getColumns());
-      case ConstraintReferential key -> "FOREIGN KEY " + columns(key.getColumns()) + " REFERENCES " + name(key.getRefTable())
-          + columns(key.getRefColumns()) + action(" ON UPDATE ", key.getUpdateAction()) + action(" ON DELETE ", key.getDeleteAction());
+      case ConstraintReferential key ->
+        "FOREIGN KEY " + columns(key.getColumns()) + " REFERENCES " + name(key.getRefTable())
+            + columns(key.getRefColumns()) + action(" ON UPDATE ", key.getUpdateAction())
+            + action(" ON DELETE ", key.getDeleteAction());
       default -> "CHECK (" + expression(constraint.getExpression()) + ")";
     };
   }

@@ -34,10 +34,13 @@ import org.h2.value.ValueNull;
  * of the old one, and the copy sees no rows.
  */
 final class SchemaChange {
-  private static final Set<Integer> COPYING = Set.of(CommandInterface.ALTER_TABLE_ADD_COLUMN, CommandInterface.ALTER_TABLE_DROP_COLUMN);
+  private static final Set<Integer> COPYING = Set.of(CommandInterface.ALTER_TABLE_ADD_COLUMN,
+      CommandInterface.ALTER_TABLE_DROP_COLUMN);
   private static final Set<Integer> IN_PLACE = Set.of(CommandInterface.CREATE_TABLE, CommandInterface.CREATE_INDEX,
-      CommandInterface.CREATE_VIEW, CommandInterface.CREATE_SEQUENCE, CommandInterface.CREATE_SCHEMA, CommandInterface.DROP_TABLE,
-      CommandInterface.DROP_INDEX, CommandInterface.DROP_VIEW, CommandInterface.DROP_SEQUENCE, CommandInterface.DROP_SCHEMA,
+      CommandInterface.CREATE_VIEW, CommandInterface.CREATE_SEQUENCE, CommandInterface.CREATE_SCHEMA,
+      CommandInterface.DROP_TABLE,
+      CommandInterface.DROP_INDEX, CommandInterface.DROP_VIEW, CommandInterface.DROP_SEQUENCE,
+      CommandInterface.DROP_SCHEMA,
       CommandInterface.ALTER_TABLE_ADD_CONSTRAINT_CHECK, CommandInterface.ALTER_TABLE_ADD_CONSTRAINT_UNIQUE,
       CommandInterface.ALTER_TABLE_ADD_CONSTRAINT_REFERENTIAL, CommandInterface.ALTER_TABLE_ADD_CONSTRAINT_PRIMARY_KEY,
       CommandInterface.ALTER_TABLE_DROP_CONSTRAINT, CommandInterface.ALTER_TABLE_ALTER_COLUMN_NOT_NULL,
@@ -117,10 +120,13 @@ final class SchemaChange {
 
   private Object valueInOldRows(Column column) {
     Expression byDefault = column.getDefaultExpression();
-    boolean sameForAll = byDefault == null || byDefault.isConstant() || byDefault instanceof CurrentDateTimeValueFunction;
+    boolean sameForAll = byDefault == null || byDefault.isConstant()
+        || byDefault instanceof CurrentDateTimeValueFunction;
     if (column.isIdentity() || column.isGenerated() || !sameForAll)
       throw SqlError.unsupported("adding a column whose value differs from row to row to a table that has rows");
-    Value value = byDefault == null ? ValueNull.INSTANCE : H2Values.forColumn(byDefault.getValue(session), column, session);
+    Value value = byDefault == null
+        ? ValueNull.INSTANCE
+        : H2Values.forColumn(byDefault.getValue(session), column, session);
     if (value == ValueNull.INSTANCE && !column.isNullable())
       throw SqlState.NOT_NULL_VIOLATION.error("column \"" + column.getName() + "\" contains null values");
     return StoredFields.field(value.convertForAssignTo(column.getType(), session, column.getName()));
@@ -128,18 +134,24 @@ final class SchemaChange {
 
   /** @param wanted has no id yet */
   IndexLayout layoutOf(StoredTable table, IndexLayout wanted) {
-    if (loading != null) return table.layout.all().stream().filter(index -> index.id() == loading.id()).findAny().orElseThrow();
+    if (loading != null)
+      return table.layout.all().stream().filter(index -> index.id() == loading.id()).findAny().orElseThrow();
     IndexLayout asRows = new IndexLayout(0, IndexLayout.Kind.ROWS, wanted.parts());
     boolean isPrimary = wanted.kind() == IndexLayout.Kind.PRIMARY;
     if (copying) {
-      return table.layout.all().stream().filter(index -> index.hasShapeOf(wanted) || isPrimary && index.hasShapeOf(asRows))
-          .filter(index -> table.storedIndexes().stream().noneMatch(taken -> taken.layout.equals(index))).findFirst().orElseThrow();
+      return table.layout.all().stream()
+          .filter(index -> index.hasShapeOf(wanted) || isPrimary && index.hasShapeOf(asRows))
+          .filter(index -> table.storedIndexes().stream().noneMatch(taken -> taken.layout.equals(index))).findFirst()
+          .orElseThrow();
     }
     boolean empty = type == CommandInterface.CREATE_TABLE || isEmpty(table);
     // Entries of other indexes hold the keys of the rows, which must then stay.
     IndexLayout shape = isPrimary && (empty || table.layout.indexes().isEmpty()) ? asRows : wanted;
-    IndexLayout index = built == null || empty || !isAsStored(table) ? filled(table, shape, empty) : complete(table, shape);
-    TableLayout rest = table.layout.withBuilding(table.layout.building().stream().filter(other -> !other.equals(index)).toList());
+    IndexLayout index = built == null || empty || !isAsStored(table)
+        ? filled(table, shape, empty)
+        : complete(table, shape);
+    TableLayout rest = table.layout
+        .withBuilding(table.layout.building().stream().filter(other -> !other.equals(index)).toList());
     table.layout = index.kind() == IndexLayout.Kind.ROWS
         ? rest.withIndexes(index, rest.indexes())
         : rest.withIndexes(rest.rows(), Stream.concat(rest.indexes().stream(), Stream.of(index)).toList());
@@ -153,7 +165,8 @@ final class SchemaChange {
   }
 
   private IndexLayout complete(StoredTable table, IndexLayout shape) {
-    return table.layout.building().stream().filter(index -> built.contains(index.id()) && index.hasShapeOf(shape)).findAny()
+    return table.layout.building().stream().filter(index -> built.contains(index.id()) && index.hasShapeOf(shape))
+        .findAny()
         .orElseThrow(() -> new IndexNeeded(table.layout.rows().id(), shape));
   }
 
@@ -161,7 +174,8 @@ final class SchemaChange {
     IndexLayout index = shape.withId(scope.context.counters().newId());
     if (empty) return index;
     Supplier<Object[]> rows = table.reader().all(FILL_BATCH);
-    for (List<Object[]> batch; !(batch = Stream.generate(rows).limit(FILL_BATCH).takeWhile(Objects::nonNull).toList()).isEmpty();)
+    for (List<Object[]> batch; !(batch = Stream.generate(rows).limit(FILL_BATCH).takeWhile(Objects::nonNull).toList())
+        .isEmpty();)
       table.writer().fill(index, batch);
     return index;
   }
@@ -180,9 +194,12 @@ final class SchemaChange {
       }
       IndexLayout rows = table.layout.rows().withId(scope.context.counters().newId());
       for (StoredIndex index : table.storedIndexes())
-        index.layout = index.layout.kind() == IndexLayout.Kind.ROWS ? rows : index.layout.withId(scope.context.counters().newId());
+        index.layout = index.layout.kind() == IndexLayout.Kind.ROWS
+            ? rows
+            : index.layout.withId(scope.context.counters().newId());
       table.layout = table.layout.withIndexes(rows, List.of());
-      if (statement.restartsIdentity()) for (Column column : table.getColumns()) scope.database.counterIds.remove(column.getSequence());
+      if (statement.restartsIdentity())
+        for (Column column : table.getColumns()) scope.database.counterIds.remove(column.getSequence());
     }
   }
 }

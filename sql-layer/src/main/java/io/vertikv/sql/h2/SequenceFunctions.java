@@ -24,7 +24,8 @@ public final class SequenceFunctions {
   private static StoredCounters.Counter counter(Sequence sequence) {
     // A number that is taken cannot be given back, so an outdated catalog must show first.
     StatementScope.current().transaction.confirm();
-    return new StoredCounters.Counter(counterId(sequence), sequence.getName(), sequence.getStartValue(), sequence.getIncrement(),
+    return new StoredCounters.Counter(counterId(sequence), sequence.getName(), sequence.getStartValue(),
+        sequence.getIncrement(),
         sequence.getMinValue(), sequence.getMaxValue(), sequence.getCycle().isCycle(), sequence.getCacheSize());
   }
 
@@ -53,12 +54,14 @@ public final class SequenceFunctions {
     if (name == null) return null;
     Long value = StatementScope.current().context.currentValues().get(counterId(sequence(name)));
     if (value != null) return value;
-    throw SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE.error("currval of sequence \"" + name + "\" is not yet defined in this session");
+    throw SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE
+        .error("currval of sequence \"" + name + "\" is not yet defined in this session");
   }
 
   public static long lastval() {
     Map.Entry<Long, Long> last = StatementScope.current().context.currentValues().lastEntry();
-    if (last == null) throw SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE.error("lastval is not yet defined in this session");
+    if (last == null)
+      throw SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE.error("lastval is not yet defined in this session");
     return last.getValue();
   }
 
@@ -73,7 +76,9 @@ public final class SequenceFunctions {
   }
 
   public static String pgGetSerialSequence(String table, String column) {
-    Sequence sequence = CatalogFunctions.relation(table) instanceof Table found ? found.getColumn(column).getSequence() : null;
+    Sequence sequence = CatalogFunctions.relation(table) instanceof Table found
+        ? found.getColumn(column).getSequence()
+        : null;
     return sequence == null ? null : sequence.getSQL(HasSQL.QUOTE_ONLY_WHEN_REQUIRED);
   }
 }

@@ -10,5 +10,6 @@ import java.util.LinkedHashMap;
  *
  * @param currentValues the last number that each sequence has given, by the id of its counter; the latest is the last
  */
-public record SqlContext(String user, int processId, SessionSettings settings, StoredCounters.Access counters, Waits waits,
+public record SqlContext(String user, int processId, SessionSettings settings, StoredCounters.Access counters,
+    Waits waits,
     LinkedHashMap<Long, Long> currentValues) {}

@@ -51,7 +51,9 @@ final class StatementScope {
     if (context != null) context.waits().check();
   }
 
-  TableReader reader(TableLayout table) { return readers.computeIfAbsent(table, _ -> new TableReader(transaction, table)); }
+  TableReader reader(TableLayout table) {
+    return readers.computeIfAbsent(table, _ -> new TableReader(transaction, table));
+  }
 
   /** Whether a look-up in the table is for a row that will be changed. A lock makes others wait instead of conflict. */
   boolean locks(StoredTable table) {

@@ -40,14 +40,17 @@ final class StoredFields {
   private static final long MICROS_PER_SECOND = 1_000_000;
   private static final long MICROS_PER_DAY = 86_400 * MICROS_PER_SECOND;
   private static final Set<Integer> TIMES = Set.of(Value.TIME, Value.TIMESTAMP, Value.TIMESTAMP_TZ);
-  private static final Set<Integer> OTHERS = Set.of(Value.BOOLEAN, Value.SMALLINT, Value.INTEGER, Value.BIGINT, Value.REAL,
-      Value.DOUBLE, Value.NUMERIC, Value.DECFLOAT, Value.CHAR, Value.VARCHAR, Value.JSON, Value.VARBINARY, Value.UUID, Value.DATE);
+  private static final Set<Integer> OTHERS = Set.of(Value.BOOLEAN, Value.SMALLINT, Value.INTEGER, Value.BIGINT,
+      Value.REAL,
+      Value.DOUBLE, Value.NUMERIC, Value.DECFLOAT, Value.CHAR, Value.VARCHAR, Value.JSON, Value.VARBINARY, Value.UUID,
+      Value.DATE);
 
   private StoredFields() {}
 
   static void requireStorable(Column column) {
     TypeInfo type = column.getType();
-    if (OTHERS.contains(type.getValueType()) || TIMES.contains(type.getValueType()) && type.getScale() <= MICRO_DIGITS) return;
+    if (OTHERS.contains(type.getValueType()) || TIMES.contains(type.getValueType()) && type.getScale() <= MICRO_DIGITS)
+      return;
     throw SqlError.unsupported("a column of type " + type.getTraceSQL());
   }
 
@@ -64,7 +67,8 @@ final class StoredFields {
         case ValueDate date -> Long.valueOf(DateTimeUtils.absoluteDayFromDateValue(date.getDateValue()));
         case ValueTime time -> Long.valueOf(time.getNanos() / NANOS_PER_MICRO);
         case ValueTimestamp time -> Long.valueOf(micros(time.getDateValue(), time.getTimeNanos(), 0));
-        case ValueTimestampTimeZone time -> Long.valueOf(micros(time.getDateValue(), time.getTimeNanos(), time.getTimeZoneOffsetSeconds()));
+        case ValueTimestampTimeZone time ->
+          Long.valueOf(micros(time.getDateValue(), time.getTimeNanos(), time.getTimeZoneOffsetSeconds()));
         default -> text(value.getString());
       };
     } catch (ArithmeticException overflow) {
@@ -73,7 +77,8 @@ final class StoredFields {
   }
 
   private static String text(String text) {
-    if (text.codePoints().noneMatch(point -> point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE)) return text;
+    if (text.codePoints().noneMatch(point -> point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE))
+      return text;
     throw SqlState.CHARACTER_NOT_IN_REPERTOIRE.error("a string has half of a surrogate pair");
   }
 
@@ -91,7 +96,8 @@ final class StoredFields {
       case Value.BIGINT -> ValueBigint.get((Long) field);
       case Value.REAL -> ValueReal.get(((Double) field).floatValue());
       case Value.DOUBLE -> ValueDouble.get((Double) field);
-      case Value.NUMERIC -> ValueNumeric.get(decimal((byte[]) field).setScale(type.getScale(), RoundingMode.UNNECESSARY));
+      case Value.NUMERIC ->
+        ValueNumeric.get(decimal((byte[]) field).setScale(type.getScale(), RoundingMode.UNNECESSARY));
       case Value.DECFLOAT -> ValueDecfloat.get(decimal((byte[]) field));
       case Value.CHAR -> ValueChar.get((String) field);
       case Value.JSON -> ValueJson.getInternal(((String) field).getBytes(UTF_8));
@@ -100,12 +106,15 @@ final class StoredFields {
       case Value.DATE -> ValueDate.fromDateValue(DateTimeUtils.dateValueFromAbsoluteDay((Long) field));
       case Value.TIME -> ValueTime.fromNanos((Long) field * NANOS_PER_MICRO);
       case Value.TIMESTAMP -> ValueTimestamp.fromDateValueAndNanos(dateValue((Long) field), nanos((Long) field));
-      case Value.TIMESTAMP_TZ -> ValueTimestampTimeZone.fromDateValueAndNanos(dateValue((Long) field), nanos((Long) field), 0);
+      case Value.TIMESTAMP_TZ ->
+        ValueTimestampTimeZone.fromDateValueAndNanos(dateValue((Long) field), nanos((Long) field), 0);
       default -> ValueVarchar.get((String) field);
     };
   }
 
-  private static long dateValue(long micros) { return DateTimeUtils.dateValueFromAbsoluteDay(Math.floorDiv(micros, MICROS_PER_DAY)); }
+  private static long dateValue(long micros) {
+    return DateTimeUtils.dateValueFromAbsoluteDay(Math.floorDiv(micros, MICROS_PER_DAY));
+  }
 
   private static long nanos(long micros) { return Math.floorMod(micros, MICROS_PER_DAY) * NANOS_PER_MICRO; }
 

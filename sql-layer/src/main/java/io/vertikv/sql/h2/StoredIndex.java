@@ -59,7 +59,8 @@ final class StoredIndex extends Index {
       try {
         Object field = StoredFields.field(wanted.convertTo(type.getValueType(), session));
         fields.add(field);
-        if (field != null && wanted.getValueType() != type.getValueType() && !isExact(session, field, wanted, type)) break;
+        if (field != null && wanted.getValueType() != type.getValueType() && !isExact(session, field, wanted, type))
+          break;
       } catch (DbException | SqlError outOfRange) {
         // No row has such a value, so the range stays open on this side.
         break;
@@ -94,7 +95,8 @@ final class StoredIndex extends Index {
   public double getCost(SessionLocal session, int[] masks, TableFilter[] filters, int filter, SortOrder order,
       AllColumnsForPlan used, boolean isSelect) {
     // No index answers without the rows, so the columns that are used do not matter.
-    long cost = getCostRangeIndex(masks, StoredTable.ROWS_ASSUMED, filters, filter, order, layout == null, null, isSelect);
+    long cost = getCostRangeIndex(masks, StoredTable.ROWS_ASSUMED, filters, filter, order, layout == null, null,
+        isSelect);
     return layout != null && layout.kind() != IndexLayout.Kind.ROWS ? cost + 1 : cost;
   }
 

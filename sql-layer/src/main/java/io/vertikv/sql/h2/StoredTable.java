@@ -62,7 +62,8 @@ final class StoredTable extends TableBase {
       values.add(StoredFields.value(row[part.field()], column.getType()).getString());
     }
     return SqlState.UNIQUE_VIOLATION
-        .error("duplicate key value violates unique constraint \"" + name + "\"\nKey (" + names + ")=(" + values + ") already exists.");
+        .error("duplicate key value violates unique constraint \"" + name + "\"\nKey (" + names + ")=(" + values
+            + ") already exists.");
   }
 
   private boolean hasRowIds() { return layout.rows().parts().isEmpty(); }
@@ -76,7 +77,8 @@ final class StoredTable extends TableBase {
 
   Row row(Object[] fields) {
     Value[] values = new Value[columns.length];
-    for (int i = 0; i < values.length; i++) values[i] = StoredFields.value(fields[layout.fields().get(i)], columns[i].getType());
+    for (int i = 0; i < values.length; i++)
+      values[i] = StoredFields.value(fields[layout.fields().get(i)], columns[i].getType());
     long number = StatementScope.current().nextRow();
     return Row.get(values, 1, hasRowIds() ? (Long) fields[TableLayout.ROW_ID] : number);
   }
@@ -89,7 +91,8 @@ final class StoredTable extends TableBase {
       if (column.isIdentity() && (value == null || Boolean.FALSE.equals(overridingSystem)))
         value = ValueBigint.get(SequenceFunctions.next(column.getSequence()));
       else if (column.isIdentity() && column.isGeneratedAlways() && overridingSystem == null)
-        throw SqlState.GENERATED_ALWAYS.error("cannot insert a non-DEFAULT value into column \"" + column.getName() + "\"");
+        throw SqlState.GENERATED_ALWAYS
+            .error("cannot insert a non-DEFAULT value into column \"" + column.getName() + "\"");
       else if (value == null && !column.isGenerated() && column.getDefaultExpression() != null)
         value = H2Values.forColumn(column.getDefaultExpression().getValue(session), column, session);
       row.setValue(column.getColumnId(), value);
@@ -182,15 +185,18 @@ final class StoredTable extends TableBase {
   }
 
   @Override
-  public Index addIndex(SessionLocal session, String name, int id, IndexColumn[] indexed, int uniqueColumns, IndexType type,
+  public Index addIndex(SessionLocal session, String name, int id, IndexColumn[] indexed, int uniqueColumns,
+      IndexType type,
       boolean create, String comment) {
-    if (type.isSpatial() || uniqueColumns != 0 && uniqueColumns != indexed.length) throw SqlError.unsupported("this kind of index");
+    if (type.isSpatial() || uniqueColumns != 0 && uniqueColumns != indexed.length)
+      throw SqlError.unsupported("this kind of index");
     List<IndexLayout.Part> parts = new ArrayList<>();
     for (IndexColumn each : indexed) {
       if (each.column.getType().getValueType() == Value.JSON) throw SqlError.unsupported("an index on json");
       int order = database.getDefaultNullOrdering().addExplicitNullOrdering(each.sortType);
-      parts.add(new IndexLayout.Part(layout.fields().get(each.column.getColumnId()), (order & SortOrder.DESCENDING) != 0,
-          (order & SortOrder.NULLS_LAST) != 0));
+      parts
+          .add(new IndexLayout.Part(layout.fields().get(each.column.getColumnId()), (order & SortOrder.DESCENDING) != 0,
+              (order & SortOrder.NULLS_LAST) != 0));
     }
     IndexLayout stored = StatementScope.current().change.layoutOf(this, new IndexLayout(0, kindOf(type), parts));
     if (type.isPrimaryKey()) {

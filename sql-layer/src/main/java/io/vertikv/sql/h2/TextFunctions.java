@@ -28,7 +28,9 @@ public final class TextFunctions {
   public static String textOperand(Value operand) {
     if (operand.getValueType() == Value.ARRAY || DataType.isBinaryStringType(operand.getValueType()))
       throw SqlError.unsupported("|| with a bytea or an array on its right, other than a constant or a parameter,");
-    String text = operand.getValueType() == Value.BOOLEAN ? Boolean.toString(operand.getBoolean()) : operand.getString();
+    String text = operand.getValueType() == Value.BOOLEAN
+        ? Boolean.toString(operand.getBoolean())
+        : operand.getString();
     if (text != null) StatementScope.current().allowOperand(text.length());
     return text;
   }
@@ -70,18 +72,22 @@ public final class TextFunctions {
     if (text == null || old == null || fresh == null) return null;
     if (old.isEmpty()) return text;
     long length = text.length();
-    for (int at = text.indexOf(old); at >= 0; at = text.indexOf(old, at + old.length())) length += fresh.length() - old.length();
+    for (int at = text.indexOf(old); at >= 0; at = text.indexOf(old, at + old.length()))
+      length += fresh.length() - old.length();
     allow(length);
     return text.replace(old, fresh);
   }
 
-  public static String regexpReplace(String text, String pattern, String fresh) { return regexpReplace(text, pattern, fresh, ""); }
+  public static String regexpReplace(String text, String pattern, String fresh) {
+    return regexpReplace(text, pattern, fresh, "");
+  }
 
   public static String regexpReplace(String text, String pattern, String fresh, String flags) {
     if (text == null || pattern == null || fresh == null || flags == null) return null;
     if (!flags.matches("[gi]*")) throw SqlError.unsupported("a flag other than g and i");
     try {
-      Matcher match = Pattern.compile(pattern, Pattern.DOTALL | (flags.contains("i") ? Pattern.CASE_INSENSITIVE : 0)).matcher(text);
+      Matcher match = Pattern.compile(pattern, Pattern.DOTALL | (flags.contains("i") ? Pattern.CASE_INSENSITIVE : 0))
+          .matcher(text);
       String replacement = fresh.replace("$", "\\$").replace("\\&", "$0").replaceAll("\\\\(\\d)", "\\$$1");
       long groups = replacement.chars().filter(next -> next == '$').count();
       StringBuilder result = new StringBuilder();
@@ -91,7 +97,8 @@ public final class TextFunctions {
       }
       return match.appendTail(result).toString();
     } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
-      throw new SqlError(SqlState.INVALID_REGULAR_EXPRESSION, "invalid regular expression: " + malformed.getMessage(), malformed);
+      throw new SqlError(SqlState.INVALID_REGULAR_EXPRESSION, "invalid regular expression: " + malformed.getMessage(),
+          malformed);
     }
   }
 
@@ -103,9 +110,13 @@ public final class TextFunctions {
     return at >= 0 && at < parts.length ? parts[at] : "";
   }
 
-  public static Integer strpos(String text, String part) { return text == null || part == null ? null : text.indexOf(part) + 1; }
+  public static Integer strpos(String text, String part) {
+    return text == null || part == null ? null : text.indexOf(part) + 1;
+  }
 
   public static String md5(String text) throws NoSuchAlgorithmException {
-    return text == null ? null : HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(text.getBytes(UTF_8)));
+    return text == null
+        ? null
+        : HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(text.getBytes(UTF_8)));
   }
 }

@@ -13,13 +13,16 @@ final class CopyLines {
   static String of(List<String> fields, CopyFormat format) {
     StringJoiner line = new StringJoiner(String.valueOf(format.delimiter()), "", "\n");
     for (String field : fields)
-      line.add(field == null ? format.nullText() : format.csv() ? csv(field, format) : Backslashes.escape(field, format.delimiter()));
+      line.add(field == null
+          ? format.nullText()
+          : format.csv() ? csv(field, format) : Backslashes.escape(field, format.delimiter()));
     return line.toString();
   }
 
   private static String csv(String field, CopyFormat format) {
     boolean plain = !field.equals(format.nullText()) && !field.equals("\\.")
-        && field.chars().noneMatch(next -> next == format.delimiter() || next == format.quote() || next == '\n' || next == '\r');
+        && field.chars()
+            .noneMatch(next -> next == format.delimiter() || next == format.quote() || next == '\n' || next == '\r');
     if (plain) return field;
     StringBuilder quoted = new StringBuilder().append(format.quote());
     for (char next : field.toCharArray()) {

@@ -58,7 +58,8 @@ final class MessageInbox {
       bytes.getBytes(at, at + count, target.array(), target.position());
       target.position(target.position() + count);
       at += count;
-      if (body == null && !header.hasRemaining()) body = ByteBuffer.allocate(admit((char) header.get(0), header.getInt(1)));
+      if (body == null && !header.hasRemaining())
+        body = ByteBuffer.allocate(admit((char) header.get(0), header.getInt(1)));
       if (body != null && !body.hasRemaining()) complete(at == bytes.length());
     }
   }
@@ -81,7 +82,8 @@ final class MessageInbox {
     body = null;
     if (started) add(message);
     // What follows a request for TLS unencrypted could be anybody's.
-    else if (!isLast && message.size() == Integer.BYTES) throw PgMessage.violation("received unencrypted data after SSL request");
+    else if (!isLast && message.size() == Integer.BYTES)
+      throw PgMessage.violation("received unencrypted data after SSL request");
     else started = opens.test(message);
     header.position(started ? 0 : 1);
   }

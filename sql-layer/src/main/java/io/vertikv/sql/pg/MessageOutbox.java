@@ -69,11 +69,13 @@ final class MessageOutbox {
     String text = error.getMessage().replace('\0', ' ');
     String[] parts = text.substring(0, Math.min(text.length(), ERROR_LENGTH_MAX)).split("\n", 2);
     Buffer body = Buffer.buffer();
-    for (String field : List.of("S" + severity, "V" + severity, "C" + error.state().code(), "M" + parts[0])) string(body, field);
+    for (String field : List.of("S" + severity, "V" + severity, "C" + error.state().code(), "M" + parts[0]))
+      string(body, field);
     if (parts.length > 1) string(body, "D" + parts[1]);
     // pgjdbc prepares a statement anew only if the error names this routine of PostgreSQL.
     if (text.equals(SqlError.RESULT_TYPE_CHANGED)) string(body, "RRevalidateCachedQuery");
-    return Buffer.buffer().appendByte((byte) type).appendInt(Integer.BYTES + body.length() + 1).appendBuffer(body).appendByte((byte) 0);
+    return Buffer.buffer().appendByte((byte) type).appendInt(Integer.BYTES + body.length() + 1).appendBuffer(body)
+        .appendByte((byte) 0);
   }
 
   /** @param columns null: there are no rows */
@@ -88,7 +90,8 @@ final class MessageOutbox {
       for (int i = 0; i < columns.size(); i++) {
         ColumnType type = columns.get(i).type();
         // No table, no column number, and no modifier of the type.
-        string(body, columns.get(i).name()).appendInt(0).appendShort((short) 0).appendInt(type.oid()).appendShort((short) type.length())
+        string(body, columns.get(i).name()).appendInt(0).appendShort((short) 0).appendInt(type.oid())
+            .appendShort((short) type.length())
             .appendInt(-1).appendShort((short) (formats.isBinary(i) ? 1 : 0));
       }
     });

@@ -34,7 +34,8 @@ final class NamedObjects<T> {
     if (held.containsKey(name)) throw duplicate.error(kind + " \"" + name + "\" already exists");
     int size = name.isEmpty() ? 0 : Math.max(OVERHEAD_BYTES, messageBytes);
     if (bytes + size > BYTES_MAX)
-      throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("the named " + kind + "s of a connection may take " + BYTES_MAX + " bytes");
+      throw SqlState.PROGRAM_LIMIT_EXCEEDED
+          .error("the named " + kind + "s of a connection may take " + BYTES_MAX + " bytes");
     bytes += size;
     held.put(name, new Held<>(object, size));
   }

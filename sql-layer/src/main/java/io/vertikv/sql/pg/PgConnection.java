@@ -54,17 +54,20 @@ final class PgConnection {
   }
 
   void begin() {
-    loginTimer = loop.owner().setTimer(LOGIN_MILLIS_MAX, _ -> end(SqlState.QUERY_CANCELED.error("canceling authentication due to timeout")));
+    loginTimer = loop.owner().setTimer(LOGIN_MILLIS_MAX,
+        _ -> end(SqlState.QUERY_CANCELED.error("canceling authentication due to timeout")));
     socket.handler(bytes -> {
       try {
         in.received(bytes);
       } catch (SqlError malformed) {
         if (watched == null) end(malformed);
         // The messages before it are still answered.
-        else in.end(malformed);
+        else
+          in.end(malformed);
       }
     });
-    socket.exceptionHandler(failure -> end(new SqlError(SqlState.CONNECTION_FAILURE, "the connection has failed", failure)));
+    socket.exceptionHandler(
+        failure -> end(new SqlError(SqlState.CONNECTION_FAILURE, "the connection has failed", failure)));
     socket.closeHandler(_ -> end(SqlState.CONNECTION_FAILURE.error("the client has closed the connection")));
   }
 
@@ -106,7 +109,9 @@ final class PgConnection {
     return false;
   }
 
-  private static boolean isLocal(SocketAddress peer) { return InetAddress.ofLiteral(peer.hostAddress().replaceFirst("%.*", "")).isLoopbackAddress(); }
+  private static boolean isLocal(SocketAddress peer) {
+    return InetAddress.ofLiteral(peer.hostAddress().replaceFirst("%.*", "")).isLoopbackAddress();
+  }
 
   /** On the loop. The future completes there when the thread has ended. */
   Future<Void> start(int id, Thread.Builder builder, StatementWatch watch) {
@@ -135,7 +140,8 @@ final class PgConnection {
       client = login.authenticate(in, out, waits, shared.store());
       loop.owner().cancelTimer(loginTimer);
       out.send('K', body -> body.appendInt(id).appendInt(secret));
-      SqlContext context = new SqlContext(login.user(), id, settings, shared.counters().through(client.raw(), waits), waits,
+      SqlContext context = new SqlContext(login.user(), id, settings, shared.counters().through(client.raw(), waits),
+          waits,
           new LinkedHashMap<>());
       session = new SqlSession(context, client.raw(), shared.catalogs(), shared.random(), out::warning);
       new QueryProtocol(in, out, session, watched).serve();

@@ -32,24 +32,29 @@ final class PgLogin {
   /** @throws SqlError if the message is refused */
   PgLogin(int protocol, PgMessage message, boolean isRemote) {
     this.isRemote = isRemote;
-    if (protocol >>> Short.SIZE != PROTOCOL_3) throw SqlError.unsupported("frontend protocol " + (protocol >>> Short.SIZE));
+    if (protocol >>> Short.SIZE != PROTOCOL_3)
+      throw SqlError.unsupported("frontend protocol " + (protocol >>> Short.SIZE));
     wantsNewerProtocol = (short) protocol != 0;
     for (String name = message.string(); !name.isEmpty(); name = message.string()) {
       String value = message.string();
       if (name.startsWith("_pq_.")) unknownExtensions.add(name);
       else if (!name.equals("options")) settings.put(name, value);
-      else OPTION.matcher(value).results().forEach(each -> settings.put(each.group(1).replace('-', '_'), each.group(2).replace("\\", "")));
+      else
+        OPTION.matcher(value).results()
+            .forEach(each -> settings.put(each.group(1).replace('-', '_'), each.group(2).replace("\\", "")));
     }
     user = settings.remove("user");
     database = settings.remove("database");
-    if (user == null || user.isEmpty()) throw SqlState.INVALID_AUTHORIZATION_SPECIFICATION.error("no user name specified in startup packet");
+    if (user == null || user.isEmpty())
+      throw SqlState.INVALID_AUTHORIZATION_SPECIFICATION.error("no user name specified in startup packet");
   }
 
   String user() { return user; }
 
   Map<String, String> settings() { return settings; }
 
-  VertikvClient authenticate(MessageInbox in, MessageOutbox out, Waits waits, Function<ClientOptions, Future<VertikvClient>> store) {
+  VertikvClient authenticate(MessageInbox in, MessageOutbox out, Waits waits,
+      Function<ClientOptions, Future<VertikvClient>> store) {
     if (wantsNewerProtocol || !unknownExtensions.isEmpty()) {
       out.send('v', body -> {
         body.appendInt(PROTOCOL_3 << Short.SIZE).appendInt(unknownExtensions.size());
@@ -65,10 +70,12 @@ final class PgLogin {
       if (answer.type() != 'p') throw PgMessage.violation("expected password response");
       client = tryLogin(ClientOptions.defaults().withUser(user).withPassword(answer.string()), waits, store);
     }
-    if (client == null) throw SqlState.INVALID_PASSWORD.error("password authentication failed for user \"" + user + "\"");
+    if (client == null)
+      throw SqlState.INVALID_PASSWORD.error("password authentication failed for user \"" + user + "\"");
     in.loggedIn();
     // Any other name could be that of a test database, and must not lead to the real tables.
-    if (database != null && !database.isEmpty() && !database.equals(user) && !database.equals(SessionSettings.DATABASE)) {
+    if (database != null && !database.isEmpty() && !database.equals(user)
+        && !database.equals(SessionSettings.DATABASE)) {
       client.close();
       throw SqlState.INVALID_CATALOG_NAME
           .error("database \"" + database + "\" does not exist: the only one is \"" + SessionSettings.DATABASE + "\"");
@@ -78,7 +85,8 @@ final class PgLogin {
   }
 
   /** Null if the password is wrong or missing. */
-  private VertikvClient tryLogin(ClientOptions options, Waits waits, Function<ClientOptions, Future<VertikvClient>> store) {
+  private VertikvClient tryLogin(ClientOptions options, Waits waits,
+      Function<ClientOptions, Future<VertikvClient>> store) {
     Future<VertikvClient> connected = store.apply(options);
     try {
       VertikvClient client = waits.await(connected);
@@ -87,8 +95,11 @@ final class PgLogin {
     } catch (SqlError refused) {
       connected.onSuccess(VertikvClient::close);
       if (refused.state() == SqlState.INVALID_PASSWORD) return null;
-      boolean isDenied = refused.state() == SqlState.INSUFFICIENT_PRIVILEGE || refused.getMessage().startsWith("DENIED");
-      throw isDenied ? new SqlError(SqlState.INVALID_AUTHORIZATION_SPECIFICATION, refused.getMessage(), refused) : refused;
+      boolean isDenied = refused.state() == SqlState.INSUFFICIENT_PRIVILEGE
+          || refused.getMessage().startsWith("DENIED");
+      throw isDenied
+          ? new SqlError(SqlState.INVALID_AUTHORIZATION_SPECIFICATION, refused.getMessage(), refused)
+          : refused;
     }
   }
 }

@@ -63,7 +63,9 @@ final class QueryProtocol {
       if (index >= values.size()) throw SqlState.UNDEFINED_PARAMETER.error("there is no parameter $" + (index + 1));
       byte[] bytes = values.get(index);
       if (bytes == null) return null;
-      return valueFormats.isBinary(index) ? BinaryForm.read(type, bytes) : TextForm.read(type, TextForm.utf8(bytes), session.settings().zone());
+      return valueFormats.isBinary(index)
+          ? BinaryForm.read(type, bytes)
+          : TextForm.read(type, TextForm.utf8(bytes), session.settings().zone());
     }
   }
 
@@ -71,9 +73,11 @@ final class QueryProtocol {
   private final MessageOutbox out;
   private final SqlSession session;
   private final StatementWatch.Watched watched;
-  private final NamedObjects<Prepared> statements = new NamedObjects<>("prepared statement", SqlState.INVALID_SQL_STATEMENT_NAME,
+  private final NamedObjects<Prepared> statements = new NamedObjects<>("prepared statement",
+      SqlState.INVALID_SQL_STATEMENT_NAME,
       SqlState.DUPLICATE_PREPARED_STATEMENT, _ -> {});
-  private final NamedObjects<Portal> portals = new NamedObjects<>("portal", SqlState.INVALID_CURSOR_NAME, SqlState.DUPLICATE_CURSOR,
+  private final NamedObjects<Portal> portals = new NamedObjects<>("portal", SqlState.INVALID_CURSOR_NAME,
+      SqlState.DUPLICATE_CURSOR,
       portal -> {
         if (portal.result != null) portal.result.close();
       });
@@ -108,7 +112,8 @@ final class QueryProtocol {
   }
 
   private void fail(SqlError failure) {
-    if (failure.state() == SqlState.CONNECTION_FAILURE || failure.state() == SqlState.ADMIN_SHUTDOWN) throw new ConnectionEnded(failure);
+    if (failure.state() == SqlState.CONNECTION_FAILURE || failure.state() == SqlState.ADMIN_SHUTDOWN)
+      throw new ConnectionEnded(failure);
     if (failure.state() == SqlState.INTERNAL_ERROR) LOG.error("a SQL statement has failed", failure);
     watched.end();
     session.fail();
@@ -121,7 +126,8 @@ final class QueryProtocol {
   private void ready() {
     skips = false;
     if (session.status() == SqlSession.Status.IDLE) portals.clear();
-    session.settings().report((name, value) -> out.send('S', body -> MessageOutbox.string(MessageOutbox.string(body, name), value)));
+    session.settings()
+        .report((name, value) -> out.send('S', body -> MessageOutbox.string(MessageOutbox.string(body, name), value)));
     out.send('Z', body -> body.appendByte((byte) session.status().code()));
     out.flush();
   }
@@ -140,7 +146,8 @@ final class QueryProtocol {
       case 'F' -> throw SqlError.unsupported("the function call message");
       // What is left of a COPY that has failed.
       case 'd', 'c', 'f' -> {}
-      default -> throw new ConnectionEnded(PgMessage.violation("invalid frontend message type " + (int) message.type()));
+      default ->
+        throw new ConnectionEnded(PgMessage.violation("invalid frontend message type " + (int) message.type()));
     }
   }
 
@@ -184,9 +191,11 @@ final class QueryProtocol {
     valueFormats.requireFor(values.size());
     Formats formats = Formats.read(message);
     message.end();
-    int needed = Math.max(prepared.types.size(), prepared.statement instanceof SqlStatement.Data data ? data.parameters() : 0);
+    int needed = Math.max(prepared.types.size(),
+        prepared.statement instanceof SqlStatement.Data data ? data.parameters() : 0);
     if (values.size() != needed)
-      throw PgMessage.violation("bind message supplies " + values.size() + " parameters, but the prepared statement requires " + needed);
+      throw PgMessage.violation(
+          "bind message supplies " + values.size() + " parameters, but the prepared statement requires " + needed);
     portals.put(name, new Portal(prepared, values, valueFormats, formats), message.size());
     out.send('2');
   }
@@ -215,9 +224,12 @@ final class QueryProtocol {
   private void describe(Portal portal, String name) {
     Prepared prepared = portal.prepared;
     PgMessage next = in.peek();
-    portal.describes = portal.result == null && prepared.statement instanceof SqlStatement.Data && next != null && next.executes(name);
+    portal.describes = portal.result == null && prepared.statement instanceof SqlStatement.Data && next != null
+        && next.executes(name);
     if (portal.describes) return;
-    prepared.toldColumns = portal.result == null ? session.describe(prepared.statement, prepared.types).columns() : portal.result.columns();
+    prepared.toldColumns = portal.result == null
+        ? session.describe(prepared.statement, prepared.types).columns()
+        : portal.result.columns();
     out.rowDescription(prepared.toldColumns, portal.formats);
   }
 
@@ -263,7 +275,8 @@ final class QueryProtocol {
   private StatementResult run(SqlStatement statement, BoundParameters parameters, boolean last) {
     return switch (statement) {
       case SqlStatement.Copy copy ->
-        new StatementResult("COPY " + (copy.table() == null ? copyOut(copy, last) : session.copyIn(copy, this::beginCopyIn)));
+        new StatementResult(
+            "COPY " + (copy.table() == null ? copyOut(copy, last) : session.copyIn(copy, this::beginCopyIn)));
       case SqlStatement.Deallocate(String name, boolean discards) -> {
         session.requireNotFailed();
         if (name == null) statements.clear();
@@ -277,7 +290,8 @@ final class QueryProtocol {
 
   private void announceCopy(char type, int columns) {
     // The format is text, as a whole and for each column.
-    out.send(type, body -> body.appendByte((byte) 0).appendShort((short) columns).appendBytes(new byte[columns * Short.BYTES]));
+    out.send(type,
+        body -> body.appendByte((byte) 0).appendShort((short) columns).appendBytes(new byte[columns * Short.BYTES]));
   }
 
   private Supplier<byte[]> beginCopyIn(int columns) {
@@ -290,7 +304,8 @@ final class QueryProtocol {
         case 'H', 'S' -> new byte[0];
         case 'c' -> null;
         case 'f' -> throw SqlState.QUERY_CANCELED.error("COPY from stdin failed: " + message.string());
-        default -> throw new ConnectionEnded(PgMessage.violation("unexpected message type " + (int) message.type() + " during COPY"));
+        default -> throw new ConnectionEnded(
+            PgMessage.violation("unexpected message type " + (int) message.type() + " during COPY"));
       };
     };
   }
@@ -304,12 +319,15 @@ final class QueryProtocol {
     for (Object[] row; (row = result.next()) != null; count++) {
       List<String> fields = new ArrayList<>();
       for (Object value : row)
-        fields.add(value == null ? null : TextForm.write(columns.get(fields.size()).type(), value, session.settings().zone()));
+        fields.add(
+            value == null ? null : TextForm.write(columns.get(fields.size()).type(), value, session.settings().zone()));
       copyLine(fields, copy);
     }
     out.send('c');
     return count;
   }
 
-  private void copyLine(List<String> fields, SqlStatement.Copy copy) { out.send('d', body -> body.appendString(CopyLines.of(fields, copy.format()))); }
+  private void copyLine(List<String> fields, SqlStatement.Copy copy) {
+    out.send('d', body -> body.appendString(CopyLines.of(fields, copy.format())));
+  }
 }

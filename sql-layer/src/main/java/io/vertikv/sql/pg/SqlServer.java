@@ -26,7 +26,8 @@ public final class SqlServer extends VerticleBase {
   private static final long STACK_BYTES = 4 << 20;
 
   /** What the connections share. */
-  record Shared(SqlOptions options, Function<ClientOptions, Future<VertikvClient>> store, RandomGenerator random, CatalogCache catalogs,
+  record Shared(SqlOptions options, Function<ClientOptions, Future<VertikvClient>> store, RandomGenerator random,
+      CatalogCache catalogs,
       StoredCounters counters, Semaphore messageBudget) {}
 
   private final Shared shared;
@@ -49,7 +50,8 @@ public final class SqlServer extends VerticleBase {
   @Override
   public Future<?> start() {
     watch = new StatementWatch(vertx, shared.options);
-    server = vertx.createNetServer(new NetServerOptions().setTcpNoDelay(true).setTcpKeepAlive(true).setReuseAddress(true));
+    server = vertx
+        .createNetServer(new NetServerOptions().setTcpNoDelay(true).setTcpKeepAlive(true).setReuseAddress(true));
     return server.connectHandler(socket -> new PgConnection(this, shared, context, socket).begin())
         .listen(shared.options.port(), shared.options.host());
   }
@@ -62,7 +64,8 @@ public final class SqlServer extends VerticleBase {
     if (stopping) throw SqlState.CANNOT_CONNECT_NOW.error("the database system is shutting down");
     if (connections.size() >= shared.options.connectionsMax())
       throw SqlState.TOO_MANY_CONNECTIONS.error("sorry, too many clients already (sql.connections-max)");
-    do lastId = lastId % Integer.MAX_VALUE + 1;
+    do
+      lastId = lastId % Integer.MAX_VALUE + 1;
     while (connections.containsKey(lastId));
     int id = lastId;
     connections.put(id, connection);

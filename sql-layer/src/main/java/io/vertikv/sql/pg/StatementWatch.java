@@ -67,14 +67,17 @@ final class StatementWatch {
       heapAtLeast = Math.min(heapAtLeast, heap);
       if (millis >= limitMillis) stop(SqlState.QUERY_CANCELED.error("canceling statement due to statement timeout"));
       else if (heap - heapAtLeast > options.memoryBytes() && heap > Runtime.getRuntime().maxMemory() / 2
-          && threads.getThreadAllocatedBytes(thread.threadId()) - allocatedAtStart > options.memoryBytes() / SUSPECT_PART)
-        stop(SqlState.OUT_OF_MEMORY.error("out of memory: the statement needs more than sql.memory, " + options.memoryBytes() + " bytes"));
+          && threads.getThreadAllocatedBytes(thread.threadId()) - allocatedAtStart > options.memoryBytes()
+              / SUSPECT_PART)
+        stop(SqlState.OUT_OF_MEMORY
+            .error("out of memory: the statement needs more than sql.memory, " + options.memoryBytes() + " bytes"));
     }
   }
 
   private final Vertx vertx;
   private final SqlOptions options;
-  private final com.sun.management.ThreadMXBean threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+  private final com.sun.management.ThreadMXBean threads = (com.sun.management.ThreadMXBean) ManagementFactory
+      .getThreadMXBean();
   private final List<MemoryPoolMXBean> longLived = ManagementFactory.getMemoryPoolMXBeans().stream()
       .filter(pool -> pool.getType() == MemoryType.HEAP && !pool.getName().matches(".*(Eden|Young).*")).toList();
   private final Set<Watched> all = new HashSet<>();

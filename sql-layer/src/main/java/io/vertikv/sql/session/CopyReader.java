@@ -46,8 +46,9 @@ final class CopyReader {
     }
     List<String> fields = format.csv() ? csvFields(text) : textFields(text);
     if (fields.size() != types.size())
-      throw SqlState.BAD_COPY_FILE_FORMAT.error((text.isEmpty() ? "the line is empty" : "the line has " + fields.size() + " fields")
-          + ", and there are " + types.size() + " columns");
+      throw SqlState.BAD_COPY_FILE_FORMAT
+          .error((text.isEmpty() ? "the line is empty" : "the line has " + fields.size() + " fields")
+              + ", and there are " + types.size() + " columns");
     List<Object> row = new ArrayList<>(fields.size());
     for (String field : fields) row.add(field == null ? null : TextForm.read(types.get(row.size()), field, zone));
     return row;
@@ -70,13 +71,15 @@ final class CopyReader {
     boolean escaped = false;
     for (int next; (next = peek()) >= 0; bytes.append((char) next)) {
       at++;
-      if (bytes.length() == LINE_BYTES_MAX) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a line is longer than " + LINE_BYTES_MAX + " bytes");
+      if (bytes.length() == LINE_BYTES_MAX)
+        throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a line is longer than " + LINE_BYTES_MAX + " bytes");
       if ((next == '\n' || next == '\r') && !inQuotes && !escaped) {
         if (next == '\r' && peek() == '\n') at++;
         break;
       }
       if (format.csv() && next == format.quote() && !escaped) inQuotes = !inQuotes;
-      escaped = !escaped && (format.csv() ? inQuotes && next == format.escape() && next != format.quote() : next == '\\');
+      escaped = !escaped
+          && (format.csv() ? inQuotes && next == format.escape() && next != format.quote() : next == '\\');
     }
     if (inQuotes) throw SqlState.BAD_COPY_FILE_FORMAT.error("unterminated CSV quoted field");
     if (line == 1 && bytes.indexOf(BYTE_ORDER_MARK) == 0) bytes.delete(0, BYTE_ORDER_MARK.length());
@@ -101,7 +104,8 @@ final class CopyReader {
     for (int i = 0; i <= text.length(); i++) {
       char next = i < text.length() ? text.charAt(i) : format.delimiter();
       char after = i + 1 < text.length() ? text.charAt(i + 1) : 0;
-      if (inQuotes && next == format.escape() && (after == format.quote() || after == format.escape())) field.append(text.charAt(++i));
+      if (inQuotes && next == format.escape() && (after == format.quote() || after == format.escape()))
+        field.append(text.charAt(++i));
       else if (next == format.quote()) {
         inQuotes = !inQuotes;
         quoted = true;

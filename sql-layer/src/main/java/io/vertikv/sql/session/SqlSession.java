@@ -61,7 +61,8 @@ public final class SqlSession {
   /** Null until a statement needs it. */
   private SqlTransaction current;
 
-  public SqlSession(SqlContext context, RawClient raw, CatalogCache catalogs, RandomGenerator random, Consumer<SqlError> warnings) {
+  public SqlSession(SqlContext context, RawClient raw, CatalogCache catalogs, RandomGenerator random,
+      Consumer<SqlError> warnings) {
     this.context = context;
     this.raw = raw;
     this.catalogs = catalogs;
@@ -93,7 +94,8 @@ public final class SqlSession {
   public StatementResult run(SqlStatement statement, BoundParameters parameters, boolean last) {
     boolean alone = last && status == Status.IDLE && current == null;
     if (!(statement instanceof SqlStatement.Commit || statement instanceof SqlStatement.Rollback
-        || statement instanceof SqlStatement.RollbackTo || statement instanceof SqlStatement.Empty)) requireNotFailed();
+        || statement instanceof SqlStatement.RollbackTo || statement instanceof SqlStatement.Empty))
+      requireNotFailed();
     return switch (statement) {
       case SqlStatement.Data data -> data(data, parameters, alone);
       case SqlStatement.Definition definition -> define(definition, alone);
@@ -104,12 +106,14 @@ public final class SqlSession {
 
   public void requireNotFailed() {
     if (status == Status.FAILED)
-      throw SqlState.IN_FAILED_SQL_TRANSACTION.error("current transaction is aborted, commands ignored until end of transaction block");
+      throw SqlState.IN_FAILED_SQL_TRANSACTION
+          .error("current transaction is aborted, commands ignored until end of transaction block");
   }
 
   private void requireWritable(String verb) {
     if (settings().isReadOnly())
-      throw SqlState.READ_ONLY_SQL_TRANSACTION.error("cannot execute " + verb.replace(" 0", "") + " in a read-only transaction");
+      throw SqlState.READ_ONLY_SQL_TRANSACTION
+          .error("cannot execute " + verb.replace(" 0", "") + " in a read-only transaction");
   }
 
   private StatementResult data(SqlStatement.Data statement, BoundParameters parameters, boolean alone) {
@@ -137,9 +141,12 @@ public final class SqlSession {
     RetryPauses pauses = new RetryPauses(context.waits(), random);
     for (H2Database outdated = null;;) {
       try {
-        H2Database database = outdated == null ? catalogs.newest(raw, context.waits()) : catalogs.reload(outdated, raw, context.waits());
+        H2Database database = outdated == null
+            ? catalogs.newest(raw, context.waits())
+            : catalogs.reload(outdated, raw, context.waits());
         outdated = null;
-        current = new SqlTransaction(context, database, new StoreTransaction(raw, context.waits(), database.catalog(), isolation));
+        current = new SqlTransaction(context, database,
+            new StoreTransaction(raw, context.waits(), database.catalog(), isolation));
         return withConfirmedErrors(current, work);
       } catch (Restart restart) {
         if (restart.why() == Restart.Cause.CATALOG_CHANGED) outdated = current.shared();
@@ -191,7 +198,8 @@ public final class SqlSession {
       IndexLayout index = needed.shape().withId(context.counters().newId());
       built.add(index.id());
       new IndexBuild(upkeep(), needed.tableId(), index,
-          (_, _) -> SqlState.UNIQUE_VIOLATION.error("could not create unique index: the table has duplicate keys")).run();
+          (_, _) -> SqlState.UNIQUE_VIOLATION.error("could not create unique index: the table has duplicate keys"))
+          .run();
       return false;
     }
   }
@@ -206,7 +214,8 @@ public final class SqlSession {
       context.waits().resume();
       upkeep().clean(ownBuilds);
     } catch (SqlError failure) {
-      LOG.warn("the keys of dropped tables and indexes stay until the next VACUUM or change of the schema: {}", failure.getMessage());
+      LOG.warn("the keys of dropped tables and indexes stay until the next VACUUM or change of the schema: {}",
+          failure.getMessage());
     }
   }
 
@@ -224,7 +233,8 @@ public final class SqlSession {
   private String control(SqlStatement statement) {
     return switch (statement) {
       case SqlStatement.Begin(Boolean readOnly) -> {
-        if (status != Status.IDLE) warnings.accept(SqlState.ACTIVE_SQL_TRANSACTION.error("there is already a transaction in progress"));
+        if (status != Status.IDLE)
+          warnings.accept(SqlState.ACTIVE_SQL_TRANSACTION.error("there is already a transaction in progress"));
         if (readOnly != null) settings().set("transaction_read_only", readOnly.toString(), true);
         status = Status.IN_BLOCK;
         yield "BEGIN";
@@ -249,12 +259,14 @@ public final class SqlSession {
 
   private void vacuum() {
     requireWritable("VACUUM");
-    if (status != Status.IDLE || current != null) throw SqlState.ACTIVE_SQL_TRANSACTION.error("VACUUM cannot run inside a transaction block");
+    if (status != Status.IDLE || current != null)
+      throw SqlState.ACTIVE_SQL_TRANSACTION.error("VACUUM cannot run inside a transaction block");
     upkeep().clean(Set.of());
   }
 
   private String inBlock(String tag, Consumer<SqlTransaction> work) {
-    if (status == Status.IDLE) throw SqlState.NO_ACTIVE_SQL_TRANSACTION.error("savepoints can only be used in transaction blocks");
+    if (status == Status.IDLE)
+      throw SqlState.NO_ACTIVE_SQL_TRANSACTION.error("savepoints can only be used in transaction blocks");
     return attempt(false, isolation(), transaction -> {
       work.accept(transaction);
       status = Status.IN_BLOCK;
@@ -263,7 +275,8 @@ public final class SqlSession {
   }
 
   private String endBlock(boolean commits) {
-    if (status == Status.IDLE) warnings.accept(SqlState.NO_ACTIVE_SQL_TRANSACTION.error("there is no transaction in progress"));
+    if (status == Status.IDLE)
+      warnings.accept(SqlState.NO_ACTIVE_SQL_TRANSACTION.error("there is no transaction in progress"));
     status = Status.IDLE;
     if (!commits) closeTransaction();
     sync();
@@ -300,11 +313,13 @@ public final class SqlSession {
   public long copyIn(SqlStatement.Copy copy, IntFunction<Supplier<byte[]>> begin) {
     requireNotFailed();
     requireWritable("COPY");
-    List<ResultColumn> columns = attempt(false, isolation(), transaction -> transaction.describe(copy.rows(), List.of())).columns();
+    List<ResultColumn> columns = attempt(false, isolation(),
+        transaction -> transaction.describe(copy.rows(), List.of())).columns();
     SqlStatement.Data insert = (SqlStatement.Data) SqlParser.parse("insert into " + copy.table()
         + columns.stream().map(column -> Tokens.quoted(column.name())).collect(Collectors.joining(", ", " (", ")"))
         + IntStream.rangeClosed(1, columns.size()).mapToObj(i -> "$" + i)
-            .collect(Collectors.joining(", ", " overriding system value values (", ")"))).getFirst();
+            .collect(Collectors.joining(", ", " overriding system value values (", ")")))
+        .getFirst();
     List<ColumnType> types = columns.stream().map(ResultColumn::type).toList();
     CopyReader rows = new CopyReader(copy.format(), types, settings().zone(), begin.apply(columns.size()));
     try {

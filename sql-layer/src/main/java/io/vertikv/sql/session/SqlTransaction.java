@@ -69,7 +69,8 @@ final class SqlTransaction {
     boolean isNew = layout != null && !shared.catalog().has(layout) && !store.hasUsed(layout);
     long count = 0;
     try (BulkLoad load = isNew ? new BulkLoad(store, layout) : null) {
-      for (BoundParameters row; (row = rows.get()) != null; count++) engine.run(isNew ? load.part() : store, insert, row);
+      for (BoundParameters row; (row = rows.get()) != null; count++)
+        engine.run(isNew ? load.part() : store, insert, row);
       if (isNew) load.finish();
     }
     store.settle();

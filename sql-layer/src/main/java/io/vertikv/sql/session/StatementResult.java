@@ -64,7 +64,9 @@ public final class StatementResult {
   void readAhead() {
     for (long bytes = 0; bytes < AHEAD_BYTES_MAX && readOne(); bytes += VALUE_BYTES) {
       for (Object value : ahead.getLast())
-        bytes += value instanceof String text ? VALUE_BYTES + text.length() : value instanceof byte[] raw ? raw.length : VALUE_BYTES;
+        bytes += value instanceof String text
+            ? VALUE_BYTES + text.length()
+            : value instanceof byte[] raw ? raw.length : VALUE_BYTES;
     }
   }
 

@@ -25,7 +25,8 @@ public final class SessionSettings {
   public static final String VERSION = "15.0";
   private static final int VALUE_LENGTH_MAX = 1_024;
   private static final Pattern DURATION = Pattern.compile("(\\d{1,9}) *(ms|s|min|h|)$");
-  private static final Map<String, Long> UNIT_MILLIS = Map.of("", 1L, "ms", 1L, "s", 1_000L, "min", 60_000L, "h", 3_600_000L);
+  private static final Map<String, Long> UNIT_MILLIS = Map.of("", 1L, "ms", 1L, "s", 1_000L, "min", 60_000L, "h",
+      3_600_000L);
 
   /**
    * @param reported clients are told when it changes

@@ -50,7 +50,8 @@ public final class BulkLoad implements AutoCloseable {
   private void requireMarks(StoreTransaction transaction) {
     for (long id : ids) {
       if (!Buffer.buffer(LOADING).equals(transaction.get(SqlKeys.garbage(id))))
-        throw SqlState.SERIALIZATION_FAILURE.error("the rows of COPY were removed, because it made no progress for a minute");
+        throw SqlState.SERIALIZATION_FAILURE
+            .error("the rows of COPY were removed, because it made no progress for a minute");
     }
   }
 

@@ -16,7 +16,9 @@ public record CatalogEntry(Kind kind, String schema, String name, String sql, lo
   private static final long FORMAT = 1;
 
   /** In the order in which they are made. The positions are stored. */
-  public enum Kind { SCHEMA, SEQUENCE, TABLE, INDEX, UNIQUE_CONSTRAINT, CONSTRAINT, VIEW }
+  public enum Kind {
+    SCHEMA, SEQUENCE, TABLE, INDEX, UNIQUE_CONSTRAINT, CONSTRAINT, VIEW
+  }
 
   Buffer key() { return SqlKeys.CATALOG.with(kind.ordinal(), schema, name).pack(); }
 

@@ -63,13 +63,15 @@ public final class CatalogUpkeep {
   public void clean(Set<Long> ownBuilds) {
     transact((transaction, current) -> current
         .withLayouts(table -> table.withBuilding(table.building().stream()
-            .filter(index -> !ownBuilds.contains(index.id()) && transaction.get(SqlKeys.build(index.id())) != null).toList()))
+            .filter(index -> !ownBuilds.contains(index.id()) && transaction.get(SqlKeys.build(index.id())) != null)
+            .toList()))
         .replace(current, transaction));
     for (KeyValue mark : waits.await(raw.scan(Scan.of(RawRange.prefix(SqlKeys.GARBAGE))))) {
       long id = Tuple.unpack(mark.key()).getLong(2);
       boolean isLoad = mark.value().toString().equals(BulkLoad.LOADING);
       if (isLoad && (waits.await(raw.get(SqlKeys.build(id))) != null
-          || !waits.await(raw.compareAndSet(mark.key(), mark.value(), Buffer.buffer())))) continue;
+          || !waits.await(raw.compareAndSet(mark.key(), mark.value(), Buffer.buffer()))))
+        continue;
       waits.await(raw.deleteRange(SqlKeys.entries(id)));
       waits.await(raw.deleteAll(List.of(SqlKeys.counter(id), mark.key())));
     }

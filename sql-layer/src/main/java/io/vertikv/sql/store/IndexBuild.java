@@ -24,7 +24,8 @@ public final class IndexBuild {
   private int batch = BATCH_MAX;
 
   /** @param tableId of the table's rows */
-  public IndexBuild(CatalogUpkeep upkeep, long tableId, IndexLayout index, BiFunction<IndexLayout, Object[], RuntimeException> duplicate) {
+  public IndexBuild(CatalogUpkeep upkeep, long tableId, IndexLayout index,
+      BiFunction<IndexLayout, Object[], RuntimeException> duplicate) {
     this.upkeep = upkeep;
     this.tableId = tableId;
     this.index = index;
@@ -59,7 +60,8 @@ public final class IndexBuild {
       List<Buffer> rows = done[0] == 1
           ? Collections.singletonList(transaction.lock(keys.getFirst()))
           : transaction.getAll(keys.subList(0, done[0]));
-      new TableWriter(transaction, table, duplicate).fill(index, rows.stream().filter(Objects::nonNull).map(table::decode).toList());
+      new TableWriter(transaction, table, duplicate).fill(index,
+          rows.stream().filter(Objects::nonNull).map(table::decode).toList());
       transaction.renewLease(index.id());
     });
     batch = Math.min(BATCH_MAX, 2 * batch);

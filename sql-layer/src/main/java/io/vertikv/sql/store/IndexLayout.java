@@ -82,7 +82,9 @@ public record IndexLayout(long id, Kind kind, List<Part> parts) {
   boolean refuses(List<Object> values) { return (kind == Kind.ROWS || kind == Kind.PRIMARY) && !identifies(values); }
 
   /** What the keys of all rows with these values of the first columns begin with. */
-  Buffer prefix(List<Object> values) { return SqlKeys.entry(id, inKey(values)); }
+  Buffer prefix(List<Object> values) {
+    return SqlKeys.entry(id, inKey(values));
+  }
 
   private List<Object> inKey(List<Object> values) {
     List<Object> fields = new ArrayList<>(values);

@@ -68,7 +68,9 @@ final class ReadCache {
     grow(added);
   }
 
-  private static long size(Buffer key, Buffer value) { return ENTRY_BYTES + key.length() + (value == null ? 0 : value.length()); }
+  private static long size(Buffer key, Buffer value) {
+    return ENTRY_BYTES + key.length() + (value == null ? 0 : value.length());
+  }
 
   private void grow(long added) {
     bytes += added;

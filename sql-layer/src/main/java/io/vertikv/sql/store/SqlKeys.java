@@ -45,7 +45,9 @@ final class SqlKeys {
   static RawRange entries(long id) { return RawRange.prefix(ROOT.with(id)); }
 
   /** Behind the key and all tuples that begin with it. */
-  static Buffer behind(Buffer key) { return key.copy().appendByte((byte) 0xFF); }
+  static Buffer behind(Buffer key) {
+    return key.copy().appendByte((byte) 0xFF);
+  }
 
   /** Unlike {@link Tuple#get}, it gives bytes as an array. */
   static List<Object> fields(Buffer packed) {

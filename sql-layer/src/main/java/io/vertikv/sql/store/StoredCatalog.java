@@ -33,7 +33,9 @@ public final class StoredCatalog {
 
   public StoredCatalog(List<CatalogEntry> unordered) {
     entries = unordered.stream()
-        .sorted(Comparator.comparing(CatalogEntry::kind).thenComparing(CatalogEntry::schema).thenComparing(CatalogEntry::name)).toList();
+        .sorted(Comparator.comparing(CatalogEntry::kind).thenComparing(CatalogEntry::schema)
+            .thenComparing(CatalogEntry::name))
+        .toList();
     entries.forEach(entry -> stored.put(entry.key(), entry.value()));
     version = entries.isEmpty() ? null : hash(stored);
   }
@@ -73,7 +75,9 @@ public final class StoredCatalog {
   StoredCatalog withLayouts(UnaryOperator<TableLayout> change) {
     return new StoredCatalog(entries.stream().map(entry -> entry.layout() == null
         ? entry
-        : new CatalogEntry(entry.kind(), entry.schema(), entry.name(), entry.sql(), entry.id(), change.apply(entry.layout()))).toList());
+        : new CatalogEntry(entry.kind(), entry.schema(), entry.name(), entry.sql(), entry.id(),
+            change.apply(entry.layout())))
+        .toList());
   }
 
   Stream<TableLayout> layouts() { return entries.stream().map(CatalogEntry::layout).filter(Objects::nonNull); }
@@ -81,7 +85,9 @@ public final class StoredCatalog {
   public boolean has(TableLayout table) { return ids().contains(table.rows().id()); }
 
   private Set<Long> ids() {
-    return Stream.concat(entries.stream().map(CatalogEntry::id), layouts().flatMap(table -> table.all().stream()).map(IndexLayout::id))
+    return Stream
+        .concat(entries.stream().map(CatalogEntry::id),
+            layouts().flatMap(table -> table.all().stream()).map(IndexLayout::id))
         .filter(id -> id != 0).collect(Collectors.toSet());
   }
 

@@ -35,7 +35,9 @@ public final class StoredCounters {
     }
 
     /** For the keys of a table or an index, or for a counter. It is read anew each time, because a restore sets the counter back. */
-    public long newId() { return reserve(IDS, 1).next; }
+    public long newId() {
+      return reserve(IDS, 1).next;
+    }
 
     public long rowId(TableLayout table) {
       return next(new Counter(table.rows().id(), "row ids", 1, 1, 1, Long.MAX_VALUE, false, ROW_ID_BLOCK));
@@ -66,7 +68,8 @@ public final class StoredCounters {
         BigInteger first = stored == null ? BigInteger.valueOf(counter.start) : new BigInteger(stored.toString());
         if (first.compareTo(end) * step.signum() > 0) {
           if (!counter.cycles)
-            throw SqlState.SEQUENCE_GENERATOR_LIMIT_EXCEEDED.error("nextval: reached the last value of sequence \"" + counter.name + "\"");
+            throw SqlState.SEQUENCE_GENERATOR_LIMIT_EXCEEDED
+                .error("nextval: reached the last value of sequence \"" + counter.name + "\"");
           first = BigInteger.valueOf(counter.step > 0 ? counter.min : counter.max);
         }
         BigInteger count = end.subtract(first).divide(step).add(BigInteger.ONE).min(BigInteger.valueOf(wanted));
@@ -82,7 +85,8 @@ public final class StoredCounters {
     /** Other processes use up their blocks first. @param used the next number is the one after the value */
     public void set(Counter counter, long value, boolean used) {
       if (value < counter.min || value > counter.max)
-        throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("setval: value " + value + " is out of bounds for sequence \"" + counter.name + "\"");
+        throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE
+            .error("setval: value " + value + " is out of bounds for sequence \"" + counter.name + "\"");
       BigInteger next = BigInteger.valueOf(value).add(BigInteger.valueOf(used ? counter.step : 0));
       waits.await(raw.put(SqlKeys.counter(counter.id), Buffer.buffer(next.toString())));
       blocks.remove(counter.id);

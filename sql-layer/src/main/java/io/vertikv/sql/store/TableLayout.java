@@ -26,7 +26,8 @@ public record TableLayout(IndexLayout rows, List<IndexLayout> indexes, List<Inde
 
   public TableLayout withIndexes(IndexLayout newRows, List<IndexLayout> newIndexes) {
     // An unfinished index holds keys of rows.
-    return new TableLayout(newRows, List.copyOf(newIndexes), newRows.equals(rows) ? building : List.of(), fields, missing);
+    return new TableLayout(newRows, List.copyOf(newIndexes), newRows.equals(rows) ? building : List.of(), fields,
+        missing);
   }
 
   public TableLayout withBuilding(List<IndexLayout> unfinished) {
@@ -38,7 +39,9 @@ public record TableLayout(IndexLayout rows, List<IndexLayout> indexes, List<Inde
   }
 
   /** The rows first. */
-  public List<IndexLayout> all() { return Stream.of(List.of(rows), indexes, building).flatMap(List::stream).toList(); }
+  public List<IndexLayout> all() {
+    return Stream.of(List.of(rows), indexes, building).flatMap(List::stream).toList();
+  }
 
   Object[] decode(Buffer value) {
     List<Object> stored = SqlKeys.fields(value);

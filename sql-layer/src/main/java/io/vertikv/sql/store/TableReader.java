@@ -46,7 +46,9 @@ public final class TableReader {
   }
 
   /** The row as it is when the lock is granted, or null. */
-  public Object[] lock(Object[] row) { return find(layout.rows(), layout.rows().valuesOf(row), true); }
+  public Object[] lock(Object[] row) {
+    return find(layout.rows(), layout.rows().valuesOf(row), true);
+  }
 
   /** A snapshot reads a small index into the cache. In another transaction that would add conflicts. */
   private void countLookup(IndexLayout index) {
@@ -89,7 +91,9 @@ public final class TableReader {
     };
   }
 
-  public Supplier<Object[]> all(int wanted) { return scan(layout.rows(), SqlKeys.entries(layout.rows().id()), false, wanted); }
+  public Supplier<Object[]> all(int wanted) {
+    return scan(layout.rows(), SqlKeys.entries(layout.rows().id()), false, wanted);
+  }
 
   public long count() { return transaction.count(SqlKeys.entries(layout.rows().id())); }
 }

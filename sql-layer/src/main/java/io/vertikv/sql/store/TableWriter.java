@@ -19,7 +19,8 @@ public final class TableWriter {
   private final BiFunction<IndexLayout, Object[], RuntimeException> duplicate;
 
   /** @param duplicate makes the error for a row that a unique index refuses */
-  public TableWriter(StoreTransaction transaction, TableLayout layout, BiFunction<IndexLayout, Object[], RuntimeException> duplicate) {
+  public TableWriter(StoreTransaction transaction, TableLayout layout,
+      BiFunction<IndexLayout, Object[], RuntimeException> duplicate) {
     this.transaction = transaction;
     this.layout = layout;
     transaction.use(layout);
@@ -38,7 +39,8 @@ public final class TableWriter {
       if (index.refuses(index.valuesOf(before))) continue;
       KeyValue entry = entry(index, before);
       boolean stays = !isShared(index) && after != null && entry.key().equals(entry(index, after).key());
-      if (!stays && (!isShared(index) || isOf(index, transaction.get(entry.key()), before))) transaction.put(entry.key(), null);
+      if (!stays && (!isShared(index) || isOf(index, transaction.get(entry.key()), before)))
+        transaction.put(entry.key(), null);
     }
   }
 
@@ -60,17 +62,22 @@ public final class TableWriter {
   /** Gives rows their entries in an index that has none yet, or only those that writers have made. */
   public void fill(IndexLayout index, List<Object[]> rows) {
     List<KeyValue> entries = rows.stream().map(row -> entry(index, row)).toList();
-    List<Buffer> present = index.kind() == IndexLayout.Kind.PLAIN ? null : transaction.getAll(entries.stream().map(KeyValue::key).toList());
+    List<Buffer> present = index.kind() == IndexLayout.Kind.PLAIN
+        ? null
+        : transaction.getAll(entries.stream().map(KeyValue::key).toList());
     Set<Buffer> filled = new HashSet<>();
     for (int i = 0; i < rows.size(); i++) {
       Buffer other = present == null ? null : present.get(i);
-      if (!filled.add(entries.get(i).key()) || other != null && !isOf(index, other, rows.get(i))) throw duplicate.apply(index, rows.get(i));
+      if (!filled.add(entries.get(i).key()) || other != null && !isOf(index, other, rows.get(i)))
+        throw duplicate.apply(index, rows.get(i));
       if (other == null) transaction.put(entries.get(i).key(), entries.get(i).value());
     }
   }
 
   /** In an unfinished unique index, a row's entry may be missing, or be that of a duplicate. */
-  private boolean isShared(IndexLayout index) { return index.kind() != IndexLayout.Kind.PLAIN && layout.building().contains(index); }
+  private boolean isShared(IndexLayout index) {
+    return index.kind() != IndexLayout.Kind.PLAIN && layout.building().contains(index);
+  }
 
   private boolean isOf(IndexLayout index, Buffer value, Object[] row) {
     if (value == null) return false;
@@ -86,7 +93,8 @@ public final class TableWriter {
     }
     Buffer value = Tuple.of(row).pack();
     if (value.length() > ROW_BYTES_MAX)
-      throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("row is too big: size " + value.length() + ", maximum size " + ROW_BYTES_MAX);
+      throw SqlState.PROGRAM_LIMIT_EXCEEDED
+          .error("row is too big: size " + value.length() + ", maximum size " + ROW_BYTES_MAX);
     return new KeyValue(index.key(row, null), value);
   }
 }

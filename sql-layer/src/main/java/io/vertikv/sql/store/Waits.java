@@ -56,10 +56,14 @@ public final class Waits {
   }
 
   /** @throws SqlError if the future fails, or the statement is stopped */
-  public <T> T await(Future<T> future) { return await(future, true); }
+  public <T> T await(Future<T> future) {
+    return await(future, true);
+  }
 
   /** For a commit, whose outcome the client must learn. */
-  <T> T awaitToTheEnd(Future<T> future) { return await(future, false); }
+  <T> T awaitToTheEnd(Future<T> future) {
+    return await(future, false);
+  }
 
   private <T> T await(Future<T> future, boolean stoppable) {
     Thread thread = Thread.currentThread();
@@ -88,6 +92,7 @@ public final class Waits {
           ? SqlState.INSUFFICIENT_PRIVILEGE
           : text.startsWith(TOO_LARGE) ? SqlState.PROGRAM_LIMIT_EXCEEDED : SqlState.SYSTEM_ERROR;
     };
-    return new SqlError(state, state == SqlState.SERIALIZATION_FAILURE ? "could not serialize access: " + text : text, failure);
+    return new SqlError(state, state == SqlState.SERIALIZATION_FAILURE ? "could not serialize access: " + text : text,
+        failure);
   }
 }

@@ -23,7 +23,8 @@ public final class Backslashes {
   public static String resolve(String text, boolean unicode) {
     if (text.indexOf('\\') < 0) return text;
     // Octal and hex escapes are bytes, which only together may be UTF-8.
-    String bytes = ESCAPE.matcher(asBytes(text)).replaceAll(escape -> Matcher.quoteReplacement(meaning(escape, unicode)));
+    String bytes = ESCAPE.matcher(asBytes(text))
+        .replaceAll(escape -> Matcher.quoteReplacement(meaning(escape, unicode)));
     return TextForm.utf8(bytes.getBytes(ISO_8859_1));
   }
 

@@ -8,7 +8,8 @@ import java.util.Set;
 /** Rewrites the two kinds of queries on pg_catalog that psql, JDBC and Hibernate send and that the engine cannot parse. */
 final class CatalogQueries {
   /** Of what does not exist here. */
-  private static final Set<String> EMPTY_TABLES = Set.of("pg_policy", "pg_statistic_ext", "pg_publication", "pg_trigger",
+  private static final Set<String> EMPTY_TABLES = Set.of("pg_policy", "pg_statistic_ext", "pg_publication",
+      "pg_trigger",
       "pg_inherits", "pg_rewrite");
   private static final String EXPAND = "_pg_expandarray";
   /** Of an array of columns, under an alias. */
@@ -49,7 +50,8 @@ final class CatalogQueries {
         out.addAll(Tokens.template("positions.n"));
         i += 2;
       } else if (Tokens.has(query, i, "join", "information_schema", ".", EXPAND) && Tokens.has(query, i + 6, "on")) {
-        out.addAll(Tokens.template("join " + POSITIONS + " and", query.get(i + 4).inner(), query.subList(i + 5, i + 6)));
+        out.addAll(
+            Tokens.template("join " + POSITIONS + " and", query.get(i + 4).inner(), query.subList(i + 5, i + 6)));
         i += 6;
       } else if (Tokens.has(query, i, "information_schema", ".", EXPAND)) {
         i += 3;

@@ -14,7 +14,8 @@ import java.util.Set;
 /** The options of COPY. */
 public record CopyFormat(boolean csv, boolean header, char delimiter, String nullText, char quote, char escape) {
   private static final Set<String> FLAGS = Set.of("csv", "binary", "header");
-  private static final Set<String> WITH_VALUE = Set.of("format", "freeze", "delimiter", "null", "quote", "escape", "encoding");
+  private static final Set<String> WITH_VALUE = Set.of("format", "freeze", "delimiter", "null", "quote", "escape",
+      "encoding");
 
   /** Reads the options in parentheses, or in the older form without them. */
   static CopyFormat read(TokenReader statement) {

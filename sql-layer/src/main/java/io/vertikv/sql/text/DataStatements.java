@@ -27,12 +27,15 @@ final class DataStatements {
     if (first.isOneOf(CHANGES)) return change(tokens, parameters[0], selects == 0, ColumnNames.of(written));
     boolean locks = Tokens.find(tokens, 0, "for", "update") < tokens.size();
     return new SqlStatement.Data(first.is("explain") ? "EXPLAIN" : "SELECT", tokens, tokens, parameters[0], null, locks,
-        first.is("select") && selects == 1, constantAfter(tokens, "limit") + constantAfter(tokens, "offset"), null, ColumnNames.of(written));
+        first.is("select") && selects == 1, constantAfter(tokens, "limit") + constantAfter(tokens, "offset"), null,
+        ColumnNames.of(written));
   }
 
   private static int constantAfter(List<SqlToken> tokens, String word) {
     SqlToken next = Tokens.at(tokens, Tokens.find(tokens, 0, word) + 1);
-    return next.kind() == SqlToken.Kind.NUMBER && SMALL_NUMBER.matcher(next.text()).matches() ? Integer.parseInt(next.text()) : 0;
+    return next.kind() == SqlToken.Kind.NUMBER && SMALL_NUMBER.matcher(next.text()).matches()
+        ? Integer.parseInt(next.text())
+        : 0;
   }
 
   private static SqlStatement.Data change(List<SqlToken> tokens, int parameters, boolean flat, List<String> names) {
@@ -49,23 +52,28 @@ final class DataStatements {
       List<SqlToken> rest = in.rest();
       int conflict = Tokens.find(rest, 0, "on", "conflict");
       // The engine knows no alias here, and only this form of the clause. The table does the rest.
-      body = Tokens.template(conflict < rest.size() ? "insert into $1 $2 on conflict do nothing" : "insert into $1 $2", table,
+      body = Tokens.template(conflict < rest.size() ? "insert into $1 $2 on conflict do nothing" : "insert into $1 $2",
+          table,
           rest.subList(0, conflict));
-      if (conflict < rest.size()) upsert = upsert(new TokenReader(rest.subList(conflict + 2, rest.size())), table, alias, parameters);
+      if (conflict < rest.size())
+        upsert = upsert(new TokenReader(rest.subList(conflict + 2, rest.size())), table, alias, parameters);
     }
     List<SqlToken> whole = body;
     if (returning < tokens.size())
       whole = Tokens.template("select $1 from " + (verb.equals("delete") ? "old" : "final") + " table ($2) as $3",
           tokens.subList(returning + 1, tokens.size()), body, alias);
-    return new SqlStatement.Data(verb.equals("insert") ? "INSERT 0" : verb.toUpperCase(Locale.ROOT), whole, body, parameters,
+    return new SqlStatement.Data(verb.equals("insert") ? "INSERT 0" : verb.toUpperCase(Locale.ROOT), whole, body,
+        parameters,
         table.getLast().text(), false, flat, 0, upsert, names);
   }
 
-  private static SqlStatement.Upsert upsert(TokenReader in, List<SqlToken> table, List<SqlToken> alias, int parameters) {
+  private static SqlStatement.Upsert upsert(TokenReader in, List<SqlToken> table, List<SqlToken> alias,
+      int parameters) {
     List<String> columns = new ArrayList<>();
     if (in.peek().isGroup()) {
       TokenReader names = new TokenReader(in.next().inner());
-      do columns.add(names.name());
+      do
+        columns.add(names.name());
       while (names.skip(","));
       names.expectEnd();
     }
@@ -93,7 +101,8 @@ final class DataStatements {
         i += 2;
         excluded.add(Tokens.at(tokens, i).text());
         replaced.add(SqlToken.of(SqlToken.Kind.PARAMETER, Integer.toString(parameters + excluded.size())));
-      } else replaced.add(new SqlToken(token.kind(), token.text(), withParameters(token.inner(), excluded, parameters)));
+      } else
+        replaced.add(new SqlToken(token.kind(), token.text(), withParameters(token.inner(), excluded, parameters)));
     }
     return replaced;
   }

@@ -27,7 +27,8 @@ final class Definitions {
     if (object.isOneOf(OF_CODE_OR_FILES)) throw SqlError.forbidden(tag);
     if (!object.isOneOf(OBJECTS)) throw SqlError.unsupported(tag);
     if (object.is("table")) checkTable(tokens);
-    if (object.is("index") && Tokens.find(tokens, 0, "where") < tokens.size()) throw SqlError.unsupported("a partial index");
+    if (object.is("index") && Tokens.find(tokens, 0, "where") < tokens.size())
+      throw SqlError.unsupported("a partial index");
     return new SqlStatement.Ddl(tag, tag.equals("ALTER TABLE") ? actions(tokens) : List.of(Tokens.sql(tokens)));
   }
 
@@ -56,7 +57,8 @@ final class Definitions {
   private static List<String> actions(List<SqlToken> tokens) {
     TokenReader in = new TokenReader(tokens);
     in.expect("alter", "table");
-    String start = "alter table " + (in.skip("if", "exists") ? "if exists " : "") + Tokens.sql(in.qualifiedName()) + " ";
+    String start = "alter table " + (in.skip("if", "exists") ? "if exists " : "") + Tokens.sql(in.qualifiedName())
+        + " ";
     return Tokens.split(in.rest(), ",").stream().map(action -> start + Tokens.sql(action)).toList();
   }
 }

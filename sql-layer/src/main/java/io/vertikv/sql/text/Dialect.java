@@ -28,7 +28,8 @@ final class Dialect {
   private static final Map<String, List<SqlToken>> WORDS = Map.of("current_user", Tokens.template("getpgusername()"),
       "session_user", Tokens.template("getpgusername()"), "current_role", Tokens.template("getpgusername()"));
   private static final Set<String> ARITHMETIC = Set.of("+", "-", "*", "/", "%", "at");
-  private static final Set<String> NO_ALIAS = Set.of("where", "join", "left", "right", "inner", "cross", "natural", "on",
+  private static final Set<String> NO_ALIAS = Set.of("where", "join", "left", "right", "inner", "cross", "natural",
+      "on",
       "group", "order", "limit", "offset", "union", "except", "intersect", "having", "fetch", "returning", "window");
   private static final Pattern INTERVAL_PART = Pattern
       .compile("(?i)\\s*(-?[\\d.]+)\\s*(year|month|day|hour|minute|second)s?\\s*");
@@ -90,7 +91,8 @@ final class Dialect {
       case "bpchar" -> replace(1, Tokens.template("varchar"));
       case "java_object" -> throw SqlError.forbidden("JAVA_OBJECT");
       case "collate" -> {
-        if (!Set.of("default", "C", "POSIX").contains(peek(1).text())) throw SqlError.unsupported("the collation " + peek(1).text());
+        if (!Set.of("default", "C", "POSIX").contains(peek(1).text()))
+          throw SqlError.unsupported("the collation " + peek(1).text());
         at += 2;
       }
       case "interval" -> interval();
@@ -159,7 +161,8 @@ final class Dialect {
     if (brackets.inner().isEmpty() && !peek(-1).is("array")) replace(1, Tokens.template("array"));
     // This column of pg_index counts from 0.
     else if (peek(-1).text().endsWith("indoption")) replace(1, Tokens.template("[$1 + 1]", brackets.inner()));
-    else if (peek(-1).isName() && !peek(-1).is("array") && brackets.inner().stream().allMatch(each -> each.isName() || each.is("."))) {
+    else if (peek(-1).isName() && !peek(-1).is("array")
+        && brackets.inner().stream().allMatch(each -> each.isName() || each.is("."))) {
       // Beyond the array's end PostgreSQL gives null, and JDBC's query for foreign keys relies on it.
       List<SqlToken> array = in.subList(peek(-2).is(".") && at >= 3 ? at - 3 : at - 1, at);
       replace(1, Tokens.template("[case when $1 between 1 and cardinality($2) then $1 end]", brackets.inner(), array));
@@ -169,7 +172,8 @@ final class Dialect {
   private void cast() {
     List<SqlToken> operand = out.subList(Operands.start(out), out.size());
     boolean toArray = peek(2).kind() == SqlToken.Kind.BRACKETS;
-    if (toArray && operand.size() == 1 && operand.getFirst().isString()) operand.set(0, array(operand.getFirst().text()));
+    if (toArray && operand.size() == 1 && operand.getFirst().isString())
+      operand.set(0, array(operand.getFirst().text()));
     List<SqlToken> converted = toArray ? null : converted(List.copyOf(operand), peek(1));
     if (converted == null) keep();
     else {
@@ -182,7 +186,8 @@ final class Dialect {
     List<SqlToken> elements = new ArrayList<>();
     for (String element : TextForm.elements(literal)) {
       if (!elements.isEmpty()) elements.add(SqlToken.of(SqlToken.Kind.SYMBOL, ","));
-      elements.add(element == null ? SqlToken.of(SqlToken.Kind.WORD, "null") : SqlToken.of(SqlToken.Kind.STRING, element));
+      elements
+          .add(element == null ? SqlToken.of(SqlToken.Kind.WORD, "null") : SqlToken.of(SqlToken.Kind.STRING, element));
     }
     return SqlToken.group(Tokens.template("array[$1]", elements));
   }
@@ -202,7 +207,8 @@ final class Dialect {
   }
 
   private static List<SqlToken> bytes(String literal) {
-    return Tokens.template("x'" + HexFormat.of().formatHex((byte[]) TextForm.read(PgType.BYTEA.single(), literal, null)) + "'");
+    return Tokens
+        .template("x'" + HexFormat.of().formatHex((byte[]) TextForm.read(PgType.BYTEA.single(), literal, null)) + "'");
   }
 
   private void like(String symbol) {
@@ -226,7 +232,8 @@ final class Dialect {
     for (int i = 0; i < out.size(); i++) {
       guarded.add(out.get(i));
       SqlToken first = Tokens.at(out, i + 1);
-      if (!out.get(i).is("||") || !first.isName() && !first.isGroup() || first.is("array") || first.is("null")) continue;
+      if (!out.get(i).is("||") || !first.isName() && !first.isGroup() || first.is("array") || first.is("null"))
+        continue;
       int end = Operands.end(out, i + 1);
       if (Tokens.at(out, end).isOneOf(ARITHMETIC) || Tokens.at(out, end).isString()) continue;
       guarded.addAll(Tokens.template("text_operand($1)", out.subList(i + 1, end)));

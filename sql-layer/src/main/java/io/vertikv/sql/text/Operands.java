@@ -7,10 +7,12 @@ import java.util.Set;
 final class Operands {
   /** Parentheses after one of these are no call. */
   private static final Set<String> KEYWORDS = Set.of("and", "or", "not", "in", "when", "then", "else", "case", "select",
-      "where", "on", "values", "by", "as", "distinct", "all", "having", "like", "ilike", "between", "returning", "limit",
+      "where", "on", "values", "by", "as", "distinct", "all", "having", "like", "ilike", "between", "returning",
+      "limit",
       "default", "from");
   private static final Set<String> CALL_SUFFIXES = Set.of("filter", "over", "within", "group");
-  private static final Set<String> TYPE_SUFFIXES = Set.of("precision", "varying", "with", "without", "time", "zone", "array");
+  private static final Set<String> TYPE_SUFFIXES = Set.of("precision", "varying", "with", "without", "time", "zone",
+      "array");
 
   private Operands() {}
 
@@ -21,7 +23,9 @@ final class Operands {
       SqlToken token = tokens.get(at);
       SqlToken before = tokens.get(at - 1);
       if (token.is("end")) at = matchingEnd(tokens, at, -1);
-      else if (token.kind() == SqlToken.Kind.BRACKETS || token.isGroup() && before.isName() && !before.isOneOf(KEYWORDS)) at--;
+      else if (token.kind() == SqlToken.Kind.BRACKETS
+          || token.isGroup() && before.isName() && !before.isOneOf(KEYWORDS))
+        at--;
       else if (at > 1 && (before.is(".") || before.is("::"))) at -= 2;
       else break;
     }
@@ -36,7 +40,8 @@ final class Operands {
       SqlToken token = tokens.get(at);
       inType |= token.is("::");
       if (token.is(".") || token.is("::") || token.is("over")) at += 2;
-      else if (token.isGroup() || token.kind() == SqlToken.Kind.BRACKETS || inType && token.isOneOf(TYPE_SUFFIXES)) at++;
+      else if (token.isGroup() || token.kind() == SqlToken.Kind.BRACKETS || inType && token.isOneOf(TYPE_SUFFIXES))
+        at++;
       else if (token.isOneOf(CALL_SUFFIXES) && !Tokens.has(tokens, at + 1, "by")) at++;
       else break;
     }

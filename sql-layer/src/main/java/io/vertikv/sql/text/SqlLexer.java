@@ -16,7 +16,8 @@ final class SqlLexer {
   private static final int PARAMETERS_MAX = 65_535;
   private static final int NUMBER_LENGTH_MAX = 100_000;
   /** The longest first. */
-  private static final List<String> LONG_SYMBOLS = List.of("!~~*", "!~~", "~~*", "!~*", "~~", "::", "<=", ">=", "<>", "!=", "||", "!~", "~*");
+  private static final List<String> LONG_SYMBOLS = List.of("!~~*", "!~~", "~~*", "!~*", "~~", "::", "<=", ">=", "<>",
+      "!=", "||", "!~", "~*");
   private static final String SYMBOLS = "+-*/%=<>~&,.;:";
   private static final String OTHER_OPERATORS = "@#^?|!";
   private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$([\\p{L}_][\\p{L}\\w]*)?\\$");
@@ -100,9 +101,11 @@ final class SqlLexer {
     String word = skipWhile(next -> isLetter(next) || isDigit(next) || next == '$').toLowerCase(Locale.ROOT);
     if (peek(0) == '\'' && word.equals("e")) return SqlToken.of(SqlToken.Kind.STRING, quoted(true));
     if (peek(0) == '\'' && word.equals("x"))
-      return SqlToken.of(SqlToken.Kind.NUMBER, "x" + Tokens.sql(List.of(SqlToken.of(SqlToken.Kind.STRING, quoted(false)))));
+      return SqlToken.of(SqlToken.Kind.NUMBER,
+          "x" + Tokens.sql(List.of(SqlToken.of(SqlToken.Kind.STRING, quoted(false)))));
     // No keyword has other letters, and the engine must not find a blank or a keyword among them.
-    for (int i = 0; i < word.length(); i++) if (word.charAt(i) > 127) return SqlToken.of(SqlToken.Kind.QUOTED_NAME, word);
+    for (int i = 0; i < word.length(); i++)
+      if (word.charAt(i) > 127) return SqlToken.of(SqlToken.Kind.QUOTED_NAME, word);
     return SqlToken.of(SqlToken.Kind.WORD, word);
   }
 
@@ -119,7 +122,8 @@ final class SqlLexer {
     at++;
     String digits = skipWhile(SqlLexer::isDigit);
     int number = digits.length() > Integer.toString(PARAMETERS_MAX).length() ? 0 : Integer.parseInt(digits);
-    if (number < 1 || number > PARAMETERS_MAX) throw SqlState.UNDEFINED_PARAMETER.error("there is no parameter $" + digits);
+    if (number < 1 || number > PARAMETERS_MAX)
+      throw SqlState.UNDEFINED_PARAMETER.error("there is no parameter $" + digits);
     return SqlToken.of(SqlToken.Kind.PARAMETER, digits);
   }
 

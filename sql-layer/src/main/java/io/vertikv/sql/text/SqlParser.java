@@ -31,7 +31,8 @@ public final class SqlParser {
     TokenReader in = new TokenReader(tokens);
     String verb = in.next(first -> first.kind() == SqlToken.Kind.WORD).text();
     return switch (verb) {
-      case "select", "with", "values", "table", "explain", "insert", "update", "delete", "merge" -> DataStatements.parse(tokens);
+      case "select", "with", "values", "table", "explain", "insert", "update", "delete", "merge" ->
+        DataStatements.parse(tokens);
       case "create", "alter", "drop", "comment" -> Definitions.parse(tokens);
       case "vacuum", "analyze" -> new SqlStatement.Maintenance(verb.toUpperCase(Locale.ROOT));
       default -> {
@@ -49,7 +50,8 @@ public final class SqlParser {
         skipNoise(in);
         yield new SqlStatement.Commit();
       }
-      case "rollback", "abort" -> skipNoise(in).skip("to") ? new SqlStatement.RollbackTo(savepoint(in)) : new SqlStatement.Rollback();
+      case "rollback", "abort" ->
+        skipNoise(in).skip("to") ? new SqlStatement.RollbackTo(savepoint(in)) : new SqlStatement.Rollback();
       case "savepoint" -> new SqlStatement.Savepoint(in.name());
       case "release" -> new SqlStatement.Release(savepoint(in));
       case "set" -> set(in);
@@ -71,7 +73,9 @@ public final class SqlParser {
 
   private static SqlError refusal(String verb) {
     if (OF_CODE_OR_FILES.contains(verb)) return SqlError.forbidden(verb.toUpperCase(Locale.ROOT));
-    return NOT_SUPPORTED.contains(verb) ? SqlError.unsupported(verb.toUpperCase(Locale.ROOT)) : SqlLexer.syntaxErrorAt(verb);
+    return NOT_SUPPORTED.contains(verb)
+        ? SqlError.unsupported(verb.toUpperCase(Locale.ROOT))
+        : SqlLexer.syntaxErrorAt(verb);
   }
 
   private static TokenReader skipNoise(TokenReader in) {
@@ -135,7 +139,8 @@ public final class SqlParser {
   private static SqlStatement copy(TokenReader in) {
     List<SqlToken> table = in.peek().isGroup() ? null : in.qualifiedName();
     List<SqlToken> inner = in.peek().isGroup() ? in.next().inner() : Tokens.template("*");
-    SqlStatement.Data rows = DataStatements.parse(table == null ? inner : Tokens.template("select $1 from $2", inner, table));
+    SqlStatement.Data rows = DataStatements
+        .parse(table == null ? inner : Tokens.template("select $1 from $2", inner, table));
     boolean copiesIn = table != null && in.skip("from");
     if (!copiesIn) in.expect("to");
     if (in.peek().isString() || in.peek().is("program"))

@@ -16,9 +16,13 @@ public record SqlToken(Kind kind, String text, List<SqlToken> inner) {
   static SqlToken group(List<SqlToken> inner) { return new SqlToken(Kind.PARENTHESES, "", inner); }
 
   /** Whether it is this word or symbol. */
-  public boolean is(String word) { return (kind == Kind.WORD || kind == Kind.SYMBOL) && text.equals(word); }
+  public boolean is(String word) {
+    return (kind == Kind.WORD || kind == Kind.SYMBOL) && text.equals(word);
+  }
 
-  public boolean isOneOf(Set<String> words) { return (kind == Kind.WORD || kind == Kind.SYMBOL) && words.contains(text); }
+  public boolean isOneOf(Set<String> words) {
+    return (kind == Kind.WORD || kind == Kind.SYMBOL) && words.contains(text);
+  }
 
   public boolean isName() { return kind == Kind.WORD || kind == Kind.QUOTED_NAME; }
 

@@ -46,7 +46,8 @@ final class TokenReader {
   /** With its dots. */
   List<SqlToken> qualifiedName() {
     int start = position;
-    do name();
+    do
+      name();
     while (skip("."));
     return tokens.subList(start, position);
   }

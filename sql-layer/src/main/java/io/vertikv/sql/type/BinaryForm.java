@@ -62,15 +62,19 @@ public final class BinaryForm {
       case DATE -> out.appendInt(Math.toIntExact(ChronoUnit.DAYS.between(EPOCH.toLocalDate(), (LocalDate) value)));
       case TIME -> out.appendLong(((LocalTime) value).toNanoOfDay() / NANOS_PER_MICRO);
       case TIMESTAMP -> out.appendLong(ChronoUnit.MICROS.between(EPOCH, (LocalDateTime) value));
-      case TIMESTAMPTZ -> out.appendLong(ChronoUnit.MICROS.between(EPOCH.atOffset(ZoneOffset.UTC), (OffsetDateTime) value));
-      case UUID -> out.appendLong(((UUID) value).getMostSignificantBits()).appendLong(((UUID) value).getLeastSignificantBits());
+      case TIMESTAMPTZ ->
+        out.appendLong(ChronoUnit.MICROS.between(EPOCH.atOffset(ZoneOffset.UTC), (OffsetDateTime) value));
+      case UUID ->
+        out.appendLong(((UUID) value).getMostSignificantBits()).appendLong(((UUID) value).getLeastSignificantBits());
     };
   }
 
   private static Buffer writeNumeric(BigDecimal number, Buffer out) {
     int scale = Math.max(0, number.scale());
     int fractionGroups = Math.ceilDiv(scale, GROUP);
-    String digits = number.signum() == 0 ? "" : number.abs().setScale(fractionGroups * GROUP).unscaledValue().toString();
+    String digits = number.signum() == 0
+        ? ""
+        : number.abs().setScale(fractionGroups * GROUP).unscaledValue().toString();
     int groups = Math.ceilDiv(digits.length(), GROUP);
     if (scale > Short.MAX_VALUE || groups > Short.MAX_VALUE)
       throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("value overflows numeric format");
@@ -88,7 +92,8 @@ public final class BinaryForm {
       if (in.hasRemaining()) throw new BufferUnderflowException();
       return value;
     } catch (BufferUnderflowException | DateTimeException malformed) {
-      throw new SqlError(SqlState.INVALID_BINARY_REPRESENTATION, "incorrect binary data format for type " + type.sqlName(),
+      throw new SqlError(SqlState.INVALID_BINARY_REPRESENTATION,
+          "incorrect binary data format for type " + type.sqlName(),
           malformed);
     }
   }
@@ -146,6 +151,7 @@ public final class BinaryForm {
     BigInteger base = BigInteger.TEN.pow(GROUP);
     BigInteger digits = BigInteger.ZERO;
     for (int i = 0; i < groups; i++) digits = digits.multiply(base).add(BigInteger.valueOf(in.getShort()));
-    return new BigDecimal(sign == 0 ? digits : digits.negate(), (groups - weight - 1) * GROUP).setScale(scale, RoundingMode.DOWN);
+    return new BigDecimal(sign == 0 ? digits : digits.negate(), (groups - weight - 1) * GROUP).setScale(scale,
+        RoundingMode.DOWN);
   }
 }

@@ -11,7 +11,9 @@ public interface BoundParameters {
   List<ColumnType> declaredTypes();
 
   /** The columns that the client was told of before, and will read the rows by; null if it was not. */
-  default List<ResultColumn> expectedColumns() { return null; }
+  default List<ResultColumn> expectedColumns() {
+    return null;
+  }
 
   /** @param index from 0 @param type the declared one, or the one that was inferred */
   Object value(int index, ColumnType type);

@@ -38,7 +38,8 @@ public final class TextForm {
       if (text.indexOf(0) < 0) return text;
       throw SqlState.CHARACTER_NOT_IN_REPERTOIRE.error("invalid byte sequence for encoding \"UTF8\": 0x00");
     } catch (CharacterCodingException malformed) {
-      throw new SqlError(SqlState.CHARACTER_NOT_IN_REPERTOIRE, "invalid byte sequence for encoding \"UTF8\"", malformed);
+      throw new SqlError(SqlState.CHARACTER_NOT_IN_REPERTOIRE, "invalid byte sequence for encoding \"UTF8\"",
+          malformed);
     }
   }
 
@@ -124,7 +125,8 @@ public final class TextForm {
   private static Long integer(PgType type, String text) {
     BigInteger number = new BigInteger(digits(text));
     if (number.bitLength() < type.length() * Byte.SIZE) return number.longValue();
-    throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("value \"" + text + "\" is out of range for type " + type.sqlName());
+    throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE
+        .error("value \"" + text + "\" is out of range for type " + type.sqlName());
   }
 
   private static Double floating(String text) {
