@@ -29,17 +29,15 @@ import org.h2.table.TableView;
 
 /** Reads H2's catalog after a change, to be stored. What H2 has named by itself first gets the name that PostgreSQL would give it. */
 final class CatalogExport {
-  private final StatementScope scope;
   private final SessionLocal session;
   private final List<CatalogEntry> entries = new ArrayList<>();
 
-  private CatalogExport(StatementScope scope, SessionLocal session) {
-    this.scope = scope;
+  private CatalogExport(SessionLocal session) {
     this.session = session;
   }
 
   static StoredCatalog of(StatementScope scope, SessionLocal session) {
-    CatalogExport export = new CatalogExport(scope, session);
+    CatalogExport export = new CatalogExport(session);
     for (String name : H2Database.OWN_SCHEMAS) requireUnchanged(session.getDatabase().findSchema(name));
     scope.database.userSchemas().forEach(export::add);
     session.commit(true);
