@@ -70,6 +70,9 @@
             </path>
           </annotationProcessorPaths>
           <compilerArgs combine.children="append">
+            <!-- This javac runs for minutes. -->
+            <arg>-J-XX:TieredStopAtLevel=4</arg>
+            <arg>-J-Xms1g</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <!-- Its warnings fail the build too. Off are matters of taste, and what is done here on purpose: ordinals on the

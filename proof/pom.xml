@@ -13,6 +13,9 @@
   <properties>
     <!-- The simulator runs for long enough to profit from the optimizing compiler. -->
     <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+    <!-- Nodes of tests live for seconds, three to a machine: an optimizing compiler would take more than it gives. -->
+    <node.jit>-XX:TieredStopAtLevel=1</node.jit>
+    <node.flags>${node.jit}</node.flags>
   </properties>
   <dependencies>
     <dependency>
@@ -102,12 +105,41 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Nodes of tests live for seconds, three to a machine: an optimizing compiler would take more than it gives. -->
           <systemPropertyVariables>
-            <vertikv.node.flags>-XX:TieredStopAtLevel=1</vertikv.node.flags>
+            <vertikv.node.flags>${node.flags}</vertikv.node.flags>
           </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>full</id>
+      <properties>
+        <node.archive>${project.build.directory}/nodes.jsa</node.archive>
+        <node.flags>${node.jit} -XX:SharedArchiveFile=${node.archive}</node.flags>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>class-archive</id>
+                <phase>process-test-classes</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>java</executable>
+                  <classpathScope>test</classpathScope>
+                  <commandlineArgs>${test.jvm} ${node.jit} -cp %classpath io.vertikv.proof.run.ClassArchive "${node.archive}"</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

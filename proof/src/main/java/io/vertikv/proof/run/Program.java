@@ -6,7 +6,9 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -15,13 +17,20 @@ import java.util.stream.Stream;
  * @param flags for Java
  */
 public record Program(String classPath, String mainClass, List<String> flags) {
-  private static final String START_UP_CACHE = "-XX:AOTCache";
+  private static final List<String> START_UP_CACHES = List.of("-XX:AOTCache", "-XX:SharedArchiveFile");
 
   public Program { flags = List.copyOf(flags); }
 
   /** This program, with the flags that this process has. */
   public static Program own(Class<?> mainClass) {
-    return new Program(System.getProperty("java.class.path"), mainClass.getName(), ownFlags());
+    // Jars come first, because a ClassArchive is valid only for class paths that begin with its own.
+    String classPath = Stream.of(System.getProperty("java.class.path").split(":"))
+        .sorted(Comparator.comparing(entry -> !entry.endsWith(".jar"))).collect(Collectors.joining(":"));
+    return new Program(classPath, mainClass.getName(), ownFlags());
+  }
+
+  Program withoutFolders() {
+    return new Program(classPath.substring(0, classPath.lastIndexOf(".jar") + ".jar".length()), mainClass, flags);
   }
 
   /** Another build, as it lies in an unpacked distribution; with the same flags, but for what is valid for one build only. */
@@ -30,7 +39,7 @@ public record Program(String classPath, String mainClass, List<String> flags) {
     try (Stream<Path> files = Files.list(lib)) {
       List<String> jars = files.map(Path::toString).filter(name -> name.endsWith(".jar")).sorted().toList();
       List<String> flags = new ArrayList<>(ownFlags());
-      flags.removeIf(flag -> flag.startsWith(START_UP_CACHE));
+      flags.removeIf(flag -> START_UP_CACHES.stream().anyMatch(flag::startsWith));
       for (String path : List.of("vertikv.native.dir", "java.library.path"))
         flags.add("-D" + path + "=" + lib.resolve("native"));
       return new Program(String.join(":", jars), "io.vertikv.tools.Main", flags);
@@ -43,7 +52,7 @@ public record Program(String classPath, String mainClass, List<String> flags) {
   private static List<String> ownFlags() {
     List<String> flags = new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
     String more = System.getProperty("vertikv.node.flags");
-    if (more != null) flags.addAll(List.of(more.split(" ")));
+    if (more != null) flags.addAll(List.of(more.split(" (?=-)")));
     return flags;
   }
 
