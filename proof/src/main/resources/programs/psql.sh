@@ -27,6 +27,6 @@ expect 'title  | character varying(40)' "$described"
 expect '"books_pkey" PRIMARY KEY, btree (id)' "$described"
 expect '"books_by_title" btree (title DESC)' "$described"
 expect 'FOREIGN KEY (author) REFERENCES authors(id) ON DELETE CASCADE' "$described"
-expect 'TABLE "books" CONSTRAINT "books_author_fkey"' "$(run "$2" --command '\d authors')"
+expect 'TABLE "books" CONSTRAINT "books_author_fkey"' "$(run "$2" --command '\d+ authors')"
 run "$2" --command 'drop table books, authors'
 echo "$(psql --version | cut -d ' ' -f 3): a schema, a CSV file, a rollback and the descriptions of tables at three nodes"

@@ -16,6 +16,7 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +45,21 @@ class SqlScriptsTest {
       assertEquals("", IntStream.range(0, wanted.length).filter(i -> !wanted[i].equals(played[i]))
           .mapToObj(i -> "\n" + wanted[i] + "\nand here:" + played[i].replaceFirst(".*", ""))
           .collect(Collectors.joining()));
+    }
+  }
+
+  @Test
+  void whatIsMissingSaysSo() throws SQLException {
+    try (SqlNode node = new SqlNode()) {
+      Connection sql = node.connect();
+      SqlNode.run(sql, "create table t (a int primary key, b text)", "insert into t (a) values (1)");
+      for (String missing : List.of("select * from t full join t u on t.a = u.a",
+          "select * from t, lateral (select a) u",
+          "select b similar to 'x' from t", "with d as (delete from t returning a) select * from d",
+          "with v as (select 1) insert into t select * from v", "select * from t for update skip locked",
+          "create temporary table u (a int)", "create table u (a int[])", "create index on t (a) where a > 0",
+          "alter table t alter column b type int", "select b -> 'x' from t", "listen news"))
+        assertEquals("ERROR 0A000", SqlNode.ask(sql, missing), missing);
     }
   }
 

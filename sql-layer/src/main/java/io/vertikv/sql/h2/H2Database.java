@@ -100,13 +100,14 @@ public final class H2Database {
 
   private static void addFunctions(Schema schema) {
     Set<String> added = new HashSet<>();
-    for (Class<?> functions : List.of(TextFunctions.class, SequenceFunctions.class, CatalogFunctions.class)) {
+    for (Class<?> functions : List.of(TextFunctions.class, MatchFunctions.class, SequenceFunctions.class,
+        CatalogFunctions.class)) {
       for (Method method : functions.getDeclaredMethods()) {
         if (!Modifier.isPublic(method.getModifiers()) || !added.add(method.getName())) continue;
         String name = method.getName().replaceAll("\\p{Upper}", "_$0").toLowerCase(Locale.ROOT);
         FunctionAlias alias = FunctionAlias.newInstance(schema, 0, name, functions.getName() + "." + method.getName(),
             false);
-        alias.setDeterministic(functions == TextFunctions.class);
+        alias.setDeterministic(functions == TextFunctions.class || functions == MatchFunctions.class);
         schema.add(alias);
       }
     }

@@ -24,7 +24,7 @@ final class PgCatalogTable extends MetaTable {
         relhastriggers=false relrowsecurity=false relforcerowsecurity=false relispartition=false relhassubclass=false reltablespace=0
         reloftype=0 relpersistence=p relreplident=d reltoastrelid=0 reltuples=-1 relpages=0 relacl reloptions;
       pg_attribute attrelid=0 attname attnum=0 atttypid=0 atttypmod=-1 attlen=0 attnotnull=false atthasdef=false attisdropped=false
-        attidentity= attgenerated= attcollation=0 attacl;
+        attidentity= attgenerated= attcollation=0 attacl attstorage=p attcompression= attstattarget=-1;
       pg_attrdef adrelid=0 adnum=0 adbin;
       pg_type oid=0 typname typnamespace=11 typlen=0 typtype=b typelem=0 typarray=0 typinput typdelim=, typrelid=0 typnotnull=false
         typbasetype=0 typtypmod=-1 typcollation=0 typowner=10;

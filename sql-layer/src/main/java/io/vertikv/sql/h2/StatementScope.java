@@ -9,6 +9,7 @@ import io.vertikv.sql.text.SqlStatement;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.h2.message.DbException;
 
 /** The statement that this thread runs. H2 calls tables and functions without it, so they find it here. */
@@ -25,6 +26,8 @@ final class StatementScope {
   SqlStatement.Data data;
   SchemaChange change;
   ConflictClause conflicts;
+  /** Most statements use one regular expression for all rows. */
+  Pattern lastPattern;
   private final Map<TableLayout, TableReader> readers = new IdentityHashMap<>();
   private long rowNumber;
   private long operandsLength;

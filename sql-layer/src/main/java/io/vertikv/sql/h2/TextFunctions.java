@@ -4,14 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.text.Tokens;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.h2.util.ParserUtil;
 import org.h2.value.DataType;
 import org.h2.value.Value;
 
@@ -78,28 +79,10 @@ public final class TextFunctions {
     return text.replace(old, fresh);
   }
 
-  public static String regexpReplace(String text, String pattern, String fresh) {
-    return regexpReplace(text, pattern, fresh, "");
-  }
-
-  public static String regexpReplace(String text, String pattern, String fresh, String flags) {
-    if (text == null || pattern == null || fresh == null || flags == null) return null;
-    if (!flags.matches("[gi]*")) throw SqlError.unsupported("a flag other than g and i");
-    try {
-      Matcher match = Pattern.compile(pattern, Pattern.DOTALL | (flags.contains("i") ? Pattern.CASE_INSENSITIVE : 0))
-          .matcher(text);
-      String replacement = fresh.replace("$", "\\$").replace("\\&", "$0").replaceAll("\\\\(\\d)", "\\$$1");
-      long groups = replacement.chars().filter(next -> next == '$').count();
-      StringBuilder result = new StringBuilder();
-      for (boolean more = true; more && match.find(); more = flags.contains("g")) {
-        allow(result.length() + replacement.length() + groups * match.group().length());
-        match.appendReplacement(result, replacement);
-      }
-      return match.appendTail(result).toString();
-    } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
-      throw new SqlError(SqlState.INVALID_REGULAR_EXPRESSION, "invalid regular expression: " + malformed.getMessage(),
-          malformed);
-    }
+  public static String quoteIdent(String name) {
+    if (name == null) return null;
+    allow(2L * name.length());
+    return ParserUtil.isSimpleIdentifier(name, false, true) ? name : Tokens.quoted(name);
   }
 
   public static String splitPart(String text, String separator, int number) {

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
-/** Rewrites the two kinds of queries on pg_catalog that psql, JDBC and Hibernate send and that the engine cannot parse. */
+/** Rewrites the queries on pg_catalog that psql, JDBC and Hibernate send and that the engine cannot parse. */
 final class CatalogQueries {
   /** Of what does not exist here. */
   private static final Set<String> EMPTY_TABLES = Set.of("pg_policy", "pg_statistic_ext", "pg_publication",
@@ -22,6 +22,11 @@ final class CatalogQueries {
       int columns = Tokens.split(query.subList(0, Tokens.find(query, 0, "from")), ",").size();
       return Tokens.template("select " + String.join(", ", Collections.nCopies(columns, "null")) + " where false");
     }
+    int options = Tokens.find(query, 0, "array_to_string") + 1;
+    // No table has storage options.
+    if (Tokens.has(Tokens.at(query, options).inner(), 0, "c", ".", "reloptions", "||"))
+      return Tokens.template("$1 concat('') $2", query.subList(0, options - 1),
+          query.subList(options + 1, query.size()));
     return Tokens.count(query, token -> token.is(EXPAND)) == 0 ? query : expand(query);
   }
 

@@ -1,5 +1,6 @@
 package io.vertikv.sql.text;
 
+import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,11 +25,18 @@ final class DataStatements {
     });
     int selects = Tokens.count(tokens, token -> token.is("select") || token.is("table") || token.is("with"));
     SqlToken first = Tokens.at(tokens, 0);
+    if (first.is("with")) Tokens.visit(tokens, DataStatements::refuseChange);
     if (first.isOneOf(CHANGES)) return change(tokens, parameters[0], selects == 0, ColumnNames.of(written));
     boolean locks = Tokens.find(tokens, 0, "for", "update") < tokens.size();
     return new SqlStatement.Data(first.is("explain") ? "EXPLAIN" : "SELECT", tokens, tokens, parameters[0], null, locks,
         first.is("select") && selects == 1, constantAfter(tokens, "limit") + constantAfter(tokens, "offset"), null,
         ColumnNames.of(written));
+  }
+
+  private static void refuseChange(List<SqlToken> tokens, int at) {
+    boolean beginsStatement = at == 0 || tokens.get(at - 1).isGroup();
+    if (beginsStatement && tokens.get(at).isOneOf(CHANGES))
+      throw SqlError.unsupported("WITH in a statement that changes rows");
   }
 
   private static int constantAfter(List<SqlToken> tokens, String word) {
@@ -58,13 +66,16 @@ final class DataStatements {
       if (conflict < rest.size())
         upsert = upsert(new TokenReader(rest.subList(conflict + 2, rest.size())), table, alias, parameters);
     }
+    boolean joins = verb.equals("delete") && in.skip("using");
+    if (joins)
+      body = Tokens.template("delete from $1 as $2 where exists (select 1 from $3)", table, alias, in.rest());
     List<SqlToken> whole = body;
     if (returning < tokens.size())
       whole = Tokens.template("select $1 from " + (verb.equals("delete") ? "old" : "final") + " table ($2) as $3",
           tokens.subList(returning + 1, tokens.size()), body, alias);
     return new SqlStatement.Data(verb.equals("insert") ? "INSERT 0" : verb.toUpperCase(Locale.ROOT), whole, body,
         parameters,
-        table.getLast().text(), false, flat, 0, upsert, names);
+        table.getLast().text(), false, flat && !joins, 0, upsert, names);
   }
 
   private static SqlStatement.Upsert upsert(TokenReader in, List<SqlToken> table, List<SqlToken> alias,

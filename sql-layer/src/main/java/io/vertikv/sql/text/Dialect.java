@@ -20,13 +20,15 @@ final class Dialect {
   /** The engine refuses these too, because sessions are not its administrators. */
   private static final Set<String> OF_CODE_OR_FILES = Set.of("FILE_READ", "FILE_WRITE", "CSVREAD", "CSVWRITE",
       "LINK_SCHEMA", "PG_READ_FILE", "PG_READ_BINARY_FILE", "PG_LS_DIR", "LO_IMPORT", "LO_EXPORT");
-  /** They make long values without a limit, or are about the engine's own sessions. */
-  private static final Set<String> NOT_SUPPORTED = Set.of("SPACE", "EXPAND", "SECURE_RAND", "ABORT_SESSION",
+  /** They take memory or time without a limit, or are about the engine's own sessions. */
+  private static final Set<String> NOT_SUPPORTED = Set.of("SPACE", "EXPAND", "SECURE_RAND", "RAWTOHEX", "STRINGENCODE",
+      "REGEXP_SUBSTR", "XMLATTR", "XMLCDATA", "XMLCOMMENT", "XMLNODE", "XMLTEXT", "ABORT_SESSION",
       "CANCEL_SESSION");
   private static final Set<String> PADDED_TYPES = Set.of("char", "character", "nchar", "binary");
   private static final BigDecimal PADDED_LENGTH_MAX = BigDecimal.valueOf(10_485_760);
   private static final Map<String, List<SqlToken>> WORDS = Map.of("current_user", Tokens.template("getpgusername()"),
       "session_user", Tokens.template("getpgusername()"), "current_role", Tokens.template("getpgusername()"));
+  private static final Set<String> AFTER_FULL = Set.of("join", "outer");
   private static final Set<String> ARITHMETIC = Set.of("+", "-", "*", "/", "%", "at");
   private static final Set<String> NO_ALIAS = Set.of("where", "join", "left", "right", "inner", "cross", "natural",
       "on",
@@ -50,7 +52,7 @@ final class Dialect {
     }
     Dialect dialect = new Dialect(inward);
     while (dialect.at < inward.size()) dialect.step();
-    return dialect.guardConcatenations();
+    return PatternOperators.translate(dialect.guardConcatenations());
   }
 
   private SqlToken peek(int ahead) { return Tokens.at(in, at + ahead); }
@@ -70,8 +72,18 @@ final class Dialect {
     else if (token.is("&")) bitAnd();
     else if (token.kind() == SqlToken.Kind.BRACKETS) subscript(token);
     else if (token.kind() != SqlToken.Kind.WORD) keep();
+    else if (token.is("lateral") || Tokens.has(in, at, "similar", "to")
+        || token.is("full") && peek(1).isOneOf(AFTER_FULL))
+      throw SqlError.unsupported(token.is("full") ? "FULL JOIN" : token.is("similar") ? "SIMILAR TO" : "LATERAL");
+    else if (isLabel()) replace(1, List.of(SqlToken.of(SqlToken.Kind.QUOTED_NAME, token.text())));
     else if (peek(1).isGroup()) call(token.text(), peek(1).inner());
     else word(token.text());
+  }
+
+  /** PostgreSQL takes any word as the name of a result's column. */
+  private boolean isLabel() {
+    return peek(-1).is("as") && (at == in.size() - 1 || peek(1).is(",") || peek(1).is("from"))
+        && Tokens.find(in, 0, "select") < at;
   }
 
   private static void checkCall(SqlToken name, List<SqlToken> arguments) {
@@ -89,6 +101,8 @@ final class Dialect {
     switch (word) {
       case "timestamptz" -> replace(1, Tokens.template("timestamp with time zone"));
       case "bpchar" -> replace(1, Tokens.template("varchar"));
+      // To the engine it is also an operator.
+      case "regexp" -> replace(1, List.of(SqlToken.of(SqlToken.Kind.QUOTED_NAME, word)));
       case "java_object" -> throw SqlError.forbidden("JAVA_OBJECT");
       case "collate" -> {
         if (!Set.of("default", "C", "POSIX").contains(peek(1).text()))

@@ -26,6 +26,7 @@ final class Operands {
       else if (token.kind() == SqlToken.Kind.BRACKETS
           || token.isGroup() && before.isName() && !before.isOneOf(KEYWORDS))
         at--;
+      else if (token.is("varying") && before.is("character")) at--;
       else if (at > 1 && (before.is(".") || before.is("::"))) at -= 2;
       else break;
     }
