@@ -66,7 +66,7 @@ public final class StoredCounters {
       while (true) {
         Buffer stored = waits.await(raw.get(key));
         BigInteger first = stored == null ? BigInteger.valueOf(counter.start) : new BigInteger(stored.toString());
-        if (first.compareTo(end) * step.signum() > 0) {
+        if (counter.step > 0 ? first.compareTo(end) > 0 : first.compareTo(end) < 0) {
           if (!counter.cycles)
             throw SqlState.SEQUENCE_GENERATOR_LIMIT_EXCEEDED
                 .error("nextval: reached the last value of sequence \"" + counter.name + "\"");
