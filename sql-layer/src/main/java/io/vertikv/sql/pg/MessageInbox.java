@@ -55,7 +55,7 @@ final class MessageInbox {
     for (int at = 0; at < bytes.length() && !hasEnded();) {
       ByteBuffer target = body == null ? header : body;
       int count = Math.min(target.remaining(), bytes.length() - at);
-      bytes.getBytes(at, at + count, target.array(), target.position());
+      bytes.getBytes(at, at + count, target.array(), target.arrayOffset() + target.position());
       target.position(target.position() + count);
       at += count;
       if (body == null && !header.hasRemaining())
