@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.postgresql.PGConnection;
@@ -95,6 +96,18 @@ class SqlConcurrencyTest {
     run(there, "insert into t values (4, 1)");
     run(here, "commit");
     assertEquals("ERROR 40001", ask(there, "commit"));
+  }
+
+  @Test
+  @Tag("slow")
+  void anIdleTransactionLastsUnlessItHoldsLocks() throws SQLException {
+    Connection holder = node.connect();
+    run(holder, "begin", "update t set v = 1 where id = 1");
+    run(here, "begin", "insert into t values (3, 0)");
+    run(there, "select pg_sleep(31)", "update t set v = 2 where id = 1");
+    run(here, "commit");
+    assertEquals("ERROR 40001", ask(holder, "commit"));
+    assertEquals("3|2", ask(there, "select count(*), sum(v) from t"));
   }
 
   @Test

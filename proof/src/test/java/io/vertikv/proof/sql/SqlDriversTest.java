@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.client.RawRange;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.pgclient.PgConnectOptions;
@@ -128,6 +129,15 @@ class SqlDriversTest {
       insert.addBatch();
     }
     return insert;
+  }
+
+  @Test
+  void aCounterThatARestoreHasSetBackOverwritesNoRow() throws SQLException {
+    Connection sql = node.connect();
+    SqlNode.run(sql, "create table log (n int)", "insert into log select g from generate_series(1, 4096) g");
+    node.store().deleteRange(RawRange.prefix(io.vertikv.client.tuple.Tuple.of("sql", "counter")));
+    SqlNode.run(sql, "insert into log values (0)");
+    assertEquals("4097", SqlNode.ask(sql, "select count(distinct n) from log"));
   }
 
   @Test

@@ -94,8 +94,5 @@ final class ConflictClause {
     return sql.toString();
   }
 
-  /** Rows that come later are those of cascades. */
-  void updated(Row row) {
-    if (updated == null) updated = row;
-  }
+  void updated(Row row) { updated = row; }
 }

@@ -4,6 +4,8 @@ import io.vertikv.sql.type.ResultColumn;
 import java.util.List;
 import org.h2.engine.SessionLocal;
 import org.h2.result.ResultInterface;
+import org.h2.value.Value;
+import org.h2.value.ValueCollectionBase;
 
 /** The rows of a statement, or how many it has changed. */
 public final class H2Result {
@@ -51,8 +53,11 @@ public final class H2Result {
         return null;
       }
       Object[] row = new Object[columns.size()];
-      for (int i = 0; i < row.length; i++)
-        row[i] = H2Values.toJava(rows.currentRow()[i], columns.get(i).type(), session);
+      for (int i = 0; i < row.length; i++) {
+        Value value = rows.currentRow()[i];
+        if (value instanceof ValueCollectionBase) scope.allow(H2Values.length(value));
+        row[i] = H2Values.toJava(value, columns.get(i).type(), session);
+      }
       return row;
     });
   }

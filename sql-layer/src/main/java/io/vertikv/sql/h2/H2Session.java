@@ -88,10 +88,9 @@ public final class H2Session implements AutoCloseable {
     PlanKey key = new PlanKey(Tokens.sql(statement.tokens()), declared, statement.names());
     Plan kept = plans.remove(key);
     if (kept != null) return kept;
-    List<ColumnType> types = ParameterTypes.infer(session, statement, declared);
-    String sql = types.isEmpty()
-        ? key.sql
-        : Tokens.sql(statement.tokens(), number -> H2Values.parameter(number, types.get(number - 1)));
+    SqlStatement.Data completed = TableWords.complete(session, statement);
+    List<ColumnType> types = ParameterTypes.infer(session, completed, declared);
+    String sql = Tokens.sql(completed.tokens(), number -> H2Values.parameter(number, types.get(number - 1)));
     Prepared prepared = session.prepare(sql);
     CommandContainer command = new CommandContainer(session, sql, prepared);
     // H2 keeps results of subqueries and views in the plan, and cannot know when other processes change a table.
@@ -135,14 +134,25 @@ public final class H2Session implements AutoCloseable {
       List<? extends ParameterInterface> slots = plan.command.getParameters();
       for (int i = 0; i < slots.size(); i++) slots.get(i).setValue(values.get(i), true);
       if (statement.upsert() != null) scope.conflicts = new ConflictClause(statement.upsert(), types, values);
-      session.setLazyQueryExecution(statement.flat());
-      if (plan.command.isQuery())
-        return new H2Result(scope, session, plan.description.columns(), plan.command.executeQuery(0, 0, false),
-            () -> keep(plan));
-      long changed = plan.command.executeUpdate(null).getUpdateCount();
-      keep(plan);
-      return new H2Result(changed);
+      session.setLazyQueryExecution(statement.flat() && statement.target() == null);
+      if (statement.target() == null) return execute(scope, plan);
+      RowChanges changes = new RowChanges();
+      scope.pending = changes;
+      H2Result result = execute(scope, plan);
+      scope.pending = null;
+      changes.write();
+      changes.checkForeignKeys(session);
+      return result;
     });
+  }
+
+  private H2Result execute(StatementScope scope, Plan plan) {
+    if (plan.command.isQuery())
+      return new H2Result(scope, session, plan.description.columns(), plan.command.executeQuery(0, 0, false),
+          () -> keep(plan));
+    long changed = plan.command.executeUpdate(null).getUpdateCount();
+    keep(plan);
+    return new H2Result(changed);
   }
 
   /** Of a table whose new rows can be checked without reading another table; else null. */

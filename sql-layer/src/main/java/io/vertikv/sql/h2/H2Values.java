@@ -5,6 +5,8 @@ import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.TextForm;
+import java.math.BigDecimal;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -18,10 +20,12 @@ import org.h2.value.DataType;
 import org.h2.value.TypeInfo;
 import org.h2.value.Value;
 import org.h2.value.ValueArray;
+import org.h2.value.ValueCollectionBase;
+import org.h2.value.ValueDecfloat;
 import org.h2.value.ValueJson;
 import org.h2.value.ValueNull;
+import org.h2.value.ValueTimestampTimeZone;
 import org.h2.value.ValueToObjectConverter;
-import org.h2.value.ValueVarbinary;
 import org.h2.value.ValueVarchar;
 
 /** Between H2's values and types and those of {@link PgType}. */
@@ -64,6 +68,7 @@ final class H2Values {
       case TEXT, VARCHAR, BPCHAR, NAME -> "varchar";
       case JSONB -> "json";
       case TIME -> "time(6)";
+      case NUMERIC -> "decfloat(" + PgType.NUMERIC_DIGITS + ")";
       default -> type.element().sqlName();
     };
     return "cast(?" + number + " as " + name + (type.array() ? " array)" : ")");
@@ -98,18 +103,36 @@ final class H2Values {
     return switch (type.element()) {
       case JSON, JSONB -> ValueJson.fromJson((String) value);
       case BPCHAR -> ValueVarchar.get(((String) value).stripTrailing());
-      default -> ValueToObjectConverter.objectToValue(session, value, Value.UNKNOWN);
+      case NUMERIC -> ValueDecfloat.get(PgType.exact((BigDecimal) value));
+      default -> inZone(ValueToObjectConverter.objectToValue(session, value, Value.UNKNOWN));
     };
   }
 
-  /** H2 would store the text itself in a column of type json or bytea; PostgreSQL parses it. */
+  /** H2 takes the fields of a time in the value's own zone, and PostgreSQL in the session's. */
+  static Value inZone(Value value) {
+    if (!(value instanceof ValueTimestampTimeZone)) return value;
+    return JSR310Utils.zonedDateTimeToValue(JSR310Utils.valueToInstant(value, null).atZone(zone()));
+  }
+
+  private static ZoneId zone() { return StatementScope.current().context.settings().zone(); }
+
+  /** About that of its text. */
+  static long length(Value value) {
+    if (value instanceof ValueJson) return value.getBytesNoCopy().length;
+    return value instanceof ValueCollectionBase many
+        ? Arrays.stream(many.getList()).mapToLong(each -> length(each) + 1).sum()
+        : value.getType().getDisplaySize();
+  }
+
+  /** Parses a string by PostgreSQL's rules. H2 would store the text itself as json or bytea, and apply a zone to a timestamp. */
   static Value forColumn(Value value, Column column, SessionLocal session) {
     if (value != null && column.getType().getValueType() == Value.NUMERIC) return fitted(value, column, session);
     if (value == null || !DataType.isCharacterStringType(value.getValueType())) return value;
     return switch (column.getType().getValueType()) {
-      case Value.JSON -> ValueJson.fromJson(value.getString());
-      case Value.VARBINARY ->
-        ValueVarbinary.getNoCopy((byte[]) TextForm.read(PgType.BYTEA.single(), value.getString(), null));
+      case Value.JSON, Value.VARBINARY, Value.BOOLEAN, Value.DECFLOAT, Value.DATE, Value.TIME, Value.TIMESTAMP, Value.TIMESTAMP_TZ -> {
+        ColumnType type = typeOf(column.getType());
+        yield toH2(TextForm.read(type, value.getString(), zone()), type, session);
+      }
       default -> value;
     };
   }

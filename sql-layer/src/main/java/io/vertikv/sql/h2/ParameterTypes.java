@@ -14,9 +14,7 @@ import java.util.Set;
 import org.h2.engine.SessionLocal;
 import org.h2.expression.Parameter;
 import org.h2.message.DbException;
-import org.h2.schema.Schema;
 import org.h2.table.Column;
-import org.h2.table.Table;
 import org.h2.value.TypeInfo;
 import org.h2.value.Value;
 
@@ -49,7 +47,8 @@ final class ParameterTypes {
     if (statement.upsert() != null && statement.upsert().update() != null) all.addAll(statement.upsert().update());
     Tokens.visit(all, inference::fromCast);
     inference.fromEngine(statement.body());
-    Tokens.visit(all, inference::noteTable);
+    for (Column column : TableWords.columns(session, all))
+      inference.columns.putIfAbsent(column.getName(), H2Values.typeOf(column.getType()));
     inference.fromNeighbours(all, null);
     return Arrays.stream(types).map(type -> type == null ? PgType.TEXT.single() : type).toList();
   }
@@ -79,18 +78,6 @@ final class ParameterTypes {
     for (int i = 0; i < parameters.size(); i++) {
       TypeInfo type = parameters.get(i).getType();
       if (types[i] == null && type.getValueType() != Value.UNKNOWN) types[i] = H2Values.typeOf(type);
-    }
-  }
-
-  private void noteTable(List<SqlToken> tokens, int at) {
-    if (!tokens.get(at).isName()) return;
-    boolean qualified = Tokens.at(tokens, at - 1).is(".");
-    for (String name : qualified ? new String[]{Tokens.at(tokens, at - 2).text()} : session.getSchemaSearchPath()) {
-      Schema schema = session.getDatabase().findSchema(name);
-      Table table = schema == null ? null : schema.findTableOrView(session, tokens.get(at).text());
-      if (table != null)
-        for (Column column : table.getColumns())
-          columns.putIfAbsent(column.getName(), H2Values.typeOf(column.getType()));
     }
   }
 

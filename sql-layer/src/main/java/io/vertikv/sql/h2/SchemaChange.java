@@ -7,6 +7,7 @@ import io.vertikv.sql.store.IndexLayout;
 import io.vertikv.sql.store.TableLayout;
 import io.vertikv.sql.text.SqlStatement;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -55,6 +56,8 @@ final class SchemaChange {
   private final SessionLocal session;
   /** Ids of the unfinished indexes that are complete; null: indexes are filled in this transaction. */
   private final Set<Long> built;
+  /** Of the altered table's schema. */
+  private final Set<String> oldConstraints = new HashSet<>();
   private CatalogEntry loading;
   private int type;
   private int tablesToMake;
@@ -80,6 +83,7 @@ final class SchemaChange {
     // H2 would load any class that is named here.
     if (statement instanceof CreateTable create) create.setTableEngine(null);
     altered = null;
+    oldConstraints.clear();
     tablesToMake = COPYING.contains(type) ? 2 : type == CommandInterface.CREATE_TABLE ? 1 : 0;
     // H2 lets only administrators make tables of an engine. The right ends before any expression is computed for a row.
     session.getUser().setAdmin(tablesToMake > 0);
@@ -88,10 +92,19 @@ final class SchemaChange {
     } finally {
       session.getUser().setAdmin(false);
     }
+    if (type == CommandInterface.ALTER_TABLE_ADD_COLUMN && altered != null) checkNewConstraints();
+  }
+
+  /** H2 does not apply the constraints of a new column to the rows that are there. */
+  private void checkNewConstraints() {
+    for (Constraint constraint : altered.getSchema().getAllConstraints())
+      if (!oldConstraints.contains(constraint.getName())) constraint.checkExistingData(session);
   }
 
   void alters(StoredTable table) {
-    if (altered == null) altered = table;
+    if (altered != null || loading != null) return;
+    altered = table;
+    table.getSchema().getAllConstraints().forEach(constraint -> oldConstraints.add(constraint.getName()));
   }
 
   void removed(StoredTable table) {

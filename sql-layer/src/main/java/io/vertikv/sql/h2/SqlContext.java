@@ -8,8 +8,8 @@ import java.util.LinkedHashMap;
 /**
  * What the engine needs of a connection.
  *
+ * @param memoryBytes what one statement may take
  * @param currentValues the last number that each sequence has given, by the id of its counter; the latest is the last
  */
 public record SqlContext(String user, int processId, SessionSettings settings, StoredCounters.Access counters,
-    Waits waits,
-    LinkedHashMap<Long, Long> currentValues) {}
+    Waits waits, long memoryBytes, LinkedHashMap<Long, Long> currentValues) {}

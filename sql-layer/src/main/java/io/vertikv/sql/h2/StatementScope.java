@@ -10,12 +10,15 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.h2.api.ErrorCode;
 import org.h2.message.DbException;
 
 /** The statement that this thread runs. H2 calls tables and functions without it, so they find it here. */
 final class StatementScope {
   static final int VALUE_LENGTH_MAX = 16 << 20;
   private static final ScopedValue<StatementScope> CURRENT = ScopedValue.newInstance();
+  /** The parts, a builder that doubles, and the result. */
+  private static final int BYTES_PER_JOINED_CHARACTER = 4;
   private static final long OPERANDS_LENGTH_MAX = 2L * VALUE_LENGTH_MAX;
 
   final H2Database database;
@@ -26,11 +29,14 @@ final class StatementScope {
   SqlStatement.Data data;
   SchemaChange change;
   ConflictClause conflicts;
+  /** Null again once they are written. */
+  RowChanges pending;
   /** Most statements use one regular expression for all rows. */
   Pattern lastPattern;
   private final Map<TableLayout, TableReader> readers = new IdentityHashMap<>();
   private long rowNumber;
   private long operandsLength;
+  private long aggregatedLength;
 
   StatementScope(H2Database database, SqlContext context, StoreTransaction transaction) {
     this.database = database;
@@ -45,14 +51,21 @@ final class StatementScope {
     try {
       return ScopedValue.where(CURRENT, this).call(work::get);
     } catch (DbException | StackOverflowError failure) {
-      check();
+      if (context != null) context.waits().check();
       throw H2Errors.translate(failure);
     }
   }
 
   void check() {
-    if (context != null) context.waits().check();
+    try {
+      if (context != null) context.waits().check();
+    } catch (SqlError stop) {
+      throw forH2(stop);
+    }
   }
+
+  /** For any other exception of a function, H2 formats a message with many copies of the arguments, which may be long. */
+  private static DbException forH2(SqlError error) { return DbException.get(ErrorCode.GENERAL_ERROR_1, error, ""); }
 
   TableReader reader(TableLayout table) {
     return readers.computeIfAbsent(table, _ -> new TableReader(transaction, table));
@@ -79,13 +92,21 @@ final class StatementScope {
   }
 
   /** Before a string is joined to others. Short ones do not count, because rows that come from no table do not reset the sum. */
-  void allowOperand(int length) {
+  void allowOperand(long length) {
     allow(length);
     if (length > VALUE_LENGTH_MAX >> Byte.SIZE) operandsLength += length;
     if (operandsLength > OPERANDS_LENGTH_MAX) throw tooLong();
   }
 
-  private static SqlError tooLong() {
-    return SqlState.PROGRAM_LIMIT_EXCEEDED.error("a value would be longer than " + VALUE_LENGTH_MAX + " characters");
+  /** Before a value joins an aggregate of strings. All groups count together, because H2 keeps them all. */
+  void allowAggregated(long length) {
+    check();
+    aggregatedLength += length;
+    if (aggregatedLength > context.memoryBytes() / BYTES_PER_JOINED_CHARACTER)
+      throw forH2(SqlState.OUT_OF_MEMORY.error("out of memory: the statement's aggregates need more than sql.memory"));
+  }
+
+  private static DbException tooLong() {
+ return forH2( SqlState.PROGRAM_LIMIT_EXCEEDED.error("a value would be longer than " + VALUE_LENGTH_MAX + " characters"));
   }
 }

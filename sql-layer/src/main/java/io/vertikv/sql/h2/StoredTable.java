@@ -3,14 +3,15 @@ package io.vertikv.sql.h2;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.store.IndexLayout;
+import io.vertikv.sql.store.StoredCounters;
 import io.vertikv.sql.store.TableLayout;
 import io.vertikv.sql.store.TableReader;
 import io.vertikv.sql.store.TableWriter;
-import io.vertikv.sql.text.SqlStatement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.StringJoiner;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.h2.api.ErrorCode;
 import org.h2.command.ddl.CreateTableData;
 import org.h2.constraint.Constraint;
@@ -49,9 +50,16 @@ final class StoredTable extends TableBase {
 
   TableReader reader() { return StatementScope.current().reader(layout); }
 
-  TableWriter writer() { return new TableWriter(StatementScope.current().transaction, layout, this::duplicate); }
+  TableWriter writer() {
+    StatementScope scope = StatementScope.current();
+    return new TableWriter(scope.transaction, layout, (index, row) -> duplicate(index, row, scope.context.counters()));
+  }
 
-  private SqlError duplicate(IndexLayout index, Object[] row) {
+  private SqlError duplicate(IndexLayout index, Object[] row, StoredCounters.Access counters) {
+    if (index.parts().isEmpty()) {
+      counters.giveUpBlock(index.id());
+      return SqlState.SERIALIZATION_FAILURE.error("a row id is in use, because a restore has set its counter back");
+    }
     String name = storedIndexes().stream().filter(each -> each.layout.id() == index.id()).map(Index::getName).findAny()
         .orElse("of " + getName() + " that is being built");
     StringJoiner names = new StringJoiner(", ");
@@ -78,7 +86,7 @@ final class StoredTable extends TableBase {
   Row row(Object[] fields) {
     Value[] values = new Value[columns.length];
     for (int i = 0; i < values.length; i++)
-      values[i] = StoredFields.value(fields[layout.fields().get(i)], columns[i].getType());
+      values[i] = H2Values.inZone(StoredFields.value(fields[layout.fields().get(i)], columns[i].getType()));
     long number = StatementScope.current().nextRow();
     return Row.get(values, 1, hasRowIds() ? (Long) fields[TableLayout.ROW_ID] : number);
   }
@@ -112,36 +120,40 @@ final class StoredTable extends TableBase {
     scope.nextRow();
     if (scope.conflicts != null && scope.conflicts.updatesInstead(this, session, row)) return;
     if (hasRowIds()) row.setKey(scope.context.counters().rowId(layout));
-    writer().add(null, fields(row));
+    change(changes -> changes.add(this, null, row));
   }
 
   @Override
-  public void removeRow(SessionLocal session, Row row) { writer().remove(fields(row), null); }
+  public void removeRow(SessionLocal session, Row row) { change(changes -> changes.add(this, row, null)); }
 
   /** @param rows each old row is followed by its new one */
   @Override
   public void updateRows(SessionLocal session, LocalResult rows, Runnable cancellationCheck) {
-    TableWriter writer = writer();
-    forEachChange(rows, (before, after) -> writer.remove(fields(before), fields(after)));
-    rows.reset();
-    forEachChange(rows, (before, after) -> writer.add(fields(before), fields(after)));
+    StatementScope scope = StatementScope.current();
+    change(changes -> {
+      while (rows.next()) {
+        scope.check();
+        Row before = rows.currentRowForTable();
+        rows.next();
+        Row after = rows.currentRowForTable();
+        changes.add(this, before, after);
+        if (scope.conflicts != null) scope.conflicts.updated(after);
+      }
+    });
   }
 
-  private void forEachChange(LocalResult rows, BiConsumer<Row, Row> action) {
+  /** A cascade writes at once. So does ON CONFLICT, which must find the statement's earlier rows. */
+  private static void change(Consumer<RowChanges> adding) {
     StatementScope scope = StatementScope.current();
-    while (rows.next()) {
-      scope.check();
-      Row before = rows.currentRowForTable();
-      rows.next();
-      Row after = rows.currentRowForTable();
-      action.accept(before, after);
-      if (scope.conflicts != null) scope.conflicts.updated(after);
-    }
+    RowChanges changes = scope.pending == null ? new RowChanges() : scope.pending;
+    adding.accept(changes);
+    if (scope.pending == null || scope.conflicts != null) changes.write();
   }
 
   /** While one session cascades a change, H2 skips this check of the same foreign key in all sessions. */
   @Override
   public void fireAfterRow(SessionLocal session, Row before, Row after, boolean rollback) {
+    if (StatementScope.current().pending != null) return;
     super.fireAfterRow(session, before, after, rollback);
     if (after == null) return;
     for (Constraint constraint : getConstraints()) {
@@ -167,12 +179,15 @@ final class StoredTable extends TableBase {
 
   @Override
   public boolean isRowLockable() {
-    SqlStatement.Data statement = StatementScope.current().data;
-    return statement != null && statement.locks();
+    StatementScope scope = StatementScope.current();
+    return scope.data != null && (scope.data.locks() || scope.pending != null && scope.data.verb().equals("UPDATE"));
   }
 
   @Override
   public Row lockRow(SessionLocal session, Row row, int timeoutMillis) {
+    RowChanges pending = StatementScope.current().pending;
+    // UPDATE with FROM changes a row only for its first match, and H2 skips a row that it cannot lock.
+    if (pending != null) return pending.has(this, row) ? null : row;
     if (timeoutMillis != -1) throw SqlError.unsupported("NOWAIT or SKIP LOCKED");
     Object[] locked = reader().lock(fields(row));
     return locked == null ? null : row(locked);
@@ -229,6 +244,24 @@ final class StoredTable extends TableBase {
     for (StoredIndex index : storedIndexes()) database.removeSchemaObject(session, index);
     StatementScope.current().change.removed(this);
     invalidate();
+  }
+
+  /** H2 refuses to drop a column that shares a constraint or an index with others. PostgreSQL drops those too. */
+  @Override
+  public void dropMultipleColumnsConstraintsAndIndexes(SessionLocal session, ArrayList<Column> dropped) {
+    List<Constraint> constraints = new ArrayList<>();
+    for (Constraint constraint : getConstraints()) {
+      if (Collections.disjoint(constraint.getReferencedColumns(this), dropped)) continue;
+      if (constraint.getTable() != this) throw DbException.get(ErrorCode.COLUMN_IS_REFERENCED_1, constraint.getName());
+      constraints.add(constraint);
+    }
+    for (Constraint constraint : constraints) if (constraint.isValid()) database.removeSchemaObject(session, constraint);
+    for (StoredIndex index : storedIndexes()) {
+      if (Collections.disjoint(List.of(index.getColumns()), dropped)) continue;
+      for (Constraint other : getConstraints())
+        if (other.usesIndex(index)) throw DbException.get(ErrorCode.COLUMN_IS_REFERENCED_1, other.getName());
+      database.removeSchemaObject(session, index);
+    }
   }
 
   /** {@link SchemaChange} does it. */

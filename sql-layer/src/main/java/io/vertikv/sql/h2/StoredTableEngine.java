@@ -1,6 +1,7 @@
 package io.vertikv.sql.h2;
 
 import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.type.PgType;
 import org.h2.api.TableEngine;
 import org.h2.command.ddl.CreateTableData;
 import org.h2.table.Column;
@@ -20,6 +21,8 @@ public final class StoredTableEngine implements TableEngine {
       // H2 would keep whole seconds.
       if (type.getValueType() == Value.TIME && type.getDeclaredScale() < 0)
         column.setType(TypeInfo.getTypeInfo(Value.TIME, -1, StoredFields.MICRO_DIGITS, null));
+      if (type.getValueType() == Value.DECFLOAT && type.getDeclaredPrecision() < 0)
+        column.setType(TypeInfo.getTypeInfo(Value.DECFLOAT, PgType.NUMERIC_DIGITS, -1, null));
       StoredFields.requireStorable(column);
     }
     return new StoredTable(data, StatementScope.current().change.layoutOf(data));

@@ -25,6 +25,7 @@ final class PgConnection {
   private static final int TLS_REQUEST = 80_877_103;
   private static final int GSS_REQUEST = 80_877_104;
   private static final long LOGIN_MILLIS_MAX = 10_000;
+  private static final long KEEP_ALIVE_MILLIS = 10_000;
 
   private final SqlServer server;
   private final SqlServer.Shared shared;
@@ -141,10 +142,9 @@ final class PgConnection {
       loop.owner().cancelTimer(loginTimer);
       out.send('K', body -> body.appendInt(id).appendInt(secret));
       SqlContext context = new SqlContext(login.user(), id, settings, shared.counters().through(client.raw(), waits),
-          waits,
-          new LinkedHashMap<>());
+          waits, shared.options().memoryBytes(), new LinkedHashMap<>());
       session = new SqlSession(context, client.raw(), shared.catalogs(), shared.random(), out::warning);
-      new QueryProtocol(in, out, session, watched).serve();
+      serve(session);
     } catch (ConnectionEnded end) {
       reason = end.reason();
     } catch (SqlError failure) {
@@ -154,6 +154,15 @@ final class PgConnection {
       close(reason);
       if (session != null) session.closeTransaction();
       if (client != null) client.close();
+    }
+  }
+
+  private void serve(SqlSession session) {
+    long timer = loop.owner().setPeriodic(KEEP_ALIVE_MILLIS, _ -> session.keepAlive());
+    try {
+      new QueryProtocol(in, out, session, watched).serve();
+    } finally {
+      loop.owner().cancelTimer(timer);
     }
   }
 

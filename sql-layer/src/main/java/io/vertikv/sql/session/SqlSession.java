@@ -59,7 +59,7 @@ public final class SqlSession {
   private final Consumer<SqlError> warnings;
   private Status status = Status.IDLE;
   /** Null until a statement needs it. */
-  private SqlTransaction current;
+  private volatile SqlTransaction current;
 
   public SqlSession(SqlContext context, RawClient raw, CatalogCache catalogs, RandomGenerator random,
       Consumer<SqlError> warnings) {
@@ -278,16 +278,16 @@ public final class SqlSession {
     if (status == Status.IDLE)
       warnings.accept(SqlState.NO_ACTIVE_SQL_TRANSACTION.error("there is no transaction in progress"));
     status = Status.IDLE;
-    if (!commits) closeTransaction();
-    sync();
+    if (commits) sync();
+    else fail();
     return commits ? "COMMIT" : "ROLLBACK";
   }
 
   /** Commits what has run outside of a block. */
   public void sync() {
     if (status != Status.IDLE) return;
-    settings().endTransaction();
     if (current != null) commit();
+    settings().endTransaction(true);
   }
 
   private void commit() {
@@ -301,7 +301,7 @@ public final class SqlSession {
   /** After any error. Without a savepoint nothing of the transaction can be kept, so its locks go at once. */
   public void fail() {
     if (current != null && !(status != Status.IDLE && current.hasSavepoints())) closeTransaction();
-    if (status == Status.IDLE) settings().endTransaction();
+    if (status == Status.IDLE) settings().endTransaction(false);
     else status = Status.FAILED;
   }
 
@@ -332,6 +332,12 @@ public final class SqlSession {
       if (failure.state() == SqlState.UNIQUE_VIOLATION) throw failure;
       throw new SqlError(failure.state(), failure.getMessage() + "\nCOPY, line " + rows.line() + ".", failure);
     }
+  }
+
+  /** Any thread; see {@link StoreTransaction#keepAlive}. */
+  public void keepAlive() {
+    SqlTransaction open = current;
+    if (open != null) open.store().keepAlive();
   }
 
   /** Rolls back what has not been committed. */

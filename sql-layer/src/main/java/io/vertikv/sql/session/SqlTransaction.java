@@ -4,6 +4,7 @@ import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.h2.H2Database;
 import io.vertikv.sql.h2.H2Session;
 import io.vertikv.sql.h2.SqlContext;
+import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.BulkLoad;
 import io.vertikv.sql.store.StoreTransaction;
 import io.vertikv.sql.store.StoredCatalog;
@@ -21,7 +22,7 @@ import java.util.function.Supplier;
 final class SqlTransaction {
   private static final int SAVEPOINTS_MAX = 10_000;
 
-  private record Savepoint(String name, StoredCatalog catalog) {}
+  private record Savepoint(String name, StoredCatalog catalog, SessionSettings.Saved settings) {}
 
   private final SqlContext context;
   private final H2Database shared;
@@ -104,7 +105,7 @@ final class SqlTransaction {
     if (savepoints.size() == SAVEPOINTS_MAX)
       throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a transaction may have " + SAVEPOINTS_MAX + " savepoints");
     store.savepoint(savepoints.size());
-    savepoints.add(new Savepoint(name, catalog));
+    savepoints.add(new Savepoint(name, catalog, context.settings().save()));
   }
 
   boolean hasSavepoints() { return !savepoints.isEmpty(); }
@@ -120,6 +121,7 @@ final class SqlTransaction {
     store.rollBackTo(number);
     savepoints.subList(number + 1, savepoints.size()).clear();
     catalog = savepoints.get(number).catalog;
+    context.settings().restore(savepoints.get(number).settings);
     if (!ownsDatabase) return;
     unread.forEach(StatementResult::close);
     useOwnDatabase();

@@ -24,6 +24,8 @@ public final class SessionSettings {
   /** The version of PostgreSQL whose protocol and catalog are followed. */
   public static final String VERSION = "15.0";
   private static final int VALUE_LENGTH_MAX = 1_024;
+  private static final Map<String, String> ZONES = ZoneId.getAvailableZoneIds().stream()
+      .collect(Collectors.toUnmodifiableMap(name -> name.toLowerCase(Locale.ROOT), name -> name));
   private static final Pattern DURATION = Pattern.compile("(\\d{1,9}) *(ms|s|min|h|)$");
   private static final Map<String, Long> UNIT_MILLIS = Map.of("", 1L, "ms", 1L, "s", 1_000L, "min", 60_000L, "h",
       3_600_000L);
@@ -33,6 +35,9 @@ public final class SessionSettings {
    * @param normal returns the value as it is shown, or null to refuse it
    */
   private record Known(String name, String byDefault, boolean reported, UnaryOperator<String> normal) {}
+
+  /** What a rollback returns to. */
+  public record Saved(Map<String, String> ofSession, Map<String, String> ofTransaction) {}
 
   private static final Map<String, Known> KNOWN = Stream.of(
       new Known("application_name", "", true, UnaryOperator.identity()),
@@ -54,6 +59,11 @@ public final class SessionSettings {
       fixed("integer_datetimes", "on", true, "on"),
       fixed("standard_conforming_strings", "on", true, "on"),
       fixed("synchronous_commit", "on", false, "on|off|local"),
+      fixed("check_function_bodies", "off", false, "on|off|true|false"),
+      fixed("row_security", "off", false, "on|off"),
+      fixed("xmloption", "content", false, "content"),
+      fixed("default_tablespace", "", false, ""),
+      fixed("default_table_access_method", "heap", false, "heap"),
       fixed("bytea_output", "hex", false, "hex"),
       fixed("lock_timeout", "0", false, "0"),
       fixed("idle_in_transaction_session_timeout", "0", false, "0"),
@@ -66,6 +76,8 @@ public final class SessionSettings {
   private final Map<String, String> ofSession = new HashMap<>();
   private final Map<String, String> ofTransaction = new HashMap<>();
   private final Map<String, String> told = new HashMap<>();
+  /** Null until the transaction changes a setting. */
+  private Saved atBegin;
   private boolean untold = true;
   private ZoneId zone;
   private List<String> searchPath;
@@ -88,8 +100,11 @@ public final class SessionSettings {
     return (Boolean) TextForm.read(PgType.BOOL.single(), value, null) ? "on" : "off";
   }
 
+  /** @throws SqlError if there is none */
+  public static ZoneId zoneNamed(String name) { return zoneOf(zoneName(name)); }
+
   private static String zoneName(String value) {
-    String name = ZoneId.getAvailableZoneIds().stream().filter(value::equalsIgnoreCase).findAny().orElse(value);
+    String name = ZONES.getOrDefault(value.toLowerCase(Locale.ROOT), value);
     try {
       zoneOf(name);
       return name;
@@ -131,20 +146,32 @@ public final class SessionSettings {
   public void set(String name, String value, boolean local) {
     Known known = known(name);
     String normal = value == null ? atStart.get(known.name) : normal(known, value);
+    if (atBegin == null) atBegin = save();
     ofTransaction.remove(known.name);
     (local || known.name.startsWith("transaction_") ? ofTransaction : ofSession).put(known.name, normal);
     changed();
   }
 
   public void reset() {
+    if (atBegin == null) atBegin = save();
     ofSession.clear();
     changed();
   }
 
-  public void endTransaction() {
-    if (ofTransaction.isEmpty()) return;
+  public Saved save() { return new Saved(Map.copyOf(ofSession), Map.copyOf(ofTransaction)); }
+
+  public void restore(Saved saved) {
+    ofSession.clear();
+    ofSession.putAll(saved.ofSession);
     ofTransaction.clear();
+    ofTransaction.putAll(saved.ofTransaction);
     changed();
+  }
+
+  public void endTransaction(boolean committed) {
+    if (atBegin == null) return;
+    restore(committed ? new Saved(Map.copyOf(ofSession), Map.of()) : atBegin);
+    atBegin = null;
   }
 
   private void changed() {

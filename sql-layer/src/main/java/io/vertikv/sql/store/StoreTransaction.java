@@ -47,10 +47,10 @@ public final class StoreTransaction {
   private final Set<Long> usedTables = new HashSet<>();
   private long writtenBytes;
   private Isolation isolation;
-  private RawTransaction open;
+  private volatile RawTransaction open;
   private Future<Buffer> storedVersion;
   private boolean confirmed;
-  private Buffer lastLocked;
+  private volatile Buffer lastLocked;
 
   public StoreTransaction(RawClient raw, Waits waits, StoredCatalog catalog, Isolation isolation) {
     this.raw = raw;
@@ -192,6 +192,14 @@ public final class StoreTransaction {
   public void commit() {
     settle();
     if (open != null) waits.awaitToTheEnd(open.commit());
+  }
+
+  /**
+   * Any thread. A node drops a transaction on its event bus that is silent for 30 s. That is wanted only if it holds locks.
+   * If this read fails, the transaction's next call does too.
+   */
+  public void keepAlive() {
+    if (open != null && lastLocked == null) open.get(SqlKeys.VERSION);
   }
 
   /** Does not wait, and does nothing after a commit. */

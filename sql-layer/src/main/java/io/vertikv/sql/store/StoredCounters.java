@@ -89,8 +89,10 @@ public final class StoredCounters {
             .error("setval: value " + value + " is out of bounds for sequence \"" + counter.name + "\"");
       BigInteger next = BigInteger.valueOf(value).add(BigInteger.valueOf(used ? counter.step : 0));
       waits.await(raw.put(SqlKeys.counter(counter.id), Buffer.buffer(next.toString())));
-      blocks.remove(counter.id);
+      giveUpBlock(counter.id);
     }
+
+    public void giveUpBlock(long counterId) { blocks.remove(counterId); }
   }
 
   public Access through(RawClient raw, Waits waits) { return new Access(raw, waits); }

@@ -55,7 +55,7 @@ public final class TableWriter {
   }
 
   private void add(IndexLayout index, Object[] row, KeyValue entry) {
-    if (index.parts().isEmpty() || !index.identifies(index.valuesOf(row))) transaction.put(entry.key(), entry.value());
+    if (!index.identifies(index.valuesOf(row))) transaction.put(entry.key(), entry.value());
     else transaction.insert(entry.key(), entry.value(), () -> duplicate.apply(index, row));
   }
 

@@ -14,6 +14,8 @@ final class Definitions {
       "procedure", "extension", "server", "foreign");
   private static final Set<String> WITHOUT_EFFECT = Set.of("concurrently", "unlogged", "only");
 
+  private static final List<String> MISSING_CLAUSES = List.of("partition by", "owner to", "not valid", "nocheck");
+
   private Definitions() {}
 
   static SqlStatement.Ddl parse(List<SqlToken> written) {
@@ -25,10 +27,9 @@ final class Definitions {
     SqlToken object = Tokens.at(tokens, at);
     String tag = verb + " " + object.text().toUpperCase(Locale.ROOT);
     if (object.isOneOf(OF_CODE_OR_FILES)) throw SqlError.forbidden(tag);
-    if (!object.isOneOf(OBJECTS)) throw SqlError.unsupported(tag);
+    if (!object.isOneOf(OBJECTS) || tag.equals("ALTER SEQUENCE")) throw SqlError.unsupported(tag);
     if (object.is("table")) checkTable(tokens);
-    if (object.is("index") && Tokens.find(tokens, 0, "where") < tokens.size())
-      throw SqlError.unsupported("a partial index");
+    if (object.is("index")) checkIndex(tokens);
     return new SqlStatement.Ddl(tag, tag.equals("ALTER TABLE") ? actions(tokens) : List.of(Tokens.sql(tokens)));
   }
 
@@ -50,7 +51,23 @@ final class Definitions {
     // The engine would keep the result of such a query for as long as it keeps the table.
     if (Tokens.count(tokens.subList(0, query), token -> token.is("select")) > 0)
       throw SqlError.unsupported("a subquery in a default or a constraint");
-    if (Tokens.count(tokens, token -> token.is("deferred")) > 0) throw SqlError.unsupported("a deferred constraint");
+    for (String clause : MISSING_CLAUSES)
+      if (Tokens.find(tokens, 3, clause.split(" ")) < query && Tokens.find(tokens, 0, "rename") == tokens.size())
+        throw SqlError.unsupported(clause.toUpperCase(Locale.ROOT));
+    Tokens.visit(tokens, (list, at) -> {
+      if (Tokens.has(list, at, "initially", "deferred") || list.get(at).is("deferrable") && !Tokens.has(list, at - 1, "not"))
+        throw SqlError.unsupported("a deferrable constraint");
+    });
+  }
+
+  private static void checkIndex(List<SqlToken> tokens) {
+    for (int at = 0; at < tokens.size(); at++) {
+      SqlToken token = tokens.get(at);
+      if (token.is("where")) throw SqlError.unsupported("a partial index");
+      if (token.inner().stream().anyMatch(SqlToken::isGroup)) throw SqlError.unsupported("an index on an expression");
+      if (token.isGroup() && Tokens.has(tokens, at + 1, "include")) throw SqlError.unsupported("INCLUDE");
+      if (Tokens.has(tokens, at - 1, "using") && !token.is("hash")) throw SqlError.unsupported("the index method " + token.text());
+    }
   }
 
   /** The engine takes one action at a time. */
@@ -59,6 +76,13 @@ final class Definitions {
     in.expect("alter", "table");
     String start = "alter table " + (in.skip("if", "exists") ? "if exists " : "") + Tokens.sql(in.qualifiedName())
         + " ";
-    return Tokens.split(in.rest(), ",").stream().map(action -> start + Tokens.sql(action)).toList();
+    return Tokens.split(in.rest(), ",").stream().map(action -> start + Tokens.sql(withoutBehaviour(action))).toList();
+  }
+
+  /** The engine knows neither word here. It refuses to drop a column that a view or another table uses. */
+  private static List<SqlToken> withoutBehaviour(List<SqlToken> action) {
+    boolean has = Tokens.has(action, 0, "drop", "column") && action.size() > 3
+        && action.getLast().isOneOf(Set.of("cascade", "restrict"));
+    return has ? action.subList(0, action.size() - 1) : action;
   }
 }

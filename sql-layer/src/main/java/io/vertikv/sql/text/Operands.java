@@ -9,10 +9,12 @@ final class Operands {
   private static final Set<String> KEYWORDS = Set.of("and", "or", "not", "in", "when", "then", "else", "case", "select",
       "where", "on", "values", "by", "as", "distinct", "all", "having", "like", "ilike", "between", "returning",
       "limit",
-      "default", "from");
+      "default", "from", "offset");
   private static final Set<String> CALL_SUFFIXES = Set.of("filter", "over", "within", "group");
   private static final Set<String> TYPE_SUFFIXES = Set.of("precision", "varying", "with", "without", "time", "zone",
       "array");
+
+  private static final Set<String> BEFORE_LITERAL = Set.of("date", "time", "timestamp", "zone");
 
   private Operands() {}
 
@@ -26,6 +28,11 @@ final class Operands {
       else if (token.kind() == SqlToken.Kind.BRACKETS
           || token.isGroup() && before.isName() && !before.isOneOf(KEYWORDS))
         at--;
+      else if (token.isString() && before.isOneOf(BEFORE_LITERAL)) at--;
+      else if (Tokens.has(tokens, at - 2, "with", "time", "zone") || Tokens.has(tokens, at - 2, "without", "time", "zone")) at -= 3;
+      // The end of a call.
+      else if (token.isOneOf(CALL_SUFFIXES) && (before.isGroup() || before.is("within"))) at--;
+      else if (before.is("over") || token.is("precision") && before.is("double")) at--;
       else if (token.is("varying") && before.is("character")) at--;
       else if (at > 1 && (before.is(".") || before.is("::"))) at -= 2;
       else break;

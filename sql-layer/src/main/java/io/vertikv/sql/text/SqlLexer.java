@@ -2,6 +2,9 @@ package io.vertikv.sql.text;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.type.PgType;
+import io.vertikv.sql.type.TextForm;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -115,6 +118,8 @@ final class SqlLexer {
       throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("a number has more than " + NUMBER_LENGTH_MAX + " digits");
     at = number.end();
     if (isLetter(peek(0))) throw SqlState.SYNTAX_ERROR.error("trailing junk after numeric literal " + number.group());
+    if (number.group(2) != null || number.group().length() > PgType.NUMERIC_DIGITS)
+      PgType.exact((BigDecimal) TextForm.read(PgType.NUMERIC.single(), number.group(), null));
     return SqlToken.of(SqlToken.Kind.NUMBER, number.group());
   }
 

@@ -1,6 +1,7 @@
 package io.vertikv.sql.text;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** One statement. Names of tables are text that the engine can read. */
 public sealed interface SqlStatement {
@@ -59,7 +60,11 @@ public sealed interface SqlStatement {
    * @param names see {@link ColumnNames#of}
    */
   record Data(String verb, List<SqlToken> tokens, List<SqlToken> body, int parameters, String target, boolean locks,
-      boolean flat, int rowsWanted, Upsert upsert, List<String> names) implements SqlStatement {}
+      boolean flat, int rowsWanted, Upsert upsert, List<String> names) implements SqlStatement {
+    public Data rewritten(UnaryOperator<List<SqlToken>> change) {
+      return new Data(verb, change.apply(tokens), change.apply(body), parameters, target, locks, flat, rowsWanted, upsert, names);
+    }
+  }
 
   /**
    * ON CONFLICT. Without columns and a constraint, it is about all unique indexes.

@@ -17,7 +17,7 @@ public final class Tokens {
     return index >= 0 && index < tokens.size() ? tokens.get(index) : NONE;
   }
 
-  static boolean has(List<SqlToken> tokens, int index, String... words) {
+  public static boolean has(List<SqlToken> tokens, int index, String... words) {
     for (int i = 0; i < words.length; i++) if (!at(tokens, index + i).is(words[i])) return false;
     return true;
   }
@@ -29,7 +29,7 @@ public final class Tokens {
     return index;
   }
 
-  static List<List<SqlToken>> split(List<SqlToken> tokens, String separator) {
+  public static List<List<SqlToken>> split(List<SqlToken> tokens, String separator) {
     List<List<SqlToken>> parts = new ArrayList<>();
     for (int start = 0, end; start <= tokens.size(); start = end + 1) {
       end = find(tokens, start, separator);
@@ -47,7 +47,7 @@ public final class Tokens {
   }
 
   /** Also within brackets. */
-  static int count(List<SqlToken> tokens, Predicate<SqlToken> wanted) {
+  public static int count(List<SqlToken> tokens, Predicate<SqlToken> wanted) {
     int count = 0;
     for (SqlToken token : tokens) count += (wanted.test(token) ? 1 : 0) + count(token.inner(), wanted);
     return count;
@@ -55,7 +55,7 @@ public final class Tokens {
 
   /** The tokens of a text in which {@code $1} and so on stand for the given parts. */
   @SafeVarargs
-  static List<SqlToken> template(String text, List<SqlToken>... parts) {
+  public static List<SqlToken> template(String text, List<SqlToken>... parts) {
     List<List<SqlToken>> all = new ArrayList<>();
     for (List<SqlToken> part : parts) all.add(part);
     return fill(SqlLexer.tokens(text), all);

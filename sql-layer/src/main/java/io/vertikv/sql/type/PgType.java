@@ -1,5 +1,9 @@
 package io.vertikv.sql.type;
 
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -37,6 +41,9 @@ public enum PgType {
   /** UUID. */
   UUID(2950, 2951, 16, "uuid");
 
+  /** The significant digits of a numeric without a precision. The engine computes a quotient to all of them. */
+  public static final int NUMERIC_DIGITS = 80;
+
   private final int oid;
   private final int arrayOid;
   private final int length;
@@ -49,6 +56,12 @@ public enum PgType {
     this.length = length;
     this.sqlName = sqlName;
     this.aliases = List.of(aliases);
+  }
+
+  /** @throws SqlError if a numeric without a precision cannot hold a client's number as it is */
+  public static BigDecimal exact(BigDecimal number) {
+    if (TextForm.bounded(number).round(new MathContext(NUMERIC_DIGITS)).compareTo(number) == 0) return number;
+    throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("a number has more than " + NUMERIC_DIGITS + " significant digits");
   }
 
   /** Null if no type has this name in lower case. */
