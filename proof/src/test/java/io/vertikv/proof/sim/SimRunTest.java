@@ -82,8 +82,14 @@ class SimRunTest {
 
   /** The check at a commit sees a change in one region while another region has split, and is repeated. */
   @Test
-  void aChangeIsNotForgottenWhenAReadIsRepeated() {
-    SimResult result = SimRun.run(new SimPlan(2_119_786_330, SimPlan.STEPS, Mutation.NONE, false, true));
+  void aChangeIsNotForgottenWhenAReadIsRepeated() { holdsWithRanges(2_119_786_330); }
+
+  /** A worker finds a key outside of its region, which has taken that key over when the refusal is sent. */
+  @Test
+  void anAggregateGoesOnThroughAMerge() { holdsWithRanges(325_979_618); }
+
+  private static void holdsWithRanges(long seed) {
+    SimResult result = SimRun.run(new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, true));
     assertTrue(result.held(), result::violation);
   }
 

@@ -57,6 +57,7 @@ final class DetachedRuns {
   /** A transaction over several regions that is prepared may be committed, and only the leader finds out. */
   private static final RegionFailure MAY_BE_COMMITTED = new RegionFailure.Unavailable(
       "only the leader can answer this");
+  private static final RegionFailure RESHAPED = new RegionFailure.Unavailable("the region has split or merged during the read");
 
   private final RegionExecutor.Parts parts;
   private final RegionBounds bounds;
@@ -105,8 +106,9 @@ final class DetachedRuns {
     long wallMillis = parts.loop().wallMillis();
     workers.execute(() -> {
       List<RegionFailure> outcomes = new ArrayList<>(operations.size());
+      Region region = bounds.region();
       try (snapshot) {
-        Region region = regionIn(snapshot);
+        region = regionIn(snapshot);
         boolean prepared = LockRecovery.anyPrepared(snapshot,
             DuePartitions.read(snapshot, region.id(), region.range(), ReadTier.DISK));
         AppliedState state = AppliedState.read(snapshot, bounds.region().id(), ReadTier.DISK);
@@ -124,7 +126,8 @@ final class DetachedRuns {
         outcomes.clear();
         for (int i = 0; i < operations.size(); i++) outcomes.add(unreadable(unreadable));
       }
-      parts.loop().execute(() -> tell(operations, outcomes));
+      Region read = region;
+      parts.loop().execute(() -> tell(operations, outcomes, read));
     });
   }
 
@@ -142,9 +145,12 @@ final class DetachedRuns {
         .map(now -> new Region(known.id(), now.range(), now.epoch(), known.membership())).orElse(known);
   }
 
-  private void tell(List<RegionOperation> operations, List<RegionFailure> outcomes) {
+  private void tell(List<RegionOperation> operations, List<RegionFailure> outcomes, Region read) {
+    // After a split or merge, the loop's route may contain the key that was outside. The router would then blame the operation.
+    boolean reshaped = read.epoch().version() != bounds.region().epoch().version();
     for (int i = 0; i < operations.size(); i++) {
       if (outcomes.get(i) == null) telling.completed(operations.get(i));
+      else if (reshaped && outcomes.get(i) instanceof RegionFailure.EpochNotMatch) telling.failed(operations.get(i), RESHAPED);
       else telling.failed(operations.get(i), told(outcomes.get(i)));
     }
   }
