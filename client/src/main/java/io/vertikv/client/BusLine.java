@@ -14,6 +14,7 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** The event bus: one message with commands, one with their replies. */
@@ -172,16 +173,17 @@ final class BusLine implements Line {
     List<Reply> replies = new ArrayList<>(Resp.readAll(answer.replies()));
     Reply greetings = greeted && !replies.isEmpty() ? replies.remove(0) : Reply.NIL;
     while (replies.size() > commands) replies.remove(replies.size() - 1);
-    // A session that ends early says why in its last reply.
-    Reply missing = !replies.isEmpty() && replies.get(replies.size() - 1) instanceof Reply.Failure why
-        ? why
-        : greetings instanceof Reply.Failure why
-            ? why
-            : new Reply.Failure(
-                new VertikvException(FailureCode.UNKNOWN, "UNKNOWN The session ended before the answer."));
-    while (replies.size() < commands) replies.add(missing);
+    if (replies.size() < commands)
+      replies.addAll(Collections.nCopies(commands - replies.size(), whyEnded(replies, greetings)));
     if (greetings instanceof Reply.Failure why) replies.replaceAll(reply -> isStranger(reply) ? why : reply);
     return new Answered(answer.address(), answer.conversation(), replies);
+  }
+
+  /** A session that ends early says why in its last reply. */
+  private static Reply whyEnded(List<Reply> replies, Reply greetings) {
+    if (!replies.isEmpty() && replies.get(replies.size() - 1) instanceof Reply.Failure why) return why;
+    if (greetings instanceof Reply.Failure) return greetings;
+    return new Reply.Failure(new VertikvException(FailureCode.UNKNOWN, "UNKNOWN The session ended before the answer."));
   }
 
   /** A wrong password is told by AUTH; what follows is only told that there was none. */

@@ -24,6 +24,8 @@ final class Conversation {
   /** An exchange takes no further command once it has so many commands or bytes. */
   private static final int EXCHANGE_MAX = 1_000;
   private static final long EXCHANGE_BYTES_MAX = 4 << 20;
+  /** Shared, because a stack trace for each end costs a short transaction a twentieth of its time. */
+  private static final VertikvException ENDED = alreadyEnded();
 
   /** What a command means for the commit. */
   enum Use {
@@ -128,7 +130,7 @@ final class Conversation {
       ended |= needsNoCommit || onlyWrite != null;
     }
     if (!needsNoCommit && onlyWrite == null) return end("COMMIT").mapEmpty();
-    discard(alreadyEnded());
+    discard(ENDED);
     return needsNoCommit ? Future.succeededFuture() : line.ask(onlyWrite.command(), Line.Effect.WRITE).mapEmpty();
   }
 
@@ -143,7 +145,7 @@ final class Conversation {
       if (!mayHoldLocks) ended = true;
     }
     Future<Void> done = mayHoldLocks ? end("ROLLBACK").<Void>mapEmpty().otherwiseEmpty() : Future.succeededFuture();
-    if (!mayHoldLocks) discard(alreadyEnded());
+    if (!mayHoldLocks) discard(ENDED);
     dropped.forEach(asked -> asked.fail(alreadyEnded()));
     return done;
   }
