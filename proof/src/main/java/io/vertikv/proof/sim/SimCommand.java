@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 public final class SimCommand extends TrialCommand {
   private static final double NANOS_PER_SECOND = 1e9;
   private static final long FOREVER_DAYS = 3_650;
-  private static final int MUTATION_SEEDS = 500;
+  private static final int MUTATION_SEEDS = 2_000;
 
   @Option(names = "--seed", paramLabel = "N", description = "The first seed. Default: a new one.")
   private Long seed;
