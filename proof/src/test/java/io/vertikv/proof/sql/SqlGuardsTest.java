@@ -209,8 +209,10 @@ class SqlGuardsTest {
         for (String query : List.of("select repeat('x', 1000000000)", "select lpad('x', 1000000000)"))
           assertEquals("ERROR 54000", ask(sql, query), query);
         String wide = " from generate_series(1, 200) h, (select repeat('x', 8000000 + g::int) s from generate_series(1, 1) g) t";
-        for (String joined : List.of("string_agg(s, ',')", "string_agg(repeat('x', 8000000), '')", "array_agg(s)", "array_agg(s)::text",
-            "json_arrayagg(s)", "array_to_string(array_agg(s), '')", "json_array(" + "s, ".repeat(100) + "s)", "upper(s), ".repeat(100) + "s"))
+        for (String joined : List.of("string_agg(s, ',')", "string_agg(repeat('x', 8000000), '')", "array_agg(s)",
+            "array_agg(s)::text",
+            "json_arrayagg(s)", "array_to_string(array_agg(s), '')", "json_array(" + "s, ".repeat(100) + "s)",
+            "upper(s), ".repeat(100) + "s"))
           assertLinesMatch(List.of("ERROR (54000|53200)"), List.of(ask(sql, "select " + joined + wide)), joined);
         assertEquals("ERROR 22003", ask(sql, "select 1e99999999 + 1"));
         assertEquals("ERROR 22023", ask(sql, "select 'a'::char(10000000)"));

@@ -58,8 +58,10 @@ class SqlScriptsTest {
           "select b similar to 'x' from t", "with d as (delete from t returning a) select * from d",
           "with v as (select 1) insert into t select * from v", "select * from t for update skip locked",
           "create temporary table u (a int)", "create table u (a int[])", "create index on t (a) where a > 0",
-          "alter table t alter column b type int", "select b -> 'x' from t", "listen news", "create index on t (lower(b))", "create index on t using gin (b)",
-          "create index on t (a) include (b)", "alter table t add check (a > 5) not valid", "alter table t add unique (b) deferrable",
+          "alter table t alter column b type int", "select b -> 'x' from t", "listen news",
+          "create index on t (lower(b))", "create index on t using gin (b)",
+          "create index on t (a) include (b)", "alter table t add check (a > 5) not valid",
+          "alter table t add unique (b) deferrable",
           "select 1 except all select 1", "select localtimestamp at time zone 'UTC'"))
         assertEquals("ERROR 0A000", SqlNode.ask(sql, missing), missing);
     }
@@ -69,9 +71,11 @@ class SqlScriptsTest {
   @Test
   void theEngineBuildsJsonFromCountedArguments() throws SQLException {
     try (SqlNode node = new SqlNode()) {
-      assertEquals("[{\"n\":2,\"l\":[\"a\",null,{}]},{\"n\":1,\"l\":[\"a\",null,{}]}]|{\"1\":false,\"2\":true}", SqlNode.ask(node.connect(), """
-          select json_arrayagg(json_object('n': g, key 'l' value json_array('a', null, '{}'::json null on null)) order by g desc),
-            json_objectagg(g::text: g > 1) from generate_series(1, 2) g"""));
+      assertEquals("[{\"n\":2,\"l\":[\"a\",null,{}]},{\"n\":1,\"l\":[\"a\",null,{}]}]|{\"1\":false,\"2\":true}",
+          SqlNode.ask(node.connect(),
+              """
+                  select json_arrayagg(json_object('n': g, key 'l' value json_array('a', null, '{}'::json null on null)) order by g desc),
+                    json_objectagg(g::text: g > 1) from generate_series(1, 2) g"""));
     }
   }
 

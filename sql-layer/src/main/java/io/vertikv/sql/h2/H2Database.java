@@ -43,7 +43,8 @@ public final class H2Database {
       + ";DATABASE_TO_LOWER=TRUE;DEFAULT_NULL_ORDERING=HIGH;BUILTIN_ALIAS_OVERRIDE=TRUE;TRACE_LEVEL_FILE=0;DEFAULT_TABLE_ENGINE="
       + StoredTableEngine.class.getName();
   /** H2 reserves these words, and PostgreSQL does not. */
-  private static final String[] NOT_RESERVED = {"KEY", "VALUE", "YEAR", "MONTH", "DAY", "HOUR", "MINUTE", "SECOND", "ROWNUM", "MINUS", "SYSTEM_USER"};
+  private static final String[] NOT_RESERVED = {"KEY", "VALUE", "YEAR", "MONTH", "DAY", "HOUR", "MINUTE", "SECOND",
+      "ROWNUM", "MINUS", "SYSTEM_USER"};
   private static final int IDLE_SESSIONS_MAX = 64;
 
   /** Of the sequences. */
@@ -100,7 +101,8 @@ public final class H2Database {
 
   private static void addFunctions(Schema schema) {
     Set<String> added = new HashSet<>();
-    for (Class<?> functions : List.of(TextFunctions.class, MatchFunctions.class, TimeFunctions.class, SequenceFunctions.class,
+    for (Class<?> functions : List.of(TextFunctions.class, MatchFunctions.class, TimeFunctions.class,
+        SequenceFunctions.class,
         CatalogFunctions.class)) {
       for (Method method : functions.getDeclaredMethods()) {
         if (!Modifier.isPublic(method.getModifiers()) || !added.add(method.getName())) continue;
@@ -108,7 +110,8 @@ public final class H2Database {
         FunctionAlias alias = FunctionAlias.newInstance(schema, 0, name, functions.getName() + "." + method.getName(),
             false);
         // H2 calls a deterministic function of constants only once, and an aggregate's rows must all be counted.
-        alias.setDeterministic(functions != SequenceFunctions.class && functions != CatalogFunctions.class && !name.equals("aggregated"));
+        alias.setDeterministic(
+            functions != SequenceFunctions.class && functions != CatalogFunctions.class && !name.equals("aggregated"));
         schema.add(alias);
       }
     }

@@ -129,7 +129,8 @@ final class H2Values {
     if (value != null && column.getType().getValueType() == Value.NUMERIC) return fitted(value, column, session);
     if (value == null || !DataType.isCharacterStringType(value.getValueType())) return value;
     return switch (column.getType().getValueType()) {
-      case Value.JSON, Value.VARBINARY, Value.BOOLEAN, Value.DECFLOAT, Value.DATE, Value.TIME, Value.TIMESTAMP, Value.TIMESTAMP_TZ -> {
+      case Value.JSON, Value.VARBINARY, Value.BOOLEAN, Value.DECFLOAT, Value.DATE, Value.TIME, Value.TIMESTAMP,
+          Value.TIMESTAMP_TZ -> {
         ColumnType type = typeOf(column.getType());
         yield toH2(TextForm.read(type, value.getString(), zone()), type, session);
       }

@@ -65,7 +65,9 @@ final class StatementScope {
   }
 
   /** For any other exception of a function, H2 formats a message with many copies of the arguments, which may be long. */
-  private static DbException forH2(SqlError error) { return DbException.get(ErrorCode.GENERAL_ERROR_1, error, ""); }
+  private static DbException forH2(SqlError error) {
+    return DbException.get(ErrorCode.GENERAL_ERROR_1, error, "");
+  }
 
   TableReader reader(TableLayout table) {
     return readers.computeIfAbsent(table, _ -> new TableReader(transaction, table));
@@ -107,6 +109,7 @@ final class StatementScope {
   }
 
   private static DbException tooLong() {
- return forH2( SqlState.PROGRAM_LIMIT_EXCEEDED.error("a value would be longer than " + VALUE_LENGTH_MAX + " characters"));
+    return forH2(
+        SqlState.PROGRAM_LIMIT_EXCEEDED.error("a value would be longer than " + VALUE_LENGTH_MAX + " characters"));
   }
 }

@@ -255,7 +255,8 @@ final class StoredTable extends TableBase {
       if (constraint.getTable() != this) throw DbException.get(ErrorCode.COLUMN_IS_REFERENCED_1, constraint.getName());
       constraints.add(constraint);
     }
-    for (Constraint constraint : constraints) if (constraint.isValid()) database.removeSchemaObject(session, constraint);
+    for (Constraint constraint : constraints)
+      if (constraint.isValid()) database.removeSchemaObject(session, constraint);
     for (StoredIndex index : storedIndexes()) {
       if (Collections.disjoint(List.of(index.getColumns()), dropped)) continue;
       for (Constraint other : getConstraints())

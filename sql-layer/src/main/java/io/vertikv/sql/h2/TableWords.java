@@ -50,7 +50,8 @@ final class TableWords {
     Map<String, PgType> types = new HashMap<>();
     if (Tokens.count(statement.tokens(), SqlToken::isString) > 0) {
       for (Column column : columns(session, statement.tokens()))
-        types.merge(column.getName(), H2Values.typeOf(column.getType()).element(), (one, other) -> one == other ? one : PgType.TEXT);
+        types.merge(column.getName(), H2Values.typeOf(column.getType()).element(),
+            (one, other) -> one == other ? one : PgType.TEXT);
       // A label may hide a column.
       Tokens.visit(statement.tokens(), (tokens, at) -> {
         if (Tokens.has(tokens, at - 1, "as") && !Tokens.at(tokens, at - 2).text().equals(tokens.get(at).text()))
@@ -63,7 +64,8 @@ final class TableWords {
   }
 
   /** @param listed the type of the strings in a list after IN; else null */
-  private static List<SqlToken> complete(SessionLocal session, List<SqlToken> tokens, Map<String, PgType> types, PgType listed) {
+  private static List<SqlToken> complete(SessionLocal session, List<SqlToken> tokens, Map<String, PgType> types,
+      PgType listed) {
     List<SqlToken> out = new ArrayList<>(tokens.size());
     for (int at = 0; at < tokens.size(); at++) {
       SqlToken token = tokens.get(at);

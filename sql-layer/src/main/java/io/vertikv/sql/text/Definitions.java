@@ -55,7 +55,8 @@ final class Definitions {
       if (Tokens.find(tokens, 3, clause.split(" ")) < query && Tokens.find(tokens, 0, "rename") == tokens.size())
         throw SqlError.unsupported(clause.toUpperCase(Locale.ROOT));
     Tokens.visit(tokens, (list, at) -> {
-      if (Tokens.has(list, at, "initially", "deferred") || list.get(at).is("deferrable") && !Tokens.has(list, at - 1, "not"))
+      if (Tokens.has(list, at, "initially", "deferred")
+          || list.get(at).is("deferrable") && !Tokens.has(list, at - 1, "not"))
         throw SqlError.unsupported("a deferrable constraint");
     });
   }
@@ -66,7 +67,8 @@ final class Definitions {
       if (token.is("where")) throw SqlError.unsupported("a partial index");
       if (token.inner().stream().anyMatch(SqlToken::isGroup)) throw SqlError.unsupported("an index on an expression");
       if (token.isGroup() && Tokens.has(tokens, at + 1, "include")) throw SqlError.unsupported("INCLUDE");
-      if (Tokens.has(tokens, at - 1, "using") && !token.is("hash")) throw SqlError.unsupported("the index method " + token.text());
+      if (Tokens.has(tokens, at - 1, "using") && !token.is("hash"))
+        throw SqlError.unsupported("the index method " + token.text());
     }
   }
 

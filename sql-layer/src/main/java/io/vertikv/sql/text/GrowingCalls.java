@@ -15,7 +15,9 @@ final class GrowingCalls {
   private GrowingCalls() {}
 
   /** @param function in upper case */
-  static boolean includes(String function) { return AGGREGATES.contains(function) || OF_ONE_ROW.contains(function); }
+  static boolean includes(String function) {
+    return AGGREGATES.contains(function) || OF_ONE_ROW.contains(function);
+  }
 
   static List<SqlToken> counted(String function, List<SqlToken> arguments) {
     boolean aggregates = AGGREGATES.contains(function);

@@ -29,7 +29,9 @@ final class Operands {
           || token.isGroup() && before.isName() && !before.isOneOf(KEYWORDS))
         at--;
       else if (token.isString() && before.isOneOf(BEFORE_LITERAL)) at--;
-      else if (Tokens.has(tokens, at - 2, "with", "time", "zone") || Tokens.has(tokens, at - 2, "without", "time", "zone")) at -= 3;
+      else if (Tokens.has(tokens, at - 2, "with", "time", "zone")
+          || Tokens.has(tokens, at - 2, "without", "time", "zone"))
+        at -= 3;
       // The end of a call.
       else if (token.isOneOf(CALL_SUFFIXES) && (before.isGroup() || before.is("within"))) at--;
       else if (before.is("over") || token.is("precision") && before.is("double")) at--;

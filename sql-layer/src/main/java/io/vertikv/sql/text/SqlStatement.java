@@ -62,7 +62,8 @@ public sealed interface SqlStatement {
   record Data(String verb, List<SqlToken> tokens, List<SqlToken> body, int parameters, String target, boolean locks,
       boolean flat, int rowsWanted, Upsert upsert, List<String> names) implements SqlStatement {
     public Data rewritten(UnaryOperator<List<SqlToken>> change) {
-      return new Data(verb, change.apply(tokens), change.apply(body), parameters, target, locks, flat, rowsWanted, upsert, names);
+      return new Data(verb, change.apply(tokens), change.apply(body), parameters, target, locks, flat, rowsWanted,
+          upsert, names);
     }
   }
 

@@ -26,14 +26,16 @@ final class TimeExpressions {
     StringJoiner sum = new StringJoiner(" + ", "(", ")");
     int end = 0;
     for (; part.region(end, text.length()).lookingAt(); end = part.end())
-      sum.add("interval '" + part.group(1) + "' " + (part.group(2).equalsIgnoreCase("week") ? "day * 7" : part.group(2)));
+      sum.add(
+          "interval '" + part.group(1) + "' " + (part.group(2).equalsIgnoreCase("week") ? "day * 7" : part.group(2)));
     return end > 0 && end == text.length() ? Tokens.template(sum.toString()) : null;
   }
 
   /** EXTRACT, date_part or date_trunc. */
   static List<SqlToken> withField(String function, List<SqlToken> arguments) {
     TokenReader in = new TokenReader(arguments);
-    String name = in.next(first -> first.isString() || first.isName()).text().toLowerCase(Locale.ROOT).replaceFirst("s$", "");
+    String name = in.next(first -> first.isString() || first.isName()).text().toLowerCase(Locale.ROOT)
+        .replaceFirst("s$", "");
     in.expect(function.equals("extract") ? "from" : ",");
     List<SqlToken> field = List.of(SqlToken.of(SqlToken.Kind.STRING, FIELDS.getOrDefault(name, name)));
     if (function.equals("date_trunc")) return Tokens.template("date_trunc($1, $2)", field, in.rest());

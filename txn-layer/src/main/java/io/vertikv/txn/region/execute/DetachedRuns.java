@@ -57,7 +57,8 @@ final class DetachedRuns {
   /** A transaction over several regions that is prepared may be committed, and only the leader finds out. */
   private static final RegionFailure MAY_BE_COMMITTED = new RegionFailure.Unavailable(
       "only the leader can answer this");
-  private static final RegionFailure RESHAPED = new RegionFailure.Unavailable("the region has split or merged during the read");
+  private static final RegionFailure RESHAPED = new RegionFailure.Unavailable(
+      "the region has split or merged during the read");
 
   private final RegionExecutor.Parts parts;
   private final RegionBounds bounds;
@@ -150,7 +151,8 @@ final class DetachedRuns {
     boolean reshaped = read.epoch().version() != bounds.region().epoch().version();
     for (int i = 0; i < operations.size(); i++) {
       if (outcomes.get(i) == null) telling.completed(operations.get(i));
-      else if (reshaped && outcomes.get(i) instanceof RegionFailure.EpochNotMatch) telling.failed(operations.get(i), RESHAPED);
+      else if (reshaped && outcomes.get(i) instanceof RegionFailure.EpochNotMatch)
+        telling.failed(operations.get(i), RESHAPED);
       else telling.failed(operations.get(i), told(outcomes.get(i)));
     }
   }
