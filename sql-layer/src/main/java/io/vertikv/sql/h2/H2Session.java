@@ -131,6 +131,7 @@ public final class H2Session implements AutoCloseable {
       List<Value> values = new ArrayList<>();
       for (int i = 0; i < statement.parameters(); i++)
         values.add(H2Values.toH2(parameters.value(i, types.get(i)), types.get(i), session));
+      scope.parameters = values;
       List<? extends ParameterInterface> slots = plan.command.getParameters();
       for (int i = 0; i < slots.size(); i++) slots.get(i).setValue(values.get(i), true);
       if (statement.upsert() != null) scope.conflicts = new ConflictClause(statement.upsert(), types, values);

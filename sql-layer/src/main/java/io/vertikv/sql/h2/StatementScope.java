@@ -5,13 +5,21 @@ import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.store.StoreTransaction;
 import io.vertikv.sql.store.TableLayout;
 import io.vertikv.sql.store.TableReader;
+import io.vertikv.sql.store.UpcomingRows;
 import io.vertikv.sql.text.SqlStatement;
+import io.vertikv.sql.text.SqlToken;
+import io.vertikv.sql.text.Tokens;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.h2.api.ErrorCode;
 import org.h2.message.DbException;
+import org.h2.value.Value;
+import org.h2.value.ValueArray;
+import org.h2.value.ValueVarchar;
 
 /** The statement that this thread runs. H2 calls tables and functions without it, so they find it here. */
 final class StatementScope {
@@ -27,6 +35,7 @@ final class StatementScope {
   final StoreTransaction transaction;
   /** Each is null unless the statement is of that kind. */
   SqlStatement.Data data;
+  List<Value> parameters;
   SchemaChange change;
   ConflictClause conflicts;
   /** Null again once they are written. */
@@ -34,6 +43,7 @@ final class StatementScope {
   /** Most statements use one regular expression for all rows. */
   Pattern lastPattern;
   private final Map<TableLayout, TableReader> readers = new IdentityHashMap<>();
+  private final UpcomingRows upcoming = new UpcomingRows();
   private long rowNumber;
   private long operandsLength;
   private long aggregatedLength;
@@ -70,12 +80,31 @@ final class StatementScope {
   }
 
   TableReader reader(TableLayout table) {
-    return readers.computeIfAbsent(table, _ -> new TableReader(transaction, table));
+    return readers.computeIfAbsent(table, _ -> new TableReader(transaction, table, upcoming));
   }
 
   /** Whether a look-up in the table is for a row that will be changed. A lock makes others wait instead of conflict. */
   boolean locks(StoredTable table) {
     return data != null && (data.locks() || table.getName().equals(data.target()) && !data.verb().startsWith("INSERT"));
+  }
+
+  /** The constants and parameters in lists after {@code column IN} and {@code column = ANY}. */
+  List<Value> listedFor(String column) {
+    List<Value> listed = new ArrayList<>();
+    Tokens.visit(data == null ? List.of() : data.tokens(), (tokens, at) -> {
+      int words = Tokens.has(tokens, at + 1, "in") ? 1 : Tokens.has(tokens, at + 1, "=", "any") ? 2 : 0;
+      if (words == 0 || !tokens.get(at).text().equals(column)) return;
+      List<SqlToken> list = Tokens.at(tokens, at + words + 1).inner();
+      if (!Tokens.has(list, 0, "select")) Tokens.visit(list, (items, item) -> listed.addAll(valuesOf(items.get(item))));
+    });
+    return listed;
+  }
+
+  private List<Value> valuesOf(SqlToken token) {
+    if (token.isString() || token.kind() == SqlToken.Kind.NUMBER) return List.of(ValueVarchar.get(token.text()));
+    if (!token.isParameter()) return List.of();
+    Value value = parameters.get(token.parameter() - 1);
+    return value instanceof ValueArray array ? List.of(array.getList()) : List.of(value);
   }
 
   int rowsWanted() { return data != null && data.flat() ? data.rowsWanted() : 0; }

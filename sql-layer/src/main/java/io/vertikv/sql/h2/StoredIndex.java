@@ -45,8 +45,19 @@ final class StoredIndex extends Index {
     List<Object> to = first == last ? from : bound(session, reverse ? first : last);
     if (!layout.identifies(from) || !Arrays.deepEquals(from.toArray(), to.toArray()))
       return new Rows(owner.reader().scan(layout, layout.range(from, to), reverse, scope.rowsWanted()));
+    if (columns.length == 1 && owner.reader().lookups(layout) == 1) expectListed(session, scope);
     Object[] row = owner.reader().find(layout, from, scope.locks(owner));
     return new SingleRowCursor(row == null ? null : owner.row(row));
+  }
+
+  /** H2 looks up the values of a list one by one. */
+  private void expectListed(SessionLocal session, StatementScope scope) {
+    SearchRow wanted = owner.getTemplateSimpleRow(true);
+    for (Value value : scope.listedFor(columns[0].getName())) {
+      wanted.setValue(columnIds[0], value);
+      List<Object> fields = bound(session, wanted);
+      if (layout.identifies(fields)) owner.reader().expect(layout, fields);
+    }
   }
 
   /** The fields of the first columns. A value that had to be rounded is still a bound, but says nothing about the next column. */

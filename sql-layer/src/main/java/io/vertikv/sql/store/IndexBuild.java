@@ -4,6 +4,7 @@ import io.vertikv.client.KeyValue;
 import io.vertikv.client.Scan;
 import io.vertikv.sql.error.SqlState;
 import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  */
 public final class IndexBuild {
   private static final int BATCH_MAX = 1_000;
+  private static final int BATCH_BYTES = 4 << 20;
 
   private final CatalogUpkeep upkeep;
   private final long tableId;
@@ -59,12 +61,25 @@ public final class IndexBuild {
       done[0] = Math.min(batch, keys.size());
       List<Buffer> rows = done[0] == 1
           ? Collections.singletonList(transaction.lock(keys.getFirst()))
-          : transaction.getAll(keys.subList(0, done[0]));
+          : read(transaction, keys.subList(0, done[0]));
+      done[0] = rows.size();
       new TableWriter(transaction, table, duplicate).fill(index,
           rows.stream().filter(Objects::nonNull).map(table::decode).toList());
       transaction.renewLease(index.id());
     });
     batch = Math.min(BATCH_MAX, 2 * batch);
     return done[0];
+  }
+
+  /** The first rows: all, unless they are large. */
+  private static List<Buffer> read(StoreTransaction transaction, List<Buffer> keys) {
+    List<Buffer> rows = new ArrayList<>();
+    for (long bytes = 0; rows.size() < keys.size() && bytes < BATCH_BYTES;) {
+      List<Buffer> some = transaction
+          .getAll(keys.subList(rows.size(), Math.min(keys.size(), rows.size() + transaction.batchKeys())));
+      bytes += some.stream().filter(Objects::nonNull).mapToLong(Buffer::length).sum();
+      rows.addAll(some);
+    }
+    return rows;
   }
 }

@@ -25,6 +25,9 @@ import java.util.function.Supplier;
  */
 public final class StoreTransaction {
   private static final int UNCHECKED_MAX = 500;
+  private static final int FIRST_BATCH_KEYS = 3;
+  private static final int BATCH_KEYS_MAX = 512;
+  private static final int BATCH_BYTES = 512 << 10;
   /** What a node keeps for a key, besides its bytes. */
   private static final int KEY_BYTES = 200;
   /** What a session has been building without progress for so long may be removed. */
@@ -46,6 +49,8 @@ public final class StoreTransaction {
   private final Deque<Unchecked> unchecked = new ArrayDeque<>();
   private final Set<Long> usedTables = new HashSet<>();
   private long writtenBytes;
+  private long keysRead;
+  private int longestValue = 1;
   private Isolation isolation;
   private volatile RawTransaction open;
   private Future<Buffer> storedVersion;
@@ -110,6 +115,12 @@ public final class StoreTransaction {
     confirmed = true;
   }
 
+  /** How many keys to read at once. The size of their values is guessed from those that were read. */
+  int batchKeys() {
+    return Math.min(Math.clamp(keysRead * 4, FIRST_BATCH_KEYS, BATCH_KEYS_MAX),
+        Math.max(1, BATCH_BYTES / longestValue));
+  }
+
   Buffer get(Buffer key) { return getAll(List.of(key)).getFirst(); }
 
   /** Null where a key is absent. */
@@ -121,7 +132,10 @@ public final class StoreTransaction {
     List<Buffer> values = new ArrayList<>(keys.size());
     for (int i = 0; i < keys.size(); i++) {
       values.add(known.get(i) == null ? read.next() : known.get(i).value());
-      if (known.get(i) == null) cache.put(keys.get(i), values.getLast());
+      if (known.get(i) != null) continue;
+      cache.put(keys.get(i), values.getLast());
+      keysRead++;
+      if (values.getLast() != null) longestValue = Math.max(longestValue, values.getLast().length());
     }
     return values;
   }

@@ -6,11 +6,13 @@ import io.vertikv.sql.error.SqlState;
 import io.vertx.core.Future;
 import io.vertx.core.Timer;
 import io.vertx.core.Vertx;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /** Where the thread of a connection waits, and how other threads stop its statement. */
 public final class Waits {
-  private static final String TOO_LARGE = "ERR the transaction has read and written too much";
+  private static final List<String> TOO_LARGE = List.of("ERR the transaction has read and written too much",
+      "ERR the command would write or hold");
 
   private final Vertx vertx;
   private volatile Thread waiter;
@@ -90,7 +92,7 @@ public final class Waits {
       case NOT_AUTHENTICATED -> SqlState.INVALID_PASSWORD;
       case WRONG_TYPE, ABORTED, ERROR -> text.startsWith("NOPERM")
           ? SqlState.INSUFFICIENT_PRIVILEGE
-          : text.startsWith(TOO_LARGE) ? SqlState.PROGRAM_LIMIT_EXCEEDED : SqlState.SYSTEM_ERROR;
+          : TOO_LARGE.stream().anyMatch(text::startsWith) ? SqlState.PROGRAM_LIMIT_EXCEEDED : SqlState.SYSTEM_ERROR;
     };
     return new SqlError(state, state == SqlState.SERIALIZATION_FAILURE ? "could not serialize access: " + text : text,
         failure);
