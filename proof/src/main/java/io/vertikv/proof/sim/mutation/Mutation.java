@@ -350,6 +350,14 @@ public enum Mutation {
     @Override
     public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
   },
+  /** Regions merge although their replicas are on different stores. */
+  MERGE_ACROSS_STORES {
+    @Override
+    public MergeHost merges(MergeHost host) { return new MergeSabotage(host, MergeSabotage.Fault.CLAIMS_FOUNDERS); }
+
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
+  },
   /** A frozen region thaws when the left one does not answer. */
   THAW_WITHOUT_ANSWER {
     @Override
