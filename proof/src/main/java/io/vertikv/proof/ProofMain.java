@@ -27,6 +27,7 @@ import io.vertikv.proof.lua.ScriptFuzzCommand;
 import io.vertikv.proof.memory.MemoryCommand;
 import io.vertikv.proof.pause.PauseCommand;
 import io.vertikv.proof.programs.ProgramsCommand;
+import io.vertikv.proof.programs.SentinelTrialCommand;
 import io.vertikv.proof.pushdown.PushDownCommand;
 import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.proof.scale.ScaleCommand;
@@ -69,7 +70,7 @@ public final class ProofMain {
         new MoveTestCommand(),
         new BackupTestCommand(), new KubernetesCommand(),
         new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand(),
-        new PushDownCommand(), new PgbenchCommand());
+        new PushDownCommand(), new PgbenchCommand(), new SentinelTrialCommand());
   }
 
   private static String alias(String trial) {

@@ -3,15 +3,18 @@ package io.vertikv.server;
 import io.vertikv.resp.admin.AdminCommands;
 import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.admin.ServerFacts;
+import io.vertikv.resp.admin.sentinel.MasterSwitches;
 import io.vertikv.resp.cluster.ClusterClients;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.node.FrontPorts;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.server.NetDialer;
+import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.operation.Migration;
 import io.vertikv.resp.session.stats.MemoryAccount;
+import io.vertikv.server.feature.FeatureHost;
 import io.vertikv.server.feature.NodeFeature;
 import java.util.HashMap;
 import java.util.List;
@@ -19,8 +22,20 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** The commands that need facts of the process or sockets, such as INFO, CONFIG and MIGRATE. */
-record AdminFeature(ServerFacts facts, NetDialer dialer, RedisReplication replication,
-    Supplier<List<MemoryAccount>> storeAccounts) implements NodeFeature {
+final class AdminFeature implements NodeFeature {
+  private final ServerFacts facts;
+  private final NetDialer dialer;
+  private final RedisReplication replication;
+  private final Supplier<List<MemoryAccount>> storeAccounts;
+  private MasterSwitches switches;
+
+  AdminFeature(ServerFacts facts, NetDialer dialer, RedisReplication replication,
+      Supplier<List<MemoryAccount>> storeAccounts) {
+    this.facts = facts;
+    this.dialer = dialer;
+    this.replication = replication;
+    this.storeAccounts = storeAccounts;
+  }
 
   @Override
   public List<CommandSpec> commands(Databases databases) { return ServerCommands.table(databases); }
@@ -36,4 +51,12 @@ record AdminFeature(ServerFacts facts, NetDialer dialer, RedisReplication replic
   public FrontPorts addPorts(FrontPorts ports) {
     return ports.withServer(replication, new ClusterClients(facts::cluster), storeAccounts);
   }
+
+  @Override
+  public void attach(FrontEnd frontEnd, FeatureHost host) {
+    switches = new MasterSwitches(facts.sentinelMasters(), frontEnd.channels());
+  }
+
+  @Override
+  public void tick() { switches.update(facts.cluster()); }
 }

@@ -55,6 +55,11 @@ public final class Rules {
         "CLUSTER|LINKS", "CLUSTER|MYID", "CLUSTER|MYSHARDID", "CLUSTER|NODES", "CLUSTER|REPLICAS", "CLUSTER|SHARDS",
         "CLUSTER|SLAVES", "CLUSTER|SLOTS", "CLUSTER|COUNT-FAILURE-REPORTS", "ROLE", "WAIT", "WAITAOF");
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT,
+        "a Redis that is no Sentinel refuses them, and they name nodes",
+        "SENTINEL|CKQUORUM", "SENTINEL|GET-MASTER-ADDR-BY-NAME", "SENTINEL|HELP", "SENTINEL|MASTER", "SENTINEL|MASTERS",
+        "SENTINEL|MYID",
+        "SENTINEL|REPLICAS", "SENTINEL|SENTINELS", "SENTINEL|SLAVES");
+    rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT,
         "would end the test, or change the server for other clients", "SHUTDOWN",
         "CLIENT|KILL", "CLIENT|PAUSE", "CLIENT|UNPAUSE", "CONFIG|SET", "CONFIG|REWRITE", "DEBUG");
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT,

@@ -20,6 +20,11 @@ record LibraryProgram(String name, String source, List<String> interpreter, List
   static final List<LibraryProgram> OF_SQL = List.of(
       new LibraryProgram("psql", "psql.sh", List.of("sh"), List.of(), List.of()),
       node("pg", "pg.mjs"), java("hibernate", "Shop.java.txt"));
+  /** Each adds to the list {@code sentinel:NAME} until the key {@code sentinel:stop} exists. */
+  static final List<LibraryProgram> OF_SENTINEL = List.of(node("ioredis", "sentinel.mjs"),
+      new LibraryProgram("redis-py", "sentinel.py", List.of("python3"), List.of(), List.of()),
+      java("jedis", "SentinelWriter.java.txt"), java("lettuce", "SentinelWriter.java.txt"),
+      new LibraryProgram("sidekiq", "sentinel.rb", List.of("ruby"), List.of(), List.of()));
   static final List<LibraryProgram> ALL = Stream.concat(OF_REDIS.stream(), OF_SQL.stream()).toList();
 
   private static LibraryProgram node(String name, String source) {

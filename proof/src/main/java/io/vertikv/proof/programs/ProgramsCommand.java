@@ -62,7 +62,7 @@ public final class ProgramsCommand extends TrialCommand {
     return LibraryProgram.ALL.get(names.indexOf(name));
   }
 
-  private static Path cache() {
+  static Path cache() {
     String chosen = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
     Path caches = chosen.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(chosen);
     return caches.resolve("vertikv/programs");

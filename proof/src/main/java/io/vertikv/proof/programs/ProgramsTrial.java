@@ -42,7 +42,8 @@ final class ProgramsTrial {
     for (LibraryProgram program : programs) {
       try {
         out.println(
-            "ok      " + program.name() + " " + run(program, LibraryProgram.OF_SQL.contains(program) ? sql : redis));
+            "ok      " + program.name() + " "
+                + run(program, "trial-" + UUID.randomUUID(), LibraryProgram.OF_SQL.contains(program) ? sql : redis));
       } catch (TrialFailed failure) {
         out.println("FAILED  " + program.name() + ": " + failure.getMessage());
         failed++;
@@ -54,18 +55,18 @@ final class ProgramsTrial {
   }
 
   /** Returns the program's summary. */
-  private String run(LibraryProgram program, List<String> addresses) throws IOException, InterruptedException {
+  String run(LibraryProgram program, String keys, List<String> addresses) throws IOException, InterruptedException {
     Path folder = install(program);
     String source = program.source().replace(".java.txt", ".java");
     Files.writeString(folder.resolve(source), resource(program.source()));
     List<String> command = new ArrayList<>(program.interpreter());
-    command.addAll(List.of(source, "trial-" + UUID.randomUUID()));
+    command.addAll(List.of(source, keys));
     command.addAll(addresses);
     return execute(command, folder, outputs.resolve(program.name() + ".log")).getLast();
   }
 
   /** Returns the folder with the libraries. They are installed again if a manifest has changed or an attempt failed. */
-  private Path install(LibraryProgram program) throws IOException, InterruptedException {
+  Path install(LibraryProgram program) throws IOException, InterruptedException {
     Path folder = cache.resolve(program.name());
     Path mark = folder.resolve("installed");
     StringBuilder wanted = new StringBuilder();

@@ -3,6 +3,7 @@ package io.vertikv.resp.admin;
 import io.vertikv.resp.admin.cluster.ClusterHandlers;
 import io.vertikv.resp.admin.copy.CopyCommands;
 import io.vertikv.resp.admin.copy.ReplicationCommands;
+import io.vertikv.resp.admin.sentinel.SentinelCommands;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.SessionCommand;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ public final class AdminCommands {
     all.putAll(LatencyCommands.all());
     all.putAll(MemoryCommands.all(facts));
     all.putAll(ClusterHandlers.all(facts::cluster));
+    all.putAll(new SentinelCommands(facts::cluster, facts.sentinelMasters()).handlers());
     all.putAll(ReplicationCommands.code());
     all.putAll(CopyCommands.code());
     all.put("DEBUG", DebugCommand::run);

@@ -5,6 +5,7 @@ import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
 
 import io.vertikv.resp.admin.copy.CopyCommands;
 import io.vertikv.resp.admin.copy.ReplicationCommands;
+import io.vertikv.resp.admin.sentinel.SentinelCommands;
 import io.vertikv.resp.command.Category;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Flag;
@@ -100,6 +101,7 @@ public final class ServerCommands {
   private static final List<CommandSpec> OWN = List.of(
       AclCommands.COMMAND,
       Migration.COMMAND,
+      SentinelCommands.COMMAND,
       CommandSpec.session("COMMAND", -1).in(Category.CONNECTION).tips(Tip.UNORDERED).with(Flag.LOADING, Flag.STALE)
           .containing(COMMAND)
           .doc(SERVER, "2.8.13", "O(N) with N commands", "Returns details of all commands."),

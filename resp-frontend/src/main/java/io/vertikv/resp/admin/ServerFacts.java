@@ -1,6 +1,7 @@
 package io.vertikv.resp.admin;
 
 import io.vertikv.resp.cluster.ClusterMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.event.Level;
@@ -25,6 +26,9 @@ public interface ServerFacts {
   Replication replication();
 
   ClusterMap cluster();
+
+  /** The names under which Sentinel clients ask for this cluster. Never changes. */
+  List<String> sentinelMasters();
 
   /** Whether tools are to be told that this node is one of a cluster. Never changes. */
   boolean clustered();

@@ -120,6 +120,11 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
 
   public boolean hasClusterClientPorts() { return nodes.stream().anyMatch(node -> node.clusterClientOffset() != 0); }
 
+  /** False: this node may be the one that is cut off. */
+  public boolean reachesMajority() {
+    return 2 * nodes.stream().filter(Node::reached).count() > nodes.size();
+  }
+
   /** The reachable nodes, the longest-running first. */
   private List<Node> bySeniority() {
     return nodes.stream().filter(Node::reached).sorted(Comparator.comparingLong(Node::sinceMillis)).toList();

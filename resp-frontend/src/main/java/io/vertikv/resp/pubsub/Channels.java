@@ -1,5 +1,6 @@
 package io.vertikv.resp.pubsub;
 
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.bytes.Bytes;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /** What the clients of this node have subscribed to, on how many connections of which loop. Any thread. */
 public final class Channels {
@@ -57,6 +59,15 @@ public final class Channels {
   /** Null: this store is alone. */
   ClusterChannels cluster() {
     return cluster;
+  }
+
+  /** Publishes to some subscribers of this node. Nothing slows the caller down, so it is only for rare events. */
+  public void publishHere(Bytes channel, byte[] text, Predicate<Subscriber> audience) {
+    if (count() == 0) return;
+    Publication publication = new Publication(ChannelKind.CHANNEL, channel, new RespReply.Bulk(text, 0, text.length));
+    publication.onlyFor(audience);
+    publication.encode();
+    for (LoopChannels each : loops) each.loop().execute(() -> each.deliver(publication, null));
   }
 
   /** Messages that did not reach another store. */

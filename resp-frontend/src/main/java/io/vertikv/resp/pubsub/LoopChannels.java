@@ -134,7 +134,7 @@ public final class LoopChannels {
     Message message = new Message(listeners.head, body);
     for (Subscriber each : listeners.array()) {
       if (each == publisher) each.hearOwn(message);
-      else if (!publication.isRemoteNotification() || each.hearsRemoteNotifications()) each.hear(message);
+      else if (publication.isFor(each)) each.hear(message);
     }
     return body;
   }

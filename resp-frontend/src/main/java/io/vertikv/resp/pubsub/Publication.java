@@ -7,6 +7,7 @@ import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.bytes.Bytes;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * What was published. Encoded once for all who hear it, as soon as somebody wants to: the channel and the text, each as a bulk
@@ -25,7 +26,8 @@ public final class Publication {
   private RespReply.Bulk text;
   private final int textLength;
   private byte[] encoded;
-  private boolean remoteNotification;
+  /** Null: all subscribers. */
+  private Predicate<Subscriber> audience;
 
   /** @param kind {@link ChannelKind#CHANNEL} or {@link ChannelKind#SHARD} */
   public Publication(ChannelKind kind, Bytes channel, RespReply.Bulk text) {
@@ -38,9 +40,13 @@ public final class Publication {
   /** One that has come from another store. */
   static Publication remote(ChannelKind kind, Bytes channel, byte[] text) {
     Publication publication = new Publication(kind, channel, new RespReply.Bulk(text, 0, text.length));
-    publication.remoteNotification = kind == ChannelKind.CHANNEL && isNotification(channel);
+    if (kind == ChannelKind.CHANNEL && isNotification(channel))
+      publication.onlyFor(Subscriber::hearsRemoteNotifications);
     return publication;
   }
+
+  /** Before another loop sees it. */
+  void onlyFor(Predicate<Subscriber> some) { audience = some; }
 
   private static boolean isNotification(Bytes channel) {
     for (Bytes prefix : NOTIFICATION_PREFIXES) {
@@ -51,10 +57,7 @@ public final class Publication {
     return false;
   }
 
-  /** A keyspace notification that another store has published. */
-  boolean isRemoteNotification() {
-    return remoteNotification;
-  }
+  boolean isFor(Subscriber subscriber) { return audience == null || audience.test(subscriber); }
 
   /** Before another loop sees it. */
   void encode() {

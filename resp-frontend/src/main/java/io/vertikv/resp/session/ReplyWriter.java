@@ -130,6 +130,9 @@ public final class ReplyWriter implements Subscriber {
   @Override
   public boolean hearsRemoteNotifications() { return !session.isClusterClient(); }
 
+  @Override
+  public boolean usesPort(int port) { return session.localAddress().endsWith(":" + port); }
+
   private void hearOwn() {
     List<Message> published = own;
     own = null;

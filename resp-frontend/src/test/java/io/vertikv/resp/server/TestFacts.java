@@ -19,6 +19,9 @@ public record TestFacts(CompletableFuture<Void> asked, ClusterMap cluster) imple
   public int clusterVersion() { return 2; }
 
   @Override
+  public List<String> sentinelMasters() { return List.of("mymaster"); }
+
+  @Override
   public Identity identity() {
     return new Identity("0.1", "0123456789012345678901234567890123456789", "Linux 6 x86_64", 42, "/bin/vertikv", "",
         1_700_000_000_000L);

@@ -13,7 +13,7 @@ import java.util.OptionalInt;
 public record ServerConfig(String requirepass, int databases, int eventLoops, TransportChoice transport, int backlog,
     long idleMillis, long drainMillis, String advertise, ClusterMode clusterMode, boolean eventBus,
     long keepAliveMillis, String keyspaceEvents, long busyReplyMillis, OptionalInt clusterClientOffset,
-    long shutdownDelayMillis) {
+    long shutdownDelayMillis, List<String> sentinelMasters) {
   static final Setting<String> REQUIREPASS = Setting.of("server.requirepass", TextFormats.PASSWORD, "",
       "Password that clients must give with AUTH or HELLO. Empty: none.",
       "As a flag it is visible in the process list; prefer the environment or the file.").asSecret().withShortFlag();
@@ -62,6 +62,9 @@ public record ServerConfig(String requirepass, int databases, int eventLoops, Tr
       "In every mode CLUSTER works, any node accepts any key, and "
           + "SELECT is allowed. Only with cluster_enabled:1 may a client",
       "repeat FUNCTION LOAD and DELETE on each node, as cluster clients do.");
+  static final Setting<List<String>> SENTINEL_MASTERS = Setting.of("server.sentinel-masters",
+      SettingType.list(TextFormats.WORD, 64), "mymaster",
+      "Master names under which clients of Redis Sentinel ask for this cluster. The same on all nodes. Empty: none.");
   static final Setting<Boolean> EVENT_BUS = Setting.of("server.event-bus", SettingType.yesNo(), "false",
       "Whether to serve clients on the cluster's event bus "
           + "(docs/event-bus.md). Keys and values then travel unencrypted over",
@@ -75,7 +78,8 @@ public record ServerConfig(String requirepass, int databases, int eventLoops, Tr
       "After a script has run for this long on this node, clients that wait for its data get BUSY, as in Redis.",
       "0: they wait until the script ends. Use the same value on all nodes.");
   static final List<Setting<?>> SETTINGS = List.of(REQUIREPASS, DATABASES, EVENT_LOOPS, TRANSPORT, BACKLOG,
-      TIMEOUT, KEEP_ALIVE, DRAIN, SHUTDOWN_DELAY, ADVERTISE, CLUSTER_CLIENT_OFFSET, CLUSTER_MODE, EVENT_BUS,
+      TIMEOUT, KEEP_ALIVE, DRAIN, SHUTDOWN_DELAY, ADVERTISE, CLUSTER_CLIENT_OFFSET, CLUSTER_MODE, SENTINEL_MASTERS,
+      EVENT_BUS,
       KEYSPACE_EVENTS,
       BUSY_REPLY);
 
@@ -88,7 +92,8 @@ public record ServerConfig(String requirepass, int databases, int eventLoops, Tr
         values.get(TRANSPORT),
         values.get(BACKLOG), values.get(TIMEOUT), values.get(DRAIN), values.get(ADVERTISE),
         values.get(CLUSTER_MODE), values.get(EVENT_BUS), values.get(KEEP_ALIVE), values.get(KEYSPACE_EVENTS),
-        values.get(BUSY_REPLY), offset(values.get(CLUSTER_CLIENT_OFFSET)), values.get(SHUTDOWN_DELAY));
+        values.get(BUSY_REPLY), offset(values.get(CLUSTER_CLIENT_OFFSET)), values.get(SHUTDOWN_DELAY),
+        values.get(SENTINEL_MASTERS));
   }
 
   /** Empty: auto. */

@@ -118,6 +118,9 @@ public final class ProcessFacts implements ServerFacts {
   public ClusterMap cluster() { return cluster.get(); }
 
   @Override
+  public List<String> sentinelMasters() { return context.config().server().sentinelMasters(); }
+
+  @Override
   public boolean clustered() { return clustered; }
 
   @Override

@@ -97,8 +97,7 @@ final class SlotLeaders {
       predecessorMillis = senior.sinceMillis();
       return;
     }
-    boolean majority = 2 * map.nodes().stream().filter(Node::reached).count() > map.nodes().size();
-    if (majority && own.serves() && !stopping && predecessorMillis <= own.sinceMillis())
+    if (map.reachesMajority() && own.serves() && !stopping && predecessorMillis <= own.sinceMillis())
       openTo(own.with(own.clusterClientOffset(), predecessorMillis - 1));
   }
 

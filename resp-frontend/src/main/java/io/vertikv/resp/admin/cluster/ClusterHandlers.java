@@ -68,7 +68,7 @@ public final class ClusterHandlers {
   }
 
   /** In replies with one port for each node, who has come over TLS is told the other one. */
-  private static boolean overTls(Session session, ClusterMap map) {
+  public static boolean overTls(Session session, ClusterMap map) {
     Node own = map.own();
     int port = session.isClusterClient() ? own.forClusterClients(own.tlsPort()) : own.tlsPort();
     return session.localAddress().endsWith(":" + port);

@@ -12,6 +12,8 @@ public final class TextFormats {
   public static final SettingType<String> STORE_NAME_OR_NOTHING = SettingType.text(
       Pattern.compile("|(?![0-9]+$)[0-9A-Za-z][0-9A-Za-z._-]{0,252}"),
       "up to 253 of A-Z a-z 0-9 . _ -, beginning with a letter or digit and not a number, or nothing");
+  public static final SettingType<String> WORD = SettingType.text(Pattern.compile("[!-~]{1,255}"),
+      "1 to 255 ASCII characters without spaces");
   public static final SettingType<String> HOST_AND_PORT = SettingType.text(
       Pattern.compile("[0-9A-Za-z._%-]{1,255}:[0-9]{1,5}|\\[[0-9A-Fa-f:.]+]:[0-9]{1,5}"),
       "host:port or [address]:port");

@@ -1,0 +1,54 @@
+package io.vertikv.resp.admin.sentinel;
+
+import io.vertikv.resp.cluster.ClusterMap;
+import io.vertikv.resp.cluster.ClusterMap.Node;
+import io.vertikv.resp.pubsub.Channels;
+import io.vertikv.store.bytes.Bytes;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/** Publishes {@code +switch-master} to this node's subscribers. For one thread. */
+public final class MasterSwitches {
+  private static final Bytes CHANNEL = Bytes.utf8("+switch-master");
+
+  private final List<String> names;
+  private final Channels channels;
+  /** The last one with a majority; null before the first. */
+  private ClusterMap known;
+
+  public MasterSwitches(List<String> names, Channels channels) {
+    this.names = names;
+    this.channels = channels;
+  }
+
+  /** Call it whenever the map may have changed. */
+  public void update(ClusterMap now) {
+    if (!now.reachesMajority()) return;
+    if (known != null) replaced(known, now).ifPresent(old -> publish(old, now));
+    known = now;
+  }
+
+  /**
+   * Any lost node counts. It may have named itself just before it stopped, and a client such as Jedis keeps that master until it is
+   * told another.
+   */
+  private static Optional<Node> replaced(ClusterMap before, ClusterMap now) {
+    if (before.senior().store() != now.senior().store()) return Optional.of(before.senior());
+    return before.nodes().stream()
+        .filter(node -> node.reached() && now.node(node.store()).filter(Node::reached).isEmpty()).findFirst();
+  }
+
+  private void publish(Node old, ClusterMap now) {
+    for (String name : names) {
+      for (boolean overTls : List.of(false, true)) {
+
+        byte[] text = String.join(" ", name, address(old, overTls), address(now.senior(), overTls))
+            .getBytes(StandardCharsets.UTF_8);
+        channels.publishHere(CHANNEL, text, subscriber -> subscriber.usesPort(now.own().tlsPort()) == overTls);
+      }
+    }
+  }
+
+  private static String address(Node node, boolean overTls) { return node.host() + " " + node.port(overTls); }
+}

@@ -1,0 +1,82 @@
+package io.vertikv.resp.admin.sentinel;
+
+import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
+
+import io.vertikv.resp.admin.cluster.ClusterHandlers;
+import io.vertikv.resp.cluster.ClusterMap;
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Flag;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.SessionCommand;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** SENTINEL, with the subcommands that only ask. */
+public final class SentinelCommands {
+  public static final CommandSpec COMMAND = CommandSpec.session("SENTINEL", -2).containing(List.of(
+      named("CKQUORUM", "2.8.4", "Tells whether this node reaches a majority of the nodes."),
+      named("GET-MASTER-ADDR-BY-NAME", "2.8.4", "Returns the address of the node that clients should use."),
+      asks("HELP", 2, "6.2.0", "Lists the subcommands."),
+      named("MASTER", "2.8.4", "Describes the node that clients should use."),
+      asks("MASTERS", 2, "2.8.4", "Describes that node under each of its names."),
+      asks("MYID", 2, "6.2.0", "Returns this node's id."),
+      named("REPLICAS", "5.0.0", "Describes all nodes but the master."),
+      named("SENTINELS", "2.8.4", "Describes all nodes but this one."),
+      named("SLAVES", "2.8.0", "The same as REPLICAS.")))
+      .doc(SERVER, "2.8.4", "Depends on subcommand.", "Commands for clients of Redis Sentinel.");
+
+  private static final CommandError UNKNOWN_MASTER = new CommandError("ERR No such master with that name");
+  private static final SessionCommand HELP = SessionCommand.help(
+      "SENTINEL <subcommand> [<master-name>]. Subcommands are:",
+      "GET-MASTER-ADDR-BY-NAME <master-name>", "    Return the address of the node that clients should use.",
+      "MASTER <master-name>, MASTERS", "    Describe that node. Its names are in the setting server.sentinel-masters.",
+      "REPLICAS <master-name>, SENTINELS <master-name>", "    Describe the other nodes.",
+      "CKQUORUM <master-name>", "    Tell whether this node reaches a majority.",
+      "MYID", "    Return this node's id.", "HELP", "    Print this help.");
+
+  private final Supplier<ClusterMap> map;
+  private final List<String> names;
+
+  /** @param map as of now; any thread @param names under which clients ask for the master */
+  public SentinelCommands(Supplier<ClusterMap> map, List<String> names) {
+    this.map = map;
+    this.names = names;
+  }
+
+  /** They tell no more than CLUSTER NODES, so a program's user without {@code @admin} may send them. */
+  private static CommandSpec asks(String name, int arity, String since, String summary) {
+    return CommandSpec.session(name, arity).with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE).doc(SERVER, since,
+        "O(N) with N nodes", summary);
+  }
+
+  private static CommandSpec named(String name, String since, String summary) {
+    return asks(name, 3, since, summary).syntax("master-name");
+  }
+
+  /** By the names of the table. */
+  public Map<String, SessionCommand> handlers() {
+    SessionCommand replicas = (session, args) -> viewOfKnown(session, args).replicas();
+    return Map.of("SENTINEL|HELP", HELP, "SENTINEL|REPLICAS", replicas, "SENTINEL|SLAVES", replicas,
+        "SENTINEL|CKQUORUM", (session, args) -> viewOfKnown(session, args).quorum(),
+        "SENTINEL|GET-MASTER-ADDR-BY-NAME",
+        (session, args) -> names.contains(args.text(2)) ? view(session).address() : RespReply.NIL_ARRAY,
+        "SENTINEL|MASTER", (session, args) -> viewOfKnown(session, args).master(args.text(2)),
+        "SENTINEL|MASTERS", (session, _) -> RespReply.array(names.stream().map(view(session)::master).toList()),
+        "SENTINEL|MYID", (_, _) -> RespReply.bulk(map.get().own().id()),
+        "SENTINEL|SENTINELS", (session, args) -> viewOfKnown(session, args).sentinels());
+  }
+
+  private SentinelView viewOfKnown(Session session, Args args) {
+    if (!names.contains(args.text(2))) throw UNKNOWN_MASTER;
+    return view(session);
+  }
+
+  private SentinelView view(Session session) {
+    ClusterMap now = map.get();
+    return new SentinelView(now, ClusterHandlers.overTls(session, now));
+  }
+}

@@ -1,0 +1,62 @@
+package io.vertikv.resp.admin.sentinel;
+
+import io.vertikv.resp.cluster.ClusterMap;
+import io.vertikv.resp.cluster.ClusterMap.Node;
+import io.vertikv.resp.reply.RespReply;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The cluster as a Sentinel describes it. The master is the senior, on which all nodes agree, and which stays for as long as it runs.
+ * A node that reaches no majority calls the master down, so that clients ask another node.
+ *
+ * @param overTls the client is told ports for TLS
+ */
+record SentinelView(ClusterMap map, boolean overTls) {
+  RespReply address() {
+    if (!map.reachesMajority()) return RespReply.NIL_ARRAY;
+    return RespReply.array(RespReply.bulk(map.senior().host()), RespReply.bulk(port(map.senior())));
+  }
+
+  RespReply master(String name) {
+    int others = map.nodes().size() - 1;
+    return describe(map.senior(), name, map.reachesMajority() ? "master" : "s_down,master", "role-reported", "master",
+        "config-epoch", map.epoch(), "num-slaves", others, "num-other-sentinels", others, "quorum",
+        map.nodes().size() / 2 + 1);
+  }
+
+  RespReply replicas() {
+    Node master = map.senior();
+    return allBut(master,
+        node -> describe(node, node.host() + ":" + port(node), flags(node, "slave"), "role-reported", "slave",
+            "master-link-status", node.reached() ? "ok" : "err", "master-host", master.host(), "master-port",
+            port(master),
+            "slave-repl-offset", node.offset()));
+  }
+
+  RespReply sentinels() { return allBut(map.own(), node -> describe(node, node.id(), flags(node, "sentinel"))); }
+
+  RespReply quorum() {
+    String usable = map.nodes().stream().filter(Node::reached).count() + " usable Sentinels. ";
+    return map.reachesMajority()
+        ? RespReply.simple("OK " + usable + "Quorum and failover authorization can be reached")
+        : RespReply.error("NOQUORUM " + usable + "This node does not reach a majority of the nodes");
+  }
+
+  private RespReply allBut(Node left, Function<Node, RespReply> description) {
+    return RespReply.array(map.nodes().stream().filter(node -> node.store() != left.store()).map(description).toList());
+  }
+
+  private static String flags(Node node, String role) {
+    return node.reached() ? role : "s_down," + role + ",disconnected";
+  }
+
+  private String port(Node node) { return Integer.toString(node.port(overTls)); }
+
+  /** @param more names and values by turns */
+  private RespReply describe(Node node, String name, String flags, Object... more) {
+    Stream<String> common = Stream.of("name", name, "ip", node.host(), "port", port(node), "runid", node.id(), "flags",
+        flags);
+    return RespReply.map(Stream.concat(common, Stream.of(more).map(Object::toString)).map(RespReply::bulk).toList());
+  }
+}

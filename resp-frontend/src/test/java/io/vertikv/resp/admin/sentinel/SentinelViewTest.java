@@ -1,0 +1,98 @@
+package io.vertikv.resp.admin.sentinel;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.vertikv.resp.cluster.ClusterMap;
+import io.vertikv.resp.cluster.ClusterMap.Node;
+import io.vertikv.resp.pubsub.ChannelKind;
+import io.vertikv.resp.pubsub.Channels;
+import io.vertikv.resp.pubsub.LoopChannels;
+import io.vertikv.resp.pubsub.Message;
+import io.vertikv.resp.pubsub.Subscriber;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.server.TaskLoop;
+import io.vertikv.store.bytes.Bytes;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SentinelViewTest {
+  /** As store 3 sees it. Store 1 has served longest. */
+  private static ClusterMap reaching(Integer... stores) {
+    return new ClusterMap(1, 3,
+        IntStream.rangeClosed(1, 3).mapToObj(store -> new Node(store, "id" + store, "host" + store, 6379, 6380, 0,
+            List.of(stores).contains(store), 0, 5000, store)).toList(),
+        List.of());
+  }
+
+  private static List<String> texts(List<RespReply> bulks) {
+    return bulks.stream().map(each -> new String(((RespReply.Bulk) each).array(), StandardCharsets.UTF_8)).toList();
+  }
+
+  private static List<RespReply> items(RespReply array) { return ((RespReply.Array) array).items(); }
+
+  private static String hostAndFlags(RespReply node) {
+    List<String> flat = texts(((RespReply.MapOf) node).flat());
+    return flat.get(flat.indexOf("ip") + 1) + " " + flat.get(flat.indexOf("flags") + 1);
+  }
+
+  @Test
+  void theMasterIsTheSeniorAtItsPortForPlainClients() {
+    assertEquals(List.of("host1", "6379"), texts(items(new SentinelView(reaching(1, 2, 3), false).address())));
+    assertEquals(List.of("host2", "6380"), texts(items(new SentinelView(reaching(2, 3), true).address())));
+  }
+
+  @Test
+  void aLostNodeIsListedAsDown() {
+    SentinelView view = new SentinelView(reaching(2, 3), false);
+    assertEquals("host2 master", hostAndFlags(view.master("shop")));
+    assertEquals(List.of("host1 s_down,slave,disconnected", "host3 slave"),
+        items(view.replicas()).stream().map(SentinelViewTest::hostAndFlags).toList());
+    assertEquals(List.of("host1 s_down,sentinel,disconnected", "host2 sentinel"),
+        items(view.sentinels()).stream().map(SentinelViewTest::hostAndFlags).toList());
+  }
+
+  @Test
+  void aNodeThatIsCutOffNamesNoMaster() {
+    SentinelView view = new SentinelView(reaching(3), false);
+    assertEquals(RespReply.NIL_ARRAY, view.address());
+    assertEquals("host3 s_down,master", hostAndFlags(view.master("shop")));
+    assertInstanceOf(RespReply.Failure.class, view.quorum());
+  }
+
+  private record PortSubscriber(int port, List<String> heard) implements Subscriber {
+    @Override
+    public void hear(Message message) {
+      heard.add(message.body().toString(StandardCharsets.UTF_8).lines().toList().getLast());
+    }
+
+    @Override
+    public void hearOwn(Message message) { hear(message); }
+
+    @Override
+    public boolean usesPort(int asked) { return asked == port; }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {6379, 6380})
+  void subscribersAreSentAwayFromAnyLostNodeToTheirKindOfPort(int port) {
+    Queue<Runnable> tasks = new ArrayDeque<>();
+    Channels channels = new Channels();
+    List<String> heard = new ArrayList<>();
+    new LoopChannels(channels, new TaskLoop(tasks, () -> 0, () -> 0), tasks::add)
+        .subscribe(ChannelKind.CHANNEL, Bytes.utf8("+switch-master"), new PortSubscriber(port, heard));
+    MasterSwitches switches = new MasterSwitches(List.of("shop"), channels);
+    Stream.of(reaching(1, 2, 3), reaching(1, 3), reaching(1, 3), reaching(3), reaching(1, 2, 3), reaching(2, 3))
+        .forEach(switches::update);
+    tasks.forEach(Runnable::run);
+    assertEquals(List.of("shop host2 " + port + " host1 " + port, "shop host1 " + port + " host2 " + port), heard);
+  }
+}
