@@ -289,8 +289,9 @@ class HostileInputsTest {
   @Test
   void dangerousCommandsAreUnknown() {
     try (Wire wire = open.connect()) {
-      for (String name : List.of("FAILOVER", "SENTINEL")) {
-        assertTrue(wire.ask(name, "x").startsWith("(error) ERR unknown command '" + name + "'"), name);
+      assertTrue(wire.ask("FAILOVER", "x").startsWith("(error) ERR unknown command 'FAILOVER'"));
+      for (String name : List.of("FAILOVER", "MONITOR", "REMOVE", "RESET", "SET", "CONFIG")) {
+        assertTrue(wire.ask("SENTINEL", name, "x").startsWith("(error) ERR unknown subcommand '" + name + "'"), name);
       }
     }
   }
