@@ -62,7 +62,9 @@ class KeyPermissionsTest {
       "RAW.CHECKSUM a z", "RAW.DELRANGE a z", "RAW.CAS s1 x y", "FCALL peek 0 s1", "FCALL_RO peek 0 s1",
       "EVALSHA SHA 0 GET s1", "EVALSHA_RO SHA 0 GET s1", "EVAL_RO SCRIPT 0 GET s1", "FUNCTION DELETE fixed",
       "XSETID x1 9-9", "XGROUP CREATE x1 g2 0", "HELLO 3", "CLUSTER GETKEYSINSLOT 15495 9", "ACL DRYRUN reader GET s1",
-      "ACL CAT", "COMMAND GETKEYS GET s1", "COMMAND GETKEYSANDFLAGS GET s1");
+      "ACL CAT", "COMMAND GETKEYS GET s1", "COMMAND GETKEYSANDFLAGS GET s1", "SENTINEL CKQUORUM mymaster",
+      "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster", "SENTINEL MASTER mymaster", "SENTINEL REPLICAS mymaster",
+      "SENTINEL SENTINELS mymaster", "SENTINEL SLAVES mymaster");
   /** What has to come before a command; commas separate commands. */
   private static final Map<String, String> BEFORE = Map.of("EXEC", "MULTI", "DISCARD", "MULTI", "LOCK", "BEGIN",
       "COMMIT", "BEGIN", "ROLLBACK", "BEGIN,SAVEPOINT a", "SAVEPOINT", "BEGIN", "RELEASE", "BEGIN,SAVEPOINT a",
