@@ -57,6 +57,7 @@ class SqlGuardsTest {
       select pg_catalog.fıle_write('x', 'FILE')
       select csvwrite('FILE', 'select 1')
       select * from csvread('FILE')
+      table csvread('FILE')
       select * from link_schema('s', '', 'jdbc:h2:FILE', '', '', 'public')
       create table e (a bytea default file_read('FILE'))
       create view e as select file_write('x', 'FILE')

@@ -197,7 +197,9 @@ public final class TextFunctions {
   }
 
   public static Integer strpos(String text, String part) {
-    return text == null || part == null ? null : text.codePointCount(0, text.indexOf(part) + 1);
+    if (text == null || part == null) return null;
+    int at = text.indexOf(part);
+    return at < 0 ? 0 : text.codePointCount(0, at) + 1;
   }
 
   public static String md5(String text) throws NoSuchAlgorithmException {

@@ -72,7 +72,10 @@ public final class Dialect {
 
   private void step() {
     SqlToken token = peek(0);
-    boolean isCall = token.isName() && peek(1).isGroup() && !columnsFollow();
+    boolean hasList = token.isName() && peek(1).isGroup();
+    // Also where a table is expected, because the engine reads some functions as tables.
+    if (hasList && OF_CODE_OR_FILES.contains(upper(token))) throw SqlError.forbidden(upper(token));
+    boolean isCall = hasList && !columnsFollow();
     if (isCall) checkCall(token, peek(1).inner());
     if (token.is("::")) cast();
     else if (token.kind() == SqlToken.Kind.SYMBOL && token.text().contains("~~")) like(token.text());
@@ -111,9 +114,7 @@ public final class Dialect {
   }
 
   private static void checkCall(SqlToken name, List<SqlToken> arguments) {
-    String upper = upper(name);
-    if (OF_CODE_OR_FILES.contains(upper)) throw SqlError.forbidden(upper);
-    if (NOT_SUPPORTED.contains(upper)) throw SqlError.unsupported("the function " + name.text());
+    if (NOT_SUPPORTED.contains(upper(name))) throw SqlError.unsupported("the function " + name.text());
     SqlToken length = Tokens.at(arguments, 0);
     if (name.isOneOf(PADDED_TYPES) && length.kind() == SqlToken.Kind.NUMBER && !length.text().startsWith("x")
         && new BigDecimal(length.text()).compareTo(PADDED_LENGTH_MAX) > 0)
