@@ -82,7 +82,21 @@ public enum Feature {
   /** A region takes over its right neighbour. */
   MERGES(11),
   /** A store may be a gateway, which holds no replicas. */
-  GATEWAYS(11);
+  GATEWAYS(11),
+  /** JSON documents are among the data, and leaders run their commands. */
+  JSON(12),
+  /** Bloom and Cuckoo filters are among the data, and leaders run their commands. */
+  FILTERS(12),
+  /** Leaders evict keys above {@code maxmemory}. */
+  EVICTION(12),
+  /** Leaders run the commands and options of Redis 8, and streams remember idempotent producers. */
+  REDIS_8(12),
+  /** What CONFIG SET changes may be stored for the whole cluster. */
+  CLUSTER_CONFIG(12),
+  /** Leaders give a long reply in parts. */
+  STREAMED_REPLIES(12),
+  /** A large value is written in steps, before a header names it. */
+  STAGED_VALUES(12);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;
