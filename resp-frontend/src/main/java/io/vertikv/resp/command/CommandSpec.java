@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /**
  * One line of the command table: the only source for arity, flags, keys, ACL categories and checks, tips, documentation and metrics.
@@ -99,7 +100,7 @@ public final class CommandSpec {
   }
 
   /** What all nodes must understand before the command runs anywhere, if its arguments are such. */
-  public record Need(Feature feature, Predicate<Args> when) {}
+  private record Need(Feature feature, Predicate<Args> when) {}
 
   /** What COMMAND DOCS and the generated pages say. {@code since} and {@code complexity} as in the command reference. */
   public record Doc(Group group, String since, String complexity, String summary, List<Argument> arguments) {
@@ -126,7 +127,7 @@ public final class CommandSpec {
   private List<CommandSpec> subcommands = List.of();
   private Wait wait;
   private BeforeSend departure;
-  private Need need;
+  private List<Need> needs = List.of();
   private ToIntFunction<Args> expectedRows = _ -> 0;
 
   private CommandSpec(String name, int arity, Keys keys, Handler handler, KeyUse use) {
@@ -156,7 +157,7 @@ public final class CommandSpec {
     subcommands = original.subcommands;
     wait = original.wait;
     departure = original.departure;
-    need = original.need;
+    needs = original.needs;
     expectedRows = original.expectedRows;
   }
 
@@ -268,9 +269,10 @@ public final class CommandSpec {
 
   public CommandSpec departing(BeforeSend check) { return changed(copy -> copy.departure = check); }
 
+  /** Adds to what it needs already. {@code when} gets arguments that were not checked, and must not throw. */
   public CommandSpec needing(Feature feature, Predicate<Args> when) {
     return changed(copy -> {
-      copy.need = new Need(feature, when);
+      copy.needs = Stream.concat(needs.stream(), Stream.of(new Need(feature, when))).toList();
       copy.subcommands = subcommands.stream().map(each -> each.needing(feature, when)).toList();
     });
   }
@@ -379,11 +381,13 @@ public final class CommandSpec {
   /** Null: it never waits. */
   public Wait waits() { return wait; }
 
-  /** Null: every node knows it. */
-  public Need need() { return need; }
+  /** False: every node knows it. */
+  public boolean needsFeatures() { return !needs.isEmpty(); }
 
   /** False: a node of the cluster would not understand it, or what it leaves. */
   public boolean isUnderstood(Predicate<Feature> supported, Args args) {
-    return need == null || supported.test(need.feature) || !need.when.test(args);
+    for (int i = 0; i < needs.size(); i++)
+      if (!supported.test(needs.get(i).feature) && needs.get(i).when.test(args)) return false;
+    return true;
   }
 }

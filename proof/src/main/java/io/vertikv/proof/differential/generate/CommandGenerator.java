@@ -91,7 +91,7 @@ final class CommandGenerator {
   }
 
   private void one(Argument argument, List<String> into) {
-    if (!newer && NEWER_OPTIONS.contains(argument.token())) return;
+    if (!newer && isNewer(argument)) return;
     int times = argument.multiple() ? times(argument) : 1;
     for (int i = 0; i < times; i++) {
       if (!argument.token().isEmpty() && (i == 0 || argument.repeatsToken())) into.add(cased(argument.token()));
@@ -102,6 +102,10 @@ final class CommandGenerator {
         case STRING, INTEGER, DOUBLE, KEY, PATTERN, UNIX_TIME -> value(argument, into);
       }
     }
+  }
+
+  private boolean isNewer(Argument argument) {
+    return NEWER_OPTIONS.contains(argument.token()) || name.matches("Z(UNION|INTER).*") && argument.token().equals("COUNT");
   }
 
   /** Never XADD's *, which takes an id from each server's own clock. */

@@ -14,6 +14,7 @@ import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.zset.RedisZset;
 import io.vertikv.resp.type.zset.ScoredMember;
 import io.vertikv.resp.type.zset.ZsetAlgebra;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import java.util.List;
 import java.util.Locale;
@@ -26,18 +27,18 @@ final class SortedSetAlgebraCommands {
 
   static final List<CommandSpec> TABLE = List.of(
       answers("ZUNION", Operation.UNION)
-          .syntax("numkeys key... [WEIGHTS weight:integer...] [AGGREGATE <SUM | MIN | MAX>] [WITHSCORES]")
+          .syntax("numkeys key... [WEIGHTS weight:integer...] [AGGREGATE <SUM | MIN | MAX | COUNT>] [WITHSCORES]")
           .doc(SORTED_SET, "6.2.0", UNION, "Returns the union of several sorted sets."),
       answers("ZINTER", Operation.INTERSECTION)
-          .syntax("numkeys key... [WEIGHTS weight:integer...] [AGGREGATE <SUM | MIN | MAX>] [WITHSCORES]")
+          .syntax("numkeys key... [WEIGHTS weight:integer...] [AGGREGATE <SUM | MIN | MAX | COUNT>] [WITHSCORES]")
           .doc(SORTED_SET, "6.2.0", INTERSECTION, "Returns the intersection of several sorted sets."),
       answers("ZDIFF", Operation.DIFFERENCE).syntax("numkeys key... [WITHSCORES]")
           .doc(SORTED_SET, "6.2.0", DIFFERENCE, "Returns the difference of several sorted sets."),
       stores("ZUNIONSTORE", Operation.UNION).uses(KeyUse.OVERWRITE, KeyUse.READ)
-          .syntax("destination numkeys key... [WEIGHTS weight:integer...] [AGGREGATE <SUM | MIN | MAX>]")
+          .syntax("destination numkeys key... [WEIGHTS weight:integer...] [AGGREGATE <SUM | MIN | MAX | COUNT>]")
           .doc(SORTED_SET, "2.0.0", UNION, "Stores the union of several sorted sets."),
       stores("ZINTERSTORE", Operation.INTERSECTION).uses(KeyUse.OVERWRITE, KeyUse.READ)
-          .syntax("destination numkeys key... [WEIGHTS weight:integer...] [AGGREGATE <SUM | MIN | MAX>]")
+          .syntax("destination numkeys key... [WEIGHTS weight:integer...] [AGGREGATE <SUM | MIN | MAX | COUNT>]")
           .doc(SORTED_SET, "2.0.0", INTERSECTION, "Stores the intersection of several sorted sets."),
       stores("ZDIFFSTORE", Operation.DIFFERENCE).uses(KeyUse.OVERWRITE, KeyUse.READ)
           .syntax("destination numkeys key...")
@@ -53,7 +54,7 @@ final class SortedSetAlgebraCommands {
     return CommandSpec.read(name, -3, Keys.counted(1, 0), (tx, args) -> {
       CombineArgs combined = CombineArgs.of(tx, args, operation, false);
       return SortedSetCommands.members(args, combine(tx, combined, operation), combined.withScores());
-    });
+    }).needing(Feature.REDIS_8, CombineArgs::counts);
   }
 
   private static CommandSpec stores(String name, Operation operation) {
@@ -62,7 +63,7 @@ final class SortedSetAlgebraCommands {
       List<ScoredMember> members = combine(tx, CombineArgs.of(tx, args, operation, true), operation);
       store(tx, args.key(1), members, event);
       return RespReply.integer(members.size());
-    }).denyOom();
+    }).denyOom().needing(Feature.REDIS_8, CombineArgs::counts);
   }
 
   static void store(Tx tx, Key destination, List<ScoredMember> members, String event) {

@@ -66,7 +66,7 @@ public final class BoundCommands {
 
   /** An older node sends what it does not know to be new, such as a stream to be restored. */
   private CommandSpec.Handler guarded(CommandSpec command, CommandSpec.Handler handler) {
-    if (handler == null || command.need() == null) return handler;
+    if (handler == null || !command.needsFeatures()) return handler;
     return (tx, args) -> {
       if (!command.isUnderstood(supported, args)) throw Errors.UNKNOWN_TO_SOME;
       return handler.run(tx, args);

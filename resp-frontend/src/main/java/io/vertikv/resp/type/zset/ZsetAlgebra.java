@@ -28,11 +28,15 @@ public final class ZsetAlgebra {
 
   /** What becomes of the scores that a member has in several sets. */
   public enum Aggregate {
-    SUM, MIN, MAX;
+    SUM, MIN, MAX,
+    /** As SUM, with 1 in place of every score. */
+    COUNT;
+
+    private double term(double score) { return this == COUNT ? 1 : score; }
 
     private double of(double one, double other) {
       return switch (this) {
-        case SUM -> {
+        case SUM, COUNT -> {
           double sum = one + other;
           // The sum of opposite infinities counts as 0, and so does one with infinity times zero.
           yield Double.isNaN(sum) ? 0 : sum;
@@ -48,7 +52,7 @@ public final class ZsetAlgebra {
     for (Input input : smallestFirst(inputs)) {
       input.members.each((member, score) -> {
         int before = scores.size();
-        scores.merge(member, input.weighed(score), aggregate::of);
+        scores.merge(member, input.weighed(aggregate.term(score)), aggregate::of);
         if (scores.size() > before) tx.execution().keep(ENTRY_BYTES + member.keptBytes());
       });
     }
@@ -62,12 +66,12 @@ public final class ZsetAlgebra {
     List<Input> ordered = smallestFirst(inputs);
     List<ScoredMember> common = new ArrayList<>();
     ordered.getFirst().members.each((member, score) -> {
-      double total = ordered.getFirst().weighed(score);
+      double total = ordered.getFirst().weighed(aggregate.term(score));
       byte[] name = member.toByteArray();
       for (Input other : ordered.subList(1, ordered.size())) {
         double there = other.members.score(name);
         if (Double.isNaN(there)) return;
-        total = aggregate.of(total, there * other.weight);
+        total = aggregate.of(total, aggregate.term(there) * other.weight);
       }
       tx.execution().keep(SCORE_BYTES + member.keptBytes());
       common.add(new ScoredMember(member, total));
