@@ -60,6 +60,7 @@ public final class LongReply {
       case RespReply.Pairs(List<RespReply> all) -> open('*', all.size(), all, false, out);
       case RespReply.Rows(List<RespReply> all) ->
         open(version == 3 ? '%' : '*', all.size() / 2, all, version == 2, out);
+      case RespReply.ByProtocol either -> open.push(new Items(List.of(either.in(version)), false));
       default -> RespEncoder.write(next, version, out);
     }
   }

@@ -71,6 +71,7 @@ public final class RespEncoder {
         write(push, version, out);
         write(then, version, out);
       }
+      case RespReply.ByProtocol either -> write(either.in(version), version, out);
       case RespReply.Several(List<RespReply> replies) -> {
         for (int i = 0, n = replies.size(); i < n; i++) write(replies.get(i), version, out);
       }
@@ -171,6 +172,8 @@ public final class RespEncoder {
       case RespReply.Attributed(List<RespReply> items, RespReply about) ->
         lengthUpTo(items, limit) + lengthUpTo(about, limit);
       case RespReply.After(RespReply.Push push, RespReply then) -> lengthUpTo(push, limit) + lengthUpTo(then, limit);
+      case RespReply.ByProtocol(RespReply resp2, RespReply resp3) ->
+        Math.max(lengthUpTo(resp2, limit), lengthUpTo(resp3, limit));
       case RespReply.Several(List<RespReply> replies) -> lengthUpTo(replies, limit);
       case RespReply.Int _, RespReply.Nil _, RespReply.Decimal _, RespReply.Bool _ -> HEAD_MAX;
     };

@@ -19,14 +19,15 @@ import java.util.List;
  *       16 verbatim   format sized | text sized
  *       17 attributed count varint | reply* | reply     18 after  push | reply
  *       19 rows       count varint | reply*             20 digits text sized
+ *       21 by protocol   reply in RESP2 | reply in RESP3
  * sized: length varint | bytes; texts in UTF-8
  * </pre>
  *
  * It is part of records that begin with a version, so it has none of its own.
  */
 public final class ReplyCodec {
-  /** No command nests deeper than a few levels; scripts are bounded as well. */
-  public static final int DEPTH_MAX = 64;
+  /** A reply may mirror a value of 128 levels, inside a few of its own. Nodes before cluster version 12 read 64. */
+  public static final int DEPTH_MAX = 144;
 
   private static final int SIMPLE = 1;
   private static final int FAILURE = 2;
@@ -48,6 +49,7 @@ public final class ReplyCodec {
   private static final int AFTER = 18;
   private static final int ROWS = 19;
   private static final int DIGITS = 20;
+  private static final int BY_PROTOCOL = 21;
 
   private ReplyCodec() {}
 
@@ -80,6 +82,10 @@ public final class ReplyCodec {
       case RespReply.After(RespReply.Push push, RespReply then) -> {
         write(push, out.u8(AFTER), depth - 1);
         write(then, out, depth - 1);
+      }
+      case RespReply.ByProtocol(RespReply resp2, RespReply resp3) -> {
+        write(resp2, out.u8(BY_PROTOCOL), depth - 1);
+        write(resp3, out, depth - 1);
       }
       case RespReply.Several _ -> throw new IllegalArgumentException("only the front end answers several times");
     }
@@ -123,6 +129,7 @@ public final class ReplyCodec {
       case VERBATIM -> new RespReply.Verbatim(text(in), in.sized());
       case ATTRIBUTED -> new RespReply.Attributed(all(in, depth), read(in, depth - 1));
       case AFTER -> new RespReply.After(push(in, depth - 1), read(in, depth - 1));
+      case BY_PROTOCOL -> new RespReply.ByProtocol(read(in, depth - 1), read(in, depth - 1));
       default -> throw new MalformedBytes("a reply of unknown kind " + kind);
     };
   }

@@ -60,6 +60,11 @@ public sealed interface RespReply {
   /** A reply with pairs, flat, that tell about it; RESP2 writes the reply alone. */
   record Attributed(List<RespReply> attributes, RespReply reply) implements RespReply {}
 
+  /** One of two replies, where the protocols differ in more than the encoding. Nodes know it from cluster version 12 on. */
+  record ByProtocol(RespReply resp2, RespReply resp3) implements RespReply {
+    public RespReply in(int version) { return version == 3 ? resp3 : resp2; }
+  }
+
   /** Out-of-band data that goes out before a reply. */
   record After(Push push, RespReply reply) implements RespReply {}
 

@@ -36,6 +36,7 @@ class ReplyCodecTest {
       Map.entry("1102050a06",
           new RespReply.Attributed(List.of(RespReply.NIL, new RespReply.Bool(true)), RespReply.NIL_ARRAY)),
       Map.entry("13020506", new RespReply.Rows(List.of(RespReply.NIL, RespReply.NIL_ARRAY))),
+      Map.entry("150506", new RespReply.ByProtocol(RespReply.NIL, RespReply.NIL_ARRAY)),
       Map.entry("1403312e30", new RespReply.Digits("1.0")),
       Map.entry("120f0104017005", new RespReply.After(PUSH, RespReply.NIL)));
 
