@@ -1,7 +1,8 @@
 package io.vertikv.resp.admin;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.generic.ObjectCommand;
+import io.vertikv.resp.command.generic.MemoryUsage;
+import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
@@ -10,7 +11,6 @@ import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.Numbers;
-import io.vertikv.resp.type.generic.ValueSize;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.List;
@@ -70,8 +70,8 @@ final class DebugCommand {
   private static RespReply describe(Tx tx, int db, byte[] name) {
     KeyEntry entry = KeyEntry.of(tx, new Key(db, name));
     if (!entry.exists()) throw CommandError.NO_SUCH_KEY;
-    long bytes = ValueSize.bytes(tx, entry, SAMPLES);
-    return RespReply.simple("Value at:0x0 refcount:1 encoding:" + ObjectCommand.encodingName(entry.header())
+    long bytes = MemoryUsage.bytes(tx, entry, SAMPLES);
+    return RespReply.simple("Value at:0x0 refcount:1 encoding:" + DataTypes.of(entry.header()).encodingName(entry.header())
         + " serializedlength:" + bytes + " lru:0 lru_seconds_idle:0");
   }
 }

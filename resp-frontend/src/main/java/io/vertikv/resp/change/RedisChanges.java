@@ -1,5 +1,6 @@
 package io.vertikv.resp.change;
 
+import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.eval.LibraryRecord;
 import io.vertikv.resp.type.DatabaseNumbers;
 import io.vertikv.resp.type.Header;
@@ -9,9 +10,6 @@ import io.vertikv.resp.type.RawKeys;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.WriteCommand;
-import io.vertikv.resp.type.list.ListDiff;
-import io.vertikv.resp.type.stream.StreamDiff;
-import io.vertikv.resp.type.string.StringDiff;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
@@ -121,15 +119,7 @@ public final class RedisChanges {
 
   private void changed(Key key, Tx was, Tx is) {
     KeyChange change = new KeyChange(key, numberOf(key.db(), stored), write, was, is, this::emit);
-    if (change.after() == null) {
-      change.remove();
-      return;
-    }
-    switch (change.after().type()) {
-      case STRING -> StringDiff.describe(change);
-      case LIST -> ListDiff.describe(change);
-      case STREAM -> StreamDiff.describe(change);
-      case HASH, SET, ZSET -> MemberDiff.describe(change);
-    }
+    if (change.after() == null) change.remove();
+    else DataTypes.of(change.after()).describe(change);
   }
 }

@@ -1,13 +1,13 @@
 package io.vertikv.resp.change;
 
-import io.vertikv.resp.command.generic.DumpCommands;
+import io.vertikv.resp.datatype.DataType;
+import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.eval.LibraryRecord;
 import io.vertikv.resp.rdb.KeyPart;
 import io.vertikv.resp.rdb.RdbPayload;
 import io.vertikv.resp.rdb.RdbValue;
 import io.vertikv.resp.replay.WithoutExpiry;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.Encoding;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.RawKeys;
@@ -86,23 +86,17 @@ final class SnapshotPage {
     if (!RedisKeys.isOfKey(first)) return true;
     Key key = RedisKeys.keyOf(first);
     Header header = Header.decode(value);
-    if (header.encoding().hasParts()) parts(key, header);
-    else add(key, KeyPart.NEW, header.expireAtMillis(), small(key, header));
+    parts(key, header);
     return !header.encoding().hasParts();
   }
 
-  private RdbValue small(Key key, Header header) {
-    if (header.encoding() != Encoding.PLAIN) return DumpCommands.read(tx, key, header.type());
-    return new RdbValue.Text(Arrays.copyOfRange(header.bytes(), header.bodyOffset(), header.bytes().length));
-  }
-
   private void parts(Key key, Header header) {
-    ValueParts parts = new ValueParts(tx, key, header);
+    DataType type = DataTypes.of(header);
     SnapshotCursor at = Arrays.equals(key.header(), start.rest().start())
         ? start
         : SnapshotCursor.at(from(key.header()));
     do {
-      ValueParts.Part part = parts.read(Math.max(0, at.offset()), at.position());
+      DataType.Part part = type.readPart(tx, key, header, Math.max(0, at.offset()), at.position());
       add(key, at.offset(), part.position() == null ? header.expireAtMillis() : 0, part.value());
       rows += part.count();
       at = part.position() == null

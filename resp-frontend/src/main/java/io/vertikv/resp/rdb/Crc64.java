@@ -29,7 +29,7 @@ public final class Crc64 {
   static long next(long crc, int oneByte) { return TABLE[((int) crc ^ oneByte) & 0xFF] ^ crc >>> 8; }
 
   /** Eight bytes a step ("slicing by 8"): byte by byte, each look-up waits for the one before it. */
-  static long next(long before, byte[] bytes, int offset, int length) {
+  public static long next(long before, byte[] bytes, int offset, int length) {
     long crc = before;
     int at = offset;
     for (; at + Long.BYTES <= offset + length; at += Long.BYTES) {

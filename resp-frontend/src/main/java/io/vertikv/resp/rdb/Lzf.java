@@ -1,44 +1,61 @@
 package io.vertikv.resp.rdb;
 
-/** Unpacks what Redis packed with LZF: literal runs, and copies from up to 8 KiB before. */
+/** Unpacks what Redis packed with LZF: literal runs, and copies from up to 8 KiB before. It holds only those 8 KiB. */
 final class Lzf {
   /** A copy of three bytes makes at most 264. */
   private static final long GROWTH_MAX = 264;
+  private static final int WINDOW_BYTES = 8 << 10;
 
-  private Lzf() {}
+  private final RdbInput in;
+  private final long length;
+  private final byte[] window;
+  private long packedLeft;
+  private long at;
+  private int runLeft;
+  /** From how far back the current run copies; 0: it is literal. */
+  private int distance;
 
-  /** @param length what it says to unpack to; the caller has checked that so much may be allocated */
+  /** @param length what the packed bytes are said to unpack to */
+  Lzf(RdbInput in, long packed, long length) {
+    if (Math.ceilDiv(length, GROWTH_MAX) > packed) throw BadPayload.content("LZF cannot grow so far");
+    this.in = in;
+    this.length = length;
+    packedLeft = packed;
+    window = new byte[(int) Math.min(WINDOW_BYTES, length)];
+  }
+
   static byte[] unpack(byte[] packed, int length) {
-    if (length > packed.length * GROWTH_MAX) throw BadPayload.content("LZF cannot grow so far");
-    byte[] out = new byte[length];
-    LittleEndian in = LittleEndian.of(packed);
-    int at = 0;
-    while (in.remaining() > 0) {
-      int control = in.u8();
-      at = control < 32 ? literal(in, control + 1, out, at) : copy(in, control, out, at);
+    return new Lzf(LittleEndian.of(packed), packed.length, length).read(length);
+  }
+
+  /** The next bytes; the caller has checked that so many are left and may be allocated. */
+  byte[] read(int count) {
+    byte[] out = new byte[count];
+    for (int i = 0; i < count; i++, at++, runLeft--) {
+      if (runLeft == 0) beginRun();
+      out[i] = distance == 0 ? (byte) next() : window[(int) (at - distance) & WINDOW_BYTES - 1];
+      window[(int) at & WINDOW_BYTES - 1] = out[i];
     }
-    if (at != length) throw BadPayload.content("LZF unpacks to " + at + " bytes, not " + length);
+    if (at == length && (runLeft > 0 || packedLeft > 0))
+      throw BadPayload.content("LZF unpacks to more than its declared length");
     return out;
   }
 
-  private static int literal(LittleEndian in, int count, byte[] out, int at) {
-    expectRoom(count, out, at);
-    System.arraycopy(in.raw(count), 0, out, at, count);
-    return at + count;
+  private void beginRun() {
+    int control = next();
+    if (control < 32) {
+      runLeft = control + 1;
+      distance = 0;
+      return;
+    }
+    runLeft = (control >> 5) + 2;
+    if (runLeft == 9) runLeft += next();
+    distance = ((control & 0x1F) << 8) + next() + 1;
+    if (distance > at) throw BadPayload.content("LZF copies from before the start");
   }
 
-  private static int copy(LittleEndian in, int control, byte[] out, int at) {
-    int count = (control >> 5) + 2;
-    if (count == 9) count += in.u8();
-    int from = at - ((control & 0x1F) << 8) - in.u8() - 1;
-    if (from < 0) throw BadPayload.content("LZF copies from before the start");
-    expectRoom(count, out, at);
-    // Byte by byte: the two may overlap, and then what was just written is copied again.
-    for (int i = 0; i < count; i++) out[at + i] = out[from + i];
-    return at + count;
-  }
-
-  private static void expectRoom(int count, byte[] out, int at) {
-    if (count > out.length - at) throw BadPayload.content("LZF unpacks to more than its declared length");
+  private int next() {
+    if (packedLeft-- == 0) throw BadPayload.content("LZF unpacks to " + at + " bytes, not " + length);
+    return in.u8();
   }
 }

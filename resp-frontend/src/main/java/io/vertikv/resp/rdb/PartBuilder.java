@@ -70,16 +70,10 @@ public final class PartBuilder {
 
   /** Of a collection. */
   public RdbValue value() {
-    return switch (type) {
-      case LIST -> new RdbValue.ListOf(words);
-      case SET -> new RdbValue.SetOf(words);
-      case ZSET -> new RdbValue.SortedSet(scored);
-      case HASH -> times.stream().allMatch(millis -> millis == 0)
-          ? new RdbValue.Hash(words)
-          : new RdbValue.ExpiringHash(words, times);
-      case STREAM -> stream(entries.getLast().id(), StreamId.MIN, entries.size());
-      case STRING -> throw new IllegalStateException("a string has no elements");
-    };
+    if (!entries.isEmpty()) return stream(entries.getLast().id(), StreamId.MIN, entries.size());
+    if (!scored.isEmpty()) return new RdbValue.SortedSet(scored);
+    if (type == ValueType.HASH) return RdbValue.hash(words, times);
+    return type == ValueType.SET ? new RdbValue.SetOf(words) : new RdbValue.ListOf(words);
   }
 
   /** Of a stream whose position is known. */

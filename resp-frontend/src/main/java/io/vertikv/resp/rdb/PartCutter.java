@@ -16,6 +16,8 @@ final class PartCutter {
   private final Consumer<KeyPart> out;
   private PartBuilder part;
   private long offset = KeyPart.NEW;
+  /** Waits until it is known whether it is the last; null: none. */
+  private RdbValue piece;
 
   PartCutter(int db, byte[] key, ValueType type, Consumer<KeyPart> out) {
     this.db = db;
@@ -35,6 +37,11 @@ final class PartCutter {
 
   void entry(StreamEntry entry) { roomFor(entry.fields().sizeBytes()).entry(entry); }
 
+  void piece(RdbValue.ModulePiece next) {
+    if (piece != null) emit(piece, 1, 0);
+    piece = next;
+  }
+
   /** All of a small collection. */
   void all(RdbValue value) {
     switch (value) {
@@ -44,7 +51,8 @@ final class PartCutter {
         members.forEach(each -> member(each.member(), each.score()));
       case RdbValue.Hash(List<byte[]> flat) -> fields(flat, Collections.nCopies(flat.size() / 2, 0L));
       case RdbValue.ExpiringHash(List<byte[]> flat, List<Long> times) -> fields(flat, times);
-      case RdbValue.Text _, RdbValue.StreamOf _ -> throw new IllegalArgumentException("not a collection");
+      case RdbValue.Text _, RdbValue.StreamOf _, RdbValue.OfModule _, RdbValue.ModulePiece _ ->
+        throw new IllegalArgumentException("not a collection");
     }
   }
 
@@ -65,7 +73,8 @@ final class PartCutter {
 
   /** Old files have empty collections, which Redis leaves out. */
   void end(long expireAtMillis) {
-    if (part.count() > 0) emit(part.value(), part.count(), expireAtMillis);
+    if (piece != null) emit(piece, 1, expireAtMillis);
+    else if (part.count() > 0) emit(part.value(), part.count(), expireAtMillis);
   }
 
   void text(byte[] bytes, long expireAtMillis) {

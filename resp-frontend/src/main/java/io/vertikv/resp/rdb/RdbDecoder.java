@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 
 /** Reads a value in any of the forms that Redis has written since 2.0 (rdb.h, the RDB_TYPE_ codes). */
 final class RdbDecoder {
@@ -46,6 +47,9 @@ final class RdbDecoder {
   static final int STREAM_4 = 26;
   static final int STREAM_5 = 27;
   static final int ARRAY = 28;
+  /** VertiKV's own, for RESTORE-PART: see {@link RdbValue.ModulePiece}. */
+  static final int MODULE_PIECE = 100;
+  private static final int COMPRESSED = 3;
 
   static final int CONTAINER_PLAIN = 1;
   static final int CONTAINER_PACKED = 2;
@@ -107,7 +111,9 @@ final class RdbDecoder {
       case HASH_WITH_TIMES -> hashWithTimes();
       case HASH_LISTPACK_WITH_TIMES -> packedHashWithTimes();
       case STREAM, STREAM_2, STREAM_3, STREAM_4, STREAM_5 -> stream(type);
-      case MODULE, MODULE_2 -> throw new BadPayload(Kind.UNSUPPORTED, "module types");
+      case MODULE_2 -> new RdbValue.OfModule(ModuleId.of(number()), in.raw(allocated(in.remaining())));
+      case MODULE_PIECE -> new RdbValue.ModulePiece(ModuleId.of(number()), in.raw(allocated(in.remaining())));
+      case MODULE -> throw new BadPayload(Kind.UNSUPPORTED, "module types");
       case ARRAY -> throw new BadPayload(Kind.UNSUPPORTED, "arrays");
       default -> throw BadPayload.content("type " + type);
     };
@@ -145,8 +151,25 @@ final class RdbDecoder {
     return length.value();
   }
 
-  byte[] string() {
+  /** @param bytes returns the next so many */
+  record LongString(long length, IntFunction<byte[]> bytes) {}
+
+  /** A string of any length, to be read in steps. */
+  LongString longString() {
     Length length = lengthOrSpecial();
+    if (!length.special() && length.value() >= 0) return new LongString(length.value(), in::raw);
+    if (length.value() == COMPRESSED) {
+      long packed = length();
+      long unpacked = length();
+      return new LongString(unpacked, new Lzf(in, packed, unpacked)::read);
+    }
+    LittleEndian digits = LittleEndian.of(string(length));
+    return new LongString(digits.remaining(), digits::raw);
+  }
+
+  byte[] string() { return string(lengthOrSpecial()); }
+
+  private byte[] string(Length length) {
     if (!length.special()) {
       if (length.value() < 0 || length.value() > in.remaining())
         throw BadPayload.content("string longer than the rest");
@@ -156,7 +179,7 @@ final class RdbDecoder {
       case 0 -> text(in.i8());
       case 1 -> text(in.i16());
       case 2 -> text(in.i32());
-      case 3 -> compressed();
+      case COMPRESSED -> compressed();
       default -> throw BadPayload.content("string form " + length.value());
     };
   }
@@ -259,9 +282,7 @@ final class RdbDecoder {
   private static RdbValue expiringHash(List<byte[]> flat, List<Long> times) {
     if (times.stream().anyMatch(millis -> millis < 0)) throw BadPayload.content("a time before 1970");
     expectDifferent(flat, 2);
-    return times.stream().allMatch(millis -> millis == 0)
-        ? new RdbValue.Hash(flat)
-        : new RdbValue.ExpiringHash(flat, times);
+    return RdbValue.hash(flat, times);
   }
 
   @FunctionalInterface

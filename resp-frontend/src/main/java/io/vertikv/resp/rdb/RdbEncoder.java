@@ -33,6 +33,8 @@ final class RdbEncoder {
       case RdbValue.Hash(List<byte[]> flat) -> encoder.strings(RdbDecoder.HASH, flat, 2);
       case RdbValue.SortedSet(List<RdbValue.Scored> members) -> encoder.sortedSet(members);
       case RdbValue.ExpiringHash(List<byte[]> flat, List<Long> times) -> encoder.hash(flat, times);
+      case RdbValue.OfModule(ModuleId id, byte[] body) -> encoder.module(RdbDecoder.MODULE_2, id, body);
+      case RdbValue.ModulePiece(ModuleId id, byte[] bytes) -> encoder.module(RdbDecoder.MODULE_PIECE, id, bytes);
       case RdbValue.StreamOf(StreamValue stream) -> {
         encoder.out.write(RdbDecoder.STREAM_3);
         new RdbStreamEncoder(encoder).write(stream);
@@ -63,6 +65,12 @@ final class RdbEncoder {
     out.write(type);
     length(strings.size() / step);
     strings.forEach(this::string);
+  }
+
+  private void module(int type, ModuleId id, byte[] bytes) {
+    out.write(type);
+    length(id.bits());
+    raw(bytes);
   }
 
   private void sortedSet(List<RdbValue.Scored> members) {
@@ -138,7 +146,7 @@ final class RdbEncoder {
     littleEndian(number, 1 << form);
   }
 
-  private void littleEndian(long value, int count) {
+  void littleEndian(long value, int count) {
     for (int i = 0; i < count; i++) out.write((int) (value >> 8 * i));
   }
 }

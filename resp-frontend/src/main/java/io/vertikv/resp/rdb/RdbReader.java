@@ -49,11 +49,10 @@ public final class RdbReader {
   private static final int KEYDB_CRON = 64;
   private static final int MAGIC_BYTES = 9;
   private static final int FIRST_WITH_CHECKSUM = 5;
-  private static final String MODULE_LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-  private static final int MODULE_NAME_LETTERS = 9;
 
   private final StreamedInput in;
   private final RdbDecoder rdb;
+  private final ModuleForm.Lookup modules;
   private final Listener listener;
   private boolean ofValkey;
   private int db;
@@ -66,7 +65,8 @@ public final class RdbReader {
   /** Some of its parts were told, and others are to come; null: there is none. */
   private byte[] halfKey;
 
-  private RdbReader(ByteSource source, Listener listener) {
+  private RdbReader(ByteSource source, ModuleForm.Lookup modules, Listener listener) {
+    this.modules = modules;
     in = new StreamedInput(source);
     rdb = new RdbDecoder(in, Long.MAX_VALUE);
     this.listener = listener;
@@ -77,9 +77,9 @@ public final class RdbReader {
    *
    * @throws IOException it cannot be read, or is damaged; the keys before were told, and one that breaks off is deleted again
    */
-  public static void read(ByteSource source, Listener listener) throws IOException {
+  public static void read(ByteSource source, ModuleForm.Lookup modules, Listener listener) throws IOException {
     try {
-      new RdbReader(source, listener).read();
+      new RdbReader(source, modules, listener).read();
     } catch (UncheckedIOException failure) {
       throw failure.getCause();
     } catch (BadPayload bad) {
@@ -120,7 +120,7 @@ public final class RdbReader {
       case FIELD -> field(new String(rdb.string(), StandardCharsets.UTF_8), rdb.string());
       case LIBRARY ->
         listener.command(WriteCommand.of(WriteCommand.NO_DATABASE, "FUNCTION", "LOAD", "REPLACE", rdb.string()));
-      case OF_MODULE -> listener.lost("data of the module " + skipModule());
+      case OF_MODULE -> moduleData();
       case KEY_OF_MODULES -> skipKeyData();
       default -> key(code, rdb.string());
     }
@@ -149,7 +149,7 @@ public final class RdbReader {
   private void key(int code, byte[] key) {
     lastKey = null;
     if (hasModuleData) listener.lost(named(key) + ": the metadata of a module");
-    if (code == RdbDecoder.MODULE_2) listener.lost(named(key) + ": a value of the module " + skipModule());
+    if (code == RdbDecoder.MODULE_2) moduleValue(key);
     else if (code == KEYDB_CRON) skipCron(key);
     else if (code == RdbDecoder.ARRAY && !ofValkey) skipArray(key);
     else value(code, key);
@@ -220,24 +220,36 @@ public final class RdbReader {
 
   private void repeat(Runnable element) { for (long left = rdb.length(); left > 0; left--) element.run(); }
 
-  /** Returns its name. */
-  private String skipModule() {
-    long id = rdb.number();
-    skipModuleValues();
-    StringBuilder name = new StringBuilder();
-    for (int i = 1; i <= MODULE_NAME_LETTERS; i++)
-      name.append(MODULE_LETTERS.charAt((int) (id >>> Long.SIZE - 6 * i) & 63));
-    return name.toString();
+  private void moduleValue(byte[] key) {
+    ModuleId id = ModuleId.of(rdb.number());
+    ModuleForm form = modules.named(id.name());
+    ModuleInput items = new ModuleInput(in);
+    if (form == null) listener.lost(named(key) + ": a value of the module " + id.name());
+    if (form == null || !listener.wants(db, key, form.tag(), expireAtMillis)) {
+      items.skipRest();
+      return;
+    }
+    lastType = form.tag();
+    PartCutter parts = parts(key, true);
+    try {
+      form.cut(id.version(), items, bytes -> parts.piece(new RdbValue.ModulePiece(form.id(), bytes)));
+      items.expect(ModuleInput.END);
+      parts.end(expireAtMillis);
+    } catch (BadPayload bad) {
+      if (bad.kind() != BadPayload.Kind.UNSUPPORTED) throw bad;
+      items.skipRest();
+      if (halfKey != null) listener.command(WriteCommand.of(db, "DEL", key));
+      listener.lost(named(key) + ": a value of the module " + id.name() + "; not supported: " + bad.getMessage());
+    }
+    halfKey = null;
   }
 
-  /** Each is behind its kind: 1 and 2 integers, 3 a float, 4 a double, 5 a string; 0 ends them. */
-  private void skipModuleValues() {
-    for (long kind = rdb.length(); kind != 0; kind = rdb.length()) {
-      if (kind <= 2) rdb.number();
-      else if (kind <= 4) in.raw(kind == 3 ? Float.BYTES : Double.BYTES);
-      else if (kind == 5) rdb.string();
-      else throw BadPayload.content("a module's value of kind " + kind);
-    }
+  /** What a module saves beside the keys, such as search indexes. The first item says whether it comes before or after them. */
+  private void moduleData() {
+    ModuleId id = ModuleId.of(rdb.number());
+    ModuleInput items = new ModuleInput(in);
+    items.unsigned();
+    if (!items.skipRest()) listener.lost("data of the module " + id.name());
   }
 
   private void skipKeyData() {
@@ -246,7 +258,7 @@ public final class RdbReader {
     hasModuleData = true;
     repeat(() -> {
       in.u32();
-      skipModuleValues();
+      new ModuleInput(in).skipRest();
     });
   }
 

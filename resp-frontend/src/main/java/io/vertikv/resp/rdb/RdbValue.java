@@ -22,5 +22,18 @@ public sealed interface RdbValue {
 
   record StreamOf(StreamValue stream) implements RdbValue {}
 
+  /** A whole value of a module as Redis writes it. The body is what follows the id. */
+  record OfModule(ModuleId id, byte[] body) implements RdbValue {}
+
+  /** A part of a module's value, in the format of its {@link ModuleForm}. Only VertiKV reads it. */
+  record ModulePiece(ModuleId id, byte[] bytes) implements RdbValue {}
+
   record Scored(byte[] member, double score) {}
+
+  /** A {@link Hash} if no field has a TTL. */
+  static RdbValue hash(List<byte[]> flat, List<Long> expireAtMillis) {
+    return expireAtMillis.stream().allMatch(millis -> millis == 0)
+        ? new Hash(flat)
+        : new ExpiringHash(flat, expireAtMillis);
+  }
 }

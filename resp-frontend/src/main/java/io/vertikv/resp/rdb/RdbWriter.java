@@ -29,6 +29,7 @@ public final class RdbWriter implements Closeable {
   private final FileChannel channel;
   private final OutputStream file;
   private final RdbDialect dialect;
+  private final ModuleForm.Lookup modules;
   private final DroppedTtls dropped;
   private final Path scratch;
   private final RdbEncoder out = new RdbEncoder();
@@ -43,10 +44,11 @@ public final class RdbWriter implements Closeable {
   private LargeValue large;
 
   /** @param channel of an empty file. @param scratch a file for large values, which is made and deleted as needed */
-  public RdbWriter(FileChannel channel, RdbDialect dialect, DroppedTtls dropped, Path scratch,
+  public RdbWriter(FileChannel channel, RdbDialect dialect, ModuleForm.Lookup modules, DroppedTtls dropped, Path scratch,
       Map<String, String> fields) throws IOException {
     this.channel = channel;
     this.dialect = dialect;
+    this.modules = modules;
     this.dropped = dropped;
     this.scratch = scratch;
     file = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
@@ -94,12 +96,13 @@ public final class RdbWriter implements Closeable {
   }
 
   private void park() throws IOException {
-    if (large == null) (large = new LargeValue(scratch, dialect)).add(latest.payload());
+    if (large != null) return;
+    large = new LargeValue(scratch, ValueJoiner.of(LargeValue.decode(latest.payload()), dialect, modules));
+    large.add(latest.payload());
   }
 
   private void endKey() throws IOException {
     if (latest == null) return;
-    if (dialect == RdbDialect.VALKEY9 && RdbDecoder.hasFieldTimes(latest.payload()[0])) park();
     if (db != latest.db()) {
       out.code(RdbReader.DATABASE);
       out.length(db = latest.db());
@@ -108,12 +111,37 @@ public final class RdbWriter implements Closeable {
       out.code(RdbReader.EXPIRY_MILLIS);
       out.millis(latest.expireAtMillis());
     }
-    out.code(large == null ? latest.payload()[0] : large.code());
+    if (large == null) writeSingle();
+    else writeLarge();
+    close();
+  }
+
+  private void writeKey(int code) throws IOException {
+    out.code(code);
     out.string(latest.key());
     write(out.take());
-    if (large == null) writeBody(latest.payload(), 1);
-    else large.writeTo(this::write);
-    close();
+  }
+
+  private void writeLarge() throws IOException {
+    writeKey(large.code());
+    large.writeTo(this::write);
+  }
+
+  /** Most payloads are in the file's form already. */
+  private void writeSingle() throws IOException {
+    int code = latest.payload()[0];
+    if (code != RdbDecoder.MODULE_PIECE && !(dialect == RdbDialect.VALKEY9 && RdbDecoder.hasFieldTimes(code))) {
+      writeKey(code);
+      writeBody(latest.payload(), 1);
+      return;
+    }
+    RdbValue part = LargeValue.decode(latest.payload());
+    ValueJoiner joiner = ValueJoiner.of(part, dialect, modules);
+    joiner.measure(part);
+    writeKey(joiner.code());
+    write(joiner.begin());
+    write(joiner.write(part));
+    write(joiner.end());
   }
 
   private void writeBody(byte[] payload, int from) throws IOException {

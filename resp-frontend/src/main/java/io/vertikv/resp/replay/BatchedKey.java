@@ -1,6 +1,6 @@
 package io.vertikv.resp.replay;
 
-import io.vertikv.resp.command.generic.DumpCommands;
+import io.vertikv.resp.command.generic.RestoredValue;
 import io.vertikv.resp.rdb.KeyPart;
 import io.vertikv.resp.rdb.RdbPayload;
 import io.vertikv.resp.rdb.RdbValue;
@@ -37,7 +37,7 @@ public record BatchedKey(byte[] key, long expireAtMillis, boolean isPayload, byt
 
   /** @throws CommandError the payload is damaged */
   RdbValue decoded() {
-    return isPayload ? DumpCommands.decoded(value) : new RdbValue.Text(value);
+    return isPayload ? RestoredValue.decode(value) : new RdbValue.Text(value);
   }
 
   public void writeTo(ByteWriter out) {

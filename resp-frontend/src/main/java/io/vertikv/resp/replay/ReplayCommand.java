@@ -150,6 +150,8 @@ public final class ReplayCommand implements Keys {
     CommandSpec spec = find(command);
     if (spec == null)
       return RespReply.error("ERR '" + Errors.shown(command, 0, SHOWN_BYTES_MAX) + "' cannot be replayed");
+    // All of the REPLAY fails: the command can run after the upgrade, so it must not count as done.
+    if (spec.accepts(command.count()) && !spec.isUnderstood(tx::supports, command)) throw Errors.UNKNOWN_TO_SOME;
     try {
       if (!spec.accepts(command.count())) throw Parse.wrongArity(command);
       return spec.handler().run(tx, command);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.script.MemoryTx;
@@ -18,9 +19,11 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
+import io.vertikv.resp.datatype.DataType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What hashes and sets answer beyond the sessions: to a RESP3 client (as Redis does), call by call, type by type. */
 class HashRepliesTest {
@@ -110,8 +113,10 @@ class HashRepliesTest {
     return new String(bulk.array(), bulk.offset(), bulk.length(), StandardCharsets.ISO_8859_1);
   }
 
+  static Stream<ValueType> types() { return DataTypes.ALL.stream().map(DataType::tag); }
+
   @ParameterizedTest
-  @EnumSource(ValueType.class)
+  @MethodSource("types")
   void everyCommandRefusesEveryOtherType(ValueType type) {
     KeyEntry.of(tx, new Key(0, "k".getBytes(StandardCharsets.ISO_8859_1)))
         .write(Header.of(type, type == ValueType.STRING ? Encoding.PLAIN : Encoding.INLINE, 0, new byte[]{0}));

@@ -167,6 +167,7 @@ class RdbPayloadTest {
   private static String shown(RdbValue value) {
     return switch (value) {
       case RdbValue.ExpiringHash _, RdbValue.StreamOf _ -> throw new AssertionError("MigrateTest has these");
+      case RdbValue.OfModule _, RdbValue.ModulePiece _ -> throw new AssertionError("ModuleValuesTest has these");
       case RdbValue.Text(byte[] bytes) -> "text " + HEX.formatHex(bytes);
       case RdbValue.ListOf(List<byte[]> elements) -> "list " + hex(elements);
       case RdbValue.SetOf(List<byte[]> members) -> "set " + hex(members);

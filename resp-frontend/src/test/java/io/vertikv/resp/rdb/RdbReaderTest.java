@@ -3,6 +3,7 @@ package io.vertikv.resp.rdb;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.resp.type.WriteCommand;
 import java.io.ByteArrayInputStream;
@@ -47,7 +48,7 @@ class RdbReaderTest implements RdbReader.Listener {
   public void lost(String what) { lost.add(what); }
 
   private void read(byte[] file) throws IOException {
-    RdbReader.read(new ByteSource(new ByteArrayInputStream(file)), this);
+    RdbReader.read(new ByteSource(new ByteArrayInputStream(file)), DataTypes::module, this);
   }
 
   private RdbValue onlyValue() {
@@ -79,7 +80,8 @@ class RdbReaderTest implements RdbReader.Listener {
   private String writeAndRead(RdbValue value, RdbDialect dialect, Path folder) throws IOException {
     Path file = folder.resolve("dump.rdb");
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        RdbWriter writer = new RdbWriter(channel, dialect, (db, key) -> lost.add(db + " " + (char) key[0]),
+        RdbWriter writer = new RdbWriter(channel, dialect, DataTypes::module,
+            (db, key) -> lost.add(db + " " + (char) key[0]),
             folder.resolve("scratch"), Map.of())) {
       writer.add(new KeyPart(0, new byte[]{'h'}, KeyPart.NEW, 0, RdbPayload.encode(value)).toCommand());
       writer.finish();

@@ -1,5 +1,6 @@
 package io.vertikv.server.replication;
 
+import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.rdb.ByteSource;
 import io.vertikv.resp.rdb.RdbReader;
 import io.vertikv.resp.type.ValueType;
@@ -31,7 +32,7 @@ record FullCopy(MasterShard shard, BulkLoader loader, CommandStream stream, Loss
   static void store(ByteSource bytes, RespLink.Opener cluster, MasterShard shard, CommandStream stream, Losses losses)
       throws IOException {
     try (BulkLoader loader = new BulkLoader(cluster, LOADERS, BulkLoader.SMALL_BUFFER_BYTES, losses::add)) {
-      RdbReader.read(bytes, new FullCopy(shard, loader, stream, losses));
+      RdbReader.read(bytes, DataTypes::module, new FullCopy(shard, loader, stream, losses));
       loader.finish();
     }
   }

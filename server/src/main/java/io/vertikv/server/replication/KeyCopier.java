@@ -1,5 +1,6 @@
 package io.vertikv.server.replication;
 
+import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.rdb.RdbReader;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.Key;
@@ -144,7 +145,7 @@ final class KeyCopier implements RdbReader.Listener {
       long expireAtMillis = time < 0 ? 0 : knowsExpireTime ? time : System.currentTimeMillis() + time;
       String header = in.line();
       if (!header.matches("\\$(-1|\\d{1,18})")) throw new ProtocolException("DUMP was answered: " + header);
-      // Also for a value that turns out to be of a module: the old one must not stay.
+      // Also for a value that turns out to be of an unknown module: the old one must not stay.
       loader.add(WriteCommand.of(key.db(), "DEL", key.name()));
       if (!header.equals("$-1"))
         store(key, expireAtMillis, new DumpedValue(in.source(), Long.parseLong(header.substring(1))));
@@ -154,7 +155,7 @@ final class KeyCopier implements RdbReader.Listener {
 
   private void store(Key key, long expireAtMillis, DumpedValue value) throws IOException {
     try {
-      RdbReader.read(value.asFile(key, expireAtMillis, ofValkey), this);
+      RdbReader.read(value.asFile(key, expireAtMillis, ofValkey), DataTypes::module, this);
     } catch (StreamCorruptedException unreadable) {
       lost(StaleKeys.shown(key) + ": " + unreadable.getMessage());
     }

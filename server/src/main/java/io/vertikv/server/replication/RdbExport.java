@@ -1,6 +1,7 @@
 package io.vertikv.server.replication;
 
 import io.vertikv.placement.time.Timestamps;
+import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.rdb.RdbWriter;
 import io.vertikv.resp.session.FrontEnd;
@@ -60,7 +61,7 @@ final class RdbExport {
             StandardOpenOption.TRUNCATE_EXISTING);
         LeaseKeeper lease = LeaseKeeper.create(node.cluster(), name, LeaseKeeper.SHORT, RetentionLease.Kind.SNAPSHOT);
         ClusterLink link = new ClusterLink(node.cluster());
-        RdbWriter rdb = new RdbWriter(channel, dialect, dropped,
+        RdbWriter rdb = new RdbWriter(channel, dialect, DataTypes::module, dropped,
             node.scratch().resolve(name),
             new TreeMap<>(Map.of("redis-ver", FrontEnd.REDIS_VERSION, "redis-bits", "64", "ctime",
                 "" + Timestamps.millis(lease.ts()) / 1000, "repl-stream-db", "0")))) {

@@ -1,11 +1,18 @@
 package io.vertikv.tools.compare;
 
+import io.vertikv.resp.datatype.all.DataTypes;
+import io.vertikv.resp.rdb.BadPayload;
+import io.vertikv.resp.rdb.Crc64;
+import io.vertikv.resp.rdb.ModuleForm;
+import io.vertikv.resp.rdb.ModuleInput;
+import io.vertikv.resp.rdb.RdbPayload;
+import io.vertikv.resp.rdb.RdbValue;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.sketch.HyperLogLog;
 import io.vertikv.server.copy.ReplyParts;
-import io.vertikv.tools.compare.ComparedSide.Extra;
 import io.vertikv.tools.compare.CheckStep.Differs;
 import io.vertikv.tools.compare.CheckStep.Read;
+import io.vertikv.tools.compare.ComparedSide.Extra;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -55,8 +62,30 @@ record KeyCheck(ComparedSide source, ComparedSide target, byte[] key, long toler
       case "hash" -> Read.both(List.of("HLEN", key), key.length,
           (one, other) -> new HashCheck(this, ReplyParts.integer(one), ReplyParts.integer(other), bytes).first());
       case "stream" -> sized("XLEN", bytes, page -> new StreamCheck(this, page).first());
-      default -> new Differs("the type " + shown(type) + " cannot be compared");
+      default -> ofModule(type, bytes);
     };
+  }
+
+  /** By its parts, because servers compress and frame the same value differently. Both payloads are held in memory. */
+  private CheckStep ofModule(String type, long bytes) {
+    ModuleForm form = DataTypes.module(type);
+    if (form == null) return new Differs("the type " + shown(type) + " cannot be compared");
+    return Read.both(List.of("DUMP", key), bytes, (left, right) -> {
+      try {
+        return checksum(form, left) == checksum(form, right) ? CheckStep.SAME : new Differs("the values differ");
+      } catch (BadPayload bad) {
+        return new Differs("the value cannot be compared: " + bad.getMessage());
+      }
+    });
+  }
+
+  private static long checksum(ModuleForm form, RespReply dump) throws IOException {
+    if (!(dump instanceof RespReply.Bulk)
+        || !(RdbPayload.decode(ReplyParts.bytes(dump), Integer.MAX_VALUE) instanceof RdbValue.OfModule value))
+      throw BadPayload.content("it was replaced meanwhile");
+    long[] checksum = {-1};
+    ModuleInput.cut(value, form, part -> checksum[0] = Crc64.next(checksum[0], part, 0, part.length));
+    return checksum[0];
   }
 
   private static String shown(String type) { return ReplyValues.name(type.getBytes(StandardCharsets.UTF_8)); }

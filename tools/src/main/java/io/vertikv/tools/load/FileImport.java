@@ -1,5 +1,6 @@
 package io.vertikv.tools.load;
 
+import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.rdb.ByteSource;
 import io.vertikv.resp.rdb.RdbReader;
 import io.vertikv.resp.type.ValueType;
@@ -134,7 +135,7 @@ final class FileImport implements RdbReader.Listener, Closeable {
     try (BulkLoader bulk = new BulkLoader(cluster, connections, BulkLoader.largeBufferBytes(), report::lost)) {
       loader = bulk;
       try {
-        RdbReader.read(source, this);
+        RdbReader.read(source, DataTypes::module, this);
       } finally {
         bulk.finish();
       }

@@ -37,7 +37,7 @@ public final class ImportCommand implements Callable<Integer> {
   private List<String> patterns = List.of();
 
   @Option(names = "--type", split = ",", paramLabel = "TYPE",
-      description = "Only these types: string, list, set, zset, hash, stream.")
+      description = "Only these types, as TYPE names them: string, hash, zset, ...")
   private List<String> types = List.of();
 
   @Option(names = "--merge",

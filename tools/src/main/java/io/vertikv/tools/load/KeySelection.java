@@ -4,6 +4,8 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.command.table.DataCommands;
+import io.vertikv.resp.datatype.DataType;
+import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.type.Glob;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.resp.type.WriteCommand;
@@ -15,19 +17,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Which keys of a file or a server are wanted. Each option that is given must hold; where it is given several times, one of them. */
 public final class KeySelection {
   private static final CommandTable COMMANDS = new CommandTable(DataCommands.TABLE);
   /** Each of their keys stands for itself; so many words belong to it. */
   private static final Map<String, Integer> DIVISIBLE = Map.of("DEL", 1, "UNLINK", 1, "MSET", 2, "MSETNX", 2);
-  private static final Map<CommandSpec.Group, ValueType> TYPES = Map.of(CommandSpec.Group.STRING, ValueType.STRING,
-      CommandSpec.Group.BITMAP, ValueType.STRING, CommandSpec.Group.HYPERLOGLOG, ValueType.STRING,
-      CommandSpec.Group.LIST, ValueType.LIST,
-      CommandSpec.Group.SET, ValueType.SET, CommandSpec.Group.SORTED_SET, ValueType.ZSET, CommandSpec.Group.GEO,
-      ValueType.ZSET,
-      CommandSpec.Group.HASH, ValueType.HASH, CommandSpec.Group.STREAM, ValueType.STREAM);
+  /** By the names of their commands. */
+  private static final Map<String, ValueType> TYPES = DataTypes.ALL.stream()
+      .flatMap(type -> type.commands().stream().map(command -> Map.entry(command.name(), type.tag())))
+      .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
   private final Set<Integer> databases;
   private final List<Glob> patterns;
@@ -41,9 +40,10 @@ public final class KeySelection {
   }
 
   private static ValueType type(String label) {
-    return Stream.of(ValueType.values()).filter(type -> type.label().equalsIgnoreCase(label)).findFirst()
-        .orElseThrow(() -> new IllegalArgumentException(
-            "--type " + label + ": must be one of string, list, set, zset, hash, stream"));
+    DataType type = DataTypes.named(label);
+    if (type != null) return type.tag();
+    throw new IllegalArgumentException("--type " + label + ": must be one of "
+        + DataTypes.ALL.stream().map(DataType::name).collect(Collectors.joining(", ")));
   }
 
   public boolean takesAll() { return databases.isEmpty() && patterns.isEmpty() && types.isEmpty(); }
@@ -73,7 +73,7 @@ public final class KeySelection {
     Args args = Args.of(command.db(), command.words().toArray(byte[][]::new));
     spec.chosenBy(args).keys().each(args, keys::add);
     List<Integer> wanted = keys.stream()
-        .filter(at -> takes(command.db(), command.words().get(at), TYPES.get(spec.doc().group()))).toList();
+        .filter(at -> takes(command.db(), command.words().get(at), TYPES.get(spec.name()))).toList();
     if (wanted.size() == keys.size()) return takes(command.db()) ? command : null;
     if (wanted.isEmpty()) return replaced(command, spec, keys);
     Integer step = DIVISIBLE.get(spec.name());

@@ -27,7 +27,7 @@ public final class BlockingCommands {
   private static final Wait FOR_SORTED_SETS = new Wait.ForValue(ValueType.ZSET, ALL, -1);
   private static final Keys COUNTED = Keys.counted(2, 0);
 
-  public static final List<CommandSpec> TABLE = List.of(
+  private static final List<CommandSpec> TABLE = List.of(
       CommandSpec.write("BLPOP", -3, ALL, (tx, args) -> popList(tx, args, ListEnd.HEAD)).uses(KeyUse.READ_DELETE)
           .waiting(FOR_LISTS)
           .syntax("key... timeout:double")
@@ -70,6 +70,11 @@ public final class BlockingCommands {
               "Pops the lowest or highest members from the first non-empty sorted set; blocks until there is one."));
 
   private BlockingCommands() {}
+
+  /** Those of lists, or those of sorted sets. */
+  public static List<CommandSpec> of(CommandSpec.Group group) {
+    return TABLE.stream().filter(command -> command.doc().group() == group).toList();
+  }
 
   private static RespReply popList(Tx tx, Args args, ListEnd end) {
     FOR_LISTS.timeoutMillis(args);

@@ -8,30 +8,17 @@ import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.Tip;
-import io.vertikv.resp.rdb.BadPayload;
+import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.rdb.RdbPayload;
 import io.vertikv.resp.rdb.RdbValue;
-import io.vertikv.resp.rdb.RdbValue.Scored;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.EventKind;
-import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.KeyEntry;
-import io.vertikv.resp.type.RedisHash;
-import io.vertikv.resp.type.Slice;
-import io.vertikv.resp.type.ValueType;
-import io.vertikv.resp.type.list.RedisList;
-import io.vertikv.resp.type.set.RedisSet;
-import io.vertikv.resp.type.stream.RedisStream;
-import io.vertikv.resp.type.stream.StreamValue;
 import io.vertikv.resp.type.string.RedisString;
-import io.vertikv.resp.type.zset.RedisZset;
-import io.vertikv.resp.type.zset.ScoredMember;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -42,9 +29,7 @@ public final class DumpCommands {
   private static final CommandError BAD_IDLE_TIME = new CommandError("ERR Invalid IDLETIME value, must be >= 0");
   private static final CommandError BAD_FREQUENCY = new CommandError(
       "ERR Invalid FREQ value, must be >= 0 and <= 255");
-  private static final CommandError BAD_FRAME = new CommandError("ERR DUMP payload version or checksum are wrong");
-  private static final CommandError BAD_FORMAT = new CommandError("ERR Bad data format");
-  private static final CommandError TOO_LARGE = new CommandError(
+  static final CommandError TOO_LARGE = new CommandError(
       "ERR the value is larger than " + RedisString.WHOLE_BYTES_MAX + " bytes and cannot be moved by one command");
   private static final int FREQUENCY_MAX = 255;
   /** To copy more and work out its checksum takes milliseconds. */
@@ -72,7 +57,10 @@ public final class DumpCommands {
     KeyEntry entry = KeyEntry.of(tx, args.key(1));
     if (!entry.exists()) return RespReply.NIL;
     if (entry.header().bytes().length > QUICK_BYTES_MAX) tx.execution().takeTime();
-    RdbValue value = read(tx, entry.key(), entry.header().type());
+    long[] bytes = {0};
+    RdbValue value = DataTypes.of(entry.header()).read(tx, entry.key(), entry.header(), more -> {
+      if ((bytes[0] += more) > RedisString.WHOLE_BYTES_MAX) throw TOO_LARGE;
+    });
     return value == null ? RespReply.NIL : RespReply.bulk(RdbPayload.encode(value));
   }
 
@@ -85,67 +73,6 @@ public final class DumpCommands {
               ? RespReply.bulk(RdbPayload.inOtherDialect(payload.array()))
               : reply;
     };
-  }
-
-  /** Elements as they are read, as long as they fit into one reply. */
-  private static final class Collected {
-    final List<byte[]> elements = new ArrayList<>();
-    private long bytes;
-
-    void add(byte[] array, int offset, int length) {
-      weigh(length);
-      elements.add(Arrays.copyOfRange(array, offset, offset + length));
-    }
-
-    void weigh(long more) {
-      bytes += more;
-      if (bytes > RedisString.WHOLE_BYTES_MAX) throw TOO_LARGE;
-    }
-
-    void add(Slice slice) { add(slice.array(), slice.offset(), slice.length()); }
-  }
-
-  /** All of the value; null: a hash whose fields have all expired. */
-  public static RdbValue read(Tx tx, Key key, ValueType type) {
-    Collected found = new Collected();
-    return switch (type) {
-      case STRING -> new RdbValue.Text(RedisString.of(tx, key).whole().toByteArray());
-      case LIST -> {
-        RedisList list = RedisList.of(tx, key);
-        list.range(0, list.size() - 1, found::add);
-        yield new RdbValue.ListOf(found.elements);
-      }
-      case SET -> {
-        RedisSet.of(tx, key).each((name, value) -> found.add(name));
-        yield new RdbValue.SetOf(found.elements);
-      }
-      case HASH -> hash(RedisHash.of(tx, key), found);
-      case ZSET -> sortedSet(tx, key, found);
-      case STREAM -> new RdbValue.StreamOf(StreamValue.of(tx, RedisStream.find(tx, key), found::weigh));
-    };
-  }
-
-  /** Null: all of its fields have expired. */
-  private static RdbValue hash(RedisHash hash, Collected found) {
-    List<Long> times = new ArrayList<>();
-    hash.eachWithTime((field, expireAtMillis) -> {
-      found.add(field.name());
-      found.add(field.value());
-      times.add(expireAtMillis);
-    });
-    if (times.isEmpty()) return null;
-    return times.stream().allMatch(millis -> millis == 0)
-        ? new RdbValue.Hash(found.elements)
-        : new RdbValue.ExpiringHash(found.elements, times);
-  }
-
-  private static RdbValue sortedSet(Tx tx, Key key, Collected found) {
-    List<Scored> members = new ArrayList<>();
-    RedisZset.of(tx, key).each((member, score) -> {
-      found.add(member);
-      members.add(new Scored(found.elements.getLast(), score));
-    });
-    return new RdbValue.SortedSet(members);
   }
 
   private record Options(boolean replace, boolean absolute) {
@@ -182,7 +109,8 @@ public final class DumpCommands {
     if (entry.exists() && !options.replace()) throw BUSY_KEY;
     long ttl = args.integer(2);
     if (ttl < 0) throw BAD_TTL;
-    RdbValue value = decoded(args.bytes(3));
+    RdbValue value = RestoredValue.decode(args.bytes(3));
+    if (value instanceof RdbValue.ModulePiece) throw RestoredValue.BAD_FORMAT;
     long expireAtMillis = ttl == 0 || options.absolute() ? ttl : ttl + tx.nowMillis();
     if (expireAtMillis < 0) throw BAD_TTL;
     if (expireAtMillis != 0 && expireAtMillis <= tx.expiryMillis()) {
@@ -190,50 +118,10 @@ public final class DumpCommands {
       return RespReply.OK;
     }
     entry.remove();
-    write(tx, entry.key(), value);
+    RestoredValue.create(tx, entry.key(), value);
     KeyEntry restored = KeyEntry.of(tx, entry.key());
     if (expireAtMillis != 0 && restored.exists()) restored.write(restored.header().expiringAt(expireAtMillis));
     EventKind.GENERIC.tell(tx, "restore", entry.key());
     return RespReply.OK;
-  }
-
-  /** @throws CommandError as RESTORE says it */
-  public static RdbValue decoded(byte[] payload) {
-    try {
-      return RdbPayload.decode(payload, RedisString.WHOLE_BYTES_MAX);
-    } catch (BadPayload bad) {
-      throw switch (bad.kind()) {
-        case FRAME -> BAD_FRAME;
-        case CONTENT -> BAD_FORMAT;
-        case UNSUPPORTED -> new CommandError("ERR RESTORE of " + bad.getMessage() + " is not supported");
-        case TOO_LARGE -> TOO_LARGE;
-      };
-    }
-  }
-
-  /** The key must be absent, unless fields are to be added to it. */
-  public static void write(Tx tx, Key key, RdbValue value) {
-    switch (value) {
-      case RdbValue.Text(byte[] bytes) -> RedisString.of(tx, key).set(bytes, 0);
-      case RdbValue.ListOf(List<byte[]> elements) -> RedisList.replace(tx, key, elements.toArray(byte[][]::new));
-      case RdbValue.SetOf(List<byte[]> members) ->
-        RedisSet.replace(tx, key, members.stream().map(Slice::of).toList());
-      case RdbValue.SortedSet(List<Scored> members) -> RedisZset.replace(tx, key,
-          members.stream().map(m -> new ScoredMember(Slice.of(m.member()), m.score())).toList());
-      case RdbValue.StreamOf(StreamValue stream) -> stream.writeTo(tx, KeyEntry.of(tx, key));
-      case RdbValue.ExpiringHash(List<byte[]> flat, List<Long> times) -> {
-        RedisHash hash = RedisHash.of(tx, key);
-        for (int i = 0; i < times.size(); i++)
-          if (times.get(i) == 0 || times.get(i) > tx.expiryMillis())
-            hash.put(flat.get(2 * i), flat.get(2 * i + 1), times.get(i));
-        hash.save();
-      }
-      case RdbValue.Hash(List<byte[]> flat) -> {
-        RedisHash hash = RedisHash.of(tx, key);
-        hash.expect(flat.size() / 2);
-        for (int i = 0; i < flat.size(); i += 2) hash.put(flat.get(i), flat.get(i + 1));
-        hash.save();
-      }
-    }
   }
 }

@@ -7,6 +7,7 @@ import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.Tip;
+import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.txn.Tx;
@@ -48,6 +49,6 @@ public final class GenericCommands {
 
   private static RespReply type(Tx tx, Args args) {
     KeyEntry entry = KeyEntry.of(tx, args.key(1));
-    return entry.exists() ? RespReply.simple(entry.header().type().label()) : NONE;
+    return entry.exists() ? RespReply.simple(DataTypes.of(entry.header()).name()) : NONE;
   }
 }

@@ -12,6 +12,7 @@ import io.vertikv.resp.command.ScanArgs;
 import io.vertikv.resp.command.Scope;
 import io.vertikv.resp.command.Tip;
 import io.vertikv.resp.command.ValueReplies;
+import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.Glob;
@@ -70,7 +71,8 @@ public final class KeyspaceCommands {
         long place = keys.place();
         if ((looked >= count || bytes > SCAN_BYTES_MAX) && place != last) return ScanArgs.reply(last + 1, shown);
         last = place;
-        if (!keys.alive() || wanted.type() != null && !keys.type().label().equalsIgnoreCase(wanted.type())) continue;
+        if (!keys.alive()) continue;
+        if (wanted.type() != null && !DataTypes.of(keys.type()).name().equalsIgnoreCase(wanted.type())) continue;
         Slice name = Slice.of(keys.name());
         if (!wanted.shows(name)) continue;
         shown.add(ValueReplies.bulk(name));

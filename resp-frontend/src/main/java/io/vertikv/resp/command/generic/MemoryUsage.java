@@ -6,11 +6,13 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.datatype.RowSample;
+import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.EventKind;
+import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.KeyEntry;
-import io.vertikv.resp.type.generic.ValueSize;
 import io.vertikv.txn.Tx;
 
 /** MEMORY USAGE: the bytes of the records that a key has, not of what happens to be cached of them. */
@@ -34,6 +36,13 @@ public final class MemoryUsage {
     EventKind.tellMisses(tx, false);
     KeyEntry entry = KeyEntry.of(tx, args.key(2));
     if (!entry.exists()) return RespReply.NIL;
-    return RespReply.integer(ValueSize.bytes(tx, entry, samples == 0 ? Long.MAX_VALUE : samples));
+    return RespReply.integer(bytes(tx, entry, samples == 0 ? Long.MAX_VALUE : samples));
+  }
+
+  /** What a key that exists takes in the store, judged by so many of its rows. */
+  public static long bytes(Tx tx, KeyEntry entry, long samples) {
+    Header header = entry.header();
+    return RowSample.bytes(entry.key().header(), header.bytes())
+        + (header.encoding().hasParts() ? DataTypes.of(header).rowBytes(tx, entry.key(), header, samples) : 0);
   }
 }

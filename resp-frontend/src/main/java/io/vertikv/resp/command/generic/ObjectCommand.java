@@ -8,13 +8,11 @@ import io.vertikv.resp.command.CommandSpec.Flag;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.Tip;
+import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.EventKind;
-import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.KeyEntry;
-import io.vertikv.resp.type.ValueType;
-import io.vertikv.resp.type.string.RedisString;
 import io.vertikv.txn.Tx;
 import java.util.List;
 import java.util.Locale;
@@ -94,26 +92,8 @@ public final class ObjectCommand {
     return entry.exists() ? question.answer(entry) : RespReply.NIL;
   }
 
-  private static RespReply encoding(KeyEntry entry) { return RespReply.bulk(encodingName(entry.header())); }
-
-  /** In Redis' words. */
-  public static String encodingName(Header header) {
-    return switch (header.encoding()) {
-      case PLAIN, SEGMENTS -> RedisString.encodingName(header);
-      case INLINE -> "listpack";
-      case INTSET -> "intset";
-      case ELEMENTS -> elements(header.type());
-    };
-  }
-
-  private static String elements(ValueType type) {
-    return switch (type) {
-      case HASH, SET -> "hashtable";
-      case ZSET -> "skiplist";
-      case LIST -> "quicklist";
-      case STREAM -> "stream";
-      case STRING -> "raw";
-    };
+  private static RespReply encoding(KeyEntry entry) {
+    return RespReply.bulk(DataTypes.of(entry.header()).encodingName(entry.header()));
   }
 
   private static RespReply help() {

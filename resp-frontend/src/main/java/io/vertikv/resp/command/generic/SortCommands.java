@@ -87,12 +87,12 @@ public final class SortCommands {
     ValueType type = entry.exists() ? entry.header().type() : ValueType.LIST;
     // A set has no order of its own: what is kept of it shall be the same wherever it is computed.
     if (!options.sorts() && type == ValueType.SET && options.storeAt() > 0) options = options.byElements();
-    List<Slice> sorted = !entry.exists() ? List.of() : switch (type) {
-      case LIST -> ofList(tx, args, options);
-      case SET -> ofSet(tx, args, options);
-      case ZSET -> ofZset(tx, args, options);
-      case STRING, HASH, STREAM -> throw CommandError.WRONG_TYPE;
-    };
+    List<Slice> sorted;
+    if (!entry.exists()) sorted = List.of();
+    else if (type == ValueType.LIST) sorted = ofList(tx, args, options);
+    else if (type == ValueType.SET) sorted = ofSet(tx, args, options);
+    else if (type == ValueType.ZSET) sorted = ofZset(tx, args, options);
+    else throw CommandError.WRONG_TYPE;
     List<Slice> values = values(tx, args, options, sorted);
     return options.storeAt() > 0 ? store(tx, args, options, values) : reply(args, values);
   }

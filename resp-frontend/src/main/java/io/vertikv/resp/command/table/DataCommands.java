@@ -1,14 +1,6 @@
 package io.vertikv.resp.command.table;
 
 import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.collection.BlockingCommands;
-import io.vertikv.resp.command.collection.ExpiringFieldCommands;
-import io.vertikv.resp.command.collection.GeoCommands;
-import io.vertikv.resp.command.collection.HashCommands;
-import io.vertikv.resp.command.collection.ListCommands;
-import io.vertikv.resp.command.collection.SetAlgebraCommands;
-import io.vertikv.resp.command.collection.SetCommands;
-import io.vertikv.resp.command.collection.SortedSetCommands;
 import io.vertikv.resp.command.generic.DumpCommands;
 import io.vertikv.resp.command.generic.ExpireCommands;
 import io.vertikv.resp.command.generic.GenericCommands;
@@ -18,15 +10,7 @@ import io.vertikv.resp.command.generic.ObjectCommand;
 import io.vertikv.resp.command.generic.SortCommands;
 import io.vertikv.resp.command.raw.RawCommands;
 import io.vertikv.resp.command.raw.RawRangeCommands;
-import io.vertikv.resp.command.stream.StreamCommands;
-import io.vertikv.resp.command.string.BitfieldCommands;
-import io.vertikv.resp.command.string.BitmapCommands;
-import io.vertikv.resp.command.string.ConditionalStringCommands;
-import io.vertikv.resp.command.string.CounterCommands;
-import io.vertikv.resp.command.string.HyperLogLogCommands;
-import io.vertikv.resp.command.string.LcsCommand;
-import io.vertikv.resp.command.string.StringCommands;
-import io.vertikv.resp.command.string.StringPartCommands;
+import io.vertikv.resp.datatype.all.DataTypes;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -34,13 +18,8 @@ import java.util.stream.Stream;
 public final class DataCommands {
   public static final List<CommandSpec> TABLE = Stream
       .of(GenericCommands.TABLE, ExpireCommands.TABLE, KeyMoveCommands.TABLE,
-          KeyspaceCommands.TABLE, ObjectCommand.TABLE, DumpCommands.TABLE, SortCommands.TABLE, StringCommands.TABLE,
-          StringPartCommands.TABLE,
-          ConditionalStringCommands.TABLE, CounterCommands.TABLE, LcsCommand.TABLE, BitmapCommands.TABLE,
-          BitfieldCommands.TABLE, HashCommands.TABLE, ExpiringFieldCommands.TABLE,
-          ListCommands.TABLE, BlockingCommands.TABLE, SetCommands.TABLE, SetAlgebraCommands.TABLE,
-          SortedSetCommands.TABLE, StreamCommands.TABLE, GeoCommands.TABLE, HyperLogLogCommands.TABLE,
-          RawCommands.TABLE,
+          KeyspaceCommands.TABLE, ObjectCommand.TABLE, DumpCommands.TABLE, SortCommands.TABLE, 
+          DataTypes.commands(), RawCommands.TABLE,
           RawRangeCommands.TABLE)
       .flatMap(List::stream)
       .toList();

@@ -4,6 +4,7 @@ import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.KeyEntry;
+import io.vertikv.resp.type.ValueType;
 import io.vertikv.resp.type.set.RedisSet;
 import io.vertikv.txn.Tx;
 
@@ -31,11 +32,7 @@ public interface ScoredMembers {
   static ScoredMembers of(Tx tx, Key key) {
     Header header = KeyEntry.of(tx, key).header();
     if (header == null) return NONE;
-    return switch (header.type()) {
-      case ZSET -> RedisZset.of(tx, key);
-      case SET -> new Unscored(RedisSet.of(tx, key));
-      case STRING, LIST, HASH, STREAM -> throw CommandError.WRONG_TYPE;
-    };
+    return header.type() == ValueType.SET ? new Unscored(RedisSet.of(tx, key)) : RedisZset.of(tx, key);
   }
 
   /** A set's members. */

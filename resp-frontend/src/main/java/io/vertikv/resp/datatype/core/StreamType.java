@@ -1,95 +1,84 @@
-package io.vertikv.resp.change;
+package io.vertikv.resp.datatype.core;
 
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.stream.StreamCommands;
 import io.vertikv.resp.rdb.PartBuilder;
 import io.vertikv.resp.rdb.RdbValue;
-import io.vertikv.resp.type.FieldRecord;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Key;
-import io.vertikv.resp.type.RedisKeys;
-import io.vertikv.resp.type.Slice;
+import io.vertikv.resp.type.KeyChange;
+import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.ValueType;
-import io.vertikv.resp.type.list.ListBlock;
 import io.vertikv.resp.type.stream.PendingEntry;
 import io.vertikv.resp.type.stream.RedisStream;
+import io.vertikv.resp.type.stream.StreamDiff;
+import io.vertikv.resp.type.stream.StreamEntry;
 import io.vertikv.resp.type.stream.StreamGroup;
 import io.vertikv.resp.type.stream.StreamId;
 import io.vertikv.resp.type.stream.StreamValue;
-import io.vertikv.resp.type.string.RedisString;
-import io.vertikv.resp.type.zset.ElementsZset;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
-import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.txn.Cursor;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongConsumer;
 
-/** Reads a value with a row for each element, block or segment, one {@link KeyPart} after the other. */
-final class ValueParts {
-  /** @param position where the next one begins; null: this is the last */
-  record Part(RdbValue value, long count, byte[] position) {}
-
+/** Streams, with their consumer groups. */
+public final class StreamType extends CoreType {
   private static final int ENTRIES = 0;
   private static final int GROUPS = 1;
 
-  private final Tx tx;
-  private final Key key;
-  private final Header header;
+  public StreamType() { super(ValueType.STREAM, "stream"); }
 
-  ValueParts(Tx tx, Key key, Header header) {
-    this.tx = tx;
-    this.key = key;
-    this.header = header;
+  @Override
+  public Feature feature() { return Feature.STREAMS; }
+
+  @Override
+  public List<CommandSpec> commands() { return StreamCommands.TABLE; }
+
+  @Override
+  public String encodingName(Header header) { return "stream"; }
+
+  @Override
+  public long rows(Header header) { return RedisStream.blocks(header.size()); }
+
+  @Override
+  public void describe(KeyChange change) { StreamDiff.describe(change); }
+
+  @Override
+  public RdbValue read(Tx tx, Key key, Header header, LongConsumer weigh) {
+    return new RdbValue.StreamOf(StreamValue.of(tx, RedisStream.find(tx, key), weigh));
   }
 
-  /** @param position empty: at the start */
-  Part read(long offset, byte[] position) {
-    return switch (header.type()) {
-      case STRING -> text(offset);
-      case STREAM -> stream(position);
-      default -> elements(position);
-    };
+  @Override
+  public boolean owns(RdbValue value) { return value instanceof RdbValue.StreamOf; }
+
+  @Override
+  public void create(Tx tx, Key key, RdbValue value) {
+    ((RdbValue.StreamOf) value).stream().writeTo(tx, KeyEntry.of(tx, key));
   }
 
-  private Part text(long offset) {
-    long end = Math.min(header.size(), offset + PartBuilder.BYTES_MAX);
-    byte[] bytes = RedisString.of(tx, key).range(offset, end).toByteArray();
-    return new Part(new RdbValue.Text(bytes), bytes.length, end == header.size() ? null : new byte[0]);
+  @Override
+  public void append(Tx tx, Key key, long offset, RdbValue part) {
+    append(RedisStream.find(tx, key), offset, ((RdbValue.StreamOf) part).stream());
   }
 
-  /** The position is the end of a row's key. */
-  private Part elements(byte[] position) {
-    KeyRange all = RedisKeys.elements(key, header.generation());
-    PartBuilder part = new PartBuilder(header.type());
-    byte[] from = new ByteWriter().raw(all.start()).raw(position).toByteArray();
-    try (Cursor rows = tx.scan(new KeyRange(from, all.end()), Direction.FORWARD)) {
-      while (rows.next()) {
-        byte[] row = rows.key();
-        if (!add(row, rows.value(), part))
-          return new Part(part.value(), part.count(), Arrays.copyOfRange(row, all.start().length, row.length));
-      }
+  private static void append(RedisStream stream, long offset, StreamValue part) {
+    if (stream == null) throw GAP;
+    if (isMissing(stream.size(), offset, part.entries().size()) && !part.entries().isEmpty()) {
+      if (!part.entries().getFirst().id().isAfter(stream.topId())) throw GAP;
+      for (StreamEntry entry : part.entries()) stream.add(entry.id(), entry.fields());
     }
-    return new Part(part.value(), part.count(), null);
-  }
-
-  /** False: the part is full. */
-  private boolean add(byte[] row, byte[] record, PartBuilder part) {
-    List<Slice> block = header.type() == ValueType.LIST ? ListBlock.decode(0, record).elements().slices() : null;
-    if (!part.takes(block == null ? 1 : block.size(), (long) row.length + record.length)) return false;
-    switch (header.type()) {
-      case LIST -> block.forEach(element -> part.element(element.toByteArray()));
-      case SET -> part.element(RedisKeys.subOf(key, row));
-      case ZSET -> part.member(RedisKeys.subOf(key, row), ElementsZset.decode(record));
-      default -> part.field(RedisKeys.subOf(key, row), FieldRecord.value(record).toByteArray(),
-          FieldRecord.expireAtMillis(record));
-    }
-    return true;
+    // A later part has told of the position already.
+    if (!stream.topId().isAfter(part.lastId())) part.mergeInto(stream);
   }
 
   /** The position: ENTRIES or GROUPS u8 | id: ms u64, sequence u64 | the name of the group for which that is pending. */
-  private Part stream(byte[] position) {
+  @Override
+  Part readRows(Tx tx, Key key, Header header, long offset, byte[] position) {
     RedisStream stream = RedisStream.find(tx, key);
     ByteReader at = new ByteReader(position.length == 0 ? position(ENTRIES, StreamId.MIN, position) : position);
     boolean inEntries = at.u8() == ENTRIES;

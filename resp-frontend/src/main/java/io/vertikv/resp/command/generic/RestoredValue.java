@@ -1,0 +1,58 @@
+package io.vertikv.resp.command.generic;
+
+import io.vertikv.resp.command.Errors;
+import io.vertikv.resp.datatype.DataType;
+import io.vertikv.resp.datatype.all.DataTypes;
+import io.vertikv.resp.rdb.BadPayload;
+import io.vertikv.resp.rdb.RdbPayload;
+import io.vertikv.resp.rdb.RdbValue;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.type.Key;
+import io.vertikv.resp.type.KeyEntry;
+import io.vertikv.resp.type.string.RedisString;
+import io.vertikv.txn.Tx;
+import java.util.function.Consumer;
+
+/** Stores the payloads of RESTORE, RESTORE-PART and RESTORE-KEYS. All methods throw the {@link CommandError}s of RESTORE. */
+public final class RestoredValue {
+  static final CommandError BAD_FORMAT = new CommandError("ERR Bad data format");
+  private static final CommandError BAD_FRAME = new CommandError("ERR DUMP payload version or checksum are wrong");
+
+  private RestoredValue() {}
+
+  public static RdbValue decode(byte[] payload) {
+    try {
+      return RdbPayload.decode(payload, RedisString.WHOLE_BYTES_MAX);
+    } catch (BadPayload bad) {
+      throw error(bad);
+    }
+  }
+
+  /** See {@link DataType#create}. */
+  public static void create(Tx tx, Key key, RdbValue value) { store(tx, value, type -> type.create(tx, key, value)); }
+
+  /** See {@link DataType#append}. */
+  public static void append(Tx tx, Key key, long offset, RdbValue part) {
+    store(tx, part, type -> type.append(tx, key, offset, part));
+    if (!KeyEntry.of(tx, key).exists()) throw DataType.GAP;
+  }
+
+  private static void store(Tx tx, RdbValue value, Consumer<DataType> write) {
+    try {
+      DataType type = DataTypes.of(value);
+      if (type.feature() != null && !tx.supports(type.feature())) throw Errors.UNKNOWN_TO_SOME;
+      write.accept(type);
+    } catch (BadPayload bad) {
+      throw error(bad);
+    }
+  }
+
+  private static CommandError error(BadPayload bad) {
+    return switch (bad.kind()) {
+      case FRAME -> BAD_FRAME;
+      case CONTENT -> BAD_FORMAT;
+      case UNSUPPORTED -> new CommandError("ERR RESTORE of " + bad.getMessage() + " is not supported");
+      case TOO_LARGE -> DumpCommands.TOO_LARGE;
+    };
+  }
+}
