@@ -1,6 +1,7 @@
 package io.vertikv.server;
 
 import io.vertikv.resp.acl.Access;
+import io.vertikv.resp.admin.ConfigCommands;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.server.NetDialer;
 import io.vertikv.resp.session.FrontEnd;
@@ -13,6 +14,7 @@ import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.console.CommandPage;
 import io.vertikv.server.console.SessionPage;
 import io.vertikv.server.core.StoreMembership;
+import io.vertikv.server.feature.ConfigFeature;
 import io.vertikv.server.feature.NodeFeatures;
 import io.vertikv.server.insight.InsightService;
 import io.vertikv.server.lease.LeaseLimit;
@@ -76,8 +78,9 @@ public final class NodeAssembly implements NodeServices {
     ReplicationService replication = new ReplicationService(context, member.store(), () -> served.get().loops());
     AdminFeature adminCommands = new AdminFeature(store.facts(), new NetDialer(context.vertx()), replication,
         store::memoryAccounts);
+    ConfigFeature directives = new ConfigFeature(new ConfigCommands(store.facts()));
     FrontEnd frontEnd = store.core().openFrontEnd(
-        NodeFeatures.all(adminCommands, users.feature(), scripts));
+        NodeFeatures.all(adminCommands, users.feature(), directives, scripts));
     users.serve(frontEnd.access(), store);
     admin.guardWith(frontEnd.access()::administer);
     if (cluster != null) cluster.admitThrough(store, frontEnd.access());
@@ -96,6 +99,7 @@ public final class NodeAssembly implements NodeServices {
     services.add(store);
     services.add(InsightService.open(context, store, frontEnd, admin));
     services.add(users);
+    services.add(new StoredConfigService(directives.open(), store));
     services.add(new RunningScripts(scripts));
     FrontEndService clients = new FrontEndService(context, frontEnd, store, member);
     served.set(clients);

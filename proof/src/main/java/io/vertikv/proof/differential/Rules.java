@@ -61,7 +61,8 @@ public final class Rules {
         "SENTINEL|REPLICAS", "SENTINEL|SENTINELS", "SENTINEL|SLAVES");
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT,
         "would end the test, or change the server for other clients", "SHUTDOWN",
-        "CLIENT|KILL", "CLIENT|PAUSE", "CLIENT|UNPAUSE", "CONFIG|SET", "CONFIG|REWRITE", "DEBUG");
+        "CLIENT|KILL", "CLIENT|PAUSE", "CLIENT|UNPAUSE", "CONFIG|SET", "CONFIG|REWRITE", "CONFIG|STORED",
+        "CONFIG|UNSET", "DEBUG");
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT,
         "long, and of the server's own commands: the scripts compare them",
         "COMMAND",

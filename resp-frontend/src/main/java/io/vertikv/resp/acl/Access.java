@@ -5,6 +5,7 @@ import io.vertikv.resp.command.Caller;
 import io.vertikv.resp.command.generic.SortCommands;
 import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.shared.SharedRecord;
 import io.vertikv.store.bytes.ByteReader;
 import java.util.Arrays;
 import java.util.Collection;
@@ -69,7 +70,7 @@ public final class Access {
   private volatile State state;
   private volatile AuditLog audit = AuditLog.NONE;
   private volatile boolean guardsOpenDefault;
-  private volatile SharedUsers shared;
+  private volatile SharedRecord<UserTable> shared;
 
   /** @param password of the default user; empty: none */
   public Access(CommandCatalog catalog, String password, Runnable changed) {
@@ -119,9 +120,9 @@ public final class Access {
     audit.write(new AuditLog.Event(what, user, client, details));
   }
 
-  void share(SharedUsers with) { shared = with; }
+  void share(SharedRecord<UserTable> with) { shared = with; }
 
-  public SharedUsers shared() { return shared; }
+  public SharedRecord<UserTable> shared() { return shared; }
 
   /** The configured password is that of the default user no more. */
   public boolean definesDefault() {

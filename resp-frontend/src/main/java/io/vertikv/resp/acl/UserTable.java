@@ -7,6 +7,7 @@ import io.vertikv.store.bytes.MalformedBytes;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * All users that somebody has defined, by name; the default user may be missing. Immutable.
@@ -52,8 +53,10 @@ public record UserTable(long number, SortedMap<String, User> users) {
     return out.toByteArray();
   }
 
-  /** The next one, as a copy that is yet to be changed. */
-  UserTable next() {
-    return new UserTable(number + 1, new TreeMap<>(users));
+  /** The next table: a copy, with the change. */
+  public UserTable next(Consumer<UserTable> change) {
+    UserTable next = new UserTable(number + 1, new TreeMap<>(users));
+    change.accept(next);
+    return next;
   }
 }

@@ -194,24 +194,25 @@ public final class AclCommands {
     String name = RuleText.of(args, 2);
     if (RuleText.hasBlank(name)) throw BAD_NAME;
     List<String> words = IntStream.range(3, args.count()).mapToObj(at -> RuleText.of(args, at)).toList();
-    return set(session, name, User.rulesOf(words,
-        open -> new CommandError(
-            "ERR Unmatched parenthesis in acl selector starting at '" + RuleText.shown(open) + "'.")));
+    List<String> rules = User.rulesOf(words, open -> new CommandError(
+        "ERR Unmatched parenthesis in acl selector starting at '" + RuleText.shown(open) + "'."));
+    set(session, session.later(), name, rules);
+    return SessionCommand.LATER;
   }
 
-  /** CONFIG SET requirepass, where the default user is defined. Answers later. */
-  public static RespReply setDefaultPassword(Session session, String password) {
-    return set(session, User.DEFAULT, List.of("resetpass", User.passwordRule(password)));
+  /** Makes requirepass the password of the default user on all nodes. */
+  static void setDefaultPassword(Session session, String password, ReplyPromise answer) {
+    set(session, answer, User.DEFAULT, List.of("resetpass", User.passwordRule(password)));
   }
 
-  private static RespReply set(Session session, String name, List<String> rules) {
+  private static void set(Session session, ReplyPromise answer, String name, List<String> rules) {
     Access access = access(session);
     String told = rules.stream()
         .map(rule -> !rule.isEmpty() && "><#!".indexOf(rule.charAt(0)) >= 0
             ? rule.charAt(0) + "(redacted)"
             : RuleText.shown(rule))
         .collect(Collectors.joining(" "));
-    change(session, session.later(), Map.of("command", "setuser", "object", RuleText.shown(name), "rules", told),
+    change(session, answer, Map.of("command", "setuser", "object", RuleText.shown(name), "rules", told),
         () -> RespReply.OK, table -> {
           User before = table.users().get(name);
           if (before == null)
@@ -222,7 +223,6 @@ public final class AclCommands {
               (rule, bad) -> new CommandError(
                   "ERR Error in ACL SETUSER modifier '" + RuleText.shown(rule) + "': " + bad.getMessage())));
         });
-    return SessionCommand.LATER;
   }
 
   private static RespReply delete(Session session, Args args) {
@@ -273,7 +273,7 @@ public final class AclCommands {
       Consumer<UserTable> change) {
     Access access = access(session);
     String user = session.login().user().shownName();
-    access.shared().change(change, session.loop(), failure -> {
+    access.shared().change(table -> table.next(change), session.loop(), failure -> {
       if (failure == null) access.audit("change", user, session.peerAddress(), told);
       else if (failure.text().startsWith("UNKNOWN"))
         access.audit("change-of-unknown-outcome", user, session.peerAddress(), told);

@@ -17,7 +17,6 @@ public final class AdminCommands {
     Map<String, SessionCommand> all = new HashMap<>();
     all.put("INFO", new InfoCommand(facts));
     all.putAll(CommandCommands.all());
-    all.putAll(ConfigCommands.all(facts));
     all.putAll(StatusCommands.all(facts));
     all.putAll(SlowLogCommands.all());
     all.putAll(LatencyCommands.all());

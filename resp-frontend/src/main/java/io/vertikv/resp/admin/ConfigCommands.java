@@ -1,5 +1,6 @@
 package io.vertikv.resp.admin;
 
+import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.reply.CommandError;
@@ -8,8 +9,13 @@ import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.output.ReplyPromise;
+import io.vertikv.resp.shared.SharedRecord;
+import io.vertikv.resp.shared.StoredConfig;
 import io.vertikv.resp.type.Glob;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.region.RegionGateway;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,13 +24,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
-/** CONFIG and its subcommands. */
-final class ConfigCommands {
-  private static final CommandError NO_FILE = new CommandError("ERR The server is running without a config file");
-  private static final CommandError NOT_REWRITTEN = new CommandError(
-      "ERR Rewriting config file: not supported, the server never "
-          + "changes its configuration file. See `vertikv config`");
+/** CONFIG and its subcommands. {@link DirectiveValues} says which value is in force. */
+public final class ConfigCommands {
+  private static final CommandError PROTECTION_NOT_STORED = new CommandError(
+      "ERR 'protected-mode yes' cannot be stored: a restarted node would be open until it has read the value. "
+          + "Set acl.protected-mode in the node's settings");
+  private static final CommandError PASSWORD_NOT_UNSET = new CommandError(
+      "ERR 'requirepass' is stored with the default user. Change it with CONFIG SET or ACL SETUSER");
   private static final SessionCommand HELP = SessionCommand.help(
       "CONFIG <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "GET <pattern>",
@@ -34,33 +46,57 @@ final class ConfigCommands {
       "RESETSTAT",
       "    Reset statistics reported by the INFO command.",
       "REWRITE",
-      "    Rewrite the configuration file.",
+      "    Store what SET has changed at this node, for all nodes.",
+      "STORED",
+      "    Return the stored directives and their values.",
+      "UNSET <directive> [<directive> ...]",
+      "    Drop the stored values, and undo SET at this node.",
       "HELP",
       "    Print this help.");
 
-  private final List<Directive> directives;
+  /** By each of their names. */
+  private final SortedMap<String, Directive> directives = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+  private DirectiveValues values;
+  private SharedRecord<StoredConfig> record;
 
-  private ConfigCommands(List<Directive> directives) { this.directives = directives; }
+  /** Without the directives that describe a process. */
+  public ConfigCommands() { add(Directives.ofFrontEnd()); }
 
-  static Map<String, SessionCommand> all(ServerFacts facts) {
-    ConfigCommands commands = new ConfigCommands(Directives.all(facts));
-    return Map.of(
-        "CONFIG|GET", commands::get,
-        "CONFIG|SET", commands::set,
-        "CONFIG|RESETSTAT", ConfigCommands::resetStatistics,
-        "CONFIG|REWRITE", (session, args) -> {
-          throw facts.identity().configFile().isEmpty() ? NO_FILE : NOT_REWRITTEN;
-        },
-        "CONFIG|HELP", HELP);
+  public ConfigCommands(ServerFacts facts) {
+    this();
+    add(Directives.ofProcess(facts));
+  }
+
+  private void add(List<Directive> more) {
+    for (Directive each : more) each.names().forEach(name -> directives.put(name, each));
+  }
+
+  /**
+   * Call it once: after the node's own settings are applied, and before the first command.
+   *
+   * @param regions on the home loop
+   * @param transport of the home loop; null: there are no other nodes
+   */
+  public SharedRecord<StoredConfig> open(FrontEnd frontEnd, Loop home, RegionGateway regions, Transport transport) {
+    values = new DirectiveValues(frontEnd, directives);
+    record = new SharedRecord<>(values, home, regions, transport, (_, written) -> written.run());
+    return record;
+  }
+
+  /** By the names of the table. */
+  public Map<String, SessionCommand> handlers() {
+    return Map.of("CONFIG|GET", this::get, "CONFIG|SET", this::set, "CONFIG|REWRITE", this::rewrite,
+        "CONFIG|STORED", this::stored, "CONFIG|UNSET", this::unset,
+        "CONFIG|RESETSTAT", ConfigCommands::resetStatistics, "CONFIG|HELP", HELP);
   }
 
   private RespReply get(Session session, Args args) {
-    Map<Directive, byte[]> found = new LinkedHashMap<>();
+    Map<String, byte[]> found = new LinkedHashMap<>();
     for (int i = 2; i < args.count(); i++) {
       byte[] asked = args.bytes(i);
       Glob pattern = Glob.of(args.text(i).toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8));
-      for (Directive directive : directives) {
-        byte[] name = directive.name().getBytes(StandardCharsets.UTF_8);
+      for (String directive : directives.keySet()) {
+        byte[] name = directive.getBytes(StandardCharsets.UTF_8);
         // As in Redis, one that is asked for by name is answered in the letters of the question.
         if (pattern.matches(name)) found.putIfAbsent(directive, isName(asked) ? asked : name);
       }
@@ -68,7 +104,7 @@ final class ConfigCommands {
     List<RespReply> flat = new ArrayList<>();
     found.forEach((directive, name) -> {
       flat.add(RespReply.bulk(name));
-      flat.add(RespReply.bulk(directive.value(session.frontEnd())));
+      flat.add(RespReply.bulk(directives.get(directive).value(session.frontEnd())));
     });
     return RespReply.map(flat);
   }
@@ -78,49 +114,138 @@ final class ConfigCommands {
     return true;
   }
 
-  /** All or nothing: every value is looked at before the first is set. */
+  /** Every value is checked before the first is set, and nothing is set if storing fails. */
   private RespReply set(Session session, Args args) {
     if (args.count() % 2 != 0) throw CommandError.SYNTAX;
     FrontEnd frontEnd = session.frontEnd();
-    List<Directive.Change> changes = new ArrayList<>();
-    Set<Directive> seen = new HashSet<>();
+    Map<Directive, Directive.Change> here = new LinkedHashMap<>();
+    Map<String, String> everywhere = new TreeMap<>();
+    Set<String> seen = new HashSet<>();
     for (int i = 2; i < args.count(); i += 2) {
-      Directive directive = named(args.text(i));
-      if (!seen.add(directive)) throw refused(directive, "duplicate parameter");
+      Directive directive = named("SET", args.text(i));
+      String name = args.text(i).toLowerCase(Locale.ROOT);
+      String text = args.text(i + 1);
+      if (!seen.add(name)) throw refused(name, "duplicate parameter");
       try {
-        changes.add(directive.parse(frontEnd, args.text(i + 1)));
+        Directive.Change change = directive.parse(frontEnd, text);
+        if (directive.scope() == Directive.Scope.NODE) here.put(directive, change);
       } catch (Directive.Refused refused) {
-        throw refused(directive, refused.getMessage());
+        throw refused(name, refused.getMessage());
       }
+      if (mustStore(frontEnd, directive, text)) everywhere.put(directive.name(), text);
     }
-    if (frontEnd.access().definesDefault() && seen.contains(named(Directives.PASSWORD))
-        && !frontEnd.supports(Feature.USERS))
-      throw Errors.UNKNOWN_TO_SOME;
-    for (Directive.Change change : changes) change.apply(frontEnd);
-    boolean spreads = frontEnd.events().isShared()
-        && seen.stream().anyMatch(directive -> directive.name().equals(Directives.EVENTS));
-    boolean ofAll = frontEnd.access().definesDefault()
-        && seen.stream().anyMatch(directive -> directive.name().equals(Directives.PASSWORD));
-    if (!ofAll) return spreads ? spread(session) : RespReply.OK;
-    if (spreads) frontEnd.events().spread(session.loop(), () -> {});
-    return AclCommands.setDefaultPassword(session, frontEnd.config().password());
+    boolean ofUser = frontEnd.access().definesDefault() && seen.contains(Directives.PASSWORD);
+    if (ofUser && !frontEnd.supports(Feature.USERS)) throw Errors.UNKNOWN_TO_SOME;
+    if (everywhere.isEmpty() && !ofUser && !spreadsEvents(frontEnd, seen)) {
+      values.set(here);
+      return RespReply.OK;
+    }
+    return store(session, everywhere, answer -> {
+      values.set(here);
+      String password = frontEnd.config().password();
+      spreadEvents(session, seen, () -> {
+        if (ofUser) AclCommands.setDefaultPassword(session, password, answer);
+        else answer.reply(RespReply.OK);
+      });
+    });
   }
 
-  /** Whoever is told OK need not ask which node leads a key. */
-  private static RespReply spread(Session session) {
-    ReplyPromise answer = session.later();
-    session.frontEnd().events().spread(session.loop(), () -> answer.reply(RespReply.OK));
+  /** While older nodes run, nothing can be stored, and a directive accepts the value that it has. */
+  private static boolean mustStore(FrontEnd frontEnd, Directive directive, String text) {
+    if (directive.scope() != Directive.Scope.CLUSTER) return false;
+    String value = directive.value(frontEnd);
+    return frontEnd.supports(Feature.CLUSTER_CONFIG)
+        || !value.equalsIgnoreCase(text) && !value.equals(Long.toString(Directive.bytes(text)));
+  }
+
+  /** The password goes to the users, where it is hashed, and where a node has it before it admits a client. */
+  private RespReply rewrite(Session session, Args args) {
+    Map<String, String> unstored = values.unstored();
+    String password = unstored.remove(Directives.PASSWORD);
+    boolean ofUser = password != null && !password.equals(values.configured(Directives.PASSWORD))
+        && !session.frontEnd().access().definesDefault();
+    if (unstored.isEmpty() && !ofUser) return RespReply.OK;
+    requireStoring(session);
+    if ("yes".equals(unstored.get(Directives.PROTECTED_MODE))
+        && values.configured(Directives.PROTECTED_MODE).equals("no"))
+      throw PROTECTION_NOT_STORED;
+    return store(session, unstored, answer -> {
+      values.rewritten(unstored);
+      if (ofUser) AclCommands.setDefaultPassword(session, password, answer);
+      else answer.reply(RespReply.OK);
+    });
+  }
+
+  private RespReply stored(Session session, Args args) {
+    record.refresh(session.loop(), unlessFailed(session, answer -> {
+      List<RespReply> flat = new ArrayList<>();
+      values.current().values().forEach((name, value) -> {
+        flat.add(RespReply.bulk(name));
+        flat.add(RespReply.bulk(name.equals(Directives.MASTER_PASSWORD) ? "(redacted)" : value));
+      });
+      answer.reply(RespReply.map(flat));
+    }));
     return SessionCommand.LATER;
   }
 
-  private Directive named(String name) {
-    for (Directive directive : directives) if (directive.name().equalsIgnoreCase(name)) return directive;
-    throw new CommandError("ERR Unknown option or number of arguments for CONFIG SET - '" + name + "'");
+  private RespReply unset(Session session, Args args) {
+    Set<String> names = new TreeSet<>();
+    for (int i = 2; i < args.count(); i++) {
+      Directive directive = named("UNSET", args.text(i));
+      if (directive.scope() != Directive.Scope.NONE) names.add(directive.name());
+    }
+    if (names.contains(Directives.PASSWORD)) throw PASSWORD_NOT_UNSET;
+    // Rules from a Redis that forbid CONFIG SET cannot name this subcommand.
+    if (!session.frontEnd().access().grants(session.login().user(), Access.Right.CHANGE))
+      throw new CommandError("NOPERM CONFIG UNSET needs the permission to run 'config|set'");
+    return change(session, stored -> stored.without(names), answer -> {
+      values.unset(names);
+      spreadEvents(session, names, () -> answer.reply(RespReply.OK));
+    });
   }
 
-  private static CommandError refused(Directive directive, String reason) {
-    return new CommandError(
-        "ERR CONFIG SET failed (possibly related to argument '" + directive.name() + "') - " + reason);
+  private RespReply store(Session session, Map<String, String> more, Consumer<ReplyPromise> then) {
+    if (!more.isEmpty()) return change(session, stored -> stored.with(more), then);
+    then.accept(session.later());
+    return SessionCommand.LATER;
+  }
+
+  private RespReply change(Session session, UnaryOperator<StoredConfig> change, Consumer<ReplyPromise> then) {
+    requireStoring(session);
+    record.change(change, session.loop(), unlessFailed(session, then));
+    return SessionCommand.LATER;
+  }
+
+  private static void requireStoring(Session session) {
+    if (!session.frontEnd().supports(Feature.CLUSTER_CONFIG)) throw Errors.UNKNOWN_TO_SOME;
+  }
+
+  private static Consumer<CommandError> unlessFailed(Session session, Consumer<ReplyPromise> then) {
+    ReplyPromise answer = session.later();
+    return failure -> {
+      if (failure == null) then.accept(answer);
+      else answer.reply(RespReply.error(failure.text()));
+    };
+  }
+
+  /** Any node may lead a key, so all need the setting of the notifications before the client gets OK. */
+  private static void spreadEvents(Session session, Set<String> changed, Runnable then) {
+    if (spreadsEvents(session.frontEnd(), changed)) session.frontEnd().events().spread(session.loop(), then);
+    else then.run();
+  }
+
+  private static boolean spreadsEvents(FrontEnd frontEnd, Set<String> changed) {
+    return frontEnd.events().isShared() && changed.contains(Directives.EVENTS);
+  }
+
+  private Directive named(String subcommand, String name) {
+    Directive directive = directives.get(name);
+    if (directive != null) return directive;
+    throw new CommandError("ERR Unknown option or number of arguments for CONFIG " + subcommand + " - '" + name + "'");
+  }
+
+  private static CommandError refused(String name, String reason) {
+    return new CommandError("ERR CONFIG SET failed (possibly related to argument '" + name + "') - " + reason);
   }
 
   private static RespReply resetStatistics(Session session, Args args) {

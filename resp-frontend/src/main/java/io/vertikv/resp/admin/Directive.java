@@ -1,14 +1,14 @@
 package io.vertikv.resp.admin;
 
 import io.vertikv.resp.session.FrontEnd;
+import java.util.List;
+import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * One directive of CONFIG GET and SET. What it says is true of the running server; one that cannot be changed while it runs
- * accepts the value that it has.
- */
+/** One directive of CONFIG GET and SET. Any thread. */
 final class Directive {
   /** Why a value is not taken, in Redis' words. */
   static final class Refused extends RuntimeException {
@@ -28,17 +28,54 @@ final class Directive {
     Change parse(FrontEnd frontEnd, String text);
   }
 
-  private final String name;
-  private final Function<FrontEnd, String> value;
-  private final Parser parser;
-
-  private Directive(String name, Function<FrontEnd, String> value, Parser parser) {
-    this.name = name;
-    this.value = value;
-    this.parser = parser;
+  /** What CONFIG SET changes. */
+  enum Scope {
+    /** Nothing, so there is nothing to store. */
+    NONE,
+    /** The asked node, until CONFIG REWRITE stores the value. */
+    NODE,
+    /** The stored value. */
+    CLUSTER
   }
 
-  String name() { return name; }
+  private static final Pattern SIZE = Pattern.compile("(\\d{1,18})([kmg]?)(b?)", Pattern.CASE_INSENSITIVE);
+  private static final List<String> UNITS = List.of("", "k", "m", "g");
+
+  private final List<String> names;
+  private final Function<FrontEnd, String> value;
+  private final Function<FrontEnd, String> storable;
+  private final Parser parser;
+  private final Scope scope;
+
+  private Directive(List<String> names, Function<FrontEnd, String> value, Function<FrontEnd, String> storable,
+      Parser parser, Scope scope) {
+    this.names = names;
+    this.value = value;
+    this.storable = storable;
+    this.parser = parser;
+    this.scope = scope;
+  }
+
+  private Directive(String name, Function<FrontEnd, String> value, Parser parser) {
+    this(List.of(name), value, value, parser, Scope.NODE);
+  }
+
+  /** CONFIG SET stores it for all nodes before it replies. Its parser must accept the same values on every node. */
+  Directive alwaysStored() { return new Directive(names, value, storable, parser, Scope.CLUSTER); }
+
+  Directive alias(String other) { return new Directive(List.of(name(), other), value, storable, parser, scope); }
+
+  /** For a value of which only a part can be set on other nodes. */
+  Directive storedAs(Function<FrontEnd, String> part) { return new Directive(names, value, part, parser, scope); }
+
+  /** The name under which it is stored. */
+  String name() { return names.getFirst(); }
+
+  List<String> names() { return names; }
+
+  Scope scope() { return scope; }
+
+  String storable(FrontEnd frontEnd) { return storable.apply(frontEnd); }
 
   String value(FrontEnd frontEnd) { return value.apply(frontEnd); }
 
@@ -47,11 +84,18 @@ final class Directive {
     return parser.parse(frontEnd, text);
   }
 
+  /** Never changes. @param check throws {@link Refused} for a value that the server does not live up to */
+  static Directive constant(String name, Function<FrontEnd, String> value, BiConsumer<FrontEnd, String> check) {
+    return new Directive(List.of(name), value, value, (frontEnd, text) -> {
+      check.accept(frontEnd, text);
+      return unchanged -> {};
+    }, Scope.NONE);
+  }
+
   /** Settled when the process starts. */
   static Directive fixed(String name, Function<FrontEnd, String> value) {
-    return new Directive(name, value, (frontEnd, text) -> {
-      if (text.equalsIgnoreCase(value.apply(frontEnd))) return unchanged -> {};
-      throw new Refused("can't set immutable config");
+    return constant(name, value, (frontEnd, text) -> {
+      if (!text.equalsIgnoreCase(value.apply(frontEnd))) throw new Refused("can't set immutable config");
     });
   }
 
@@ -77,6 +121,30 @@ final class Directive {
     }
   }
 
+  /** As Redis reads memory sizes: k is 1000, kb is 1024. Negative: it is none. */
+  static long bytes(String text) {
+    Matcher parts = SIZE.matcher(text);
+    if (!parts.matches()) return -1;
+    long unit = parts.group(3).isEmpty() ? 1000 : 1024;
+    long bytes = Long.parseLong(parts.group(1));
+    for (int i = UNITS.indexOf(parts.group(2).toLowerCase(Locale.ROOT)); i > 0; i--)
+      bytes = bytes > Long.MAX_VALUE / unit ? Long.MAX_VALUE : bytes * unit;
+    return bytes;
+  }
+
+  static boolean isYes(String text) {
+    if (!text.equalsIgnoreCase("yes") && !text.equalsIgnoreCase("no"))
+      throw new Refused("argument must be 'yes' or 'no'");
+    return text.equalsIgnoreCase("yes");
+  }
+
+  /** The text in lower case. */
+  static String oneOf(List<String> words, String text) {
+    String word = text.toLowerCase(Locale.ROOT);
+    if (words.contains(word)) return word;
+    throw new Refused("argument(s) must be one of the following: " + String.join(", ", words));
+  }
+
   /** Whatever the parser takes. */
   static Directive parsed(String name, Function<FrontEnd, String> value, Parser parser) {
     return new Directive(name, value, parser);
@@ -95,9 +163,8 @@ final class Directive {
   /** @param forms how the value may be written, in any letter case */
   static Directive only(String name, String value, String forms, String reason) {
     Pattern form = Pattern.compile(forms, Pattern.CASE_INSENSITIVE);
-    return new Directive(name, frontEnd -> value, (frontEnd, text) -> {
+    return constant(name, frontEnd -> value, (frontEnd, text) -> {
       if (!form.matcher(text).matches()) throw new Refused(reason);
-      return unchanged -> {};
     });
   }
 }

@@ -4,10 +4,7 @@ import io.vertikv.resp.admin.Directive.Refused;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.node.RespConfig.Subscribers;
 import io.vertikv.resp.session.FrontEnd;
-import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * client-output-buffer-limit: for each class of clients the hard limit, the soft one, and its seconds. Only that of subscribers can
@@ -15,20 +12,21 @@ import java.util.regex.Pattern;
  */
 final class OutputLimit {
   private static final int WORDS = 4;
-  private static final Pattern SIZE = Pattern.compile("(\\d{1,18})([kmg]?)(b?)", Pattern.CASE_INSENSITIVE);
-  private static final List<String> UNITS = List.of("", "k", "m", "g");
 
   private OutputLimit() {}
 
   static Directive directive() {
     return Directive.parsed("client-output-buffer-limit", frontEnd -> value(frontEnd.config().limits()),
-        OutputLimit::parse);
+        OutputLimit::parse).storedAs(frontEnd -> pubsub(frontEnd.config().limits()));
   }
 
   private static String value(RespConfig.Limits limits) {
+    return normal(limits) + " slave 0 0 0 " + pubsub(limits);
+  }
+
+  private static String pubsub(RespConfig.Limits limits) {
     Subscribers pubsub = limits.subscribers();
-    return normal(limits) + " slave 0 0 0 pubsub " + pubsub.hardBytes() + " " + pubsub.softBytes() + " "
-        + pubsub.softSeconds();
+    return "pubsub " + pubsub.hardBytes() + " " + pubsub.softBytes() + " " + pubsub.softSeconds();
   }
 
   private static String normal(RespConfig.Limits limits) { return "normal " + limits.outputBytesMax() + " 0 0"; }
@@ -55,23 +53,12 @@ final class OutputLimit {
   }
 
   private static Subscribers limit(FrontEnd frontEnd, String[] words, int at) {
-    long hard = bytes(words[at]);
-    long soft = bytes(words[at + 1]);
+    long hard = Directive.bytes(words[at]);
+    long soft = Directive.bytes(words[at + 1]);
     if (hard < 0 || soft < 0 || !words[at + 2].matches("\\d{1,9}"))
       throw new Refused("Error in hard, soft or soft_seconds setting in buffer limit configuration.");
     return new Subscribers(hard, soft, Long.parseLong(words[at + 2]),
         frontEnd.config().limits().subscribers().totalBytes());
-  }
-
-  /** As Redis reads memory sizes: k is 1000, kb is 1024. Negative: it is none. */
-  private static long bytes(String text) {
-    Matcher parts = SIZE.matcher(text);
-    if (!parts.matches()) return -1;
-    long unit = parts.group(3).isEmpty() ? 1000 : 1024;
-    long bytes = Long.parseLong(parts.group(1));
-    for (int i = UNITS.indexOf(parts.group(2).toLowerCase(Locale.ROOT)); i > 0; i--)
-      bytes = bytes > Long.MAX_VALUE / unit ? Long.MAX_VALUE : bytes * unit;
-    return bytes;
   }
 
   private static void requireSame(Subscribers limit, long hardBytes) {

@@ -54,10 +54,14 @@ public final class ServerCommands {
       admin("RESETSTAT", 2).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).doc(SERVER, "2.0.0", "O(1)",
           "Resets the statistics of INFO."),
       admin("REWRITE", 2).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).doc(SERVER, "2.8.0", "O(1)",
-          "Always an error: the configuration file belongs to the operator."),
+          "Stores what CONFIG SET has changed at this node, for all nodes."),
       admin("SET", -4).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).syntax("(parameter value)...").doc(SERVER, "2.0.0",
           OPTIONS,
-          "Changes the configuration of the running server."));
+          "Changes the configuration of the running server."),
+      admin("STORED", 2).doc(SERVER, "VertiKV", "O(N) with N stored parameters",
+          "Returns the parameters that are stored for all nodes."),
+      admin("UNSET", -3).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).syntax("parameter...").doc(SERVER, "VertiKV", OPTIONS,
+          "Drops stored parameters, and undoes CONFIG SET at this node."));
 
   private static final List<CommandSpec> LATENCY = List.of(
       admin("DOCTOR", 2).tips(Tip.NONDETERMINISTIC, Tip.ALL_NODES, Tip.SPECIAL).doc(SERVER, "2.8.13", "O(1)",

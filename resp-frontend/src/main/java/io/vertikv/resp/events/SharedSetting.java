@@ -60,7 +60,7 @@ public final class SharedSetting implements RequestDispatcher.RequestHandler {
   private final Loop home;
   private final Transport transport;
   private final long self;
-  private Setting latest = Setting.NONE;
+  private volatile Setting latest = Setting.NONE;
   /** What holds at each of the others, as far as it has answered. */
   private final Map<Long, Setting> others = new HashMap<>();
 
@@ -72,6 +72,9 @@ public final class SharedSetting implements RequestDispatcher.RequestHandler {
     this.self = self;
     events.share(this);
   }
+
+  /** Any thread. */
+  boolean isSet() { return latest.number > 0; }
 
   /** Somebody has set it here. @param then runs on his loop when all have heard of it who answer within a second */
   void set(int kinds, Loop caller, Runnable then) {

@@ -8,8 +8,7 @@ public interface Subscriber {
   /** The same for one that the subscriber is publishing himself: he gets his reply first. */
   void hearOwn(Message message);
 
-  /** Whether it is connected to this port of the node. */
-  default boolean usesPort(int port) { return false; }
+  default boolean usesTls() { return false; }
 
   /** False for a cluster client: it subscribes to keyspace notifications at every node, and would hear each once per node. */
   default boolean hearsRemoteNotifications() {

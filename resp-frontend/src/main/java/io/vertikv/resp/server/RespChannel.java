@@ -159,8 +159,7 @@ final class RespChannel extends ChannelInboundHandlerAdapter implements Connecti
 
   private void endOutput() {
     // TLS has a farewell of its own, which closing sends.
-    boolean plain = context.pipeline().get(SslHandler.class) == null;
-    if (plain && !inputEnded && context.channel() instanceof DuplexChannel channel && channel.isActive()) {
+    if (!usesTls() && !inputEnded && context.channel() instanceof DuplexChannel channel && channel.isActive()) {
       channel.shutdownOutput();
       channel.config().setAutoRead(true);
       channel.eventLoop().schedule(() -> { context.close(); }, LINGER_MILLIS, TimeUnit.MILLISECONDS);
@@ -179,6 +178,9 @@ final class RespChannel extends ChannelInboundHandlerAdapter implements Connecti
 
   @Override
   public boolean isClusterClient() { return clusterClient; }
+
+  @Override
+  public boolean usesTls() { return context.pipeline().get(SslHandler.class) != null; }
 
   @Override
   public String peerAddress() {

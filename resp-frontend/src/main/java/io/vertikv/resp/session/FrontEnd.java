@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -66,6 +67,7 @@ public final class FrontEnd {
   /** As in Redis. */
   private volatile long busyReplyMillis = 5_000;
   private volatile TraceSink traces = TraceSink.NONE;
+  private volatile BooleanSupplier storedConfigRead = () -> true;
 
   /** @param sessionCommands the code of all commands of the table that a session answers, see {@link SessionCommand} */
   public FrontEnd(RespConfig config, CommandTable table, Map<String, SessionCommand> sessionCommands,
@@ -112,6 +114,12 @@ public final class FrontEnd {
     String after = config.updateAndGet(change).password();
     if (!after.equals(before)) access.password(after);
   }
+
+  /** False from the node's start until it has read and applied the directives that are stored for the cluster. */
+  public boolean hasStoredConfig() { return storedConfigRead.getAsBoolean(); }
+
+  /** Before the node starts. */
+  public void awaitStoredConfig(BooleanSupplier read) { storedConfigRead = read; }
 
   public boolean supports(Feature feature) { return ports.supported().test(feature); }
 

@@ -131,7 +131,7 @@ public final class ReplyWriter implements Subscriber {
   public boolean hearsRemoteNotifications() { return !session.isClusterClient(); }
 
   @Override
-  public boolean usesPort(int port) { return session.localAddress().endsWith(":" + port); }
+  public boolean usesTls() { return session.usesTls(); }
 
   private void hearOwn() {
     List<Message> published = own;

@@ -529,6 +529,8 @@ public final class Session implements ReplicaConnection.Link {
     return gone ? -1 : connection.unsentBytes();
   }
 
+  public boolean usesTls() { return connection.usesTls(); }
+
   /** Its client is on this machine. */
   public boolean isLocal() { return connection.isLocal(); }
 

@@ -285,6 +285,11 @@ public final class RedisKeys {
     return header(OWN_DATABASE, "users".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
   }
 
+  /** The stored directives of CONFIG are in this record. */
+  public static byte[] config() {
+    return header(OWN_DATABASE, "config".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
+  }
+
   /** How far the REPLAYs of a name have come. */
   public static byte[] checkpoint(byte[] name) {
     return header(OWN_DATABASE,

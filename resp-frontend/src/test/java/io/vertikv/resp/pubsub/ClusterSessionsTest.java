@@ -25,6 +25,7 @@ import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.TestPorts;
 import io.vertikv.resp.session.client.Connection;
 import io.vertikv.resp.session.dispatch.FrontEnds;
+import io.vertikv.resp.type.EventKind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,7 @@ class ClusterSessionsTest {
     commands.addAll(TransactionCommands.TABLE);
     commands.addAll(DataCommands.TABLE);
     commands.addAll(ServerCommands.table(databases));
-    commands.removeIf(command -> command.name().matches("ACL|MIGRATE"));
+    commands.removeIf(command -> command.name().matches("ACL|CONFIG|MIGRATE"));
     ClusterClients clients = new ClusterClients(() -> new ClusterMap(1, self, IntStream.rangeClosed(1, 3)
         .mapToObj(id -> new ClusterMap.Node(id, "id", "host", 1, 0, 2, true, 0, clusterClientOffset, id == 2 ? 10 : 20))
         .toList(), List.of()));
@@ -241,7 +242,8 @@ class ClusterSessionsTest {
     List<Client> masters = List.of(clustered(1), clustered(2), clustered(3));
     Client plain = plain(2);
     for (Client each : List.of(masters.get(0), masters.get(1), masters.get(2), plain)) each.ask("PSUBSCRIBE *");
-    plain(3).ask("CONFIG SET notify-keyspace-events KE$", "SET k v");
+    nodes.get(2).events().tellOf(EventKind.parse("KE$"));
+    plain(3).ask("SET k v");
     String both = "pmessage * __keyspace@0__:k set pmessage * __keyevent@0__:set k";
     assertEquals(List.of("", "", both), masters.stream().map(Client::heard).toList());
     assertEquals(both, plain.heard());

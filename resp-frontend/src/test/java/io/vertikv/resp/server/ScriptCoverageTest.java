@@ -38,10 +38,10 @@ class ScriptCoverageTest {
   private static final Set<String> ANY_TYPE = Set.of("LCS", "SETNX", "SETEX", "PSETEX", "MGET", "MSET", "MSETNX",
       "MSETEX", "DELEX", "XGROUP|HELP", "XINFO|HELP");
   /**
-   * The server ends; nothing can be rewritten; nothing was slow: see {@code AdminCommandsTest}. No script runs. There is no file of users: see {@code UsersTest}. Every server has an id of its
+   * The server ends; nothing was slow: see {@code AdminCommandsTest}. No script runs. There is no file of users: see {@code UsersTest}. Every server has an id of its
    * own: see {@code ClusterHandlersTest}. Copies need a whole node: see proof's {@code ReplicationTest} and {@code CopyToolsTest}.
    */
-  private static final Set<String> NEVER_ANSWERED = Set.of("SHUTDOWN", "CONFIG|REWRITE", "LATENCY|GRAPH",
+  private static final Set<String> NEVER_ANSWERED = Set.of("SHUTDOWN", "LATENCY|GRAPH",
       "CLUSTER|REPLICAS", "CLUSTER|SLAVES", "CLUSTER|COUNT-FAILURE-REPORTS", "SCRIPT|KILL", "FUNCTION|KILL", "ACL|LOAD",
       "ACL|SAVE", "SAVE", "BGSAVE", "PSYNC", "SYNC", "REPLICAOF", "SLAVEOF", "RETENTION|CREATE", "RETENTION|RENEW",
       "RETENTION|DROP", "CHANGES",

@@ -3,6 +3,7 @@ package io.vertikv.resp.server;
 import io.vertikv.resp.acl.SharedUsers;
 import io.vertikv.resp.admin.AclCommands;
 import io.vertikv.resp.admin.AdminCommands;
+import io.vertikv.resp.admin.ConfigCommands;
 import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.command.Args;
@@ -73,6 +74,8 @@ public final class TestServer implements AutoCloseable {
     scripts = new Scripts(() -> true, () -> true, System::nanoTime);
     session.putAll(scripts.sessionCommands());
     vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(loops));
+    ConfigCommands directives = new ConfigCommands(facts);
+    session.putAll(directives.handlers());
     session.putAll(AclCommands.all(null, new Random(seed)));
     session.put("MIGRATE", Migration.through(new NetDialer(vertx)));
     frontEnd = FrontEnds.create(config, table(databases, List.of(HALFWAY), scripts), session, databases,
@@ -86,8 +89,9 @@ public final class TestServer implements AutoCloseable {
     }, new DeploymentOptions().setInstances(loops)).toCompletionStage().toCompletableFuture());
     Loop home = servers.getFirst().frontLoop().loop();
     frontEnd.events().leaveFrom(home);
-    new SharedUsers(frontEnd.access(), home, region.on(home), null, (table, written) -> written.run(),
+    SharedUsers.open(frontEnd.access(), home, region.on(home), null, (table, written) -> written.run(),
         SharedUsers.none());
+    directives.open(frontEnd, home, region.on(home), null);
   }
 
   public static TestServer start(RespConfig config, long seed, int loops) {

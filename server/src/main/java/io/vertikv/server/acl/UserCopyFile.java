@@ -1,6 +1,7 @@
 package io.vertikv.server.acl;
 
 import io.vertikv.resp.acl.SharedUsers;
+import io.vertikv.resp.shared.SharedRecord;
 import io.vertikv.server.node.AtomicFiles;
 import io.vertikv.server.node.DataFolder;
 import io.vertikv.server.node.StartRefused;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * table | CRC32C u32      empty: the node has yet to learn them
  * </pre>
  */
-public final class UserCopyFile implements SharedUsers.Copy {
+public final class UserCopyFile implements SharedRecord.Copy {
   static final String NAME = "USERS";
   private static final Logger LOG = LoggerFactory.getLogger(UserCopyFile.class);
   private static final long BYTES_MAX = 2 << 20;

@@ -1,8 +1,9 @@
 package io.vertikv.server.acl;
 
 import io.vertikv.resp.acl.Access;
-import io.vertikv.resp.acl.SharedUsers;
+import io.vertikv.resp.acl.UserTable;
 import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.shared.SharedRecord;
 import io.vertikv.server.feature.UsersFeature;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.Readiness;
@@ -28,7 +29,7 @@ public final class UsersService implements Service {
   private AuditFile audit;
   private StoreService store;
   private UsersFeature feature;
-  private SharedUsers users;
+  private SharedRecord<UserTable> users;
 
   /** Before the store is opened. Blocks. */
   public UsersService(NodeContext context, boolean isAlone) {

@@ -15,8 +15,9 @@ public final class NodeFeatures {
   private NodeFeatures() {}
 
   /** @param administration the commands that need facts of the process or sockets, such as INFO and MIGRATE */
-  public static List<NodeFeature> all(NodeFeature administration, UsersFeature users, Scripts scripts) {
-    return List.of(new Data(), administration, users, new PubSubFeature(), new KeyspaceEventsFeature(),
+  public static List<NodeFeature> all(NodeFeature administration, UsersFeature users, ConfigFeature config,
+      Scripts scripts) {
+    return List.of(new Data(), administration, users, config, new PubSubFeature(), new KeyspaceEventsFeature(),
         new ScriptsFeature(scripts), new TrackingFeature());
   }
 

@@ -3,9 +3,11 @@ package io.vertikv.server.feature;
 import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.acl.AclFile;
 import io.vertikv.resp.acl.SharedUsers;
+import io.vertikv.resp.acl.UserTable;
 import io.vertikv.resp.admin.AclCommands;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.shared.SharedRecord;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.version.Feature;
@@ -17,18 +19,18 @@ import java.util.random.RandomGenerator;
 public final class UsersFeature implements NodeFeature {
 
   private final Map<String, SessionCommand> commands;
-  private final SharedUsers.Copy copy;
+  private final SharedRecord.Copy copy;
   private final byte[] stored;
   private final Consumer<Access> configure;
   private FeatureHost host;
-  private SharedUsers users;
+  private SharedRecord<UserTable> users;
 
   /**
    * @param file null if no ACL file is configured
    * @param stored the content of this node's copy; null if there is none
    * @param configure applies this node's own settings, before the stored users take effect
    */
-  public UsersFeature(AclFile file, RandomGenerator random, SharedUsers.Copy copy, byte[] stored,
+  public UsersFeature(AclFile file, RandomGenerator random, SharedRecord.Copy copy, byte[] stored,
       Consumer<Access> configure) {
     this.commands = AclCommands.all(file, random);
     this.copy = copy;
@@ -37,7 +39,7 @@ public final class UsersFeature implements NodeFeature {
   }
 
   /** Available once the feature is attached. */
-  public SharedUsers users() { return users; }
+  public SharedRecord<UserTable> users() { return users; }
 
   @Override
   public Map<String, SessionCommand> sessionCommands() { return commands; }
@@ -46,7 +48,7 @@ public final class UsersFeature implements NodeFeature {
   public void attach(FrontEnd frontEnd, FeatureHost node) {
     host = node;
     configure.accept(frontEnd.access());
-    users = new SharedUsers(frontEnd.access(), host.loop(), host.regions(), host.isAlone() ? null : host.transport(),
+    users = SharedUsers.open(frontEnd.access(), host.loop(), host.regions(), host.isAlone() ? null : host.transport(),
         copy, stored);
   }
 

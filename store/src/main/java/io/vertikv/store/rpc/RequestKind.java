@@ -24,7 +24,9 @@ public enum RequestKind {
   /** The history that the snapshots of a node need. */
   HISTORY(18),
   /** Whether a region is merged into its left neighbour, or shall be. */
-  MERGE(25);
+  MERGE(25),
+  /** The stored directives of CONFIG. */
+  CONFIG(26);
 
   private final int code;
 

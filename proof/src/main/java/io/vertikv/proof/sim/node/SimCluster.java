@@ -133,6 +133,9 @@ public final class SimCluster implements MutatedReplica.Finder {
 
   public SimTrace trace() { return trace; }
 
+  /** A client stores directives of CONFIG. Runs with a mutation go without, so that their pinned seeds stay the same. */
+  public boolean storesConfig() { return profile.users() && mutation == Mutation.NONE; }
+
   public FaultProfile profile() { return profile; }
 
   public Mutation mutation() { return mutation; }

@@ -3,6 +3,7 @@ package io.vertikv.proof.sim.node;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.ledger.ServiceOrder;
 import io.vertikv.resp.acl.SharedUsers;
+import io.vertikv.resp.admin.ConfigCommands;
 import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.admin.copy.CopyCommands;
 import io.vertikv.resp.command.CommandSpec;
@@ -13,7 +14,10 @@ import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.handler.ReplicaWait;
+import io.vertikv.resp.shared.SharedRecord;
+import io.vertikv.resp.shared.StoredConfig;
 import io.vertikv.server.core.NodeCore;
+import io.vertikv.server.feature.ConfigFeature;
 import io.vertikv.server.feature.NodeFeature;
 import io.vertikv.server.feature.NodeFeatures;
 import io.vertikv.server.feature.UsersFeature;
@@ -52,11 +56,16 @@ public final class SimFront {
 
   void open(NodeCore core, ServiceOrder.Place waits) {
     UsersFeature users = new UsersFeature(null, node.frontRandom(), this::writeUsers, node.users(), access -> {});
-    FrontEnd frontEnd = core.openFrontEnd(NodeFeatures.all(new Administration(), users, scripts));
+    ConfigFeature config = new ConfigFeature(new ConfigCommands());
+    FrontEnd frontEnd = core.openFrontEnd(NodeFeatures.all(new Administration(), users, config, scripts));
     frontEnd.traceTo(cluster.traces().of(store.id(), cluster.programs()));
     frontLoop = new FrontLoop(frontEnd, loop, waits.door(core.routing().router(loop)));
     if (cluster.profile().tells()) cluster.toldKeys().listen(frontEnd, loop);
     if (cluster.profile().users()) store.loop().execute(() -> users.users().start(() -> {}));
+    if (cluster.storesConfig()) {
+      SharedRecord<StoredConfig> record = config.open();
+      store.loop().execute(() -> record.start(() -> {}));
+    }
     loop.execute(frontLoop::start);
   }
 
@@ -105,7 +114,7 @@ public final class SimFront {
     @Override
     public List<CommandSpec> commands(Databases databases) {
       return ServerCommands.table(databases).stream()
-          .filter(command -> command.name().matches("SWAPDB|ACL|RETENTION|CHANGES|SNAPSHOT|WAITAOF")).toList();
+          .filter(command -> command.name().matches("SWAPDB|ACL|CONFIG|RETENTION|CHANGES|SNAPSHOT|WAITAOF")).toList();
     }
 
     @Override

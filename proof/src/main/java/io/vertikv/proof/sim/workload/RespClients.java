@@ -6,6 +6,7 @@ import io.vertikv.proof.chaos.load.Workload;
 import io.vertikv.proof.chaos.load.WorkloadKind;
 import io.vertikv.proof.check.HistoryRecorder;
 import io.vertikv.proof.check.Verdict;
+import io.vertikv.proof.check.online.ConfigWorkload;
 import io.vertikv.proof.check.online.CopyWorkload;
 import io.vertikv.proof.check.online.SnapshotWorkload;
 import io.vertikv.proof.check.online.StreamWorkload;
@@ -100,6 +101,7 @@ public final class RespClients implements SimTraffic {
     boolean survive = profile.snapshotsSurvive() && !cluster.programs().present();
     if (profile.snapshots()) online.add(new OnlineClients(cluster, random, new SnapshotWorkload(violation, survive)));
     if (profile.users()) online.add(new OnlineClients(cluster, random, new UserWorkload(violation)));
+    if (cluster.storesConfig()) online.add(new OnlineClients(cluster, random, new ConfigWorkload(violation)));
     if (profile.ranges())
       online.add(new OnlineClients(cluster, random,
           new RangeWorkload(violation, what -> cluster.trace().note(0, what.label(), 0, 0),

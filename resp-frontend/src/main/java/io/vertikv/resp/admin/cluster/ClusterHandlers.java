@@ -7,7 +7,6 @@ import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.type.KeyHash;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +54,7 @@ public final class ClusterHandlers {
   private SessionCommand forReader(Description description) {
     return SessionCommand.of((session, args) -> {
       ClusterMap shown = map.get();
-      return description.of(shown, overTls(session, shown), ClientView.of(session), args);
+      return description.of(shown, session.usesTls(), ClientView.of(session), args);
     }, (frontEnd, tx, args) -> description.of(map.get(), false, ClientView.ANYBODY, args));
   }
 
@@ -65,13 +64,6 @@ public final class ClusterHandlers {
 
   private static RespReply slots(ClusterMap shown, boolean overTls, ClientView view, Args args) {
     return ShardReplies.slots(shown, overTls, view);
-  }
-
-  /** In replies with one port for each node, who has come over TLS is told the other one. */
-  public static boolean overTls(Session session, ClusterMap map) {
-    Node own = map.own();
-    int port = session.isClusterClient() ? own.forClusterClients(own.tlsPort()) : own.tlsPort();
-    return session.localAddress().endsWith(":" + port);
   }
 
   private static Node node(ClusterMap map, Args args) {

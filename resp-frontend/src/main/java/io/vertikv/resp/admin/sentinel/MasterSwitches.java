@@ -42,10 +42,9 @@ public final class MasterSwitches {
   private void publish(Node old, ClusterMap now) {
     for (String name : names) {
       for (boolean overTls : List.of(false, true)) {
-
         byte[] text = String.join(" ", name, address(old, overTls), address(now.senior(), overTls))
             .getBytes(StandardCharsets.UTF_8);
-        channels.publishHere(CHANNEL, text, subscriber -> subscriber.usesPort(now.own().tlsPort()) == overTls);
+        channels.publishHere(CHANNEL, text, subscriber -> subscriber.usesTls() == overTls);
       }
     }
   }

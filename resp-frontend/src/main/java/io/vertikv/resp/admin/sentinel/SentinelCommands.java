@@ -2,7 +2,6 @@ package io.vertikv.resp.admin.sentinel;
 
 import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
 
-import io.vertikv.resp.admin.cluster.ClusterHandlers;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
@@ -76,7 +75,6 @@ public final class SentinelCommands {
   }
 
   private SentinelView view(Session session) {
-    ClusterMap now = map.get();
-    return new SentinelView(now, ClusterHandlers.overTls(session, now));
+    return new SentinelView(map.get(), session.usesTls());
   }
 }

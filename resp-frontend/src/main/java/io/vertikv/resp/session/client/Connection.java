@@ -46,6 +46,8 @@ public interface Connection {
   /** True: it came to the port that the slot map names. */
   default boolean isClusterClient() { return false; }
 
+  default boolean usesTls() { return false; }
+
   /** False: the client may be on another machine. */
   default boolean isLocal() { return true; }
 

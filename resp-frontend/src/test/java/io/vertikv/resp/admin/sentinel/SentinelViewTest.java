@@ -78,7 +78,7 @@ class SentinelViewTest {
     public void hearOwn(Message message) { hear(message); }
 
     @Override
-    public boolean usesPort(int asked) { return asked == port; }
+    public boolean usesTls() { return port == 6380; }
   }
 
   @ParameterizedTest
