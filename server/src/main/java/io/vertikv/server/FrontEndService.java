@@ -1,7 +1,9 @@
 package io.vertikv.server;
 
+import io.vertikv.resp.cluster.SentinelPorts;
 import io.vertikv.resp.database.SwapMigration;
 import io.vertikv.resp.node.RegionFacts;
+import io.vertikv.resp.server.ClientListener;
 import io.vertikv.resp.server.RespServer;
 import io.vertikv.resp.server.SecurePort;
 import io.vertikv.resp.session.FrontEnd;
@@ -10,12 +12,14 @@ import io.vertikv.server.cluster.ClientAddress;
 import io.vertikv.server.cluster.ClusterClientPorts;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.config.TlsConfig;
+import io.vertikv.server.config.UnixSocketConfig;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.server.node.Certificates;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.OpenPort;
 import io.vertikv.server.node.Ports;
 import io.vertikv.server.node.Service;
+import io.vertikv.server.node.UnixSocketFile;
 import io.vertikv.server.store.StoreDisk;
 import io.vertikv.server.store.StoreService;
 import io.vertx.core.DeploymentOptions;
@@ -27,8 +31,9 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 
-/** The Redis port: one verticle per event loop. */
+/** The Redis ports and the Unix socket: one verticle per event loop. */
 final class FrontEndService implements Service {
   private final NodeContext context;
   private final FrontEnd frontEnd;
@@ -41,6 +46,8 @@ final class FrontEndService implements Service {
   private volatile List<FrontLoop> loops = List.of();
   private String deployment;
   private int clusterClientOffset;
+  /** Null: there is none. */
+  private UnixSocketFile socket;
 
   FrontEndService(NodeContext context, FrontEnd frontEnd, StoreService store, StoreMembership member) {
     this.member = member;
@@ -72,7 +79,14 @@ final class FrontEndService implements Service {
 
   @Override
   public Future<?> start() {
-    return settleOldSwaps().compose(tried -> chooseClusterClientPorts()).compose(chosen -> open());
+    return settleOldSwaps().compose(tried -> chooseClusterClientPorts()).compose(chosen -> openWithSocket());
+  }
+
+  private Future<?> openWithSocket() {
+    UnixSocketConfig config = context.config().unixSocket();
+    if (config.path().isEmpty()) return open();
+    return context.vertx().executeBlocking(() -> socket = UnixSocketFile.prepare(config)).compose(_ -> open())
+        .compose(_ -> context.vertx().executeBlocking(Executors.callable(socket::publish)));
   }
 
   private Future<?> chooseClusterClientPorts() {
@@ -106,8 +120,16 @@ final class FrontEndService implements Service {
   }
 
   private RespServer server() {
-    RespServer server = new RespServer(frontEnd, store.core().routing()::router, regions, secure(),
-        clusterClientOffset);
+    TlsConfig tls = context.config().tls();
+    Optional<SecurePort> secure = secure(context, tls.port(), tls.plainPort());
+    SentinelPorts sentinel = context.config().sentinel().ports();
+    List<ClientListener> others = new ArrayList<>();
+    if (socket != null) others.add(socket.listener());
+    if (sentinel.replicaPort() != 0)
+      others.add(ClientListener.onPort(frontEnd.config().host(), sentinel.replicaPort(),
+          ClientListener.Audience.REPLICA_CLIENTS, sentinel.tls() ? secure : Optional.empty()));
+    RespServer server = new RespServer(frontEnd, store.core().routing()::router, regions, secure, clusterClientOffset,
+        others);
     servers.add(server);
     return server;
   }
@@ -115,13 +137,13 @@ final class FrontEndService implements Service {
   /** Empty until it has started. Any thread. */
   List<FrontLoop> loops() { return loops; }
 
-  private Optional<SecurePort> secure() {
-    TlsConfig tls = context.config().tls();
-    if (tls.port() == 0) return Optional.empty();
+  /** Empty for port 0. */
+  static Optional<SecurePort> secure(NodeContext context, int port, boolean plainToo) {
+    if (port == 0) return Optional.empty();
     Certificates certificates = context.certificates().orElseThrow();
     NetServerOptions options = new NetServerOptions();
     certificates.applyTo(options);
-    return Optional.of(new SecurePort(tls.port(), tls.plainPort(), options, certificates::renewed));
+    return Optional.of(new SecurePort(port, plainToo, options, certificates::renewed));
   }
 
   @Override
@@ -130,6 +152,14 @@ final class FrontEndService implements Service {
     store.closeToClients();
     store.loop().execute(store.core()::stopHousekeeping);
     store.loop().execute(oldSwaps::stop);
+    if (socket == null) return close();
+    return context.vertx().executeBlocking(() -> {
+      socket.remove();
+      return null;
+    }).eventually(this::close);
+  }
+
+  private Future<Void> close() {
     return deployment == null ? Future.succeededFuture() : context.vertx().undeploy(deployment);
   }
 

@@ -104,6 +104,8 @@ public final class NodeAssembly implements NodeServices {
     FrontEndService clients = new FrontEndService(context, frontEnd, store, member);
     served.set(clients);
     services.add(clients);
+    if (context.config().sentinel().ports().port() != 0)
+      services.add(new SentinelService(context, store.facts(), frontEnd));
     serveConsole(context, admin, frontEnd.access(), clients);
     context.meters().getPrometheusRegistry().register(new FollowMetrics(replication::masters));
     admin.open(new FollowPage(replication, () -> store.supports(Feature.RETENTION)));

@@ -24,6 +24,7 @@ record LibraryProgram(String name, String source, List<String> interpreter, List
   static final List<LibraryProgram> OF_SENTINEL = List.of(node("ioredis", "sentinel.mjs"),
       new LibraryProgram("redis-py", "sentinel.py", List.of("python3"), List.of(), List.of()),
       java("jedis", "SentinelWriter.java.txt"), java("lettuce", "SentinelWriter.java.txt"),
+      node("ioredis-replica", "sentinel.mjs"), java("lettuce-replica", "SentinelWriter.java.txt"),
       new LibraryProgram("sidekiq", "sentinel.rb", List.of("ruby"), List.of(), List.of()));
   static final List<LibraryProgram> ALL = Stream.concat(OF_REDIS.stream(), OF_SQL.stream()).toList();
 

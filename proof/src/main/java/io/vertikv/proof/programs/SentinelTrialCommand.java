@@ -23,11 +23,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code vertikv trial sentinel}. */
 @Command(name = "sentinel",
     header = "Run ioredis, redis-py, Jedis, Lettuce and Sidekiq in their Sentinel modes while nodes fail.",
-    description = "Kills the master twice, and then restarts each node. Needs node, npm, mvn, ruby, sidekiq, and a python3 with "
+    description = "Kills the master twice, pauses it, and then restarts each node. Needs node, npm, mvn, ruby, sidekiq, and a python3 with "
         + "the module redis on the PATH. Fails if a program does not go on, or an acknowledged write is lost.")
 public final class SentinelTrialCommand extends TrialCommand {
   private static final int NODES = 3;
@@ -35,6 +36,12 @@ public final class SentinelTrialCommand extends TrialCommand {
   private static final int WRITES = 20;
   private static final int LOOK_MILLIS = 100;
   private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(90);
+
+  /** With their defaults, these leave a master only when its connection ends. */
+  private static final Set<String> WAIT_FOR_PAUSED = Set.of("sentinel:ioredis", "sentinel:lettuce");
+
+  @Option(names = "--redis-ports", description = "Give the programs the Redis ports instead of the Sentinel ports.")
+  private boolean redisPorts;
 
   /** By the program's list. */
   private final Map<String, Future<String>> running = new LinkedHashMap<>();
@@ -46,8 +53,12 @@ public final class SentinelTrialCommand extends TrialCommand {
       for (LibraryProgram program : LibraryProgram.OF_SENTINEL) trial.install(program);
       try (ChaosCluster cluster = ChaosCluster.of(NODES, Main.class, folder, List.of("--sync", "always"));
           ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        List<Integer> ports = redisPorts
+            ? cluster.nodes().stream().map(ChaosNode::redisPort).toList()
+            : cluster.givePorts("--sentinel-port");
+        cluster.givePorts("--sentinel-replica-port");
         cluster.start();
-        List<String> addresses = cluster.nodes().stream().map(node -> "127.0.0.1:" + node.redisPort()).toList();
+        List<String> addresses = ports.stream().map(port -> "127.0.0.1:" + port).toList();
         for (LibraryProgram program : LibraryProgram.OF_SENTINEL) {
           String list = "sentinel:" + program.name();
           running.put(list, threads.submit(() -> program.name() + " " + trial.run(program, list, addresses)));
@@ -61,6 +72,7 @@ public final class SentinelTrialCommand extends TrialCommand {
     try {
       awaitWrites(cluster.node(0));
       for (int i = 0; i < KILLS; i++) restart(cluster, master(cluster), true, out);
+      pause(cluster, master(cluster), out);
       for (ChaosNode node : cluster.nodes()) restart(cluster, node, false, out);
       ask(cluster.node(0), "SET", "sentinel:stop", "1");
       for (Future<String> program : running.values()) out.println("ok  " + program.get());
@@ -97,9 +109,27 @@ public final class SentinelTrialCommand extends TrialCommand {
     awaitWrites(node);
   }
 
+  private void pause(ChaosCluster cluster, ChaosNode master, PrintWriter out)
+      throws IOException, InterruptedException, ExecutionException {
+    master.pause();
+    long pausedNanos = System.nanoTime();
+    awaitWrites(cluster.node((master.index() + 1) % NODES), WAIT_FOR_PAUSED);
+    out.printf(Locale.ROOT, "SIGSTOP for the master, %s: all programs with timeouts had written %d more after %.1f s%n",
+        master.name(), WRITES, (System.nanoTime() - pausedNanos) / 1e9);
+    out.flush();
+    master.resume();
+    awaitWrites(master);
+  }
+
   private void awaitWrites(ChaosNode node) throws IOException, InterruptedException, ExecutionException {
+    awaitWrites(node, Set.of());
+  }
+
+  private void awaitWrites(ChaosNode node, Set<String> except)
+      throws IOException, InterruptedException, ExecutionException {
     Map<String, Long> goals = new HashMap<>();
     Set<String> waiting = new TreeSet<>(running.keySet());
+    waiting.removeAll(except);
     for (long beganNanos = System.nanoTime(); !waiting.isEmpty(); Thread.sleep(LOOK_MILLIS)) {
       if (System.nanoTime() - beganNanos > WAIT_NANOS_MAX)
         throw new TrialFailed("nothing more is written to " + waiting);

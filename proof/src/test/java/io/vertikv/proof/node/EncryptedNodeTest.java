@@ -90,6 +90,17 @@ class EncryptedNodeTest {
     }
   }
 
+  @Test
+  void thePortsForSentinelClientsUseTlsIfTheRedisPortMust() throws Exception {
+    List<Integer> ports = freePorts(3);
+    start("node", Map.of("tls.port", text(ports.get(0)), "tls.plain-port", "false", "sentinel.port", text(ports.get(1)),
+        "sentinel.replica-port", text(ports.get(2))));
+    for (int port : ports) {
+      assertTrue(serves(ours.context(ours), port));
+      assertTrue(!serves(new TestAuthority("ours").context(ours), port));
+    }
+  }
+
   /** Up to TLS 1.2 who ends his side ends both, so nobody hears the replies; the commands are run. */
   @ParameterizedTest
   @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})

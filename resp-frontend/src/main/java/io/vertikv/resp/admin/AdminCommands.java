@@ -22,8 +22,10 @@ public final class AdminCommands {
     all.putAll(LatencyCommands.all());
     all.putAll(MemoryCommands.all(facts));
     all.putAll(ClusterHandlers.all(facts::cluster));
-    all.putAll(new SentinelCommands(facts::cluster, facts.sentinelMasters()).handlers());
+    SentinelCommands sentinel = new SentinelCommands(facts::cluster, facts.sentinelMasters(), false);
+    all.putAll(sentinel.handlers());
     all.putAll(ReplicationCommands.code());
+    all.put("ROLE", sentinel.role(all.get("ROLE")));
     all.putAll(CopyCommands.code());
     all.put("DEBUG", DebugCommand::run);
     all.put("MODULE|LIST", (session, args) -> RespReply.EMPTY_ARRAY);

@@ -48,6 +48,8 @@ final class Directives {
         appendFsync(() -> FSYNC.get(facts.storage().sync())),
         fixed("cluster-enabled", of(config -> facts.clustered() || config.clusterMode() ? "yes" : "no")),
         fixed("dir", frontEnd -> facts.storage().folder()),
+        fixed("unixsocket", facts.unixSocket().path()),
+        fixed("unixsocketperm", Integer.toOctalString(facts.unixSocket().mode())),
         LogLevelDirective.of(facts));
   }
 

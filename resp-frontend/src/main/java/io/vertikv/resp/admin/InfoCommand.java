@@ -32,10 +32,12 @@ final class InfoCommand implements SessionCommand {
       SortedMap<String, Histogram> latencies, OptionalLong masterOffset) {}
 
   /** The port on which the question came. */
-  record Port(String number, boolean forClusterClients) {
+  record Port(String number, boolean forClusterClients, boolean forReplicaClients) {
     static Port of(Session session) {
+      if (session.unixSocket() != null) return new Port(Integer.toString(session.frontEnd().config().port()), false, false);
       String address = session.localAddress();
-      return new Port(address.substring(address.lastIndexOf(':') + 1), session.isClusterClient());
+      return new Port(address.substring(address.lastIndexOf(':') + 1), session.isClusterClient(),
+          session.isReplicaClient());
     }
   }
 
@@ -58,7 +60,7 @@ final class InfoCommand implements SessionCommand {
 
   private RespReply runInScript(FrontEnd frontEnd, Tx tx, Args args) {
     Set<InfoSection> wanted = wanted(args);
-    Port port = new Port(Integer.toString(facts.cluster().own().port(false)), false);
+    Port port = new Port(Integer.toString(facts.cluster().own().port(false)), false, false);
     return write(wanted, new Findings(frontEnd, facts, tx.nowMillis(), port,
         wanted.contains(InfoSection.KEYSPACE) ? KeyspaceFigures.of(frontEnd, tx, args) : List.of(),
         wanted.contains(InfoSection.LATENCYSTATS) ? frontEnd.latencies() : Collections.emptySortedMap(),

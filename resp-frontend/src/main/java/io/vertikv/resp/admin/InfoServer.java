@@ -2,6 +2,7 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.resp.admin.InfoCommand.Findings;
 import io.vertikv.resp.admin.InfoSection.Lines;
+import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.replication.ReplicaConnection;
 import io.vertikv.resp.session.FrontEnd;
@@ -82,8 +83,9 @@ final class InfoServer {
     ServerFacts.Replication raft = findings.facts().replication();
     List<RedisReplication.MasterLink> masters = findings.frontEnd().replication().masters();
     List<RedisReplication.Replica> replicas = findings.frontEnd().replication().replicas();
-    lines.put("role", masters.isEmpty() ? "master" : "slave");
+    lines.put("role", masters.isEmpty() && !findings.port().forReplicaClients() ? "master" : "slave");
     if (!masters.isEmpty()) masters(masters, lines);
+    else if (findings.port().forReplicaClients()) senior(findings.facts().cluster(), lines);
     lines.put("connected_slaves", raft.followers() + replicas.size());
     for (int i = 0; i < replicas.size(); i++) lines.put("slave" + i, replica(replicas.get(i)));
     if (!replicas.isEmpty())
@@ -100,6 +102,13 @@ final class InfoServer {
         .put("raft_term", raft.term()).put("raft_commit_index", raft.commitIndex())
         .put("raft_applied_index", raft.appliedIndex()).put("raft_quorum", raft.quorum())
         .put("raft_leader_age_ms", raft.leaderAgeMillis());
+  }
+
+  /** The master that SENTINEL names. */
+  private static void senior(ClusterMap map, Lines lines) {
+    lines.put("master_host", map.senior().host()).put("master_port", map.senior().port(false))
+        .put("master_link_status", map.reachesMajority() ? "up" : "down").put("master_sync_in_progress", 0)
+        .put("slave_repl_offset", map.own().offset()).put("slave_read_only", 0);
   }
 
   /** Of several, the first one is named; the rest holds for all together. */

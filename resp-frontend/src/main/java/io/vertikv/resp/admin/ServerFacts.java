@@ -27,6 +27,8 @@ public interface ServerFacts {
 
   ClusterMap cluster();
 
+  UnixSocket unixSocket();
+
   /** The names under which Sentinel clients ask for this cluster. Never changes. */
   List<String> sentinelMasters();
 
@@ -63,6 +65,9 @@ public interface ServerFacts {
       return heapUsed + direct + engine;
     }
   }
+
+  /** @param path empty: none @param mode the file's permission bits */
+  record UnixSocket(String path, int mode) {}
 
   /** Seconds of processor time since the start. */
   record Processor(double user, double system) {}

@@ -39,7 +39,12 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
    * @param sinceMillis its seniority, the lower the higher: at first the time at which it began to serve clients
    */
   public record Node(long store, String id, String host, int port, int tlsPort, int busPort, boolean reached,
-      long offset, int clusterClientOffset, long sinceMillis) {
+      long offset, int clusterClientOffset, long sinceMillis, SentinelPorts sentinel) {
+    public Node(long store, String id, String host, int port, int tlsPort, int busPort, boolean reached, long offset,
+        int clusterClientOffset, long sinceMillis) {
+      this(store, id, host, port, tlsPort, busPort, reached, offset, clusterClientOffset, sinceMillis, SentinelPorts.NONE);
+    }
+
     /** Where it serves plain clients. */
     public int port(boolean overTls) {
       return port == 0 || overTls && tlsPort != 0 ? tlsPort : port;

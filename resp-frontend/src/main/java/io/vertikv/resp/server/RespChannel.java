@@ -38,7 +38,7 @@ final class RespChannel extends ChannelInboundHandlerAdapter implements Connecti
 
   private final FrontLoop frontLoop;
   private final RespConfig.Limits limits;
-  private final boolean clusterClient;
+  private final ClientListener listener;
   private ChannelHandlerContext context;
   private Session session;
   private String peerAddress;
@@ -50,8 +50,8 @@ final class RespChannel extends ChannelInboundHandlerAdapter implements Connecti
   /** Nothing can be sent any more. */
   private boolean outputEnded;
 
-  RespChannel(FrontLoop frontLoop, RespConfig.Limits limits, boolean clusterClient) {
-    this.clusterClient = clusterClient;
+  RespChannel(FrontLoop frontLoop, RespConfig.Limits limits, ClientListener listener) {
+    this.listener = listener;
     this.frontLoop = frontLoop;
     this.limits = limits;
   }
@@ -173,11 +173,18 @@ final class RespChannel extends ChannelInboundHandlerAdapter implements Connecti
 
   @Override
   public boolean isLocal() {
+    if (unixSocket() != null) return true;
     return context.channel().remoteAddress() instanceof InetSocketAddress peer && peer.getAddress().isLoopbackAddress();
   }
 
   @Override
-  public boolean isClusterClient() { return clusterClient; }
+  public boolean isClusterClient() { return listener.audience() == ClientListener.Audience.CLUSTER_CLIENTS; }
+
+  @Override
+  public boolean isReplicaClient() { return listener.audience() == ClientListener.Audience.REPLICA_CLIENTS; }
+
+  @Override
+  public String unixSocket() { return listener.unixSocket(); }
 
   @Override
   public boolean usesTls() { return context.pipeline().get(SslHandler.class) != null; }
@@ -194,7 +201,8 @@ final class RespChannel extends ChannelInboundHandlerAdapter implements Connecti
     return localAddress;
   }
 
-  private static String text(SocketAddress address) {
+  private String text(SocketAddress address) {
+    if (unixSocket() != null) return unixSocket() + ":0";
     if (!(address instanceof InetSocketAddress internet)) return "?:0";
     String host = internet.getAddress().getHostAddress();
     return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + internet.getPort();

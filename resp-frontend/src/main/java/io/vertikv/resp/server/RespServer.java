@@ -2,7 +2,6 @@ package io.vertikv.resp.server;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.vertikv.resp.node.RegionFacts;
-import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.client.CloseReason;
@@ -46,6 +45,7 @@ public final class RespServer extends VerticleBase {
   private FrontLoop frontLoop;
   private final Optional<SecurePort> secure;
   private final int clusterClientOffset;
+  private final List<ClientListener> others;
   private final List<NetServer> servers = new ArrayList<>();
   private final KeepAlive keepAlive = new KeepAlive();
   private final LogThrottle handshakes = new LogThrottle(COMPLAINT_NANOS);
@@ -56,15 +56,17 @@ public final class RespServer extends VerticleBase {
   }
 
   public RespServer(FrontEnd frontEnd, Function<Loop, RegionGateway> gateways, Optional<SecurePort> secure) {
-    this(frontEnd, gateways, RegionFacts.one(), secure, 0);
+    this(frontEnd, gateways, RegionFacts.one(), secure, 0, List.of());
   }
 
   /**
    * @param regions of the same gateways; any loop
    * @param clusterClientOffset each port has a twin for cluster clients this far above it; 0: none
+   * @param others where it listens besides
    */
   public RespServer(FrontEnd frontEnd, Function<Loop, RegionGateway> gateways, RegionFacts regions,
-      Optional<SecurePort> secure, int clusterClientOffset) {
+      Optional<SecurePort> secure, int clusterClientOffset, List<ClientListener> others) {
+    this.others = others;
     this.clusterClientOffset = clusterClientOffset;
     this.frontEnd = frontEnd;
     this.regions = regions;
@@ -77,29 +79,33 @@ public final class RespServer extends VerticleBase {
     loop = VertxLoop.of(context);
     frontLoop = new FrontLoop(frontEnd, loop, gateways.apply(loop), regions);
     frontLoop.start();
-    Future<?> listening = listen(0);
-    return clusterClientOffset == 0 ? listening : Future.all(listening, listen(clusterClientOffset));
+    List<ClientListener> all = ports(0, ClientListener.Audience.PLAIN);
+    if (clusterClientOffset != 0) all.addAll(ports(clusterClientOffset, ClientListener.Audience.CLUSTER_CLIENTS));
+    all.addAll(others);
+    return Future.all(all.stream().map(this::listen).toList());
   }
 
-  private Future<?> listen(int offset) {
-    List<Future<?>> listening = new ArrayList<>();
+  private List<ClientListener> ports(int offset, ClientListener.Audience audience) {
+    String host = frontEnd.config().host();
+    int plain = frontEnd.config().port() + offset;
+    List<ClientListener> ports = new ArrayList<>();
     if (secure.map(SecurePort::plainToo).orElse(true))
-      listening.add(listen(new NetServerOptions(), frontEnd.config().port() + offset, offset != 0));
-    secure.ifPresent(port -> {
-      listening.add(listen(new NetServerOptions(port.options()), port.port() + offset, offset != 0));
-      port.renewals().accept(servers.getLast()::updateSSLOptions);
-    });
-    return Future.all(listening);
+      ports.add(ClientListener.onPort(host, plain == 0 ? anyPort() : plain, audience, Optional.empty()));
+    secure.ifPresent(tls -> ports.add(ClientListener.onPort(host, tls.port() + offset, audience, secure)));
+    return ports;
   }
 
-  private Future<?> listen(NetServerOptions options, int port, boolean clusterClients) {
-    RespConfig config = frontEnd.config();
-    NetServer server = vertx.createNetServer(options.setHost(config.host()).setPort(port == 0 ? anyPort() : port)
-        .setAcceptBacklog(config.backlog()).setTcpNoDelay(true).setReuseAddress(true));
-    server.connectHandler(socket -> accept(socket, clusterClients));
+  private Future<NetServer> listen(ClientListener listener) {
+    NetServerOptions options = listener.tls().map(tls -> new NetServerOptions(tls.options()))
+        .orElseGet(NetServerOptions::new);
+    NetServer server = vertx.createNetServer(
+        options.setAcceptBacklog(frontEnd.config().backlog()).setTcpNoDelay(true).setReuseAddress(true));
+    server.connectHandler(socket -> accept(socket, listener));
     server.exceptionHandler(this::refused);
     servers.add(server);
-    return server.listen();
+    Future<NetServer> listening = server.listen(listener.address());
+    listener.tls().ifPresent(tls -> tls.renewals().accept(server::updateSSLOptions));
+    return listening;
   }
 
   /**
@@ -140,7 +146,7 @@ public final class RespServer extends VerticleBase {
     return frontLoop;
   }
 
-  private void accept(NetSocket socket, boolean clusterClient) {
+  private void accept(NetSocket socket, ClientListener listener) {
     socket.exceptionHandler(failure -> {
       frontLoop.closeLog().closed(String.valueOf(socket.remoteAddress()), CloseReason.NETWORK, failure);
       socket.close();
@@ -148,8 +154,8 @@ public final class RespServer extends VerticleBase {
     // Vert.x would close it at once; its session knows better when.
     socket.shutdownHandler(shutdown -> {});
     ChannelHandlerContext last = ((NetSocketInternal) socket).channelHandlerContext();
-    keepAlive.set(last.channel(), frontEnd.config().keepAliveSeconds());
+    if (listener.unixSocket() == null) keepAlive.set(last.channel(), frontEnd.config().keepAliveSeconds());
     last.pipeline().addBefore(VERTX_HANDLER, "resp",
-        new RespChannel(frontLoop, frontEnd.config().limits(), clusterClient));
+        new RespChannel(frontLoop, frontEnd.config().limits(), listener));
   }
 }

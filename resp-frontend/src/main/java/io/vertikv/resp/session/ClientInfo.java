@@ -65,6 +65,7 @@ public final class ClientInfo {
     if (tracking != null && tracking.to().isBroken()) flags.append('R');
     if (tracking != null && tracking.hearsPrefixes()) flags.append('B');
     if (session.isClosing()) flags.append('c');
+    if (session.unixSocket() != null) flags.append('U');
     if (session.client().noEvict()) flags.append('e');
     if (session.client().noTouch()) flags.append('T');
     return flags.isEmpty() ? "N" : flags.toString();

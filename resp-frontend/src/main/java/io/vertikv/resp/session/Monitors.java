@@ -54,7 +54,7 @@ public final class Monitors {
     if (route.isAdministrative) return;
     // Redis shows a command when it has run: SELECT with the database that it has chosen.
     int db = route.name.equals("select") ? session.frontEnd().databases().selectedBy(args, args.db()) : args.db();
-    show(db, session.peerAddress(), args);
+    show(db, session.unixSocket() == null ? session.peerAddress() : "unix:" + session.unixSocket(), args);
   }
 
   /** The script that was shown last has called a command. */

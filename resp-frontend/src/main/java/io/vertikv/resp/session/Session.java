@@ -529,6 +529,12 @@ public final class Session implements ReplicaConnection.Link {
     return gone ? -1 : connection.unsentBytes();
   }
 
+  /** See {@link Connection#isReplicaClient}. */
+  public boolean isReplicaClient() { return connection.isReplicaClient(); }
+
+  /** See {@link Connection#unixSocket}. */
+  public String unixSocket() { return connection.unixSocket(); }
+
   public boolean usesTls() { return connection.usesTls(); }
 
   /** Its client is on this machine. */

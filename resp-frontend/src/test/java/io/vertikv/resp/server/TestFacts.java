@@ -19,6 +19,9 @@ public record TestFacts(CompletableFuture<Void> asked, ClusterMap cluster) imple
   public int clusterVersion() { return 2; }
 
   @Override
+  public UnixSocket unixSocket() { return new UnixSocket("", 0); }
+
+  @Override
   public List<String> sentinelMasters() { return List.of("mymaster"); }
 
   @Override

@@ -1,5 +1,6 @@
 package io.vertikv.server.cluster;
 
+import io.vertikv.resp.cluster.SentinelPorts;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.config.TlsConfig;
 import io.vertikv.store.rpc.StoreAddress;
@@ -12,7 +13,8 @@ import io.vertikv.store.rpc.StoreAddress;
  * @param clusterClientOffset its ports for cluster clients lie this far above those two; 0: it has none
  * @param sinceMillis its seniority: when it began to serve, by its own clock, or less if it has succeeded another node; 0: it runs a program that does not say
  */
-public record ClientAddress(String host, int port, int tlsPort, int clusterClientOffset, long sinceMillis) {
+public record ClientAddress(String host, int port, int tlsPort, int clusterClientOffset, long sinceMillis,
+    SentinelPorts sentinel) {
   /** For {@code sinceMillis}: the node is starting or stopping. */
   public static final long NOT_SERVING = Long.MAX_VALUE;
 
@@ -24,10 +26,12 @@ public record ClientAddress(String host, int port, int tlsPort, int clusterClien
 
   /** Of a node that does not serve yet. */
   public ClientAddress(String host, int port, int tlsPort) {
-    this(host, port, tlsPort, 0, NOT_SERVING);
+    this(host, port, tlsPort, 0, NOT_SERVING, SentinelPorts.NONE);
   }
 
-  public ClientAddress with(int offset, long since) { return new ClientAddress(host, port, tlsPort, offset, since); }
+  public ClientAddress with(int offset, long since) {
+    return new ClientAddress(host, port, tlsPort, offset, since, sentinel);
+  }
 
   public boolean serves() { return sinceMillis != NOT_SERVING; }
 
@@ -42,7 +46,7 @@ public record ClientAddress(String host, int port, int tlsPort, int clusterClien
     StoreAddress first = advertise.isEmpty() ? new StoreAddress(host, listening) : ClusterRecordText.address(advertise);
     TlsConfig tls = config.tls();
     return tls.plainPort()
-        ? new ClientAddress(first.host(), first.port(), tls.port())
-        : new ClientAddress(first.host(), 0, first.port());
+        ? new ClientAddress(first.host(), first.port(), tls.port(), 0, NOT_SERVING, config.sentinel().ports())
+        : new ClientAddress(first.host(), 0, first.port(), 0, NOT_SERVING, config.sentinel().ports());
   }
 }

@@ -1,5 +1,6 @@
 package io.vertikv.server.cluster;
 
+import io.vertikv.resp.cluster.SentinelPorts;
 import io.vertikv.server.cluster.ClusterMessage.AdmissionAsked;
 import io.vertikv.server.cluster.ClusterMessage.Admitted;
 import io.vertikv.server.cluster.ClusterMessage.Announcement;
@@ -61,13 +62,25 @@ final class MessageJson {
   }
 
   private static JsonObject clients(ClientAddress clients) {
-    return new JsonObject().put("host", clients.host()).put("port", clients.port()).put("tls-port", clients.tlsPort())
+    JsonObject json = new JsonObject().put("host", clients.host())
+        .put("port", clients.port()).put("tls-port", clients.tlsPort())
         .put("cluster-client-offset", clients.clusterClientOffset()).put("since", Formation.hex(clients.sinceMillis()));
+    SentinelPorts ports = clients.sentinel();
+    if (ports.equals(SentinelPorts.NONE)) return json;
+    return json.put("sentinel",
+        JsonObject.of("port", ports.port(), "replica-port", ports.replicaPort(), "tls", ports.tls()));
   }
 
   private static ClientAddress clients(JsonObject json) {
     return new ClientAddress(text(json, "host"), (int) number(json, "port"), (int) number(json, "tls-port"),
-        json.getInteger("cluster-client-offset", 0), json.containsKey("since") ? id(json, "since") : 0);
+        json.getInteger("cluster-client-offset", 0), json.containsKey("since") ? id(json, "since") : 0,
+        sentinel(json.getJsonObject("sentinel")));
+  }
+
+  private static SentinelPorts sentinel(JsonObject json) {
+    if (json == null) return SentinelPorts.NONE;
+    return new SentinelPorts((int) number(json, "port"), (int) number(json, "replica-port"),
+        Boolean.TRUE.equals(json.getValue("tls")));
   }
 
   private static JsonObject standing(FormationState standing) {

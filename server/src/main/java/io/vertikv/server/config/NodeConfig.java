@@ -5,8 +5,10 @@ import io.vertikv.server.config.setting.Machine;
 import io.vertikv.server.config.setting.Quantities;
 import io.vertikv.server.config.setting.Setting;
 import io.vertikv.server.config.setting.SettingValues;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -17,12 +19,13 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
     LimitsConfig limits, MemoryConfig memory, RegionLimitsConfig region, CleaningConfig cleaning,
     DiagnosticsConfig watch,
     TlsConfig tls, StoreConfig store, AclConfig acl, ReplicationConfig replication, TracingConfig tracing,
-    ConsoleConfig console, SqlConfig sql) {
+    ConsoleConfig console, SqlConfig sql, SentinelConfig sentinel, UnixSocketConfig unixSocket) {
   /** Every setting there is, in the order of the reference file. */
   static final List<ConfigSection> ROOMS = List.of(
       new ConfigSection("", "The most common settings.", topLevel()),
       new ConfigSection("discovery", "How the nodes of a cluster find each other.", DiscoveryConfig.SETTINGS),
       new ConfigSection("server", "How Redis clients are served.", ServerConfig.SETTINGS),
+      new ConfigSection("sentinel", "Optional ports for clients of Redis Sentinel.", SentinelConfig.SETTINGS),
       new ConfigSection("acl", "Users and permissions.", AclConfig.SETTINGS),
       new ConfigSection("console", "The web console.", ConsoleConfig.SETTINGS),
       new ConfigSection("sql", "Limits of SQL, which sql-port turns on.", SqlConfig.SETTINGS),
@@ -66,6 +69,14 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
       throw new IllegalArgumentException(
           "sql-port = " + sql.port() + ": must differ from port, admin-port, node-port and tls.port");
     if (cluster.clustered()) checkReachable(listen, cluster);
+    if (sentinel.ports().tls() && tls.port() == 0) throw new IllegalArgumentException("sentinel.tls = true: needs tls.port");
+    Set<Integer> taken = new HashSet<>(
+        List.of(tls.plainPort() ? listen.port() : 0, listen.adminPort(), listen.nodePort(), tls.port(), sql.port()));
+    if (cluster.clustered()) taken.addAll(List.of(discoveryPort(listen, cluster), busPort(listen, cluster)));
+    for (int port : sentinel.openPorts())
+      if (!taken.add(port))
+        throw new IllegalArgumentException(
+            "sentinel.port, sentinel.replica-port: " + port + " is another port of this node");
   }
 
   /** What a single node may leave open, the others of a cluster must know. */
@@ -118,11 +129,11 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
         RegionLimitsConfig.from(values),
         CleaningConfig.from(values), DiagnosticsConfig.from(values), TlsConfig.from(values), StoreConfig.from(values),
         AclConfig.from(values), ReplicationConfig.from(values), TracingConfig.from(values), ConsoleConfig.from(values),
-        SqlConfig.from(values));
+        SqlConfig.from(values), SentinelConfig.from(values), UnixSocketConfig.from(values));
   }
 
   private static List<Setting<?>> topLevel() {
-    return Stream.of(ListenConfig.SETTINGS, SqlConfig.TOP, StorageConfig.TOP, ClusterConfig.SETTINGS)
+    return Stream.of(ListenConfig.SETTINGS, UnixSocketConfig.SETTINGS, SqlConfig.TOP, StorageConfig.TOP, ClusterConfig.SETTINGS)
         .<Setting<?>>flatMap(List::stream)
         .toList();
   }

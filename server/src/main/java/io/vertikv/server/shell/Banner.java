@@ -21,6 +21,8 @@ final class Banner {
     for (OpenPort port : open)
       text.append(
           "  %-11s %-21s  %s%n".formatted(port.what(), Ports.reachable(port.host(), port.port()), port.howToConnect()));
+    String socket = config.unixSocket().path();
+    if (!socket.isEmpty()) text.append("  %-11s %-21s  redis-cli -s %s%n".formatted("Unix socket", socket, socket));
     if (config.console().enabled())
       text.append("  %-11s %s%n".formatted("console", consoleUrl(config, open.getFirst())));
     text.append(
@@ -51,9 +53,11 @@ final class Banner {
               ? ". Their clients are refused unless the default user has one (acl.protected-mode)"
               : ""));
     int connections = config.limits().connections();
-    if (openFiles.isPresent() && openFiles.getAsLong() < connections + OpenFiles.OWN)
+    boolean twice = config.sentinel().ports().port() != 0;
+    if (openFiles.isPresent() && openFiles.getAsLong() < (twice ? 2L : 1L) * connections + OpenFiles.OWN)
       warnings.add("limits.connections = "
-          + connections + ", but this process may open only " + openFiles.getAsLong() + " files: see ulimit -n");
+          + connections + (twice ? ", and as many on sentinel.port" : "")
+          + ", but this process may open only " + openFiles.getAsLong() + " files: see ulimit -n");
     return warnings;
   }
 }

@@ -118,6 +118,11 @@ public final class ProcessFacts implements ServerFacts {
   public ClusterMap cluster() { return cluster.get(); }
 
   @Override
+  public UnixSocket unixSocket() {
+    return new UnixSocket(context.config().unixSocket().path(), context.config().unixSocket().mode());
+  }
+
+  @Override
   public List<String> sentinelMasters() { return context.config().server().sentinelMasters(); }
 
   @Override

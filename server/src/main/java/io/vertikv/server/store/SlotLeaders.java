@@ -121,7 +121,7 @@ final class SlotLeaders {
       if (!reached && ranges.stream().noneMatch(range -> holds(range, store))) return;
       int busPort = addresses.containsKey(store) ? addresses.get(store).port() : 0;
       nodes.add(new Node(store, id(store), door.host(), door.port(), door.tlsPort(), busPort, reached,
-          offsets.getOrDefault(store, 0L), door.clusterClientOffset(), door.sinceMillis()));
+          offsets.getOrDefault(store, 0L), door.clusterClientOffset(), door.sinceMillis(), door.sentinel()));
     });
     return nodes;
   }

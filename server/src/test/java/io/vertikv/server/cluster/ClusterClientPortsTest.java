@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ClusterClientPortsTest {
   private static final String OFFSET = "server.cluster-client-offset";
-  private static final ClientAddress WITHOUT = new ClientAddress("a", 6379, 0, 0, 1);
-  private static final ClientAddress WITH = new ClientAddress("b", 6379, 0, ClusterClientPorts.DEFAULT_OFFSET, 1);
+  private static final ClientAddress WITHOUT = new ClientAddress("a", 6379, 0).with(0, 1);
+  private static final ClientAddress WITH = new ClientAddress("b", 6379, 0).with(ClusterClientPorts.DEFAULT_OFFSET, 1);
 
   @TempDir
   private Path data;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.resp.cluster.SentinelPorts;
 import io.vertikv.server.cluster.ClusterMessage.AdmissionAsked;
 import io.vertikv.server.cluster.ClusterMessage.Admitted;
 import io.vertikv.server.cluster.ClusterMessage.Announcement;
@@ -98,16 +99,25 @@ class ClusterFileTest {
   }
 
   @Test
+  void anAnnouncementNamesThePortsForSentinelClients() {
+    Announcement said = new Announcement(1, 2, 3, new StoreAddress("a", 1), STANDINGS.getFirst(),
+        Optional.of(new ClientAddress("a", 6379, 0, 0, 255, new SentinelPorts(26379, 6381, true))));
+    sameAfterTheWire(said);
+    assertEquals("{\"port\":26379,\"replica-port\":6381,\"tls\":true}",
+        MessageJson.write(said).getJsonObject("clients").getJsonObject("sentinel").encode());
+  }
+
+  @Test
   void anAnnouncementNamesThePortsForClusterClientsUnlessAnOlderProgramSendsIt() {
     Announcement said = new Announcement(1, 2, 3, new StoreAddress("a", 1), STANDINGS.getFirst(),
-        Optional.of(new ClientAddress("a", 6379, 0, 5000, 255)));
+        Optional.of(new ClientAddress("a", 6379, 0).with(5000, 255)));
     sameAfterTheWire(said);
     JsonObject json = MessageJson.write(said);
     assertEquals(
         "{\"host\":\"a\",\"port\":6379,\"tls-port\":0,\"cluster-client-offset\":5000,\"since\":\"00000000000000ff\"}",
         json.getJsonObject("clients").encode());
     json.put("clients", new JsonObject("{\"host\":\"a\",\"port\":6379,\"tls-port\":0}"));
-    assertEquals(Optional.of(new ClientAddress("a", 6379, 0, 0, 0)), ((Announcement) MessageJson.read(json)).clients());
+    assertEquals(Optional.of(new ClientAddress("a", 6379, 0).with(0, 0)), ((Announcement) MessageJson.read(json)).clients());
   }
 
   @Test

@@ -57,9 +57,12 @@ public final class ChaosCluster implements AutoCloseable {
   }
 
   /** Gives each node a SQL port, and returns these in the order of the nodes. Before {@link #start}. */
-  public List<Integer> serveSql() throws IOException {
+  public List<Integer> serveSql() throws IOException { return givePorts("--sql-port"); }
+
+  /** The same for any flag that names a port. */
+  public List<Integer> givePorts(String flag) throws IOException {
     List<Integer> ports = ChaosPorts.free(nodes.size()).stream().map(ChaosPorts::admin).toList();
-    for (ChaosNode node : nodes) node.configure("--sql-port", ports.get(node.index()).toString());
+    for (ChaosNode node : nodes) node.configure(flag, ports.get(node.index()).toString());
     return ports;
   }
 

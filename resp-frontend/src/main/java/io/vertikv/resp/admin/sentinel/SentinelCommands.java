@@ -39,9 +39,11 @@ public final class SentinelCommands {
 
   private final Supplier<ClusterMap> map;
   private final List<String> names;
+  private final boolean onSentinelPort;
 
   /** @param map as of now; any thread @param names under which clients ask for the master */
-  public SentinelCommands(Supplier<ClusterMap> map, List<String> names) {
+  public SentinelCommands(Supplier<ClusterMap> map, List<String> names, boolean onSentinelPort) {
+    this.onSentinelPort = onSentinelPort;
     this.map = map;
     this.names = names;
   }
@@ -66,7 +68,17 @@ public final class SentinelCommands {
         "SENTINEL|MASTER", (session, args) -> viewOfKnown(session, args).master(args.text(2)),
         "SENTINEL|MASTERS", (session, _) -> RespReply.array(names.stream().map(view(session)::master).toList()),
         "SENTINEL|MYID", (_, _) -> RespReply.bulk(map.get().own().id()),
-        "SENTINEL|SENTINELS", (session, args) -> viewOfKnown(session, args).sentinels());
+        "SENTINEL|SENTINELS", this::sentinels);
+  }
+
+  /** ROLE: a client of the replica port is told that this node is a replica. */
+  public SessionCommand role(SessionCommand otherwise) {
+    return (session, args) -> session.isReplicaClient() ? view(session).replicaRole() : otherwise.run(session, args);
+  }
+
+  private RespReply sentinels(Session session, Args args) {
+    SentinelView view = viewOfKnown(session, args);
+    return onSentinelPort ? view.sentinelPorts() : view.sentinels();
   }
 
   private SentinelView viewOfKnown(Session session, Args args) {

@@ -2,6 +2,7 @@ package io.vertikv.resp.admin.sentinel;
 
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
+import io.vertikv.resp.cluster.SentinelPorts;
 import io.vertikv.resp.reply.RespReply;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -20,7 +21,7 @@ record SentinelView(ClusterMap map, boolean overTls) {
 
   RespReply master(String name) {
     int others = map.nodes().size() - 1;
-    return describe(map.senior(), name, map.reachesMajority() ? "master" : "s_down,master", "role-reported", "master",
+    return describe(map.senior(), port(map.senior()), name, map.reachesMajority() ? "master" : "s_down,master", "role-reported", "master",
         "config-epoch", map.epoch(), "num-slaves", others, "num-other-sentinels", others, "quorum",
         map.nodes().size() / 2 + 1);
   }
@@ -28,13 +29,37 @@ record SentinelView(ClusterMap map, boolean overTls) {
   RespReply replicas() {
     Node master = map.senior();
     return allBut(master,
-        node -> describe(node, node.host() + ":" + port(node), flags(node, "slave"), "role-reported", "slave",
+        node -> describe(node, replicaPort(node), node.host() + ":" + replicaPort(node), flags(node, "slave"),
+            "role-reported", "slave",
             "master-link-status", node.reached() ? "ok" : "err", "master-host", master.host(), "master-port",
             port(master),
             "slave-repl-offset", node.offset()));
   }
 
-  RespReply sentinels() { return allBut(map.own(), node -> describe(node, node.id(), flags(node, "sentinel"))); }
+  RespReply sentinels() {
+    return allBut(map.own(), node -> describe(node, port(node), node.id(), flags(node, "sentinel")));
+  }
+
+  /** For a client of the Sentinel port, which may be unable to log in at a Redis port. */
+  RespReply sentinelPorts() {
+    return RespReply.array(map.nodes().stream()
+        .filter(node -> node.store() != map.self() && node.sentinel().port() != 0 && node.sentinel().tls() == overTls)
+        .map(node -> describe(node, Integer.toString(node.sentinel().port()), node.id(), flags(node, "sentinel")))
+        .toList());
+  }
+
+  /** The reply to ROLE on the replica port. */
+  RespReply replicaRole() {
+    return RespReply.array(RespReply.bulk("slave"), RespReply.bulk(map.senior().host()),
+        RespReply.integer(map.senior().port(overTls)), RespReply.bulk(map.reachesMajority() ? "connected" : "connect"),
+        RespReply.integer(map.own().offset()));
+  }
+
+  /** The master as INFO describes it. */
+  String summary(String name) {
+    return "name=" + name + ",status=" + (map.reachesMajority() ? "ok" : "sdown") + ",address=" + map.senior().host()
+        + ":" + port(map.senior()) + ",slaves=" + (map.nodes().size() - 1) + ",sentinels=" + map.nodes().size();
+  }
 
   RespReply quorum() {
     String usable = map.nodes().stream().filter(Node::reached).count() + " usable Sentinels. ";
@@ -53,9 +78,14 @@ record SentinelView(ClusterMap map, boolean overTls) {
 
   private String port(Node node) { return Integer.toString(node.port(overTls)); }
 
+  private String replicaPort(Node node) {
+    SentinelPorts ports = node.sentinel();
+    return ports.replicaPort() != 0 && ports.tls() == overTls ? Integer.toString(ports.replicaPort()) : port(node);
+  }
+
   /** @param more names and values by turns */
-  private RespReply describe(Node node, String name, String flags, Object... more) {
-    Stream<String> common = Stream.of("name", name, "ip", node.host(), "port", port(node), "runid", node.id(), "flags",
+  private RespReply describe(Node node, String port, String name, String flags, Object... more) {
+    Stream<String> common = Stream.of("name", name, "ip", node.host(), "port", port, "runid", node.id(), "flags",
         flags);
     return RespReply.map(Stream.concat(common, Stream.of(more).map(Object::toString)).map(RespReply::bulk).toList());
   }

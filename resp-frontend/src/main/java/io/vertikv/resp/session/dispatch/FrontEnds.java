@@ -2,6 +2,7 @@ package io.vertikv.resp.session.dispatch;
 
 import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.node.DiskRoom;
 import io.vertikv.resp.node.FrontPorts;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.session.FrontEnd;
@@ -12,6 +13,7 @@ import io.vertikv.resp.session.handler.PubSubHandlers;
 import io.vertikv.resp.session.handler.PubSubQueries;
 import io.vertikv.resp.session.handler.TrackingHandlers;
 import io.vertikv.resp.session.handler.TransactionHandlers;
+import io.vertikv.txn.route.cache.RouteCache;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -26,11 +28,24 @@ public final class FrontEnds {
   public static FrontEnd create(RespConfig config, CommandTable table, Map<String, SessionCommand> sessionCommands,
       Databases databases, FrontPorts ports) {
     Map<String, SessionCommand> all = new HashMap<>(sessionCommands);
+    all.putAll(common());
+    return new FrontEnd(config, table, all, Dispatcher::new, databases, ports);
+  }
+
+  /** A front end without data. @param sessionCommands the code of all commands of the table */
+  public static FrontEnd withoutData(RespConfig config, CommandTable table, Map<String, SessionCommand> sessionCommands) {
+    FrontPorts ports = FrontPorts.of(_ -> true, DiskRoom.ENOUGH, RouteCache::new);
+    return new FrontEnd(config, table, sessionCommands, Dispatcher::new, new Databases(), ports);
+  }
+
+  /** The code of {@code ConnectionCommands} and {@code TransactionCommands}, in a new map. */
+  public static Map<String, SessionCommand> common() {
+    Map<String, SessionCommand> all = new HashMap<>();
     all.putAll(ConnectionHandlers.all());
     all.putAll(TrackingHandlers.with(ClientHandlers.all()));
     all.putAll(TransactionHandlers.all());
     all.putAll(PubSubHandlers.all());
     all.putAll(PubSubQueries.all());
-    return new FrontEnd(config, table, all, Dispatcher::new, databases, ports);
+    return all;
   }
 }

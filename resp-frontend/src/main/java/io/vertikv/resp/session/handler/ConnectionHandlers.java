@@ -135,13 +135,14 @@ public final class ConnectionHandlers {
   }
 
   private static RespReply greeting(Session session) {
+    boolean isReplica = session.isReplicaClient() || session.frontEnd().replication().isFollowing();
     return RespReply.map(List.of(
         RespReply.bulk("server"), RespReply.bulk("redis"),
         RespReply.bulk("version"), RespReply.bulk(FrontEnd.REDIS_VERSION),
         RespReply.bulk("proto"), RespReply.integer(session.protocol()),
         RespReply.bulk("id"), RespReply.integer(session.id()),
         RespReply.bulk("mode"), RespReply.bulk(session.frontEnd().config().mode()),
-        RespReply.bulk("role"), RespReply.bulk(session.frontEnd().replication().isFollowing() ? "replica" : "master"),
+        RespReply.bulk("role"), RespReply.bulk(isReplica ? "replica" : "master"),
         RespReply.bulk("modules"), RespReply.EMPTY_ARRAY));
   }
 }

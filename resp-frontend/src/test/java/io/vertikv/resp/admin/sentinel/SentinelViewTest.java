@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
+import io.vertikv.resp.cluster.SentinelPorts;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.Channels;
 import io.vertikv.resp.pubsub.LoopChannels;
@@ -58,6 +59,23 @@ class SentinelViewTest {
         items(view.replicas()).stream().map(SentinelViewTest::hostAndFlags).toList());
     assertEquals(List.of("host1 s_down,sentinel,disconnected", "host2 sentinel"),
         items(view.sentinels()).stream().map(SentinelViewTest::hostAndFlags).toList());
+  }
+
+  @Test
+  void portsForSentinelClientsAreNamedWhereANodeHasThemAndTheClientCanUseThem() {
+    List<SentinelPorts> ports = List.of(SentinelPorts.NONE, new SentinelPorts(26379, 6381, false), SentinelPorts.NONE);
+    ClusterMap map = new ClusterMap(1, 3, IntStream.rangeClosed(1, 3)
+        .mapToObj(store -> new Node(store, "id", "host", 6379, 6380, 0, true, 0, 0, store, ports.get(store - 1)))
+        .toList(), List.of());
+    assertEquals(List.of("26379"), ports(new SentinelView(map, false).sentinelPorts()));
+    assertEquals(List.of("6381", "6379"), ports(new SentinelView(map, false).replicas()));
+    assertEquals(List.of(), ports(new SentinelView(map, true).sentinelPorts()));
+    assertEquals(List.of("6380", "6380"), ports(new SentinelView(map, true).replicas()));
+  }
+
+  private static List<String> ports(RespReply nodes) {
+    return items(nodes).stream().map(node -> texts(((RespReply.MapOf) node).flat()))
+        .map(flat -> flat.get(flat.indexOf("port") + 1)).toList();
   }
 
   @Test

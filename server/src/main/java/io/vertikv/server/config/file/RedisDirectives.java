@@ -27,7 +27,7 @@ final class RedisDirectives {
       entry("tls-replication", "replication.tls"));
   private static final Map<String, String> FILES = Map.of("aclfile", "acl.file", "tls-cert-file", "tls.cert-file",
       "tls-key-file", "tls.key-file", "tls-ca-cert-file", "tls.ca-cert-file", "tls-client-cert-file",
-      "replication.tls-cert", "tls-client-key-file", "replication.tls-key");
+      "replication.tls-cert", "tls-client-key-file", "replication.tls-key", "unixsocket", "unixsocket");
   private static final Map<String, String> LEVELS = Map.of("verbose", "info", "notice", "info", "warning", "warn",
       "nothing", "error");
 

@@ -29,6 +29,8 @@ public final class TextFormats {
       "name=value, both 1 to 63 of A-Z a-z 0-9 . _ / : -");
   public static final SettingType<String> FILE_OR_NOTHING = SettingType.text(Pattern.compile("[^\\p{Cntrl}]{0,4096}"),
       "the path of a file, or nothing");
+  public static final SettingType<String> FILE_MODE = SettingType.text(Pattern.compile("0?[0-7]{1,3}"),
+      "an octal number from 0 to 777");
   public static final SettingType<String> PASSWORD = SettingType.text(Pattern.compile("[^\\p{Cntrl}]{0,512}"),
       "at most 512 characters without control characters");
 
