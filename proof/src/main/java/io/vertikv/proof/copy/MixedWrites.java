@@ -47,6 +47,7 @@ public final class MixedWrites {
   }
 
   private List<?> words() {
+    if (ours && random.nextInt(10) == 0) return filters(key("bloom"), key("cuckoo"));
     return switch (random.nextInt(12)) {
       case 0, 1, 2 -> list(key("list"));
       case 3, 4, 5 -> stream(key("stream"), "g" + random.nextInt(2), "c" + random.nextInt(3));
@@ -113,6 +114,16 @@ public final class MixedWrites {
       case 3 -> List.of("SETRANGE", key, random.nextInt(100_000), element());
       case 4 -> List.of("INCR", key("counter"));
       default -> List.of("MSET", key("counter"), random.nextInt(9), key("counter"), random.nextInt(9));
+    };
+  }
+
+  private List<?> filters(String bloom, String cuckoo) {
+    return switch (random.nextInt(12)) {
+      case 0, 1, 2 -> List.of("BF.INSERT", bloom, "CAPACITY", oneOf("5", "20000"), "ITEMS", several(this::element));
+      case 3, 4 -> List.of("CF.INSERTNX", cuckoo, "CAPACITY", oneOf("64", "20000"), "ITEMS", several(this::element));
+      case 5, 6, 7, 8 -> List.of(oneOf("CF.ADD", "CF.DEL"), cuckoo, element());
+      case 9 -> List.of("BF.LOADCHUNK", bloom, random.nextInt(3, 9), "ab");
+      default -> generic(oneOf(bloom, cuckoo));
     };
   }
 

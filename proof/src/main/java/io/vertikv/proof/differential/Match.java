@@ -36,6 +36,14 @@ public final class Match {
 
   public boolean hasRedis() { return servers.stream().anyMatch(Server::redis); }
 
+  /** Whether the server that the others are compared with has a command. */
+  public boolean firstKnows(String command, int patienceMillis) throws IOException {
+    try (ServerClients clients = new ServerClients(servers.getFirst().doors(), patienceMillis)) {
+      Pipeline question = new Pipeline(0, List.of(TestCommand.of("COMMAND", "DOCS", command)), 1, false, "");
+      return !clients.send(question).getFirst().items().isEmpty();
+    }
+  }
+
   public Result play(Round round, int patienceMillis) {
     List<Server> playing = servers.stream().filter(each -> !round.ours() || !each.redis()).toList();
     List<CompletableFuture<Transcript>> played = playing.stream()

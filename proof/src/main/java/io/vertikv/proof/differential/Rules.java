@@ -125,7 +125,7 @@ public final class Rules {
 
   public static CommandScope part(String name, CommandSpec command) {
     boolean own = isNewer(command) || command.doc().group() == CommandSpec.Group.RAW
-        || command.doc().since().equals("VertiKV");
+        || command.doc().group() == CommandSpec.Group.MODULE || command.doc().since().equals("VertiKV");
     return own && of(name).part() == CommandScope.ALL ? CommandScope.OURS : of(name).part();
   }
 

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 record LibraryProgram(String name, String source, List<String> interpreter, List<String> manifests,
     List<String> installer) {
   static final List<LibraryProgram> OF_REDIS = List.of(node("bullmq", "bullmq.mjs"), sidekiq(),
-      java("redisson", "Locks.java.txt"), node("rate-limiter-flexible", "rate-limiter.mjs"));
+      java("redisson", "Locks.java.txt"), node("rate-limiter-flexible", "rate-limiter.mjs"),
+      node("node-redis-filters", "filters.mjs"));
   static final List<LibraryProgram> OF_SQL = List.of(
       new LibraryProgram("psql", "psql.sh", List.of("sh"), List.of(), List.of()),
       node("pg", "pg.mjs"), java("hibernate", "Shop.java.txt"));

@@ -3,6 +3,7 @@ package io.vertikv.proof.chaos.side;
 import io.vertikv.proof.chaos.load.Endpoints;
 import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.check.online.CopyWorkload;
+import io.vertikv.proof.check.online.FilterWorkload;
 import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
 import io.vertikv.proof.check.range.RangeWorkload;
@@ -16,6 +17,7 @@ public enum SideKind {
   CACHES(CacheLoad::start),
   STREAMS((nodes, plan) -> OnlineLoad.start(nodes, plan, StreamWorkload::new)),
   USERS((nodes, plan) -> OnlineLoad.start(nodes, plan, UserWorkload::new)),
+  FILTERS((nodes, plan) -> OnlineLoad.start(nodes, plan, FilterWorkload::new)),
   COPY((nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new CopyWorkload(violation, true, true))),
   RANGES((nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new RangeWorkload(violation, _ -> {}, false)));
 

@@ -56,19 +56,20 @@ public final class RoundGenerator {
   private final Theme theme;
   private final List<CommandLine> ofTheme;
 
-  private RoundGenerator(long seed, double oursShare, boolean onlyNewer, CommandLines all) {
+  /** @param only the theme of all commands, for a Redis 8; null: it is drawn */
+  private RoundGenerator(long seed, double oursShare, Theme only, CommandLines all) {
+    onlyNewer = only != null;
     this.seed = seed;
     random = new Random(seed * 0x9E3779B97F4A7C15L); // neighbours begin alike otherwise
     ours = random.nextDouble() < oursShare;
     commands = new CommandGenerator(random, ours || onlyNewer);
     words = commands.words();
     flushes = words.chance(FLUSHING);
-    this.onlyNewer = onlyNewer;
     scripting = new SplittableRandom(seed);
     scriptedShare = scripting.nextDouble() < SCRIPTED_ROUNDS ? 0.5 : 0;
-    List<Theme> themes = Stream.of(Theme.values()).filter(each -> each != Theme.NEWER || ours).toList();
-    theme = onlyNewer ? Theme.NEWER : words.chance(THEMED) ? words.oneOf(themes) : Theme.ANYTHING;
-    lines = all.all().stream().filter(line -> takesPart(line, ours) || onlyNewer && Rules.isNewer(line.command()))
+    List<Theme> themes = Stream.of(Theme.values()).filter(each -> !each.isNewer() || ours).toList();
+    theme = onlyNewer ? only : words.chance(THEMED) ? words.oneOf(themes) : Theme.ANYTHING;
+    lines = all.all().stream().filter(line -> takesPart(line, ours) || onlyNewer && only.concerns(line))
         .toList();
     ofTheme = lines.stream().filter(theme::concerns).toList();
   }
@@ -83,12 +84,17 @@ public final class RoundGenerator {
 
   /** @param ours how many rounds have commands that Redis has not */
   public static Round round(long seed, double ours, CommandLines commands) {
-    return new RoundGenerator(seed, ours, false, commands).draw();
+    return new RoundGenerator(seed, ours, null, commands).draw();
   }
 
   /** Only what Redis has learnt since 7.2, and what meets it: for a Redis 8, which answers many older commands otherwise. */
   public static Round newer(long seed, CommandLines commands) {
-    return new RoundGenerator(seed, 0, true, commands).draw();
+    return new RoundGenerator(seed, 0, Theme.NEWER, commands).draw();
+  }
+
+  /** For a Redis 8 that has Bloom and Cuckoo filters. */
+  public static Round filters(long seed, CommandLines commands) {
+    return new RoundGenerator(seed, 0, Theme.FILTERS, commands).draw();
   }
 
   private Round draw() {
@@ -216,7 +222,8 @@ public final class RoundGenerator {
   }
 
   private void block(List<TestCommand> into) {
-    if (words.chance(0.3)) into.add(TestCommand.of("WATCH", words.anyKey()));
+    // In Redis, a write to a filter breaks a WATCH even if it changes nothing.
+    if (words.chance(0.3) && (ours || theme != Theme.FILTERS)) into.add(TestCommand.of("WATCH", words.anyKey()));
     if (words.chance(0.1)) into.add(command());
     if (words.chance(0.1)) comeAndGo(into);
     into.add(TestCommand.of("MULTI"));
@@ -284,7 +291,7 @@ public final class RoundGenerator {
       if (PLACED.contains(line.name()) || !flushes && line.command().exclusive() && !line.name().equals("SWAPDB"))
         continue;
       TestCommand drawn = commands.draw(line);
-      if (!onlyNewer || !isOddInRedis8(drawn)) return byName(drawn);
+      if (!onlyNewer || !isOddInRedis8(drawn) && !FilterWords.isOddInRedis(drawn)) return byName(drawn);
     }
   }
 

@@ -181,10 +181,13 @@ final class WordGenerator {
   }
 
   static boolean knows(String command, Argument argument) {
-    return NAMED.containsKey(argument.name()) || SPECIAL.containsKey(command + ' ' + argument.name());
+    return NAMED.containsKey(argument.name()) || SPECIAL.containsKey(command + ' ' + argument.name())
+        || FilterWords.of(command, argument.name()) != null;
   }
 
   private String word(String command, Argument argument) {
+    Function<WordGenerator, String> ofFilter = FilterWords.of(command, argument.name());
+    if (ofFilter != null) return ofFilter.apply(this);
     return SPECIAL.getOrDefault(command + ' ' + argument.name(), NAMED.get(argument.name())).apply(this);
   }
 

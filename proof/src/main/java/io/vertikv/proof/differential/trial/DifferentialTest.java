@@ -47,6 +47,8 @@ public final class DifferentialTest {
   private long playedNanos;
   private long rounds;
   private long requests;
+  /** Every other round is of Bloom and Cuckoo filters. */
+  private boolean filters;
 
   private DifferentialTest(DifferentialPlan plan, PrintWriter out) {
     this.plan = plan;
@@ -95,6 +97,8 @@ public final class DifferentialTest {
           servers.stream().map(Server::name).collect(Collectors.joining(", ")),
           stretch.keepsHistory() ? "; with history" : "");
       Match match = new Match(servers, commands);
+      filters = plan.newer() && match.firstKnows("BF.ADD", PATIENCE_MILLIS);
+      if (plan.newer() && !filters) say("FILTERS ARE NOT COMPARED: this Redis has no BF.ADD");
       long shownNanos = System.nanoTime();
       while (isTime() && SeedRange.of(seed()).equals(stretch) && unrest.regions() < REGIONS_MAX) {
         long beganNanos = System.nanoTime();
@@ -108,10 +112,14 @@ public final class DifferentialTest {
     }
   }
 
+  private Round draw(Match match) {
+    if (filters && seed() % 2 != 0) return RoundGenerator.filters(seed(), commands);
+    if (plan.newer()) return RoundGenerator.newer(seed(), commands);
+    return RoundGenerator.round(seed(), match.hasRedis() ? OURS : OURS_WITHOUT_REDIS, commands);
+  }
+
   private void play(Match match) {
-    Round round = plan.newer()
-        ? RoundGenerator.newer(seed(), commands)
-        : RoundGenerator.round(seed(), match.hasRedis() ? OURS : OURS_WITHOUT_REDIS, commands);
+    Round round = draw(match);
     Match.Result result = match.play(round, PATIENCE_MILLIS);
     rounds++;
     requests += round.pipelines().stream().mapToLong(each -> each.requests().size()).sum();

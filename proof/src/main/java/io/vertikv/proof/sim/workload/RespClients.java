@@ -8,6 +8,7 @@ import io.vertikv.proof.check.HistoryRecorder;
 import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.check.online.ConfigWorkload;
 import io.vertikv.proof.check.online.CopyWorkload;
+import io.vertikv.proof.check.online.FilterWorkload;
 import io.vertikv.proof.check.online.SnapshotWorkload;
 import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
@@ -101,6 +102,8 @@ public final class RespClients implements SimTraffic {
     boolean survive = profile.snapshotsSurvive() && !cluster.programs().present();
     if (profile.snapshots()) online.add(new OnlineClients(cluster, random, new SnapshotWorkload(violation, survive)));
     if (profile.users()) online.add(new OnlineClients(cluster, random, new UserWorkload(violation)));
+    // Beside the observer of the change feed. No planted bug needs filters.
+    if (drops && profile.users()) online.add(new OnlineClients(cluster, random, new FilterWorkload(violation)));
     if (cluster.storesConfig()) online.add(new OnlineClients(cluster, random, new ConfigWorkload(violation)));
     if (profile.ranges())
       online.add(new OnlineClients(cluster, random,

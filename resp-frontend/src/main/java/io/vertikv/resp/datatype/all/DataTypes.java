@@ -8,6 +8,8 @@ import io.vertikv.resp.datatype.core.SetType;
 import io.vertikv.resp.datatype.core.SortedSetType;
 import io.vertikv.resp.datatype.core.StreamType;
 import io.vertikv.resp.datatype.core.StringType;
+import io.vertikv.resp.filter.BloomType;
+import io.vertikv.resp.filter.CuckooType;
 import io.vertikv.resp.rdb.BadPayload;
 import io.vertikv.resp.rdb.ModuleForm;
 import io.vertikv.resp.rdb.RdbValue;
@@ -24,7 +26,9 @@ public final class DataTypes {
       new ListType(),
       new SetType(),
       new SortedSetType(),
-      new StreamType());
+      new StreamType(),
+      new BloomType(),
+      new CuckooType());
 
   private static final DataType[] BY_CODE = byCode();
 

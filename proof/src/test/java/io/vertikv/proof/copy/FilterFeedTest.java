@@ -1,0 +1,42 @@
+package io.vertikv.proof.copy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.server.copy.ReplyParts;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What the change feed says of filters. {@link ReplicationTest} checks that a replica ends with the same bytes. */
+@Tag("slow")
+class FilterFeedTest {
+  @Test
+  void aChangeOfAHugeFilterIsItsCommandAndACopyIsItsStoredRows() throws IOException {
+    try (RunningNode node = RunningNode.start(Map.of())) {
+      LocalServer server = new LocalServer(node.port());
+      server.run("BF.RESERVE b 0.01 1000000000");
+      long ts = server.number("RETENTION", "CREATE", "feed", 600, "CHANGES");
+      server.run("bf.add b x", "BF.ADD b x", "MULTI", "CF.RESERVE c 1000000000", "CF.ADD c x", "CF.ADD c y", "EXEC",
+          "BEGIN", "CF.ADD c undone", "ROLLBACK", "BEGIN", "CF.DEL c x", "COMMIT", "PEXPIREAT b 4000000000000",
+          "COPY c d");
+      List<String> feed = new ArrayList<>();
+      for (RespReply commit : ReplyParts.items(ReplyParts.items(server.call("CHANGES", ts)).getLast())) {
+        for (RespReply command : ReplyParts.items(ReplyParts.items(commit).getLast())) {
+          List<String> words = new ArrayList<>();
+          for (RespReply word : ReplyParts.items(command))
+            if (word instanceof RespReply.Bulk) words.add(ReplyParts.text(word));
+          feed.add(String.join(" ", words));
+        }
+      }
+      assertEquals(List.of("BF.ADD b x", "CF.RESERVE c 1000000000", "CF.ADD c x", "CF.ADD c y", "CF.DEL c x",
+          "PEXPIREAT b 4000000000000"), feed.subList(0, feed.size() - 2));
+      for (String each : feed.subList(6, 8)) assertTrue(each.startsWith("CF.LOADCHUNK d ") && each.length() < 300, each);
+    }
+  }
+}

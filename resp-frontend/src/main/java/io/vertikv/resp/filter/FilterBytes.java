@@ -1,0 +1,121 @@
+package io.vertikv.resp.filter;
+
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.type.Key;
+import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.Slice;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.Tx;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+
+/** The bytes of a filter, for one command: numbered rows, of which those with only zeros are absent. Changes are stored by {@link #flush}. */
+final class FilterBytes {
+  /** Small, because an item rewrites a row for each of its bits. */
+  static final int ROW_BYTES = 256;
+
+  /** A step is an access to one byte. The limit is some seconds of work, during which the region's other writers wait. */
+  private static final long STEPS_MAX = 1L << 28;
+  private static final int STEPS_PER_ROW = 32;
+  private static final CommandError TOO_MUCH_WORK = new CommandError(
+      "ERR the command exceeds the work limit of a filter: send fewer items at once");
+  private static final int PREFETCHED_ROWS_MAX = 16_384;
+  private static final byte[] ZEROS = new byte[ROW_BYTES];
+
+  private record Change(byte[] stored, byte[] current) {}
+
+  private final Tx tx;
+  private final Key key;
+  private final long generation;
+  private final Map<Long, Change> changes = new LinkedHashMap<>();
+  private long lastNumber = -1;
+  private byte[] lastRow;
+  private long steps;
+
+  FilterBytes(Tx tx, Key key, long generation) {
+    this.tx = tx;
+    this.key = key;
+    this.generation = generation;
+  }
+
+  /** Announces offsets that will probably be read. They are computed only if the transaction asks for them. */
+  void prefetch(Supplier<LongStream> offsets) {
+    tx.prefetch(() -> offsets.get().limit(PREFETCHED_ROWS_MAX).mapToObj(at -> rowKey(at / ROW_BYTES)).iterator());
+  }
+
+  int get(long offset) { return row(offset / ROW_BYTES)[(int) (offset % ROW_BYTES)] & 0xFF; }
+
+  void set(long offset, int value) { writableRow(offset / ROW_BYTES)[(int) (offset % ROW_BYTES)] = (byte) value; }
+
+  byte[] read(long offset, int length) {
+    tx.execution().keep(length);
+    byte[] bytes = new byte[length];
+    long end = offset + length;
+    scan(offset, end, (start, row) -> {
+      long from = Math.max(start, offset);
+      int count = (int) (Math.min(start + ROW_BYTES, end) - from);
+      System.arraycopy(row, (int) (from - start), bytes, (int) (from - offset), count);
+    });
+    return bytes;
+  }
+
+  void write(long offset, Slice bytes) {
+    tx.execution().spend(bytes.length() / ROW_BYTES);
+    prefetch(() -> LongStream.iterate(offset, at -> at < offset + bytes.length(), at -> at + ROW_BYTES));
+    for (int done = 0; done < bytes.length();) {
+      int from = (int) ((offset + done) % ROW_BYTES);
+      int count = Math.min(ROW_BYTES - from, bytes.length() - done);
+      System.arraycopy(bytes.array(), bytes.offset() + done, writableRow((offset + done) / ROW_BYTES), from, count);
+      done += count;
+    }
+  }
+
+  /** Visits the offset and bytes of each stored row that overlaps the range. */
+  void scan(long from, long to, BiConsumer<Long, byte[]> visitor) {
+    flush();
+    KeyRange range = new KeyRange(rowKey(from / ROW_BYTES), rowKey(Math.ceilDiv(to, ROW_BYTES)));
+    try (Cursor rows = tx.scan(range, Direction.FORWARD)) {
+      while (rows.next()) visitor.accept(RedisKeys.numberOf(key, rows.key()) * ROW_BYTES, rows.value());
+    }
+  }
+
+  void flush() {
+    changes.forEach((number, change) -> {
+      if (Arrays.equals(change.current(), change.stored())) return;
+      if (Arrays.equals(change.current(), ZEROS)) tx.delete(rowKey(number));
+      else tx.put(rowKey(number), change.current());
+    });
+    changes.clear();
+  }
+
+  private byte[] row(long number) {
+    if (++steps > STEPS_MAX) throw TOO_MUCH_WORK;
+    if (steps % STEPS_PER_ROW == 0) tx.execution().spend(1);
+    if (number != lastNumber) {
+      steps += STEPS_PER_ROW;
+      Change change = changes.get(number);
+      lastRow = change != null ? change.current() : Objects.requireNonNullElse(tx.get(rowKey(number)), ZEROS);
+      lastNumber = number;
+    }
+    return lastRow;
+  }
+
+  private byte[] writableRow(long number) {
+    byte[] row = row(number);
+    if (!changes.containsKey(number)) {
+      tx.execution().keep(2 * ROW_BYTES);
+      lastRow = row.clone();
+      changes.put(number, new Change(row, lastRow));
+    }
+    return lastRow;
+  }
+
+  private byte[] rowKey(long number) { return RedisKeys.numbered(key, generation, number); }
+}
