@@ -2,9 +2,12 @@ package io.vertikv.resp.command.collection;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.type.geo.CircleOrBox;
 import io.vertikv.resp.type.geo.GeoArea;
 import io.vertikv.resp.type.geo.GeoPoint;
+import io.vertikv.resp.type.geo.GeoPolygon;
 import io.vertikv.resp.type.zset.RedisZset;
+import java.util.stream.IntStream;
 
 /** The arguments of GEOSEARCH and of the older commands that do the same. */
 final class GeoSearchArgs {
@@ -16,6 +19,11 @@ final class GeoSearchArgs {
   private static final CommandError NEGATIVE_BOX = new CommandError("ERR height or width cannot be negative");
   private static final CommandError NO_COUNT = new CommandError("ERR COUNT must be > 0");
   private static final CommandError ANY_ALONE = new CommandError("ERR the ANY argument requires COUNT argument");
+  private static final CommandError NO_VERTICES = new CommandError("ERR invalid number of vertices");
+  private static final CommandError FEW_VERTICES = new CommandError(
+      "ERR GEOSEARCH BYPOLYGON must have at least 3 vertices");
+  private static final CommandError MANY_VERTICES = new CommandError(
+      "ERR GEOSEARCH BYPOLYGON must have at most " + GeoPolygon.VERTICES_MAX + " vertices");
 
   /** How a command says what it looks for. */
   enum Form {
@@ -39,6 +47,8 @@ final class GeoSearchArgs {
   private boolean box;
   private double reachEast;
   private double reachNorth;
+  /** Null: it is a circle or a box. */
+  private GeoPolygon polygon;
   double metersPerUnit;
   boolean withDistance;
   boolean withHash;
@@ -71,6 +81,8 @@ final class GeoSearchArgs {
   /** Returns how many words behind the position belong to it; 0: it says nothing of the area. */
   private int area(int at) {
     int more = args.count() - at - 1;
+    if (more >= 2 && !(fromMember || fromPoint || round || box) && args.is(at, "BYPOLYGON")) return polygon(at + 1);
+    if (polygon != null) return 0;
     if (more >= 1 && !fromPoint && args.is(at, "FROMMEMBER")) return member(at + 1);
     if (more >= 2 && !box && args.is(at, "BYRADIUS")) return radius(at + 1);
     if (more >= 3 && !round && args.is(at, "BYBOX")) return box(at + 1);
@@ -109,6 +121,19 @@ final class GeoSearchArgs {
     return 3;
   }
 
+  private int polygon(int at) {
+    long size = args.integer(at, NO_VERTICES);
+    if (size != (int) size) throw NO_VERTICES;
+    if (size < 3 || size > (args.count() - at - 1) / 2) throw FEW_VERTICES;
+    if (size > GeoPolygon.VERTICES_MAX) throw MANY_VERTICES;
+    polygon = new GeoPolygon(
+        IntStream.range(0, (int) size).mapToObj(i -> GeoNumbers.point(args, at + 1 + 2 * i)).toList());
+    metersPerUnit = 1;
+    return 1 + 2 * (int) size;
+  }
+
+  static boolean hasPolygon(Args args) { return IntStream.range(2, args.count()).anyMatch(i -> args.is(i, "BYPOLYGON")); }
+
   /** Returns how many words behind the position belong to it. */
   private int option(int at, Form form, boolean mayStore) {
     boolean more = at + 1 < args.count();
@@ -137,8 +162,9 @@ final class GeoSearchArgs {
     if (targetAt > 0 && hasDetails())
       throw new CommandError("ERR " + (form.byOptions() ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS")
           + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
-    if (form.byOptions() && !fromMember && !fromPoint) throw exactlyOne("FROMMEMBER or FROMLONLAT");
-    if (form.byOptions() && !round && !box) throw exactlyOne("BYRADIUS and BYBOX");
+    boolean needsCenter = form.byOptions() && polygon == null;
+    if (needsCenter && !fromMember && !fromPoint) throw exactlyOne("FROMMEMBER or FROMLONLAT");
+    if (needsCenter && !round && !box) throw exactlyOne("BYRADIUS and BYBOX");
     if (any && count == 0) throw ANY_ALONE;
   }
 
@@ -149,5 +175,5 @@ final class GeoSearchArgs {
   boolean hasDetails() { return withDistance || withHash || withCoordinates; }
 
   /** Only where there are places. */
-  GeoArea area() { return new GeoArea(center, round, reachEast, reachNorth); }
+  GeoArea area() { return polygon != null ? polygon : new CircleOrBox(center, round, reachEast, reachNorth); }
 }

@@ -14,6 +14,7 @@ import io.vertikv.resp.type.geo.GeoArea.Found;
 import io.vertikv.resp.type.geo.GeoRanking;
 import io.vertikv.resp.type.zset.RedisZset;
 import io.vertikv.resp.type.zset.ScoredMember;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,23 +24,24 @@ import java.util.function.IntConsumer;
 final class GeoSearchCommands {
   private static final String COST = "O(log N+M) with N places, M of them in the cells around the area.";
   private static final String UNIT = "<M | KM | FT | MI>";
-  private static final String AREA = "<FROMMEMBER member | FROMLONLAT longitude latitude> <BYRADIUS radius " + UNIT
+  private static final String AREA = "<<FROMMEMBER member | FROMLONLAT longitude latitude> <BYRADIUS radius " + UNIT
       + " | BYBOX width height " + UNIT
-      + "> [ASC | DESC] [COUNT count [ANY]] ";
+      + "> | BYPOLYGON num-vertices:integer (longitude latitude)...> [ASC | DESC] [COUNT count [ANY]] ";
   private static final String DETAILS = "[WITHCOORD] [WITHDIST] [WITHHASH]";
   private static final String RADIUS = " radius " + UNIT + " " + DETAILS + " [COUNT count [ANY]] [ASC | DESC]";
   private static final String STORE = " [STORE key | STOREDIST key]";
 
   static final List<CommandSpec> TABLE = List.of(
       CommandSpec.read("GEOSEARCH", -7, Keys.at(1), (tx, args) -> search(tx, args, Form.SEARCH, false))
-          .syntax("key " + AREA + DETAILS)
-          .doc(GEO, "6.2.0", COST, "Returns the places in a circle or a box."),
+          .syntax("key " + AREA + DETAILS).needing(Feature.REDIS_8, GeoSearchArgs::hasPolygon)
+          .doc(GEO, "6.2.0", COST, "Returns the places in a circle, box or polygon."),
       CommandSpec
           .write("GEOSEARCHSTORE", -8, Keys.range(1, 2, 1),
               (tx, args) -> search(tx, args, Form.SEARCH_AND_STORE, false))
           .uses(KeyUse.OVERWRITE, KeyUse.READ)
           .syntax("destination source " + AREA + "[STOREDIST]").denyOom()
-          .doc(GEO, "6.2.0", COST, "Stores the places in a circle or a box, or their distances."),
+          .needing(Feature.REDIS_8, GeoSearchArgs::hasPolygon)
+          .doc(GEO, "6.2.0", COST, "Stores the places in a circle, box or polygon, or their distances."),
       storing("GEORADIUS", Form.AROUND_POINT)
           .locating(KeySpec.at(KeyUse.READ, 1), KeySpec.after(KeyUse.OVERWRITE, "STORE", 6, 0, 0),
               KeySpec.after(KeyUse.OVERWRITE, "STOREDIST", 6, 0, 0))

@@ -50,9 +50,9 @@ public final class GeoRanking {
   public List<Found> best(GeoArea area) {
     if (order > 0 && count < places.size() && places.size() > PLACES_AT_ONCE_MAX) {
       // If a small circle holds enough places, nothing outside of it is nearer.
-      double metersMax = Math.min(CIRCLE_METERS_MAX, Math.min(area.reachEast(), area.reachNorth()) / CIRCLE_GROWTH);
+      double metersMax = Math.min(CIRCLE_METERS_MAX, area.innerMeters() / CIRCLE_GROWTH);
       for (double meters = CIRCLE_METERS_MIN; meters <= metersMax; meters *= CIRCLE_GROWTH) {
-        if (rank(new GeoArea(area.center(), true, meters, meters)).size() == count) return found;
+        if (rank(new CircleOrBox(area.center, true, meters, meters)).size() == count) return found;
         found.clear();
         keptBytes = 0;
       }
