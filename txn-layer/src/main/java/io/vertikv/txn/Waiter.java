@@ -25,6 +25,8 @@ public final class Waiter {
   private Owner home;
   /** As of its last run. */
   public List<Bytes> keys = List.of();
+  /** So long after its last run, its keys count as written; {@link Long#MAX_VALUE}: never. */
+  public long againMillis = Long.MAX_VALUE;
   private long sinceNanos;
   private long number;
   /** It stands in the lines of its keys. */

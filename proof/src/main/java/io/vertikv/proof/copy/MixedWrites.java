@@ -88,6 +88,7 @@ public final class MixedWrites {
 
   private List<?> stream(String key, String group, String consumer) {
     Supplier<Object> old = () -> Math.max(1, ids - random.nextInt(random.nextBoolean() ? 30 : 3_000));
+    if (ours && random.nextInt(5) == 0) return ofRedis8(key, group, consumer, old);
     return switch (random.nextInt(16)) {
       case 0 -> List.of("XREADGROUP", "GROUP", group, consumer, "COUNT", random.nextInt(1, 200), "STREAMS", key,
           ours && random.nextInt(5) == 0 ? "0" : ">");
@@ -102,6 +103,17 @@ public final class MixedWrites {
               : List.of("XGROUP", "DELCONSUMER", key, group, consumer);
       case 6 -> List.of("XTRIM", key, "MAXLEN", random.nextInt(random.nextInt(30) == 0 ? 3 : 3_000));
       default -> List.of("XADD", key, ++ids, "f", element());
+    };
+  }
+
+  private List<?> ofRedis8(String key, String group, String consumer, Supplier<Object> old) {
+    return switch (random.nextInt(12)) {
+      case 0, 1, 2 -> List.of("XNACK", key, group, oneOf("SILENT", "FAIL", "FATAL"), "IDS", 10,
+          Stream.generate(old).limit(10).toList(), "FORCE");
+      case 3, 4 -> List.of("XREADGROUP", "GROUP", group, consumer, "COUNT", 3, "CLAIM", 0, "STREAMS", key, ">");
+      case 5 -> List.of("XCFGSET", key("once"), "IDMP-DURATION", HOUR_MILLIS / 1_000, "IDMP-MAXSIZE", oneOf("3", "200"));
+      // On keys of their own: no id of the other commands could follow one from the clock.
+      default -> List.of("XADD", key("once"), "IDMP", consumer, element(), "MAXLEN", random.nextInt(30), "*", "f", "v");
     };
   }
 

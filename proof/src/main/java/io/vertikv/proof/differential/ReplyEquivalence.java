@@ -54,7 +54,7 @@ enum ReplyEquivalence {
         Value right = other.items().get(i);
         String name = i == 0 ? "" : one.items().get(i - 1).text();
         if (left.type() != ':' || right.type() != ':') return alike(request, left, right);
-        boolean isTime = name.matches("idle|inactive") || request.word(0).equals("XPENDING") && i == 2
+        boolean isTime = name.matches("idle|inactive") || request.word(0).matches("XPENDING|XREADGROUP") && i == 2
             || left.text().length() == MOMENT_DIGITS;
         long apart = Math.abs(Long.parseLong(left.text()) - Long.parseLong(right.text()));
         return name.startsWith("radix-tree") || apart == 0

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class FollowTest {
   private static final String[] SOURCES = {"ZADD a 1 x 2 y", "ZADD b 3 y"};
-  /** Only Redis 8 knows COUNT. */
-  private static final String UNKNOWN_HERE = "ZUNIONSTORE u 2 a b AGGREGATE COUNT";
+  /** Only Redis reads an option up to its first zero byte. */
+  private static final String UNKNOWN_HERE = "ZUNIONSTORE u 2 a b AGGREGATE SUM\0";
 
   @TempDir
   private Path folder;

@@ -12,7 +12,7 @@ final class LaterCommands {
           cluster|getslotmigrations cluster|migrateslots cluster|migration cluster|slot-stats cluster|syncslots clusterscan
           commandlog commandlog|get commandlog|help commandlog|len commandlog|reset delifeq hotkeys hotkeys|get hotkeys|help
           hotkeys|reset hotkeys|start hotkeys|stop increx script|show trimslots vadd vcard vdim vemb vgetattr vinfo
-          vismember vlinks vrandmember vrange vrem vsetattr vsim xcfgset xidmprecord xnack"""
+          vismember vlinks vrandmember vrange vrem vsetattr vsim"""
           .split("\\s+"));
   private static final List<String> MODULE_PREFIXES = List.of("bf.", "cf.", "cms.", "ft.", "json.", "tdigest.", "topk.",
       "ts.");

@@ -30,6 +30,11 @@ public interface Wait {
   /** Whether the key at this position gives it reason to run. Writes nothing. */
   boolean isReady(Tx tx, Args args, int keyAt);
 
+  /** Of a key that is not ready: when it will be, if nobody writes it; {@link Long#MAX_VALUE}: never. */
+  default long millisUntilReady(Tx tx, Args args, int keyAt) {
+    return Long.MAX_VALUE;
+  }
+
   /** It is run when one of its keys is removed, or holds another type; others wait on then. */
   default boolean endsWithKey() {
     return false;

@@ -1,6 +1,7 @@
 package io.vertikv.resp.rdb;
 
 import io.vertikv.resp.type.Slice;
+import io.vertikv.resp.type.stream.IdempotentAdd;
 import io.vertikv.resp.type.stream.StreamId;
 import io.vertikv.resp.type.stream.StreamValue;
 import java.util.ArrayList;
@@ -9,9 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Joins the parts of a value of one of Redis' own types. Of a stream it holds the groups and their pending entries. */
+/** Joins the parts of a value of one of Redis' own types. Of a stream it holds all but the entries. */
 final class CoreJoiner implements ValueJoiner {
   private final boolean forValkey;
+  private final boolean forRedis88;
   private final RdbEncoder out = new RdbEncoder();
   private int code;
   private long count;
@@ -20,8 +22,12 @@ final class CoreJoiner implements ValueJoiner {
   private StreamId firstId;
   private StreamValue position;
   private final Map<Slice, StreamValue.Group> groups = new LinkedHashMap<>();
+  private final List<IdempotentAdd> remembered = new ArrayList<>();
 
-  CoreJoiner(RdbDialect dialect) { forValkey = dialect == RdbDialect.VALKEY9; }
+  CoreJoiner(RdbDialect dialect) {
+    forValkey = dialect == RdbDialect.VALKEY9;
+    forRedis88 = dialect.hasStreamsOfRedis88();
+  }
 
   @Override
   public void measure(RdbValue part) {
@@ -35,7 +41,7 @@ final class CoreJoiner implements ValueJoiner {
         for (long millis : times) if (millis != 0) leastMillis = Math.min(leastMillis, millis);
         count(RdbDecoder.HASH, times.size());
       }
-      case RdbValue.StreamOf(StreamValue stream) -> count(RdbDecoder.STREAM_3, add(stream));
+      case RdbValue.StreamOf(StreamValue stream) -> count += add(stream);
       case RdbValue.OfModule _, RdbValue.ModulePiece _ -> throw ofModule();
     }
   }
@@ -54,13 +60,20 @@ final class CoreJoiner implements ValueJoiner {
     for (StreamValue.Group group : stream.groups())
       groups.computeIfAbsent(Slice.of(group.name()), _ -> new StreamValue.Group(group.name(), group.lastId(),
           group.entriesRead(), new ArrayList<>(), group.consumers())).pending().addAll(group.pending());
+    remembered.addAll(stream.remembered());
     return stream.entries().size();
+  }
+
+  private StreamValue withoutEntries() {
+    StreamValue rest = position.with(List.of(), List.copyOf(groups.values()), remembered);
+    return forRedis88 ? rest : rest.forOlderServers();
   }
 
   private boolean fieldsExpire() { return leastMillis != Long.MAX_VALUE; }
 
   @Override
   public int code() {
+    if (position != null) return RdbStreamEncoder.code(withoutEntries());
     return !fieldsExpire() ? code : forValkey ? RdbDecoder.VALKEY_HASH_WITH_TIMES : RdbDecoder.HASH_WITH_TIMES;
   }
 
@@ -96,9 +109,7 @@ final class CoreJoiner implements ValueJoiner {
   @Override
   public byte[] end() {
     if (position == null) return out.take();
-    new RdbStreamEncoder(out)
-        .end(new StreamValue(List.of(), position.lastId(), position.maxDeletedId(), position.entriesAdded(),
-            List.copyOf(groups.values())), count, firstId == null ? StreamId.MIN : firstId);
+    new RdbStreamEncoder(out).end(withoutEntries(), count, firstId == null ? StreamId.MIN : firstId);
     return out.take();
   }
 }

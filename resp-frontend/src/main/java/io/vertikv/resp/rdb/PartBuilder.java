@@ -1,6 +1,8 @@
 package io.vertikv.resp.rdb;
 
 import io.vertikv.resp.type.ValueType;
+import io.vertikv.resp.type.stream.Idempotency;
+import io.vertikv.resp.type.stream.IdempotentAdd;
 import io.vertikv.resp.type.stream.StreamEntry;
 import io.vertikv.resp.type.stream.StreamId;
 import io.vertikv.resp.type.stream.StreamValue;
@@ -19,6 +21,7 @@ public final class PartBuilder {
   private final List<RdbValue.Scored> scored = new ArrayList<>();
   private final List<StreamEntry> entries = new ArrayList<>();
   private final List<StreamValue.Group> groups = new ArrayList<>();
+  private final List<IdempotentAdd> remembered = new ArrayList<>();
   private int count;
   private int pending;
   private long bytes;
@@ -63,6 +66,12 @@ public final class PartBuilder {
     pending += 1 + group.pending().size() + group.consumers().size();
   }
 
+  public void remembered(IdempotentAdd add) {
+    remembered.add(add);
+    pending++;
+    bytes += add.sizeBytes();
+  }
+
   private void counted(long length) {
     count++;
     bytes += length;
@@ -70,14 +79,14 @@ public final class PartBuilder {
 
   /** Of a collection. */
   public RdbValue value() {
-    if (!entries.isEmpty()) return stream(entries.getLast().id(), StreamId.MIN, entries.size());
+    if (!entries.isEmpty()) return stream(entries.getLast().id(), StreamId.MIN, entries.size(), Idempotency.UNUSED);
     if (!scored.isEmpty()) return new RdbValue.SortedSet(scored);
     if (type == ValueType.HASH) return RdbValue.hash(words, times);
     return type == ValueType.SET ? new RdbValue.SetOf(words) : new RdbValue.ListOf(words);
   }
 
   /** Of a stream whose position is known. */
-  public RdbValue stream(StreamId lastId, StreamId maxDeletedId, long entriesAdded) {
-    return new RdbValue.StreamOf(new StreamValue(entries, lastId, maxDeletedId, entriesAdded, groups));
+  public RdbValue stream(StreamId lastId, StreamId maxDeletedId, long entriesAdded, Idempotency idempotency) {
+    return new RdbValue.StreamOf(new StreamValue(entries, lastId, maxDeletedId, entriesAdded, groups, idempotency, remembered));
   }
 }

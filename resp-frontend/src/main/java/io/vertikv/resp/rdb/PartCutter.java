@@ -1,6 +1,7 @@
 package io.vertikv.resp.rdb;
 
 import io.vertikv.resp.type.ValueType;
+import io.vertikv.resp.type.stream.IdempotentAdd;
 import io.vertikv.resp.type.stream.StreamEntry;
 import io.vertikv.resp.type.stream.StreamValue;
 import java.util.Arrays;
@@ -96,10 +97,15 @@ final class PartCutter {
         from = to;
       } while (from < group.pending().size());
     }
+    for (IdempotentAdd add : rest.remembered()) {
+      if (!part.takes(1, add.sizeBytes())) emit(rest, 0);
+      part.remembered(add);
+    }
     emit(rest, expireAtMillis);
   }
 
   private void emit(StreamValue rest, long expireAtMillis) {
-    emit(part.stream(rest.lastId(), rest.maxDeletedId(), rest.entriesAdded()), part.count(), expireAtMillis);
+    emit(part.stream(rest.lastId(), rest.maxDeletedId(), rest.entriesAdded(), rest.idempotency()), part.count(),
+        expireAtMillis);
   }
 }

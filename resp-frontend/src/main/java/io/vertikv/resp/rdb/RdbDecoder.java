@@ -228,9 +228,7 @@ final class RdbDecoder {
     RdbStreamDecoder decoder = new RdbStreamDecoder(this, in, type);
     List<StreamEntry> entries = new ArrayList<>();
     StreamValue rest = decoder.read(entries::add);
-    if (decoder.hadProducers()) throw new BadPayload(Kind.UNSUPPORTED, "streams with idempotent producers");
-    return new RdbValue.StreamOf(
-        new StreamValue(entries, rest.lastId(), rest.maxDeletedId(), rest.entriesAdded(), rest.groups()));
+    return new RdbValue.StreamOf(rest.with(entries, rest.groups(), rest.remembered()));
   }
 
   /** The least time, then each field behind how much later it dies, plus one; 0: never. */

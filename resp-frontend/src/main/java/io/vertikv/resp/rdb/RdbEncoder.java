@@ -36,7 +36,7 @@ final class RdbEncoder {
       case RdbValue.OfModule(ModuleId id, byte[] body) -> encoder.module(RdbDecoder.MODULE_2, id, body);
       case RdbValue.ModulePiece(ModuleId id, byte[] bytes) -> encoder.module(RdbDecoder.MODULE_PIECE, id, bytes);
       case RdbValue.StreamOf(StreamValue stream) -> {
-        encoder.out.write(RdbDecoder.STREAM_3);
+        encoder.out.write(RdbStreamEncoder.code(stream));
         new RdbStreamEncoder(encoder).write(stream);
       }
     }

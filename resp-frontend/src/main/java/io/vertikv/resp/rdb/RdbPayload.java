@@ -1,6 +1,7 @@
 package io.vertikv.resp.rdb;
 
 import io.vertikv.resp.rdb.BadPayload.Kind;
+import io.vertikv.resp.type.stream.StreamValue;
 import java.util.Arrays;
 
 /**
@@ -17,8 +18,9 @@ public final class RdbPayload {
   static final int VERSION_OF_7_2 = 11;
   /** Redis 7.4's, for fields that expire. */
   private static final int VERSION_OF_FIELD_TIMES = 12;
-  /** Redis 8.8's. */
-  static final int VERSION_READ_MAX = 14;
+  /** Redis 8.8's, for streams with producers or released entries. */
+  private static final int VERSION_OF_8_8 = 14;
+  static final int VERSION_READ_MAX = VERSION_OF_8_8;
   /** Valkey 9's. Valkey leaves the versions from 12 to 79 to Redis. */
   static final int VERSION_OF_VALKEY_9 = 80;
   static final int FOOTER = 10;
@@ -26,8 +28,8 @@ public final class RdbPayload {
   private RdbPayload() {}
 
   public static byte[] encode(RdbValue value) {
-    int version = value instanceof RdbValue.StreamOf
-        ? VERSION_OF_7_2
+    int version = value instanceof RdbValue.StreamOf(StreamValue stream)
+        ? stream.needsRedis88() ? VERSION_OF_8_8 : VERSION_OF_7_2
         : value instanceof RdbValue.ExpiringHash ? VERSION_OF_FIELD_TIMES : VERSION_WRITTEN;
     return framed(RdbEncoder.encode(value), version);
   }
@@ -51,6 +53,13 @@ public final class RdbPayload {
     return version(payload) == VERSION_OF_VALKEY_9
         ? encode(hash)
         : framed(RdbEncoder.encodeForValkey(hash), VERSION_OF_VALKEY_9);
+  }
+
+  /** A payload that this server has made, for a reader of the dialect. Field TTLs have no form for Redis 7.2, which refuses that of 7.4 by its version. */
+  public static byte[] inDialect(byte[] payload, RdbDialect dialect) {
+    if (payload[0] == RdbDecoder.STREAM_5 && !dialect.hasStreamsOfRedis88())
+      return encode(new RdbValue.StreamOf(((RdbValue.StreamOf) decode(payload, Integer.MAX_VALUE)).stream().forOlderServers()));
+    return dialect == RdbDialect.VALKEY9 && hasFieldTtls(payload[0]) ? inOtherDialect(payload) : payload;
   }
 
   static byte[] framed(byte[] body, int version) {

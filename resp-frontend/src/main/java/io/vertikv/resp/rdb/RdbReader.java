@@ -167,9 +167,7 @@ public final class RdbReader {
       else if (wanted) listener.string(db, key, text, expireAtMillis);
     } else if (lastType == ValueType.STREAM) {
       PartCutter parts = parts(key, wanted);
-      RdbStreamDecoder stream = new RdbStreamDecoder(rdb, in, code);
-      parts.end(stream.read(parts::entry), expireAtMillis);
-      if (wanted && stream.hadProducers()) listener.lost(named(key) + ": the state of idempotent producers");
+      parts.end(new RdbStreamDecoder(rdb, in, code).read(parts::entry), expireAtMillis);
     } else {
       PartCutter parts = parts(key, wanted);
       elements(code, parts);

@@ -3,6 +3,8 @@ package io.vertikv.resp.rdb;
 import io.vertikv.resp.type.Numbers;
 import io.vertikv.resp.type.Packed;
 import io.vertikv.resp.type.Slice;
+import io.vertikv.resp.type.stream.Idempotency;
+import io.vertikv.resp.type.stream.IdempotentAdd;
 import io.vertikv.resp.type.stream.PendingEntry;
 import io.vertikv.resp.type.stream.StreamEntry;
 import io.vertikv.resp.type.stream.StreamId;
@@ -22,8 +24,7 @@ import java.util.function.Consumer;
 final class RdbStreamDecoder {
   private static final int DELETED = 1;
   private static final int ID_BYTES = 16;
-  /** Owns what XNACK has released, as XPENDING of Redis shows it. Those entries were delivered in 1970, so anybody can claim them. */
-  private static final byte[] NOBODY = new byte[0];
+  
 
   /** What each form has added. */
   private enum Form { FIRST, WITH_COUNTS, WITH_ACTIVITY, WITH_PRODUCERS, WITH_RELEASED }
@@ -33,7 +34,7 @@ final class RdbStreamDecoder {
   private final Form form;
   private long entries;
   private StreamId topId = StreamId.MIN;
-  private boolean hadProducers;
+  
 
   RdbStreamDecoder(RdbDecoder rdb, RdbInput in, int type) {
     this.rdb = rdb;
@@ -49,10 +50,7 @@ final class RdbStreamDecoder {
 
   private boolean has(Form since) { return form.compareTo(since) >= 0; }
 
-  /** What Redis 8.6 remembers of idempotent XADDs was read and left out. */
-  boolean hadProducers() {
-    return hadProducers;
-  }
+  
 
   /** Returns all but the entries. */
   StreamValue read(Consumer<StreamEntry> each) {
@@ -73,8 +71,10 @@ final class RdbStreamDecoder {
       StreamValue.Group group = group();
       require(groups.put(Slice.of(group.name()), group) == null, "the same group twice");
     }
-    if (has(Form.WITH_PRODUCERS)) producers();
-    return new StreamValue(List.of(), lastId, maxDeletedId, entriesAdded, List.copyOf(groups.values()));
+    List<IdempotentAdd> remembered = new ArrayList<>();
+    Idempotency idempotency = has(Form.WITH_PRODUCERS) ? producers(remembered) : Idempotency.UNUSED;
+    return new StreamValue(List.of(), lastId, maxDeletedId, entriesAdded, List.copyOf(groups.values()), idempotency,
+        remembered);
   }
 
   private void node(StreamId first, Deque<byte[]> items, Consumer<StreamEntry> each) {
@@ -126,7 +126,7 @@ final class RdbStreamDecoder {
     require(entriesRead >= StreamValue.NOT_COUNTED, "a negative count");
     Map<StreamId, PendingEntry> unowned = new HashMap<>();
     for (long left = rdb.length(); left > 0; left--) {
-      PendingEntry entry = new PendingEntry(rawId(in), null, in.i64(), rdb.length());
+      PendingEntry entry = new PendingEntry(rawId(in), null, in.i64(), rdb.length(), 0);
       require(unowned.put(entry.id(), entry) == null, "the same entry pending twice");
     }
     List<PendingEntry> pending = new ArrayList<>();
@@ -136,8 +136,11 @@ final class RdbStreamDecoder {
       require(consumers.put(Slice.of(consumer.name()), consumer) == null, "the same consumer twice");
     }
     long released = has(Form.WITH_RELEASED) ? rdb.length() : 0;
-    if (released > 0) consumers.putIfAbsent(Slice.of(NOBODY), new StreamValue.Reader(NOBODY, 0, 0));
-    own(NOBODY, released, unowned, pending);
+    for (long turn = 1; turn <= released; turn++) {
+      PendingEntry entry = unowned.remove(rawId(in));
+      require(entry != null, "a released entry that is not pending, or has a consumer");
+      pending.add(new PendingEntry(entry.id(), null, 0, entry.deliveries(), turn));
+    }
     require(unowned.isEmpty(), "a pending entry without a consumer");
     pending.sort(Comparator.comparing(PendingEntry::id));
     return new StreamValue.Group(name, lastId, entriesRead, pending, List.copyOf(consumers.values()));
@@ -156,24 +159,26 @@ final class RdbStreamDecoder {
       PendingEntry entry = unowned.remove(rawId(in));
       require(entry != null, "a consumer's pending entry that its group lacks");
       rdb.allocated(name.length);
-      owned.add(new PendingEntry(entry.id(), name, entry.deliveredMillis(), entry.deliveries()));
+      owned.add(new PendingEntry(entry.id(), name, entry.deliveredMillis(), entry.deliveries(), 0));
     }
   }
 
-  /** Of idempotent XADD: two settings, the producers, two counts. */
-  private void producers() {
-    rdb.length();
-    rdb.length();
+  private Idempotency producers(List<IdempotentAdd> remembered) {
+    long seconds = rdb.length();
+    long idsMax = rdb.length();
+    require(seconds >= 1 && seconds <= Idempotency.DURATION_SECONDS_MAX && idsMax >= 1 && idsMax <= Idempotency.IDS_MAX,
+        "limits of idempotent ids out of range");
     for (long producers = rdb.length(); producers > 0; producers--) {
-      hadProducers = true;
-      rdb.string();
+      byte[] producer = rdb.string();
       for (long left = rdb.length(); left > 0; left--) {
-        rdb.string();
-        id();
+        rdb.allocated(producer.length);
+        IdempotentAdd add = new IdempotentAdd(producer, rdb.string(), id());
+        require(producer.length > 0 && add.idempotentId().length > 0, "an empty producer or idempotent id");
+        remembered.add(add);
       }
     }
-    rdb.length();
-    rdb.length();
+    remembered.sort(Comparator.comparing(IdempotentAdd::entry));
+    return new Idempotency(seconds, idsMax, rdb.length(), rdb.length());
   }
 
   private StreamId id() { return new StreamId(rdb.number(), rdb.number()); }

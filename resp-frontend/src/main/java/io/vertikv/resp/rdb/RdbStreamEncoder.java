@@ -2,6 +2,8 @@ package io.vertikv.resp.rdb;
 
 import io.vertikv.resp.type.Packed;
 import io.vertikv.resp.type.Slice;
+import io.vertikv.resp.type.stream.Idempotency;
+import io.vertikv.resp.type.stream.IdempotentAdd;
 import io.vertikv.resp.type.stream.PendingEntry;
 import io.vertikv.resp.type.stream.StreamEntry;
 import io.vertikv.resp.type.stream.StreamId;
@@ -11,9 +13,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
- * Writes a stream as Redis 7.2 does.
+ * Writes a stream as Redis 7.2 does, or as Redis 8.8 if it needs that.
  *
  * <pre>
  * nodes | (first id, 16 bytes | listpack)* | length | last id | first id | greatest id deleted | entries added | groups | group*
@@ -21,6 +24,8 @@ import java.util.Map;
  * entry:     flags | ms less the first's | sequence less the first's | value* with flag 2, else fields | (field | value)* | how many items all this was
  * group:     name | last id | entries read | pending | (id, 16 bytes | delivered ms | deliveries)* | consumers | consumer*
  * consumer:  name | seen ms | active ms | pending | id, 16 bytes*
+ * 8.8, behind each group:  released | id, 16 bytes*
+ * 8.8, behind all:         seconds | most ids | producers | (name | ids | (idempotent id | entry's id)*)* | added | duplicates
  * </pre>
  */
 final class RdbStreamEncoder {
@@ -33,6 +38,8 @@ final class RdbStreamEncoder {
   private final RdbEncoder out;
 
   RdbStreamEncoder(RdbEncoder out) { this.out = out; }
+
+  static int code(StreamValue stream) { return stream.needsRedis88() ? RdbDecoder.STREAM_5 : RdbDecoder.STREAM_3; }
 
   void write(StreamValue stream) {
     out.length(nodeCount(stream.entries()));
@@ -57,7 +64,30 @@ final class RdbStreamEncoder {
     id(stream.maxDeletedId());
     out.length(stream.entriesAdded());
     out.length(stream.groups().size());
-    stream.groups().forEach(this::group);
+    boolean ofRedis88 = stream.needsRedis88();
+    for (StreamValue.Group group : stream.groups()) {
+      group(group);
+      if (ofRedis88) rawIds(group.released().stream().map(PendingEntry::id).toList());
+    }
+    if (ofRedis88) producers(stream.idempotency(), stream.remembered());
+  }
+
+  private void producers(Idempotency idempotency, List<IdempotentAdd> remembered) {
+    Map<Slice, List<IdempotentAdd>> producers = new TreeMap<>();
+    for (IdempotentAdd add : remembered) producers.computeIfAbsent(Slice.of(add.producer()), _ -> new ArrayList<>()).add(add);
+    out.length(idempotency.durationSeconds());
+    out.length(idempotency.idsMax());
+    out.length(producers.size());
+    for (List<IdempotentAdd> adds : producers.values()) {
+      out.string(adds.getFirst().producer());
+      out.length(adds.size());
+      for (IdempotentAdd add : adds) {
+        out.string(add.idempotentId());
+        id(add.entry());
+      }
+    }
+    out.length(idempotency.added());
+    out.length(idempotency.duplicates());
   }
 
   private static List<List<StreamEntry>> nodes(List<StreamEntry> entries) {
@@ -113,7 +143,8 @@ final class RdbStreamEncoder {
       out.raw(bytes(entry.id()));
       out.millis(entry.deliveredMillis());
       out.length(entry.deliveries());
-      owned.computeIfAbsent(Slice.of(entry.consumer()), name -> new ArrayList<>()).add(entry.id());
+      if (!entry.isReleased())
+        owned.computeIfAbsent(Slice.of(entry.consumer()), name -> new ArrayList<>()).add(entry.id());
     }
     out.length(group.consumers().size());
     for (StreamValue.Reader consumer : group.consumers()) {
@@ -121,9 +152,13 @@ final class RdbStreamEncoder {
       out.string(consumer.name());
       out.millis(consumer.seenMillis());
       out.millis(consumer.activeMillis());
-      out.length(ids.size());
-      for (StreamId id : ids) out.raw(bytes(id));
+      rawIds(ids);
     }
+  }
+
+  private void rawIds(List<StreamId> ids) {
+    out.length(ids.size());
+    for (StreamId id : ids) out.raw(bytes(id));
   }
 
   private void id(StreamId id) {

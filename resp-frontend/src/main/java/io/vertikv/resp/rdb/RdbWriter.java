@@ -1,6 +1,7 @@
 package io.vertikv.resp.rdb;
 
 import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.txn.split.KeyUnits;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -11,11 +12,15 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Writes the commands of a snapshot as an RDB file of version 11, which Redis 7.2, Valkey and all later servers read. Only if a hash field has a TTL does
- * the file get the version of its {@link RdbDialect}, so that another server refuses it at its first bytes. Raw keys have no place in it. Blocks.
+ * Writes the commands of a snapshot as an RDB file of version 11, which Redis 7.2, Valkey and all later servers read. Only if a value needs it does
+ * the file get a later version of its {@link RdbDialect}, so that another server refuses it at its first bytes. Raw keys have no place in it. Blocks.
  */
 public final class RdbWriter implements Closeable {
   /** Is told of a hash whose field TTLs {@link RdbDialect#REDIS72} leaves out, perhaps several times. It may end the writing by throwing. */
@@ -24,6 +29,7 @@ public final class RdbWriter implements Closeable {
     void of(int db, byte[] key) throws IOException;
   }
 
+  private static final Logger LOG = LoggerFactory.getLogger(RdbWriter.class);
   private static final int BUFFER_BYTES = 256 << 10;
 
   private final FileChannel channel;
@@ -33,10 +39,10 @@ public final class RdbWriter implements Closeable {
   private final DroppedTtls dropped;
   private final Path scratch;
   private final RdbEncoder out = new RdbEncoder();
-  private long checksum;
-  /** For the case that the first bytes are replaced in the end. */
-  private long checksumOfDialect;
-  private boolean hasFieldTtls;
+  /** For each version that the first bytes may name in the end. */
+  private final Map<RdbDialect, Long> checksums = new EnumMap<>(RdbDialect.class);
+  private RdbDialect version = RdbDialect.REDIS72;
+  private boolean warned;
   private int db = WriteCommand.NO_DATABASE;
   /** The latest part of a key that may have more; null: none. */
   private KeyPart latest;
@@ -52,10 +58,9 @@ public final class RdbWriter implements Closeable {
     this.dropped = dropped;
     this.scratch = scratch;
     file = new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES);
-    byte[] magic = magic(RdbDialect.REDIS72);
-    file.write(magic);
-    checksum = Crc64.of(magic, 0, magic.length);
-    checksumOfDialect = Crc64.of(magic(dialect), 0, magic.length);
+    file.write(magic(version));
+    for (RdbDialect each : List.of(version, versionOfFieldTtls(), dialect))
+      checksums.put(each, Crc64.of(magic(each), 0, magic(each).length));
     fields.forEach((name, value) -> {
       out.code(RdbReader.FIELD);
       out.string(name.getBytes(StandardCharsets.UTF_8));
@@ -67,17 +72,21 @@ public final class RdbWriter implements Closeable {
   private static byte[] magic(RdbDialect dialect) {
     return (switch (dialect) {
       case REDIS72 -> "REDIS0011";
-      case AUTO, REDIS74 -> "REDIS0012";
+      case REDIS74 -> "REDIS0012";
+      case AUTO, REDIS88 -> "REDIS0014";
       case VALKEY9 -> "VALKEY080";
     }).getBytes(StandardCharsets.US_ASCII);
   }
+
+  private RdbDialect versionOfFieldTtls() { return dialect.hasStreamsOfRedis88() ? RdbDialect.REDIS74 : dialect; }
 
   public void add(WriteCommand command) throws IOException {
     KeyPart part = KeyPart.of(command);
     if (part != null && RdbDecoder.hasFieldTimes(part.payload()[0])) {
       if (dialect == RdbDialect.REDIS72) part = withoutFieldTtls(part);
-      else hasFieldTtls = true;
+      else if (version == RdbDialect.REDIS72) version = versionOfFieldTtls();
     }
+    if (part != null && part.payload()[0] == RdbDecoder.STREAM_5) noteStreamOfRedis88(part);
     if (part == null || part.isFirst()) {
       endKey();
     } else {
@@ -86,6 +95,16 @@ public final class RdbWriter implements Closeable {
     }
     latest = part;
     if (part == null && command.name().equals("FUNCTION")) writeBody(command.words().get(2), 0);
+  }
+
+  private void noteStreamOfRedis88(KeyPart part) {
+    if (dialect.hasStreamsOfRedis88()) {
+      version = dialect;
+    } else if (!warned) {
+      warned = true;
+      LOG.warn("streams are written for {}, without the state of IDMP and XNACK, first {} of database {}",
+          dialect.label(), KeyUnits.printable(part.key()), part.db());
+    }
   }
 
   private KeyPart withoutFieldTtls(KeyPart part) throws IOException {
@@ -130,7 +149,8 @@ public final class RdbWriter implements Closeable {
   /** Most payloads are in the file's form already. */
   private void writeSingle() throws IOException {
     int code = latest.payload()[0];
-    if (code != RdbDecoder.MODULE_PIECE && !(dialect == RdbDialect.VALKEY9 && RdbDecoder.hasFieldTimes(code))) {
+    if (code != RdbDecoder.MODULE_PIECE && code != RdbDecoder.STREAM_5
+        && !(dialect == RdbDialect.VALKEY9 && RdbDecoder.hasFieldTimes(code))) {
       writeKey(code);
       writeBody(latest.payload(), 1);
       return;
@@ -149,8 +169,7 @@ public final class RdbWriter implements Closeable {
   }
 
   private void write(byte[] bytes) throws IOException {
-    checksum = Crc64.next(checksum, bytes, 0, bytes.length);
-    checksumOfDialect = Crc64.next(checksumOfDialect, bytes, 0, bytes.length);
+    checksums.replaceAll((_, checksum) -> Crc64.next(checksum, bytes, 0, bytes.length));
     file.write(bytes);
   }
 
@@ -158,10 +177,10 @@ public final class RdbWriter implements Closeable {
   public void finish() throws IOException {
     endKey();
     write(new byte[]{(byte) RdbReader.END});
-    out.millis(hasFieldTtls ? checksumOfDialect : checksum);
+    out.millis(checksums.get(version));
     file.write(out.take());
     file.flush();
-    for (ByteBuffer magic = ByteBuffer.wrap(magic(dialect)); hasFieldTtls && magic.hasRemaining();)
+    for (ByteBuffer magic = ByteBuffer.wrap(magic(version)); magic.hasRemaining();)
       channel.write(magic, magic.position());
   }
 

@@ -6,6 +6,9 @@ import java.util.function.LongConsumer;
 
 /** A client that has said REPLCONF or PSYNC, for the thread that feeds it. It stays a session: CLIENT KILL and changes of its user end it. */
 public final class ReplicaConnection {
+  /** The capability that VertiKV announces last. Other masters ignore it. */
+  public static final String READS_REDIS_88 = "vertikv-redis88";
+
   /** The session of a replica. All methods but {@link #loop} are called on that loop. */
   public interface Link {
     Loop loop();
@@ -49,6 +52,8 @@ public final class ReplicaConnection {
    * operator says so. A client that listens on no port is a tool that fetches a file.
    */
   public RdbDialect dialect(RdbDialect configured) {
+    // Redis 8.8 has the same handshake as 8.0.
+    if (announced == RdbDialect.REDIS74 && configured == RdbDialect.REDIS88) return configured;
     if (announced != null) return announced;
     return port == 0 || configured == RdbDialect.REDIS74 ? configured : RdbDialect.REDIS72;
   }
@@ -69,9 +74,10 @@ public final class ReplicaConnection {
     announced = version.matches("(9|\\d{2,})\\..*") ? RdbDialect.VALKEY9 : RdbDialect.REDIS72;
   }
 
-  /** This one came with Redis 8. */
+  /** The first one came with Redis 8. */
   public void hasCapability(String name) {
     if (name.equalsIgnoreCase("rdb-channel-repl")) announced = RdbDialect.REDIS74;
+    if (name.equalsIgnoreCase(READS_REDIS_88)) announced = RdbDialect.REDIS88;
   }
 
   public void wantOnlyFile(boolean wanted) { wantsOnlyFile = wanted; }

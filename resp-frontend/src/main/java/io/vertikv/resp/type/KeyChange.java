@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 /**
  * What one commit does to one key, and where the commands go that do the same to a copy of it. They rest on the key's state alone, never on a clock or
- * on chance, and Redis 7.2 knows them unless fields expire.
+ * on chance, and Redis 7.2 knows them unless the key uses something newer.
  */
 public final class KeyChange {
   /** Of one command; a multiple of two. */

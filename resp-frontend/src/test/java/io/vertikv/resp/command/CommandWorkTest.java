@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.script.MemoryTx;
+import io.vertikv.resp.type.StoredParts;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -43,6 +44,7 @@ class CommandWorkTest {
 
   private static void flatten(RespReply reply, List<String> flat) {
     if (reply instanceof RespReply.Array array) array.items().forEach(item -> flatten(item, flat));
+    if (reply instanceof RespReply.Rows(List<RespReply> items)) items.forEach(item -> flatten(item, flat));
     if (reply instanceof RespReply.Bulk bulk)
       flat.add(new String(bulk.array(), bulk.offset(), bulk.length(), StandardCharsets.UTF_8));
     if (reply instanceof RespReply.Int number) flat.add(Long.toString(number.value()));
@@ -61,6 +63,39 @@ class CommandWorkTest {
     for (int i = 1; i <= entries; i++) run("XADD s " + i + " f v");
     run("XGROUP CREATE s g 0");
     run("XREADGROUP GROUP g c STREAMS s >");
+  }
+
+  @Test
+  void claimingOrdersOlderEntriesInStepsAndThenReadsOnlyWhatItTakes() {
+    String claim = "XREADGROUP GROUP g d CLAIM 1000 STREAMS s >";
+    stream(12_000);
+    run("XCLAIM s g c 0 11000 TIME 1");
+    assertEquals(List.of(), run(claim));
+    assertEquals(List.of(), run(claim));
+    assertEquals("11000-0", run(claim).get(1));
+    run("XNACK s g FAIL IDS 1 7000");
+    assertEquals("7000-0", run(claim).get(1));
+    assertAtMost(100, 10_000);
+    run("XTRIM s MAXLEN 0");
+    for (int step = 0; step < 4; step++) assertEquals(List.of(), run("XREADGROUP GROUP g d CLAIM 0 STREAMS s >"));
+    assertAtMost(20, 10_000);
+  }
+
+  @Test
+  void idempotentIdsExpireAndLaterOnesTakeTheirRoom() {
+    long start = tx.nowMillis();
+    List<String> first = run("XADD s IDMP p id * f v");
+    for (int i = 0; i < 2_000; i++) run("XADD s IDMP p" + i + " id MAXLEN 1 * f v");
+    tx.clock(start + 99_999);
+    assertEquals(first, run("XADD s IDMP p id * f v"));
+    tx.clock(start + 100_000);
+    assertEquals(List.of(start + 100_000 + "-0"), run("XADD s IDMP p1999 id * f v"));
+    assertAtMost(100, 10_000);
+    for (int i = 0; i < 600; i++) run("XADD s IDMP p " + i + " MAXLEN 1 * f v");
+    assertTrue(tx.data().size() < 120, tx.data().size() + " rows");
+    run("XCFGSET s IDMP-MAXSIZE 1");
+    StoredParts.collectGarbage(tx);
+    assertEquals(2, tx.data().size());
   }
 
   @Test

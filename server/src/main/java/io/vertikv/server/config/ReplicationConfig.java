@@ -27,8 +27,8 @@ public record ReplicationConfig(String masteruser, String masterauth, boolean tl
       "File to which SAVE and BGSAVE write all data of the cluster. Empty: these commands are refused.");
   static final Setting<RdbDialect> RDB_DIALECT = Setting.of("replication.rdb-dialect",
       SettingType.choice(RdbDialect.class), "auto",
-      "Format in which TTLs of hash fields are written. auto: Redis "
-          + "7.4, but Redis 7.2 for a replica that reports no version.");
+      "Format of TTLs of hash fields, and of the state of IDMP and XNACK. auto: Redis 8.8 where a value needs it; "
+          + "a replica gets what its handshake shows that it can read.");
 
   static final List<Setting<?>> SETTINGS = List.of(MASTERUSER, MASTERAUTH, TLS, TLS_CA, TLS_CERT, TLS_KEY, RDB_FILE,
       RDB_DIALECT);

@@ -1,7 +1,9 @@
 package io.vertikv.server.copy;
 
 import io.vertikv.resp.rdb.ByteSource;
+import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.resp.type.stream.IdempotentAdd;
 import io.vertikv.store.bytes.Digest;
 import java.io.IOException;
 import java.io.StreamCorruptedException;
@@ -67,7 +69,7 @@ public final class CommandStream {
       String name = command.name();
       if (name.equals("MULTI") || name.equals("EXEC")) inBlock = name.equals("MULTI");
       else if (name.equals("SELECT")) db = database(command);
-      else if (name.equals("XADD")) transaction.addAll(withoutProducer(command));
+      else if (name.equals("XADD")) transaction.addAll(asAddAndRecord(command));
       else if (!IGNORED.contains(name)) transaction.add(withText(name, command));
       else if (!learn(command)) asked |= name.equals("REPLCONF");
     } while (inBlock);
@@ -86,9 +88,9 @@ public final class CommandStream {
   }
 
   /** Redis 8.6 has decided on an idempotent XADD: it has put the id in, or left the star where the entry was there already. */
-  private static List<WriteCommand> withoutProducer(WriteCommand add) {
+  private static List<WriteCommand> asAddAndRecord(WriteCommand add) {
     List<byte[]> words = new ArrayList<>(add.words());
-    boolean idempotent = false;
+    int idempotentAt = 0;
     int at = 2;
     while (at < words.size() - 4 && add.text(at).matches("[A-Za-z]+")) {
       String option = add.text(at).toUpperCase(Locale.ROOT);
@@ -99,15 +101,19 @@ public final class CommandStream {
         default -> 1;
       };
       if (option.startsWith("IDMP")) {
-        idempotent = true;
+        idempotentAt = at;
         Collections.fill(words.subList(at, at + length), null);
       }
       at += length;
     }
-    if (!idempotent) return List.of(add);
-    return add.text(at).equals("*")
-        ? List.of()
-        : List.of(WriteCommand.of(add.db(), words.stream().filter(Objects::nonNull).toList()));
+    // The server refuses one whose fields and values are no pairs.
+    if (idempotentAt == 0 || (words.size() - at) % 2 == 0) return List.of(add);
+    if (add.text(at).equals("*")) return List.of();
+    byte[] idempotentId = add.text(idempotentAt).equalsIgnoreCase("IDMP")
+        ? add.words().get(idempotentAt + 2)
+        : IdempotentAdd.idOf(words.subList(at + 1, words.size()).stream().map(Slice::of).toList());
+    return List.of(WriteCommand.of(add.db(), words.stream().filter(Objects::nonNull).toList()), WriteCommand.of(add.db(),
+        "XIDMPRECORD", words.get(1), add.words().get(idempotentAt + 1), idempotentId, words.get(at)));
   }
 
   private WriteCommand withText(String name, WriteCommand command) {

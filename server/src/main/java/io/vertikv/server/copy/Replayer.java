@@ -216,9 +216,16 @@ public final class Replayer implements Closeable {
       errors.put(from + (int) ReplyParts.integer(said.getFirst()), ReplyParts.text(said.getLast()));
     }
     for (int i = errors.firstKey(); i < batch.size(); i++) {
-      if (errors.containsKey(i)) observer.failed(batch.get(i), errors.get(i));
-      else observer.admits(batch.get(i));
+      if (!errors.containsKey(i)) observer.admits(batch.get(i));
+      else if (isIdOnly(batch.get(i), errors.get(i))) observer.lost(BulkLoader.shown(batch.get(i)) + ": " + errors.get(i));
+      else observer.failed(batch.get(i), errors.get(i));
     }
+  }
+
+  /** A cluster with older nodes stores no idempotent id. The stream is complete otherwise, and a new copy of it would be refused. */
+  private static boolean isIdOnly(WriteCommand command, String error) {
+    return command.name().equals("XIDMPRECORD")
+        && (error.equals(Errors.UNKNOWN_TO_SOME.text()) || error.endsWith("cannot be replayed"));
   }
 
   /** In a block with the checkpoint, which tells after a failure whether it was done. */

@@ -3,11 +3,16 @@ package io.vertikv.server.replication;
 import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.rdb.RdbWriter;
 import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.resp.type.stream.StreamDiff;
 import io.vertikv.server.copy.RespLink;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.txn.split.KeyUnits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Writes the command stream that follows the RDB file. For one thread. */
 final class FeedEncoder {
@@ -16,11 +21,14 @@ final class FeedEncoder {
   static final int PADDING_BYTES_MIN = PING_FRAME_BYTES + 100;
   private static final int PING_BYTES_MAX = PING_FRAME_BYTES + 999;
   private static final int PADDING_BYTES_MAX = 256 << 10;
+  private static final Set<String> OF_REDIS_88 = Set.of("XNACK", "XIDMPRECORD", "XCFGSET");
+  private static final Logger LOG = LoggerFactory.getLogger(FeedEncoder.class);
 
   private final RdbDialect dialect;
   private final RdbWriter.DroppedTtls dropped;
   private ByteWriter out = new ByteWriter();
   private int db = WriteCommand.NO_DATABASE;
+  private boolean warned;
 
   FeedEncoder(RdbDialect dialect, RdbWriter.DroppedTtls dropped) {
     this.dialect = dialect;
@@ -33,6 +41,7 @@ final class FeedEncoder {
     for (WriteCommand command : commands) {
       String name = command.name();
       if (dialect == RdbDialect.REDIS72 && name.equals("HPEXPIREAT")) dropped.of(command.db(), command.words().get(1));
+      else if (!dialect.hasStreamsOfRedis88() && OF_REDIS_88.contains(name)) forOlderReplica(command, known);
       else if (!name.startsWith("RAW.")) known.add(command);
     }
     if (known.size() > 1) command("MULTI");
@@ -41,6 +50,16 @@ final class FeedEncoder {
       RespLink.encode(command.words(), out);
     }
     if (known.size() > 1) command("EXEC");
+  }
+
+  private void forOlderReplica(WriteCommand command, List<WriteCommand> known) {
+    if (command.name().equals("XNACK")) {
+      known.add(StreamDiff.asClaim(command));
+    } else if (!warned) {
+      warned = true;
+      LOG.warn("a replica gets no idempotent ids, first those of {} of database {}; see replication.rdb-dialect",
+          KeyUnits.printable(command.words().get(1)), command.db());
+    }
   }
 
   void command(Object... words) { RespLink.encode(WriteCommand.of(0, words).words(), out); }

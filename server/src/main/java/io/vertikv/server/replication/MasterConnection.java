@@ -1,6 +1,7 @@
 package io.vertikv.server.replication;
 
 import io.vertikv.resp.rdb.ByteSource;
+import io.vertikv.resp.replication.ReplicaConnection;
 import io.vertikv.server.copy.LeaseKeeper;
 import io.vertikv.server.copy.RedisServer;
 import io.vertikv.server.copy.Refusal;
@@ -53,6 +54,7 @@ final class MasterConnection implements Closeable {
     suggest("listening-port", ownPort);
     suggest("capa", "eof", "capa", "psync2");
     suggest("version", VALKEY_VERSION);
+    suggest("capa", ReplicaConnection.READS_REDIS_88);
     String answer = ReplyParts
         .text(replicationId == null ? link.call("PSYNC", "?", -1) : link.call("PSYNC", replicationId, offset + 1));
     Matcher full = FULL.matcher(answer);

@@ -18,7 +18,8 @@ import java.util.TreeSet;
  */
 record StreamCheck(KeyCheck of, PageSize page) {
   /** Before Redis 7 there is only the first. */
-  private static final List<String> POSITION = List.of("last-generated-id", "max-deleted-entry-id", "entries-added");
+  private static final List<String> POSITION = List.of("last-generated-id", "max-deleted-entry-id", "entries-added",
+      "idmp-duration", "idmp-maxsize");
   private static final List<String> OF_GROUP = List.of("last-delivered-id", "pel-count");
   private static final int PENDING_PAGE = 1_024;
   /** A pending entry is its id, consumer, time and number of deliveries. */
@@ -81,7 +82,7 @@ record StreamCheck(KeyCheck of, PageSize page) {
     return comparePending(where, ReplyParts.items(one.get("pending")), ReplyParts.items(other.get("pending")), true);
   }
 
-  /** Entries that XNACK has released belong to the empty name, which only VertiKV lists as a consumer. */
+  /** On a server without XNACK, released entries belong to a consumer with an empty name. */
   private static Map<String, ?> consumers(Map<String, RespReply> group) throws IOException {
     Map<String, ?> consumers = byName(group.get("consumers"));
     consumers.remove(ReplyValues.wholeName(new byte[0]));

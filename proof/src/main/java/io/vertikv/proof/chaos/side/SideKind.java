@@ -15,7 +15,7 @@ import java.util.function.BiFunction;
 public enum SideKind {
   QUEUES(QueueLoad::start),
   CACHES(CacheLoad::start),
-  STREAMS((nodes, plan) -> OnlineLoad.start(nodes, plan, StreamWorkload::new)),
+  STREAMS((nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new StreamWorkload(violation, plan.seed() % 2 == 0))),
   USERS((nodes, plan) -> OnlineLoad.start(nodes, plan, UserWorkload::new)),
   FILTERS((nodes, plan) -> OnlineLoad.start(nodes, plan, FilterWorkload::new)),
   COPY((nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new CopyWorkload(violation, true, true))),

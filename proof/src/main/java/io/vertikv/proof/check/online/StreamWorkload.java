@@ -17,6 +17,9 @@ import java.util.random.RandomGenerator;
 /**
  * Producers add entries to streams; consumers of one group read, claim, acknowledge and delete them. Every entry that was acknowledged to its producer must
  * be read at least once, none is new twice, and an id is above all that were known when it was asked for.
+ *
+ * <p>With the commands of Redis 8, producers send entries again under their idempotent ids, and no entry may get a second id. Consumers also release entries,
+ * and claim them as they read.
  */
 public final class StreamWorkload implements OnlineWorkload {
   private static final int PRODUCERS = 2;
@@ -36,6 +39,7 @@ public final class StreamWorkload implements OnlineWorkload {
     private final Queue<String> toAcknowledge = new ArrayDeque<>();
     private final Queue<String> toDelete = new ArrayDeque<>();
     private boolean hasGroup;
+    private boolean hasLimits;
     private String highest = FIRST;
     private boolean allDelivered;
     private String claimedUpTo = FIRST;
@@ -46,6 +50,9 @@ public final class StreamWorkload implements OnlineWorkload {
 
   private final Consumer<String> violation;
   private final List<Known> streams;
+  private final boolean redis8;
+  /** By producer, its last XADD. */
+  private final Map<Integer, Question> repeats = new HashMap<>();
   /** Ids by the entries' values, as far as anybody has told. */
   private final Map<String, String> ids = new HashMap<>();
   private final Set<String> unread = new TreeSet<>();
@@ -56,7 +63,8 @@ public final class StreamWorkload implements OnlineWorkload {
   private int adding;
   private boolean stopped;
 
-  public StreamWorkload(Consumer<String> violation) {
+  public StreamWorkload(Consumer<String> violation, boolean redis8) {
+    this.redis8 = redis8;
     this.violation = violation;
     streams = List.of(new Known("stream:1"), new Known("stream:2"));
   }
@@ -70,10 +78,17 @@ public final class StreamWorkload implements OnlineWorkload {
     if (stopped && (client > 0 || adding > 0 || stream.drained)) return null;
     if (!stream.hasGroup) return createGroup(stream);
     if (stopped) return drain(stream);
-    if (client < PRODUCERS) return add(stream, random);
+    if (redis8 && !stream.hasLimits)
+      return ask(_ -> stream.hasLimits = true, "XCFGSET", stream.name, "IDMP-DURATION", "86400", "IDMP-MAXSIZE", "10000");
+    if (repeats.containsKey(client) && random.nextInt(3) == 0) {
+      adding++;
+      return repeats.get(client);
+    }
+    if (client < PRODUCERS) return add(stream, client, random);
     int choice = random.nextInt(10);
     if (choice < 4 && !stream.toAcknowledge.isEmpty()) return acknowledge(stream);
     if (choice == 4 && !stream.toDelete.isEmpty()) return ask(_ -> {}, "XDEL", stream.name, stream.toDelete.remove());
+    if (redis8 && choice == 7 && !stream.toAcknowledge.isEmpty()) return release(stream);
     if (choice == 5)
       return ask(reply -> entries(stream, items(reply).get(1), false), "XAUTOCLAIM", stream.name, GROUP, "c" + client,
           "100", "0", "COUNT", "3");
@@ -100,11 +115,14 @@ public final class StreamWorkload implements OnlineWorkload {
     return ask(_ -> stream.hasGroup = true, "XGROUP", "CREATE", stream.name, GROUP, "0", "MKSTREAM");
   }
 
-  private Question add(Known stream, RandomGenerator random) {
+  private Question add(Known stream, int client, RandomGenerator random) {
     String value = "e" + ++values;
     String floor = stream.highest;
     adding++;
-    return ask(List.of("XADD", stream.name, "*", "value", value, "filler", "x".repeat(random.nextInt(LONG_VALUE))),
+    List<String> command = new ArrayList<>(
+        List.of("XADD", stream.name, "*", "value", value, "filler", "x".repeat(random.nextInt(LONG_VALUE))));
+    if (redis8) command.addAll(2, client == 0 ? List.of("IDMP", "p0", value) : List.of("IDMPAUTO", "p" + client));
+    Question add = ask(command,
         reply -> {
           adding--;
           String id = text(reply);
@@ -114,9 +132,13 @@ public final class StreamWorkload implements OnlineWorkload {
           if (!read.contains(value)) unread.add(value);
         }, mayHappen -> {
           adding--;
-          if (!mayHappen) refused.add(value);
-          if (!mayHappen && read.contains(value)) violation.accept(value + " was read, and then refused");
+          // Another try of an idempotent one may have added it, or may yet.
+          if (mayHappen || redis8) return;
+          refused.add(value);
+          if (read.contains(value)) violation.accept(value + " was read, and then refused");
         });
+    if (redis8) repeats.put(client, add);
+    return add;
   }
 
   private void identify(Known stream, String value, String id) {
@@ -129,6 +151,7 @@ public final class StreamWorkload implements OnlineWorkload {
     List<String> command = new ArrayList<>(
         List.of("XREADGROUP", "GROUP", GROUP, "c" + client, "COUNT", "" + random.nextInt(1, 5), "BLOCK",
             "" + random.nextInt(1, BLOCK_MILLIS_MAX), "STREAMS"));
+    if (redis8) command.addAll(command.size() - 1, List.of("CLAIM", "" + random.nextInt(BLOCK_MILLIS_MAX)));
     from.forEach(each -> command.add(each.name));
     from.forEach(_ -> command.add(">"));
     return ask(command, this::delivered, _ -> {});
@@ -147,20 +170,30 @@ public final class StreamWorkload implements OnlineWorkload {
     String last = FIRST;
     for (WireReply entry : items(entries)) {
       String id = text(items(entry).getFirst());
-      String value = text(items(items(entry).getLast()).get(1));
-      if (BY_ID.compare(id, last) <= 0) violation.accept(stream.name + " has " + id + " behind " + last);
-      last = id;
+      String value = text(items(items(entry).get(1)).get(1));
+      // Claimed entries have been delivered before, and come in the order of that.
+      boolean claimed = items(entry).size() > 2 && !items(entry).getLast().equals(new WireReply.Number(0));
+      if (!claimed && BY_ID.compare(id, last) <= 0) violation.accept(stream.name + " has " + id + " behind " + last);
+      if (!claimed) last = id;
       identify(stream, value, id);
       if (refused.contains(value)) violation.accept(value + " was refused, and then read");
-      if (asNew && !delivered.add(value)) violation.accept(value + " was delivered as new twice");
-      if (read.add(value)) stream.toAcknowledge.add(id);
+      if (asNew && !claimed && !delivered.add(value)) violation.accept(value + " was delivered as new twice");
+      if (read.add(value)) stream.toAcknowledge.add(value);
       unread.remove(value);
     }
   }
 
   private Question acknowledge(Known stream) {
-    String id = stream.toAcknowledge.remove();
+    String id = ids.get(stream.toAcknowledge.remove());
     return ask(_ -> stream.toDelete.add(id), "XACK", stream.name, GROUP, id);
+  }
+
+  /** It must be read again. */
+  private Question release(Known stream) {
+    String value = stream.toAcknowledge.remove();
+    read.remove(value);
+    unread.add(value);
+    return ask(_ -> {}, "XNACK", stream.name, GROUP, "FAIL", "IDS", "1", ids.get(value));
   }
 
   /** Once nothing is new, whatever nobody has read is pending: it went with an answer that was lost. */

@@ -23,18 +23,23 @@ final class CommandGenerator {
   private static final int SKETCHED = 2_000;
 
   private static final Set<String> NEWER_OPTIONS = Set.of("IFEQ", "IFNE", "IFDEQ", "IFDNE", "NOVALUES", "KEEPREF",
-      "DELREF", "ACKED");
-  private static final Set<String> COUNTS = Set.of("numkeys", "numfields", "numids");
+      "DELREF", "ACKED", "CLAIM");
+  private static final Set<String> COUNTS = Set.of("numkeys", "numfields", "numids", "num-vertices");
 
   private final Random random;
   private final boolean newer;
+  private final boolean ours;
   private final WordGenerator words;
   private String name = "";
   /** How many keys were announced; 0: none were. */
   private int announced;
 
-  /** @param newer also options that Redis has learnt since 7.2 */
-  CommandGenerator(Random random, boolean newer) {
+  /**
+   * @param newer also options that Redis has learnt since 7.2
+   * @param ours  also those that no Redis has
+   */
+  CommandGenerator(Random random, boolean newer, boolean ours) {
+    this.ours = ours;
     this.random = random;
     this.newer = newer;
     this.words = new WordGenerator(random, newer);
@@ -92,6 +97,8 @@ final class CommandGenerator {
 
   private void one(Argument argument, List<String> into) {
     if (!newer && isNewer(argument)) return;
+    // Without the * it is only an error: see StreamWords.idempotent.
+    if (name.equals("XADD") && argument.optional() && firstToken(argument).startsWith("IDMP") && words.chance(0.9)) return;
     int times = argument.multiple() ? times(argument) : 1;
     for (int i = 0; i < times; i++) {
       if (!argument.token().isEmpty() && (i == 0 || argument.repeatsToken())) into.add(cased(argument.token()));
@@ -105,12 +112,20 @@ final class CommandGenerator {
   }
 
   private boolean isNewer(Argument argument) {
-    return NEWER_OPTIONS.contains(argument.token()) || name.matches("Z(UNION|INTER).*") && argument.token().equals("COUNT");
+    return NEWER_OPTIONS.contains(argument.token()) || firstToken(argument).startsWith("IDMP")
+        || name.matches("Z(UNION|INTER).*") && argument.token().equals("COUNT");
   }
 
   /** Never XADD's *, which takes an id from each server's own clock. */
   private Argument choice(List<Argument> all) {
-    return words.oneOf(all.stream().filter(each -> !each.token().equals("*")).toList());
+    return words.oneOf(all.stream()
+        .filter(each -> !each.token().equals("*") && (ours || !firstToken(each).equals("BYPOLYGON"))).toList());
+  }
+
+  private static String firstToken(Argument argument) {
+    return argument.token().isEmpty() && !argument.arguments().isEmpty()
+        ? firstToken(argument.arguments().getFirst())
+        : argument.token();
   }
 
   private void value(Argument argument, List<String> into) {

@@ -62,7 +62,7 @@ public final class RoundGenerator {
     this.seed = seed;
     random = new Random(seed * 0x9E3779B97F4A7C15L); // neighbours begin alike otherwise
     ours = random.nextDouble() < oursShare;
-    commands = new CommandGenerator(random, ours || onlyNewer);
+    commands = new CommandGenerator(random, ours || onlyNewer, ours);
     words = commands.words();
     flushes = words.chance(FLUSHING);
     scripting = new SplittableRandom(seed);
@@ -104,6 +104,7 @@ public final class RoundGenerator {
       if (random.nextBoolean()) pipelines.add(pipeline(client, List.of(TestCommand.of("HELLO", "3"))));
     if (theme == Theme.STREAMS || theme == Theme.NEWER)
       pipelines.add(pipeline(0, List.of(TestCommand.of("XGROUP", "CREATE", "x1", "g1", "0", "MKSTREAM"))));
+    if (theme == Theme.NEWER) pipelines.add(pipeline(0, StreamWords.NEWER_START));
     if (theme == Theme.USERS) for (int client = 0; client < clients; client++) logIn(client, pipelines);
     int count = 2 + random.nextInt(theme == Theme.ANYTHING ? PIPELINES_MAX : 2 * PIPELINES_MAX);
     for (int i = 0; i < count; i++) pipelines.add(pipeline(random.nextInt(clients)));
@@ -282,6 +283,8 @@ public final class RoundGenerator {
     while (true) {
       boolean themed = theme != Theme.ANYTHING && (onlyNewer || words.chance(theme == Theme.USERS ? 0.15 : 0.9));
       CommandLine line = words.oneOf(themed ? ofTheme : lines);
+      if (themed && theme == Theme.NEWER && words.chance(0.05)) return StreamWords.idempotent(words);
+      if (themed && theme == Theme.NEWER && words.chance(0.2)) line = line(words.oneOf("XADD", "XREADGROUP", "XNACK"));
       if (themed && theme == Theme.STREAMS && words.chance(0.4)) line = line(words.oneOf("XADD", "XADD", "XREADGROUP"));
       if (themed && theme == Theme.PLACES && words.chance(0.2)) line = line("GEOADD");
       boolean seldom = !themed && (RARE.contains(line.name()) || ASIDE.contains(line.command().doc().group()));

@@ -16,6 +16,7 @@ enum Theme {
   /** What Redis has learnt since 7.2, and the commands that meet it. */
   NEWER(line -> Rules.isNewer(line.command())
       || line.name().matches("SET|GET|TTL|BITOP|RENAME|COPY|X(ADD|TRIM|READGROUP|PENDING|LEN|GROUP.CREATE)")
+      || line.name().matches("ZADD|ZUNION|ZINTER|XACK|XCLAIM")
       || line.command().doc().group() == CommandSpec.Group.HASH && !line.name().contains("FLOAT"));
 
   private final Predicate<CommandLine> concerns;

@@ -103,6 +103,12 @@ final class WordGenerator {
       entry("last-id", draw -> draw.streams.newId()),
       entry("max-deleted-id", draw -> draw.streams.id()), entry("threshold", draw -> draw.streams.threshold()),
       entry("entries-added", draw -> draw.between(-1, 30)), entry("entries-read", draw -> draw.between(-2, 12)),
+      entry("pid", draw -> draw.oneOf("p1", "p2", "")), entry("stream-id", draw -> draw.streams.id()),
+      // Not twice the same: it has expired with its entry's small id, and Redis takes a while to notice.
+      entry("iid", draw -> draw.seldom(List.of(""), "i" + draw.number(1_000_000_000))),
+      entry("idmp-duration", draw -> draw.oneOf("100", "86400", "86401", "0", "x")),
+      entry("idmp-maxsize", draw -> draw.oneOf("1", "10000", "10001", "0", "x")),
+      entry("num-vertices", draw -> draw.between(2, 7)),
       entry("min-idle-time", draw -> draw.streams.idleMillis()),
       entry("ms", draw -> draw.oneOf("0", "3000000", "-1", "x")),
       entry("longitude", GeoWords::longitude), entry("latitude", GeoWords::latitude), entry("radius", GeoWords::length),

@@ -33,7 +33,7 @@ public final class DifferentialCommand extends TrialCommand {
   private boolean goesOn;
 
   @Option(names = "--newer",
-      description = "Only what Redis has learnt since 7.2; --redis must then be a Redis 8.4 or later.")
+      description = "Only what Redis has learnt since 7.2; --redis must then be a Redis 8.8 or later.")
   private boolean newer;
 
   @Override

@@ -92,7 +92,9 @@ public final class RespClients implements SimTraffic {
     };
     // A store that is lost with an earlier program holds the cluster's version back for ever.
     if (cluster.programs().present() && profile.placement().losesAStore()) return;
-    if (profile.streams()) online.add(new OnlineClients(cluster, random, new StreamWorkload(violation)));
+    if (profile.streams())
+      online.add(new OnlineClients(cluster, random,
+          new StreamWorkload(violation, cluster.mutation() == Mutation.NONE && random.nextBoolean())));
     // Without a planted bug the profile never asks for the observer. It runs beside the users then, and loses its lease now and then.
     boolean drops = cluster.mutation() == Mutation.NONE;
     boolean endsSnapshots = profile.flushes() || profile.loads() || profile.ranges();

@@ -131,7 +131,7 @@ class KeyPermissionsTest {
     if (!samples.isEmpty() || !CoverageTest.values(line.command().doc().arguments())
         .allMatch(each -> WordGenerator.knows(line.name(), each)))
       return shown;
-    CommandGenerator generator = new CommandGenerator(new Random(line.name().hashCode()), true);
+    CommandGenerator generator = new CommandGenerator(new Random(line.name().hashCode()), true, true);
     Set<String> shapes = new HashSet<>();
     int draws = line.command().keys() == Keys.NONE ? 2 : DRAWS;
     for (int i = 0; i < (shown ? draws : DRAWS_MAX); i++)

@@ -64,14 +64,13 @@ public final class DumpCommands {
     return value == null ? RespReply.NIL : RespReply.bulk(RdbPayload.encode(value));
   }
 
-  /** DUMP for a node whose dialect may be Valkey's. There is no form for Redis 7.2, which refuses that of 7.4 by its version. */
+  /** DUMP in the node's dialect. */
   public static CommandSpec.Handler inDialect(CommandSpec.Handler dump, Supplier<RdbDialect> dialect) {
     return (tx, args) -> {
       RespReply reply = dump.run(tx, args);
-      return dialect.get() == RdbDialect.VALKEY9 && reply instanceof RespReply.Bulk payload
-          && RdbPayload.hasFieldTtls(payload.array()[0])
-              ? RespReply.bulk(RdbPayload.inOtherDialect(payload.array()))
-              : reply;
+      return reply instanceof RespReply.Bulk payload
+          ? RespReply.bulk(RdbPayload.inDialect(payload.array(), dialect.get()))
+          : reply;
     };
   }
 

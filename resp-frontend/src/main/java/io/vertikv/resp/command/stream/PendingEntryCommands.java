@@ -81,16 +81,22 @@ final class PendingEntryCommands {
     if (count <= 0 || only == null && args.count() > at + 3) return RespReply.EMPTY_ARRAY;
     List<RespReply> items = args.replyItems();
     group.eachPending(only, from, to, pending -> {
-      if (idleMillis(tx, pending) >= idleMin)
-        items.add(RespReply.array(StreamReplies.id(pending.id()), RespReply.bulk(pending.consumer()),
-            RespReply.integer(idleMillis(tx, pending)), RespReply.integer(pending.deliveries())));
+      if (isIdle(tx, pending, idleMin))
+        items.add(RespReply.array(StreamReplies.id(pending.id()), RespReply.bulk(pending.consumerOrEmpty()),
+            RespReply.integer(pending.isReleased() ? -1 : pending.idleMillis(tx.nowMillis())),
+            RespReply.integer(pending.deliveries())));
       return items.size() < count;
     });
     return RespReply.array(items);
   }
 
-  private static long idleMillis(Tx tx, PendingEntry pending) {
-    return Math.max(0, tx.nowMillis() - pending.deliveredMillis());
+  private static boolean isIdle(Tx tx, PendingEntry pending, long millisMin) {
+    return pending.isReleased() || pending.idleMillis(tx.nowMillis()) >= millisMin;
+  }
+
+  /** JUSTID is no delivery. */
+  private static long deliveries(PendingEntry pending, boolean justId) {
+    return justId ? pending.deliveries() : pending.nextDeliveries();
   }
 
   private static RespReply summary(Args args, StreamGroup group) {
@@ -152,8 +158,8 @@ final class PendingEntryCommands {
       PendingEntry pending = group.pending(id);
       if (entry == null) {
         group.acknowledge(id);
-      } else if (pending == null ? claim.force : idleMillis(tx, pending) >= idleMin) {
-        long counted = (pending == null ? 1 : pending.deliveries()) + (claim.justId ? 0 : 1);
+      } else if (pending == null ? claim.force : isIdle(tx, pending, idleMin)) {
+        long counted = pending != null ? deliveries(pending, claim.justId) : claim.justId ? 1 : 2;
         group.assign(id, consumer, claim.deliveredMillis, claim.deliveries >= 0 ? claim.deliveries : counted);
         group.activate(consumer);
         claimed.add(claim.justId ? StreamReplies.id(id) : StreamReplies.entry(entry));
@@ -194,8 +200,8 @@ final class PendingEntryCommands {
       if (entry == null) {
         group.acknowledge(pending.id());
         gone.add(StreamReplies.id(pending.id()));
-      } else if (idleMillis(tx, pending) >= idleMin) {
-        group.assign(pending.id(), consumer, tx.nowMillis(), pending.deliveries() + (justId ? 0 : 1));
+      } else if (isIdle(tx, pending, idleMin)) {
+        group.assign(pending.id(), consumer, tx.nowMillis(), deliveries(pending, justId));
         group.activate(consumer);
         claimed.add(justId ? StreamReplies.id(pending.id()) : StreamReplies.entry(entry));
       }

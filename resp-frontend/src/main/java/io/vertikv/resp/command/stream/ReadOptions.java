@@ -11,11 +11,14 @@ import java.util.function.IntConsumer;
  *
  * @param count         most entries of each stream
  * @param timeoutMillis 0: it waits for ever; negative: not at all
+ * @param claimMillis   entries that have been pending for so long are claimed; negative: none
  * @param groupAt       the position of the group's name, with the consumer's behind it; 0: there is none
  * @param keysAt        the position of the first key; as many ids follow the keys
  */
-record ReadOptions(long count, long timeoutMillis, int groupAt, boolean acknowledged, int keysAt, int streams) {
+record ReadOptions(long count, long timeoutMillis, long claimMillis, int groupAt, boolean acknowledged, int keysAt, int streams) {
   private static final CommandError NO_GROUP = new CommandError("ERR Missing GROUP option for XREADGROUP");
+  private static final CommandError NO_IDLE = new CommandError("ERR min-idle-time is not an integer or out of range");
+  private static final CommandError NEGATIVE_IDLE = new CommandError("ERR min-idle-time must be a positive integer");
   private static final int GROUP_WORDS = 3;
 
   /** The first half of what follows STREAMS, also where the other arguments make no sense. */
@@ -37,6 +40,7 @@ record ReadOptions(long count, long timeoutMillis, int groupAt, boolean acknowle
     boolean ofGroup = args.is(0, "XREADGROUP");
     long count = 0;
     long timeoutMillis = -1;
+    long claimMillis = -1;
     int groupAt = 0;
     boolean acknowledged = true;
     for (int i = 1; i < args.count(); i++) {
@@ -45,11 +49,15 @@ record ReadOptions(long count, long timeoutMillis, int groupAt, boolean acknowle
         timeoutMillis = Timeout.wholeMillis(args, ++i);
       } else if (more > 0 && args.is(i, "COUNT")) {
         count = args.integer(++i);
+      } else if (more > 0 && args.is(i, "CLAIM")) {
+        if (!ofGroup) throw onlyOfGroup("CLAIM");
+        claimMillis = args.integer(++i, NO_IDLE);
+        if (claimMillis < 0) throw NEGATIVE_IDLE;
       } else if (more > 0 && args.is(i, "STREAMS")) {
         if (more % 2 != 0) throw unbalanced(ofGroup);
         if (ofGroup && groupAt == 0) throw NO_GROUP;
-        return new ReadOptions(count > 0 ? count : Long.MAX_VALUE, timeoutMillis, groupAt, acknowledged, i + 1,
-            more / 2);
+        return new ReadOptions(count > 0 ? count : Long.MAX_VALUE, timeoutMillis, claimMillis, groupAt, acknowledged,
+            i + 1, more / 2);
       } else if (more > 1 && args.is(i, "GROUP")) {
         if (!ofGroup) throw onlyOfGroup("GROUP");
         groupAt = i + 1;
@@ -73,6 +81,19 @@ record ReadOptions(long count, long timeoutMillis, int groupAt, boolean acknowle
   private static CommandError onlyOfGroup(String option) {
     return new CommandError("ERR The " + option + " option is only supported by XREADGROUP. You called XREAD instead.");
   }
+
+  /** False if the arguments are an error, which any node can tell. */
+  static boolean hasClaim(Args args) {
+    try {
+      return of(args).claims();
+    } catch (CommandError malformed) {
+      return false;
+    }
+  }
+
+  boolean claims() { return claimMillis >= 0; }
+
+  ReadOptions withoutClaim() { return new ReadOptions(count, timeoutMillis, -1, groupAt, acknowledged, keysAt, streams); }
 
   /** The position of the id that belongs to the key at this one. */
   int idAt(int keyAt) { return keyAt + streams; }

@@ -13,6 +13,7 @@ import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.Packed;
 import io.vertikv.resp.type.ValueType;
+import io.vertikv.resp.type.stream.IdempotentAdd;
 import io.vertikv.resp.type.stream.RedisStream;
 import io.vertikv.resp.type.stream.StreamId;
 import io.vertikv.store.bytes.ByteWriter;
@@ -28,6 +29,8 @@ public final class StreamCommands {
       "ERR The ID specified in XADD is equal or smaller than the target stream top item");
   private static final CommandError EXHAUSTED = new CommandError(
       "ERR The stream has exhausted the last possible ID, unable to add more items");
+  private static final CommandError NOT_AUTOMATIC = new CommandError(
+      "ERR syntax error, IDMP/IDMPAUTO can be used only with auto-generated IDs");
   private static final CommandError NEGATIVE_ADDED = new CommandError("ERR entries_added must be positive");
   private static final CommandError TOO_FEW_ADDED = new CommandError(
       "ERR The entries_added specified in XSETID is smaller than the target stream length");
@@ -38,7 +41,9 @@ public final class StreamCommands {
   private static final List<CommandSpec> OWN = List.of(
       CommandSpec.write("XADD", -5, Keys.at(1), StreamCommands::xadd).uses(KeyUse.UPDATE).tips(Tip.NONDETERMINISTIC)
           .denyOom().fast()
-          .syntax("key [NOMKSTREAM] [KEEPREF | DELREF | ACKED] [" + TRIM + "] <* | id> (field value)...")
+          .needing(Feature.REDIS_8, TrimOptions::namesProducer)
+          .syntax("key [NOMKSTREAM] [KEEPREF | DELREF | ACKED] [IDMPAUTO pid | IDMP pid iid] [" + TRIM
+              + "] <* | id> (field value)...")
           .doc(STREAM, "5.0.0", "O(1); O(log N) with N entries when it trims.",
               "Appends an entry to a stream, and may trim it."),
       CommandSpec.read("XLEN", 2, Keys.at(1), StreamCommands::xlen).uses(KeyUse.INSPECT).syntax("key").fast()
@@ -58,7 +63,7 @@ public final class StreamCommands {
           .doc(STREAM, "5.0.0", "O(1)", "Sets the last id of a stream."));
 
   public static final List<CommandSpec> TABLE = CommandSpec.needing(Feature.STREAMS,
-      List.of(OWN, StreamDeleteCommands.TABLE,
+      List.of(OWN, StreamDeleteCommands.TABLE, IdempotencyCommands.TABLE, NackCommand.TABLE,
           StreamReadCommands.TABLE, StreamGroupCommands.TABLE, PendingEntryCommands.TABLE, StreamInfoCommands.TABLE));
 
   private StreamCommands() {}
@@ -69,6 +74,7 @@ public final class StreamCommands {
     boolean automatic = idAt == args.count() || args.is(idAt, "*");
     StreamId open = automatic ? null : StreamIds.withOpenSequence(args, idAt);
     StreamId given = automatic || open != null ? null : StreamIds.of(args, idAt);
+    if (options.isIdempotent() && !automatic) throw NOT_AUTOMATIC;
     options.check(false);
     int words = args.count() - idAt - 1;
     if (words < 2 || words % 2 != 0) throw Parse.wrongArity(args);
@@ -76,15 +82,26 @@ public final class StreamCommands {
     KeyEntry entry = KeyEntry.of(tx, args.key(1), ValueType.STREAM);
     if (!entry.exists() && !options.makesStream()) return RespReply.NIL;
     RedisStream stream = entry.exists() ? RedisStream.find(tx, entry) : RedisStream.create(tx, entry);
-    if (stream.lastId().equals(StreamId.MAX)) throw EXHAUSTED;
     StreamId id = automatic ? stream.nextId() : given != null ? given : within(open, stream.lastId());
+    Packed fields = fields(args, idAt + 1);
+    IdempotentAdd once = options.isIdempotent() ? options.idempotentAdd(args, fields, id) : null;
+    StreamId known = once == null ? null : stream.producers().find(once.producer(), once.idempotentId());
+    if (known != null) return duplicate(stream, known);
+    if (stream.lastId().equals(StreamId.MAX)) throw EXHAUSTED;
     if (!id.isAfter(stream.lastId())) throw OLD_ID;
-    stream.add(id, fields(args, idAt + 1));
+    stream.add(id, fields);
+    if (once != null) stream.producers().remember(once);
     boolean trimmed = options.trim(stream) > 0;
     stream.save();
     stream.tell("xadd");
     if (trimmed) stream.tell("xtrim");
     return StreamReplies.id(id);
+  }
+
+  private static RespReply duplicate(RedisStream stream, StreamId known) {
+    stream.producers().countDuplicate();
+    stream.save();
+    return StreamReplies.id(known);
   }
 
   /** The next id of a millisecond; where there is none, one that is too small. */

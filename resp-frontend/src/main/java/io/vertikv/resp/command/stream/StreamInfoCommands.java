@@ -10,10 +10,12 @@ import io.vertikv.resp.command.Tip;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.ReplyFields;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.type.stream.Idempotency;
 import io.vertikv.resp.type.stream.RedisStream;
 import io.vertikv.resp.type.stream.StreamConsumer;
 import io.vertikv.resp.type.stream.StreamGroup;
 import io.vertikv.resp.type.stream.StreamId;
+import io.vertikv.resp.type.stream.StreamProducers;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import java.util.List;
@@ -41,7 +43,7 @@ final class StreamInfoCommands {
       CommandSpec.read("GROUPS", 3, Keys.at(2), StreamInfoCommands::groups).syntax("key")
           .doc(STREAM, "5.0.0", "O(N) with N groups.", "Describes the groups of a stream."),
       CommandSpec.read("STREAM", -3, Keys.at(2), StreamInfoCommands::stream).syntax("key [FULL ([COUNT count])]")
-          .doc(STREAM, "5.0.0", "O(log N) with N entries; in full, O(N) with N items returned.",
+          .doc(STREAM, "5.0.0", "O(log N+P) with N entries and P producers; in full, O(N) with N items returned.",
               "Describes a stream."),
       CommandSpec.help(HELP).doc(STREAM, "5.0.0", "O(1)", "Lists the subcommands.")))
       .doc(STREAM, "5.0.0", "Depends on subcommand.", "Commands that describe a stream."));
@@ -93,6 +95,7 @@ final class StreamInfoCommands {
         .put("last-generated-id", StreamReplies.id(stream.lastId()))
         .put("max-deleted-entry-id", StreamReplies.id(stream.maxDeletedId()))
         .put("entries-added", stream.entriesAdded()).put("recorded-first-entry-id", StreamReplies.id(stream.firstId()));
+    producers(fields, stream.producers());
     if (args.count() == 3) {
       return fields.put("groups", stream.groupCount()).put("first-entry", entry(stream, stream.firstId()))
           .put("last-entry", entry(stream, stream.topId())).map();
@@ -103,6 +106,15 @@ final class StreamInfoCommands {
     List<RespReply> groups = args.replyItems();
     for (StreamGroup group : stream.groups()) groups.add(inFull(args, stream, group, count));
     return fields.put("groups", RespReply.array(groups)).map();
+  }
+
+  /** Only where they are used: Redis 8.0 lacks these fields, and a library may refuse those that it does not know. */
+  private static void producers(ReplyFields fields, StreamProducers producers) {
+    Idempotency idempotency = producers.idempotency();
+    if (idempotency.equals(Idempotency.UNUSED)) return;
+    fields.put("idmp-duration", idempotency.durationSeconds()).put("idmp-maxsize", idempotency.idsMax())
+        .put("pids-tracked", producers.producerCount()).put("iids-tracked", producers.idCount())
+        .put("iids-added", idempotency.added()).put("iids-duplicates", idempotency.duplicates());
   }
 
   private static RespReply entry(RedisStream stream, StreamId id) {
@@ -122,9 +134,10 @@ final class StreamInfoCommands {
         .put("seen-time", consumer.seenMillis()).put("active-time", consumer.activeMillis())
         .put("pel-count", consumer.pendingCount())
         .put("pending", pending(args, group, consumer, count)).map()));
-    return position(new ReplyFields().put("name", RespReply.bulk(group.name())), stream, group)
-        .put("pel-count", group.pendingCount())
-        .put("pending", pending(args, group, null, count)).put("consumers", RespReply.array(consumers)).map();
+    ReplyFields fields = position(new ReplyFields().put("name", RespReply.bulk(group.name())), stream, group)
+        .put("pel-count", group.pendingCount());
+    if (group.releasedCount() > 0) fields.put("nacked-count", group.releasedCount());
+    return fields.put("pending", pending(args, group, null, count)).put("consumers", RespReply.array(consumers)).map();
   }
 
   /** @param only null: of all consumers, with their names */
@@ -135,7 +148,7 @@ final class StreamInfoCommands {
       RespReply time = RespReply.integer(entry.deliveredMillis());
       RespReply deliveries = RespReply.integer(entry.deliveries());
       all.add(only == null
-          ? RespReply.array(id, RespReply.bulk(entry.consumer()), time, deliveries)
+          ? RespReply.array(id, RespReply.bulk(entry.consumerOrEmpty()), time, deliveries)
           : RespReply.array(id, time, deliveries));
       return all.size() < count;
     });

@@ -14,6 +14,7 @@ import io.vertikv.resp.type.stream.StreamConsumer;
 import io.vertikv.resp.type.stream.StreamEntry;
 import io.vertikv.resp.type.stream.StreamGroup;
 import io.vertikv.resp.type.stream.StreamId;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
@@ -34,7 +35,9 @@ final class StreamReadCommands {
               "Returns the entries of streams after the given ids; may block until there is one."),
       CommandSpec.write("XREADGROUP", -7, ReadOptions.KEYS, StreamReadCommands::xreadgroup)
           .locating(KeySpec.after(KeyUse.READ, "STREAMS", 4, -1, 2)).waiting(StreamWait.CONSUMER)
-          .syntax("(GROUP group consumer) [COUNT count] [BLOCK milliseconds] [NOACK] (STREAMS key... id...)")
+          .needing(Feature.REDIS_8, ReadOptions::hasClaim)
+          .syntax("(GROUP group consumer) [COUNT count] [BLOCK milliseconds] [CLAIM min-idle-time:integer] [NOACK] "
+              + "(STREAMS key... id...)")
           .doc(STREAM, "5.0.0", COST,
               "Gives a consumer entries that its group has not read, or its pending ones; may wait for one."));
 
@@ -74,6 +77,8 @@ final class StreamReadCommands {
       StreamId behind = behind(args, options.idAt(at));
       StreamConsumer consumer = StreamGroupCommands.seen(stream, group, args.bytes(options.groupAt() + 1));
       List<RespReply> entries = args.replyItems();
+      // As in Redis, also for the streams that follow.
+      if (!behind.equals(StreamId.MAX)) options = options.withoutClaim();
       if (behind.equals(StreamId.MAX)) deliver(tx, stream, group, consumer, options, entries);
       else repeat(tx, stream, group, consumer, behind.next(), options.count(), entries);
       stream.save();
@@ -95,11 +100,17 @@ final class StreamReadCommands {
 
   private static void deliver(Tx tx, RedisStream stream, StreamGroup group, StreamConsumer consumer,
       ReadOptions options, List<RespReply> entries) {
+    if (options.claims()) group.eachIdle(stream, options.claimMillis(), (pending, entry) -> {
+      entries.add(StreamReplies.entry(entry, pending.idleMillis(tx.nowMillis()), pending.deliveries()));
+      group.assign(entry.id(), consumer, tx.nowMillis(), pending.nextDeliveries());
+      group.activate(consumer);
+      return entries.size() < options.count();
+    });
     StreamId from = group.lastId().next();
     if (from == null) return;
-    stream.range(from, StreamId.MAX, Direction.FORWARD, options.count(), entry -> {
+    stream.range(from, StreamId.MAX, Direction.FORWARD, options.count() - entries.size(), entry -> {
       stream.advance(group, entry.id());
-      entries.add(StreamReplies.entry(entry));
+      entries.add(options.claims() ? StreamReplies.entry(entry, 0, 0) : StreamReplies.entry(entry));
       if (!options.acknowledged()) return;
       group.assign(entry.id(), consumer, tx.nowMillis(), 1);
       group.activate(consumer);
@@ -114,7 +125,7 @@ final class StreamReadCommands {
       entries.add(entry == null
           ? RespReply.array(StreamReplies.id(pending.id()), RespReply.NIL_ARRAY)
           : StreamReplies.entry(entry));
-      if (entry != null) group.assign(pending.id(), consumer, tx.nowMillis(), pending.deliveries() + 1);
+      if (entry != null) group.assign(pending.id(), consumer, tx.nowMillis(), pending.nextDeliveries());
       return entries.size() < count;
     });
   }

@@ -21,12 +21,19 @@ final class StreamReplies {
 
   static RespReply id(StreamId id) { return RespReply.bulk(id.toString()); }
 
-  static RespReply entry(StreamEntry entry) {
-    Packed fields = entry.fields();
+  static RespReply entry(StreamEntry entry) { return RespReply.array(id(entry.id()), fields(entry.fields())); }
+
+  /** For XREADGROUP CLAIM; both numbers are from before this delivery. */
+  static RespReply entry(StreamEntry entry, long idleMillis, long deliveries) {
+    return RespReply.array(id(entry.id()), fields(entry.fields()), RespReply.integer(idleMillis),
+        RespReply.integer(deliveries));
+  }
+
+  private static RespReply fields(Packed fields) {
     List<RespReply> flat = new ArrayList<>(fields.count());
     for (int at = fields.first(); at < fields.end(); at = fields.next(at))
       flat.add(new RespReply.Bulk(fields.bytes(), fields.dataOffset(at), fields.length(at)));
-    return RespReply.array(id(entry.id()), RespReply.array(flat));
+    return RespReply.array(flat);
   }
 
   /** Up to so many entries between two ids, both included. */

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** How XREAD and XREADGROUP wait: with BLOCK, for entries behind an id, or behind what the group has read. */
+/** How XREAD and XREADGROUP wait: with BLOCK, for entries behind an id, or behind what the group has read, or idle for long enough to be claimed. */
 enum StreamWait implements Wait {
   READER {
     /** Who reads other streams too may find something when another does not. */
@@ -56,14 +56,25 @@ enum StreamWait implements Wait {
 
   CONSUMER {
     @Override
-    public Object kind(Args args) { return Bytes.of(args.bytes(ReadOptions.of(args).groupAt())); }
+    public Object kind(Args args) {
+      ReadOptions options = ReadOptions.of(args);
+      return List.of(Bytes.of(args.bytes(options.groupAt())), options.claimMillis());
+    }
 
     /** Without its group it ends, with an error. */
     @Override
     public boolean isReady(Tx tx, Args args, int keyAt) {
       RedisStream stream = RedisStream.find(tx, KeyEntry.of(tx, args.key(keyAt)));
       StreamGroup group = stream == null ? null : stream.group(args.bytes(ReadOptions.of(args).groupAt()));
-      return group == null || stream.topId().isAfter(group.lastId());
+      return group == null || stream.topId().isAfter(group.lastId()) || millisUntilReady(tx, args, keyAt) == 0;
+    }
+
+    @Override
+    public long millisUntilReady(Tx tx, Args args, int keyAt) {
+      ReadOptions options = ReadOptions.of(args);
+      if (!options.claims()) return Long.MAX_VALUE;
+      StreamGroup group = RedisStream.find(tx, args.key(keyAt)).group(args.bytes(options.groupAt()));
+      return group.millisUntilIdle(options.claimMillis());
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.vertikv.resp.command.stream;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.type.Packed;
+import io.vertikv.resp.type.stream.IdempotentAdd;
 import io.vertikv.resp.type.stream.RedisStream;
 import io.vertikv.resp.type.stream.StreamGroup;
 import io.vertikv.resp.type.stream.StreamId;
@@ -26,6 +28,8 @@ final class TrimOptions {
   private long limit = -1;
   private References references;
   private boolean makesStream = true;
+  /** The position of IDMP or IDMPAUTO; 0: there is none. */
+  private int idempotentAt;
   private int end = 2;
 
   /** Reads from behind the key up to the first word that is no option; {@link #check} is to follow. */
@@ -36,6 +40,8 @@ final class TrimOptions {
       if (more && (args.is(end, "MAXLEN") || args.is(end, "MINID"))) threshold(args);
       else if (more && args.is(end, "LIMIT")) limit = notNegative(args.integer(++end), NEGATIVE_LIMIT);
       else if (adds && args.is(end, "NOMKSTREAM")) makesStream = false;
+      else if (adds && more && args.is(end, "IDMPAUTO")) producer(args, "IDMPAUTO");
+      else if (adds && end + 2 < args.count() && args.is(end, "IDMP")) producer(args, "IDMP");
       else if (references == null && References.option(args, end) != null) references = References.option(args, end);
       else return;
     }
@@ -50,6 +56,13 @@ final class TrimOptions {
     if (roughly || end + 1 < args.count() && args.is(end, "=")) end++;
     if (byLength) maxLength = notNegative(args.integer(end), NEGATIVE_LENGTH);
     else minId = StreamIds.of(args, end);
+  }
+
+  private void producer(Args args, String option) {
+    if (isIdempotent()) throw syntax("IDMP/IDMPAUTO specified multiple times");
+    idempotentAt = end;
+    if (args.length(++end) == 0) throw syntax(option + " requires a non-empty producer ID");
+    if (option.equals("IDMP") && args.length(++end) == 0) throw syntax("IDMP requires a non-empty idempotent ID");
   }
 
   private static long notNegative(long value, CommandError otherwise) {
@@ -68,6 +81,23 @@ final class TrimOptions {
   int end() { return end; }
 
   boolean makesStream() { return makesStream; }
+
+  boolean isIdempotent() { return idempotentAt != 0; }
+
+  /** False for an XADD whose options are an error, which any node can tell. */
+  static boolean namesProducer(Args args) {
+    try {
+      return new TrimOptions(args, true).isIdempotent();
+    } catch (CommandError malformed) {
+      return false;
+    }
+  }
+
+  /** What an idempotent XADD is to be remembered by. */
+  IdempotentAdd idempotentAdd(Args args, Packed fields, StreamId entry) {
+    byte[] id = args.is(idempotentAt, "IDMP") ? args.bytes(idempotentAt + 2) : IdempotentAdd.idOf(fields.slices());
+    return new IdempotentAdd(args.bytes(idempotentAt + 1), id, entry);
+  }
 
   private boolean trims() { return maxLength >= 0 || minId != null; }
 

@@ -30,6 +30,7 @@ import java.util.function.LongConsumer;
 public final class StreamType extends CoreType {
   private static final int ENTRIES = 0;
   private static final int GROUPS = 1;
+  private static final int PRODUCERS = 2;
 
   public StreamType() { super(ValueType.STREAM, "stream"); }
 
@@ -63,30 +64,33 @@ public final class StreamType extends CoreType {
 
   @Override
   public void append(Tx tx, Key key, long offset, RdbValue part) {
-    append(RedisStream.find(tx, key), offset, ((RdbValue.StreamOf) part).stream());
+    append(tx, RedisStream.find(tx, key), offset, ((RdbValue.StreamOf) part).stream());
   }
 
-  private static void append(RedisStream stream, long offset, StreamValue part) {
+  private static void append(Tx tx, RedisStream stream, long offset, StreamValue part) {
     if (stream == null) throw GAP;
     if (isMissing(stream.size(), offset, part.entries().size()) && !part.entries().isEmpty()) {
       if (!part.entries().getFirst().id().isAfter(stream.topId())) throw GAP;
       for (StreamEntry entry : part.entries()) stream.add(entry.id(), entry.fields());
     }
     // A later part has told of the position already.
-    if (!stream.topId().isAfter(part.lastId())) part.mergeInto(stream);
+    if (!stream.topId().isAfter(part.lastId())) part.mergeInto(tx, stream);
   }
 
-  /** The position: ENTRIES or GROUPS u8 | id: ms u64, sequence u64 | the name of the group for which that is pending. */
+  /** The position: ENTRIES, GROUPS or PRODUCERS u8 | id or place: ms u64, sequence u64 | the name of the group for which that is pending. */
   @Override
   Part readRows(Tx tx, Key key, Header header, long offset, byte[] position) {
     RedisStream stream = RedisStream.find(tx, key);
     ByteReader at = new ByteReader(position.length == 0 ? position(ENTRIES, StreamId.MIN, position) : position);
-    boolean inEntries = at.u8() == ENTRIES;
+    int phase = at.u8();
     StreamId from = new StreamId(at.u64(), at.u64());
     PartBuilder part = new PartBuilder(ValueType.STREAM);
-    byte[] next = inEntries ? entries(stream, from, part) : null;
-    if (next == null) next = groups(stream, at.rest(), inEntries ? StreamId.MIN : from, part);
-    return new Part(part.stream(stream.lastId(), stream.maxDeletedId(), stream.entriesAdded()), part.count(), next);
+    byte[] next = phase == ENTRIES ? entries(stream, from, part) : null;
+    if (next == null && phase <= GROUPS) next = groups(stream, at.rest(), phase == GROUPS ? from : StreamId.MIN, part);
+    if (next == null) next = producers(stream, phase == PRODUCERS ? from : StreamId.MIN, part);
+    return new Part(
+        part.stream(stream.lastId(), stream.maxDeletedId(), stream.entriesAdded(), stream.producers().idempotency()),
+        part.count(), next);
   }
 
   private static byte[] position(int phase, StreamId id, byte[] group) {
@@ -98,6 +102,16 @@ public final class StreamType extends CoreType {
     stream.each(from, StreamId.MAX, Direction.FORWARD, entry -> {
       if (part.takes(1, entry.fields().sizeBytes())) part.entry(entry);
       else next[0] = position(ENTRIES, entry.id(), new byte[0]);
+      return next[0] == null;
+    });
+    return next[0];
+  }
+
+  private static byte[] producers(RedisStream stream, StreamId from, PartBuilder part) {
+    byte[][] next = new byte[1][];
+    stream.producers().each(from, (place, add) -> {
+      if (part.takes(1, add.sizeBytes())) part.remembered(add);
+      else next[0] = position(PRODUCERS, place, new byte[0]);
       return next[0] == null;
     });
     return next[0];

@@ -64,12 +64,18 @@ final class WaitRun implements OperationRun {
     Databases databases = maps.at(tx);
     Args bound = run.args().boundTo(databases);
     Keys wanted = only == WHOLE ? wait.keys() : Keys.at(only);
-    if (fresh || only == WHOLE && isThere(tx, bound, wanted)) run.run(tx, databases, events, replyBytesMax);
+    boolean runs = fresh || only == WHOLE && isThere(tx, bound, wanted);
+    if (runs) run.run(tx, databases, events, replyBytesMax);
     else run.says(only != WHOLE && isThere(tx, bound, wanted) ? RespReply.OK : RespReply.NIL_ARRAY);
-    if (!run.foundNothing()) return;
+    // A run of such a command may write though it finds nothing. That is committed, and the front end looks again.
+    if (!run.foundNothing() || runs && wait.isOptional()) return;
     fresh = false;
     List<byte[]> keys = new ArrayList<>();
-    wanted.each(bound, i -> keys.add(bound.key(i).header()));
+    place.againMillis = Long.MAX_VALUE;
+    wanted.each(bound, i -> {
+      keys.add(bound.key(i).header());
+      place.againMillis = Math.min(place.againMillis, wait.millisUntilReady(tx, bound, i));
+    });
     tx.execution().await(place, keys);
   }
 

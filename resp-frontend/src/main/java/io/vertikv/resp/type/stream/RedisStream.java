@@ -40,6 +40,8 @@ public final class RedisStream {
   private final Map<Bytes, StreamGroup> open = new LinkedHashMap<>();
   private StreamKeys keys;
   private IdTree entries;
+  /** Null: they were not asked for. */
+  private StreamProducers producers;
   private StreamId lastId = StreamId.MIN;
   private StreamId firstId = StreamId.MIN;
   private StreamId maxDeletedId = StreamId.MIN;
@@ -94,15 +96,15 @@ public final class RedisStream {
 
   /** Writes what has changed. The header is written for a change of a group too: its version is that of the key. */
   public void save() {
-    boolean ofGroups = false;
-    for (StreamGroup group : open.values()) ofGroups |= group.save();
+    boolean ofParts = producers != null && producers.save();
+    for (StreamGroup group : open.values()) ofParts |= group.save();
     if (changed) {
       ByteWriter own = new ByteWriter(FIXED_BYTES_MAX);
       maxDeletedId.writeTo(firstId.writeTo(lastId.writeTo(own))).varint(entriesAdded).varint(groupCount)
           .varint(lastGroup);
       entry.write(Header.ofParts(ValueType.STREAM, Encoding.ELEMENTS, entry.expireAtMillis(), keys.generation(), size(),
           entries.tail().itemsAfter(entries.writeHeadTo(own))));
-    } else if (ofGroups) {
+    } else if (ofParts) {
       entry.write(entry.header());
     }
     changed = false;
@@ -215,7 +217,17 @@ public final class RedisStream {
 
   private void findFirst() { firstId = size() == 0 ? StreamId.MIN : entries.firstId(); }
 
+  public StreamProducers producers() {
+    if (producers == null) producers = new StreamProducers(tx, keys, this::newGroupNumber);
+    return producers;
+  }
+
   // Groups.
+
+  private long newGroupNumber() {
+    changed = true;
+    return ++lastGroup;
+  }
 
   public long groupCount() { return groupCount; }
 
@@ -245,11 +257,10 @@ public final class RedisStream {
 
   /** There must be none of the name. */
   public StreamGroup addGroup(byte[] name, StreamId delivered, long entriesRead) {
-    StreamGroup group = new StreamGroup(tx, keys, name, ++lastGroup);
+    StreamGroup group = new StreamGroup(tx, keys, name, newGroupNumber());
     group.moveTo(delivered, entriesRead);
     open.put(Bytes.of(name), group);
     groupCount++;
-    changed = true;
     return group;
   }
 

@@ -3,6 +3,7 @@ package io.vertikv.resp.type.stream;
 import io.vertikv.resp.type.KeyChange;
 import io.vertikv.resp.type.Packed;
 import io.vertikv.resp.type.Slice;
+import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Direction;
 import java.util.ArrayList;
@@ -71,11 +72,42 @@ public final class StreamDiff {
     for (GroupChange group : groups)
       for (StreamId id : group.pending.are.tailMap(lastId, false).keySet())
         if (added.putIfAbsent(id, PLACEHOLDER) == null) gone.add(id);
+    List<IdempotentAdd> remembered = remembered();
+    for (IdempotentAdd add : remembered)
+      if (add.entry().isAfter(lastId) && added.putIfAbsent(add.entry(), PLACEHOLDER) == null) gone.add(add.entry());
     if (before == null && added.isEmpty()) added.put(LEAST, PLACEHOLDER);
     added.forEach((id, fields) -> change.emit("XADD", name, id, StreamEntry.of(id, fields).fields().slices()));
     groups.forEach(this::emitMembers);
+    if (producersChanged()) emitLimits();
+    for (IdempotentAdd add : remembered)
+      if (added.containsKey(add.entry()) || before != null && before.get(add.entry()) != null)
+        change.emit("XIDMPRECORD", name, add.producer(), add.idempotentId(), add.entry());
     emitRemovals(added, gone);
     groups.forEach(this::emitPosition);
+  }
+
+  private boolean producersChanged() {
+    return before == null || !change.rows(KeyRange.prefix(after.keys().producers())).isEmpty();
+  }
+
+  /** The new ones. The copy forgets the old ones by the same limits. */
+  private List<IdempotentAdd> remembered() {
+    if (!producersChanged() || after.producers().group() == 0) return List.of();
+    StreamProducers is = after.producers();
+    IdTree old = before != null && before.producers().group() == is.group() ? before.producers().tree() : null;
+    return touched(old, is.tree(), is.group()).put().entrySet().stream()
+        .map(item -> IdempotentAdd.of(item.getKey(), item.getValue())).toList();
+  }
+
+  private void emitLimits() {
+    Idempotency is = after.producers().idempotency();
+    if (is.hasLimitsOf(before == null ? Idempotency.UNUSED : before.producers().idempotency())) {
+      long group = before == null ? 0 : before.producers().group();
+      if (group == 0 || group == after.producers().group()) return;
+      // The limits were changed and changed back. Only a change makes the copy forget its ids.
+      change.emit("XCFGSET", name, "IDMP-MAXSIZE", is.idsMax() == 1 ? 2 : 1);
+    }
+    change.emit("XCFGSET", name, "IDMP-DURATION", is.durationSeconds(), "IDMP-MAXSIZE", is.idsMax());
   }
 
   /** @param old null: all is new */
@@ -134,14 +166,26 @@ public final class StreamDiff {
           change.emit("XGROUP", "CREATECONSUMER", name, of, StreamKeys.name(consumers, key));
       });
     }
-    group.pending.put().forEach((id, stored) -> {
-      PendingEntry entry = PendingEntry.of(id, stored);
-      change.emit("XCLAIM", name, of, entry.consumer(), 0, id, "TIME", entry.deliveredMillis(), "RETRYCOUNT",
-          entry.deliveries(), "FORCE", "JUSTID");
-    });
+    group.pending.put().entrySet().stream().map(item -> PendingEntry.of(item.getKey(), item.getValue()))
+        .sorted(PendingEntry.BY_TURN).forEach(entry -> emitPending(of, entry));
     List<StreamId> acknowledged = group.pending.removed();
     if (!acknowledged.isEmpty()) change.emit("XACK", name, of, acknowledged);
     for (byte[] consumer : left) change.emit("XGROUP", "DELCONSUMER", name, of, consumer);
+  }
+
+  private void emitPending(byte[] group, PendingEntry entry) {
+    if (entry.isReleased())
+      change.emit("XNACK", name, group, "FAIL", "IDS", 1, entry.id(), "RETRYCOUNT", entry.deliveries(), "FORCE");
+    else
+      change.emit("XCLAIM", name, group, entry.consumer(), 0, entry.id(), "TIME", entry.deliveredMillis(), "RETRYCOUNT",
+          entry.deliveries(), "FORCE", "JUSTID");
+  }
+
+  /** An XNACK of {@link #describe} for a server that lacks the command; see {@link StreamValue#forOlderServers}. */
+  public static WriteCommand asClaim(WriteCommand nack) {
+    List<byte[]> words = nack.words();
+    return WriteCommand.of(nack.db(), "XCLAIM", words.subList(1, 3), "", 0, words.subList(6, words.size()), "TIME", 0,
+        "JUSTID");
   }
 
   private void emitRemovals(NavigableMap<StreamId, Slice> added, List<StreamId> gone) {

@@ -11,6 +11,7 @@ import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -19,12 +20,16 @@ import java.util.function.Predicate;
  *
  * <pre>
  * version u8 = 1 | number varint | last id delivered | entries read + 1 varint | consumers varint | last number of a tree varint | {@link IdTree}
+ * version u8 = 2 | the same | {@link ClaimQueue}
  * </pre>
  */
 public final class StreamGroup {
   /** Of the entries read: deleted entries or a position set by hand hide it. */
   public static final long UNKNOWN = -1;
   private static final int VERSION = 1;
+  private static final int VERSION_WITH_QUEUE = 2;
+  /** One CLAIM adds so many older entries to the queue, and steps over so many deleted ones. */
+  private static final int CLAIM_STEPS_MAX = 5_000;
   private static final byte[] NO_VALUE = new byte[0];
 
   private final Tx tx;
@@ -38,6 +43,8 @@ public final class StreamGroup {
   private long entriesRead = UNKNOWN;
   private long consumerCount;
   private long lastTree;
+  /** Null: it has none. */
+  private ClaimQueue queue;
   private boolean changed;
 
   StreamGroup(Tx tx, StreamKeys keys, byte[] name, long number) {
@@ -53,13 +60,15 @@ public final class StreamGroup {
     this.tx = tx;
     this.keys = keys;
     this.name = name;
-    ByteReader in = StreamKeys.record(record, VERSION);
+    boolean hasQueue = record[0] == VERSION_WITH_QUEUE;
+    ByteReader in = StreamKeys.record(record, hasQueue ? VERSION_WITH_QUEUE : VERSION);
     number = in.varint();
     lastId = StreamId.readFrom(in);
     entriesRead = in.varint() - 1;
     consumerCount = in.varint();
     lastTree = in.varint();
     pending = new IdTree(nodes(0), in);
+    if (hasQueue) queue = new ClaimQueue(in, this::nodes);
     in.expectEnd();
   }
 
@@ -74,9 +83,10 @@ public final class StreamGroup {
       consumer.changed = false;
     }
     if (changed) {
-      ByteWriter out = lastId.writeTo(new ByteWriter().u8(VERSION).varint(number));
-      tx.put(keys.group(name),
-          pending.writeTo(out.varint(entriesRead + 1).varint(consumerCount).varint(lastTree)).toByteArray());
+      ByteWriter out = lastId.writeTo(new ByteWriter().u8(queue == null ? VERSION : VERSION_WITH_QUEUE).varint(number));
+      pending.writeTo(out.varint(entriesRead + 1).varint(consumerCount).varint(lastTree));
+      if (queue != null) queue.writeTo(out);
+      tx.put(keys.group(name), out.toByteArray());
     }
     changed = false;
     return any;
@@ -184,15 +194,35 @@ public final class StreamGroup {
 
   /** The entry is pending for this consumer from here on, and for no other. */
   public void assign(StreamId id, StreamConsumer consumer, long deliveredMillis, long deliveries) {
-    PendingEntry before = pending(id);
-    StreamConsumer owner = before == null ? null : consumer(before.consumer());
-    pending.put(id, new PendingEntry(id, consumer.name(), deliveredMillis, deliveries).encode());
-    changed = true;
+    StreamConsumer owner = put(id, consumer.name(), deliveredMillis, deliveries);
     if (owner == consumer) return;
-    if (owner != null) release(owner, id);
+    takeFrom(owner, id);
     consumer.pending.put(id, NO_VALUE);
     consumer.changed = true;
   }
+
+  /** XNACK: the entry is pending for no consumer, and is claimed before those that have one. */
+  public void release(StreamId id, long deliveries) {
+    ensureQueue();
+    takeFrom(put(id, null, 0, deliveries), id);
+  }
+
+  public long releasedCount() { return queue == null ? 0 : queue.releasedCount(); }
+
+  /** Returns the previous owner; null: there was none. */
+  private StreamConsumer put(StreamId id, byte[] consumer, long deliveredMillis, long deliveries) {
+    PendingEntry before = pending(id);
+    PendingEntry entry = new PendingEntry(id, consumer, deliveredMillis, deliveries, queue == null ? 0 : queue.nextTurn());
+    pending.put(id, entry.encode());
+    if (queue != null) {
+      if (before != null) queue.remove(before);
+      queue.add(entry);
+    }
+    changed = true;
+    return before == null ? null : ownerOf(before);
+  }
+
+  private StreamConsumer ownerOf(PendingEntry entry) { return entry.isReleased() ? null : consumer(entry.consumer()); }
 
   /** It has been given an entry that was not its own. */
   public void activate(StreamConsumer consumer) {
@@ -204,12 +234,15 @@ public final class StreamGroup {
   public boolean acknowledge(StreamId id) {
     Slice stored = pending.remove(id);
     if (stored == null) return false;
-    release(consumer(PendingEntry.of(id, stored).consumer()), id);
+    PendingEntry entry = PendingEntry.of(id, stored);
+    takeFrom(ownerOf(entry), id);
+    if (queue != null) queue.remove(entry);
     changed = true;
     return true;
   }
 
-  private static void release(StreamConsumer owner, StreamId id) {
+  private static void takeFrom(StreamConsumer owner, StreamId id) {
+    if (owner == null) return;
     owner.pending.remove(id);
     owner.changed = true;
   }
@@ -217,5 +250,48 @@ public final class StreamGroup {
   /** The group has yet to read the entry, or to acknowledge it. */
   public boolean needs(StreamId id) {
     return id.isAfter(lastId) || pending.get(id) != null;
+  }
+
+  // Claiming.
+
+  /** Shows what has been idle for so long and is still in the stream, longest first, until the visitor says false. It may assign what it is shown. */
+  public void eachIdle(RedisStream stream, long idleMillisMin, BiPredicate<PendingEntry, StreamEntry> visitor) {
+    ensureQueue();
+    if (queue.missingFrom != null) fillQueue(stream);
+    int[] steps = {0};
+    queue.each(id -> {
+      PendingEntry idle = pending(id);
+      if (idle.idleMillis(tx.nowMillis()) < idleMillisMin) return false;
+      StreamEntry entry = stream.get(id);
+      if (entry != null) return visitor.test(idle, entry);
+      queue.skip(idle);
+      changed = true;
+      return ++steps[0] < CLAIM_STEPS_MAX;
+    });
+  }
+
+  /** Until {@link #eachIdle} has something to do; {@link Long#MAX_VALUE}: not before the group changes. Writes nothing. */
+  public long millisUntilIdle(long idleMillisMin) {
+    if (queue == null || queue.missingFrom != null) return 0;
+    StreamId first = queue.first();
+    return first == null ? Long.MAX_VALUE : Math.max(0, idleMillisMin - pending(first).idleMillis(tx.nowMillis()));
+  }
+
+  private void ensureQueue() {
+    if (queue == null) queue = new ClaimQueue(++lastTree, nodes(lastTree));
+  }
+
+  private void fillQueue(RedisStream stream) {
+    StreamId from = stream.firstId().isAfter(queue.missingFrom) ? stream.firstId() : queue.missingFrom;
+    IdTree.Lookup entries = stream.entries().lookup();
+    int[] steps = {0};
+    queue.missingFrom = null;
+    eachPending(null, from, StreamId.MAX, each -> {
+      if (steps[0]++ == CLAIM_STEPS_MAX) queue.missingFrom = each.id();
+      else if (each.turn() == 0 && entries.get(each.id()) != null)
+        put(each.id(), each.consumer(), each.deliveredMillis(), each.deliveries());
+      return queue.missingFrom == null;
+    });
+    changed = true;
   }
 }

@@ -15,15 +15,19 @@ import java.util.Arrays;
  * <pre>
  * 00 | name                                         a group
  * 01 | group u64 | 00 | name                        a consumer
- * 01 | group u64 | 01 | tree u64 | level u8 | number u64    a block or node. Group 0: of the entries. Tree 0: pending for the group; others: for a consumer
+ * 01 | group u64 | 01 | tree u64 | level u8 | number u64    a block or node. Group 0: of the entries. Tree 0: pending for the group; others: for a consumer, or to claim
+ * 02                                                {@link StreamProducers}. They take the number of a group, and lie where its consumers would
+ * 01 | group u64 | 02 | tree u64 | idempotent id    an entry that the producer with this tree has added
  * </pre>
  */
 final class StreamKeys {
   static final long ENTRIES = 0;
   private static final int GROUP = 0;
   private static final int OF_GROUP = 1;
+  private static final int PRODUCERS = 2;
   private static final int CONSUMER = 0;
   private static final int NODE = 1;
+  private static final int IDEMPOTENT_ID = 2;
   private static final int FIXED_BYTES_MAX = 40;
 
   private final Key key;
@@ -56,6 +60,12 @@ final class StreamKeys {
   byte[] consumer(long group, byte[] name) { return begin(group).u8(CONSUMER).raw(name).toByteArray(); }
 
   KeyRange consumers(long group) { return KeyRange.prefix(begin(group).u8(CONSUMER).toByteArray()); }
+
+  byte[] producers() { return begin().u8(PRODUCERS).toByteArray(); }
+
+  byte[] idempotentId(long group, long tree, byte[] id) {
+    return begin(group).u8(IDEMPOTENT_ID).u64(tree).raw(id).toByteArray();
+  }
 
   byte[] node(long group, long tree, int level, long number) {
     return begin(group).u8(NODE).u64(tree).u8(level).u64(number).toByteArray();

@@ -2,11 +2,19 @@ package io.vertikv.resp.type.stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.DataScriptsTest;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.script.TableTarget;
+import io.vertikv.resp.type.Key;
+import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.StoredParts;
+import io.vertikv.txn.Tx;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -18,6 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** These bytes are on disks: they change only with a new version. */
 class StreamFormatTest {
+  private static final Key KEY = new Key(0, new byte[]{'s'});
+
   private final TableTarget target = new TableTarget(DataScriptsTest.COMMANDS);
 
   private void say(String command) throws IOException {
@@ -43,6 +53,49 @@ class StreamFormatTest {
             "6400000ef4ff4acaf17300010100000000000003e90067 0101050102010100000107050104e8070163",
             "6400000ef4ff4acaf17300010100000000000003e90100000000000000010063 0101e807e90700000103050100"),
         stored());
+  }
+
+  @Test
+  void aStreamWithAProducerAndAReleasedEntry() throws IOException {
+    target.tx().clock(1_000);
+    say("XADD s IDMP p i * f v");
+    say("XGROUP CREATE s g 0");
+    say("XNACK s g FAIL IDS 1 1000 FORCE");
+    assertEquals(
+        List.of("0067 020200000000010000010ae807000680000101000001010101000000000106000103e80700",
+            "0100000000000000010070 010100000104e8070100", "01000000000000000102000000000000000169 01e80701",
+            "02 0164640100010100000109e80701050170016900"),
+        stored().stream().skip(1).map(row -> row.replace("6400000ef4ff4acaf17300010100000000000003e9", "")).toList());
+  }
+
+  @Test
+  void aClusterWithOlderNodesStoresNothingOfRedis8() throws IOException {
+    say("XADD s 1 f v");
+    say("XGROUP CREATE s g 0");
+    say("XNACK s g FAIL IDS 1 1 FORCE");
+    StreamValue released = value(target.tx());
+    say("XADD s IDMP p i * f v");
+    StreamValue withProducer = value(target.tx());
+    MemoryTx older = new MemoryTx();
+    older.clusterVersion(11);
+    released.writeTo(older, KeyEntry.of(older, KEY));
+    assertFalse(value(older).needsRedis88());
+    assertEquals(1, value(older).groups().getFirst().pending().size());
+    assertThrows(CommandError.class, () -> withProducer.writeTo(older, KeyEntry.of(older, KEY)));
+  }
+
+  private static StreamValue value(Tx tx) { return StreamValue.of(tx, RedisStream.find(tx, KEY), _ -> {}); }
+
+  @ParameterizedTest
+  @CsvSource({"XADD s IDMP p i * f v, 12", "XADD s * IDMP v, 4", "XREADGROUP GROUP g c CLAIM 0 STREAMS s >, 12",
+      "XREADGROUP GROUP g CLAIM STREAMS s >, 4", "XNACK s g FAIL IDS 1 1, 12", "XCFGSET s, 12", "XIDMPRECORD s p i 1, 12",
+      "ZUNION 1 z AGGREGATE COUNT, 12", "GEOSEARCH g BYPOLYGON 3 0 0 1 0 0 1, 12"})
+  void anOptionWaitsForItsClusterVersion(String command, int since) {
+    Args args = Args.of(0,
+        Stream.of(command.split(" ")).map(word -> word.getBytes(StandardCharsets.US_ASCII)).toArray(byte[][]::new));
+    CommandSpec spec = DataScriptsTest.COMMANDS.find(args);
+    assertTrue(spec.isUnderstood(feature -> feature.since() <= since, args));
+    assertFalse(spec.isUnderstood(feature -> feature.since() < since, args));
   }
 
   @ParameterizedTest

@@ -126,7 +126,7 @@ public final class OperationRunner implements MergeIntake {
         outcomes, flush);
     this.lockWaiters = new LockWaiters(loop, tx, parking);
     this.traffic = new RegionTraffic(parts.random());
-    this.waiters = new Waiters(outcomes);
+    this.waiters = new Waiters(outcomes, loop, flush);
     this.replicationWaiters = new ReplicationWaiters(outcomes, flush);
     this.changes = parts.changes();
     this.exclusive = new ExclusiveRun(this, parking, tx, detached);

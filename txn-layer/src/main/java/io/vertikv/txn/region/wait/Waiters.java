@@ -1,6 +1,7 @@
 package io.vertikv.txn.region.wait;
 
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionFailure;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
@@ -25,6 +27,8 @@ import java.util.function.Predicate;
 public final class Waiters implements Waiter.Owner {
   /** One more is refused. */
   static final int COUNT_MAX = 1 << 17;
+  /** A later time is reached in steps. */
+  private static final long TIMER_MILLIS_MAX = TimeUnit.DAYS.toMillis(1);
 
   private static final class Line {
     final Bytes key;
@@ -35,6 +39,9 @@ public final class Waiters implements Waiter.Owner {
     boolean written;
     /** So many are to run when the key is deleted. */
     int ending;
+    /** For the earliest {@link Waiter#againMillis}; null: there is none. */
+    Loop.Cancellable timer;
+    long timerNanos;
 
     Line(Bytes key) { this.key = key; }
 
@@ -63,6 +70,8 @@ public final class Waiters implements Waiter.Owner {
   }
 
   private final OutcomeNotifier outcomes;
+  private final Loop loop;
+  private final Runnable flush;
   private final Map<Bytes, Line> lines = new HashMap<>();
   private final ArrayDeque<Line> written = new ArrayDeque<>();
   /** Whom the operation that runs now was taken from. */
@@ -70,7 +79,12 @@ public final class Waiters implements Waiter.Owner {
   private final Map<Waiter, RegionOperation> operations = new HashMap<>();
   private long arrivals;
 
-  public Waiters(OutcomeNotifier outcomes) { this.outcomes = outcomes; }
+  /** @param flush asks for a turn of the region */
+  public Waiters(OutcomeNotifier outcomes, Loop loop, Runnable flush) {
+    this.outcomes = outcomes;
+    this.loop = loop;
+    this.flush = flush;
+  }
 
   /** Nobody waits: nothing else need be asked. */
   public boolean isEmpty() { return operations.isEmpty(); }
@@ -92,8 +106,27 @@ public final class Waiters implements Waiter.Owner {
     if (served != null) served.disappoint(waiter.kind);
     waiter.comes(this, nowNanos, ++arrivals);
     operations.put(waiter, operation);
-    for (Bytes key : waiter.keys) lines.computeIfAbsent(key, Line::new).add(waiter);
+    for (Bytes key : waiter.keys) {
+      Line line = lines.computeIfAbsent(key, Line::new);
+      line.add(waiter);
+      if (waiter.againMillis != Long.MAX_VALUE) runAgain(line, Math.min(waiter.againMillis, TIMER_MILLIS_MAX), nowNanos);
+    }
     return true;
+  }
+
+  /** The timer belongs to the line: only the first waiter of a kind has seen the last write, and that one may leave. */
+  private void runAgain(Line line, long delayMillis, long nowNanos) {
+    long dueNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(delayMillis);
+    if (line.timer != null) {
+      if (line.timerNanos - dueNanos <= 0) return;
+      line.timer.cancel();
+    }
+    line.timerNanos = dueNanos;
+    line.timer = loop.schedule(delayMillis, () -> {
+      line.timer = null;
+      written(line.key.array(), false);
+      flush.run();
+    });
   }
 
   /** An operation has written or deleted the key, and nothing has run since. */
@@ -135,7 +168,9 @@ public final class Waiters implements Waiter.Owner {
       // The same key may be named twice.
       if (line == null) continue;
       line.remove(waiter);
-      if (line.byKind.isEmpty()) lines.remove(key);
+      if (!line.byKind.isEmpty()) continue;
+      lines.remove(key);
+      if (line.timer != null) line.timer.cancel();
     }
     if (isEmpty()) written.clear();
     return operation;
