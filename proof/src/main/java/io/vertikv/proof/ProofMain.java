@@ -13,6 +13,7 @@ import io.vertikv.proof.chaos.MonitoringCommand;
 import io.vertikv.proof.chaos.RollingCommand;
 import io.vertikv.proof.chaos.UpgradeCommand;
 import io.vertikv.proof.chaos.busy.BusyCommand;
+import io.vertikv.proof.chaos.large.RenameTrialCommand;
 import io.vertikv.proof.chaos.merge.MergeTrialCommand;
 import io.vertikv.proof.chaos.oracle.OracleCommand;
 import io.vertikv.proof.console.ConsoleCommand;
@@ -66,7 +67,7 @@ public final class ProofMain {
         new FailoverCommand(), new RollingCommand(), new UpgradeCommand(), new AwayCommand(), new GrowCommand(),
         new HotCommand(), new BankCommand(), new BusyCommand(), new MemoryCommand(), new GrowthCommand(),
         new ScaleCommand(), new BenchmarkCommand(), new PauseCommand(), new ManyCommand(), new OracleCommand(),
-        new MonitoringCommand(), new MergeTrialCommand(), new YcsbCommand(),
+        new MonitoringCommand(), new MergeTrialCommand(), new RenameTrialCommand(), new YcsbCommand(),
         new MoveTestCommand(),
         new BackupTestCommand(), new KubernetesCommand(),
         new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand(),

@@ -117,7 +117,8 @@ public abstract class BufferedTx implements Tx, Execution, RegionAccess {
     return isDeleted(key) ? null : stored(key);
   }
 
-  private boolean isDeleted(byte[] key) {
+  /** Whether it lies in a deleted range. */
+  protected final boolean isDeleted(byte[] key) {
     for (KeyRange range : deletedRanges) if (range.contains(key)) return true;
     return false;
   }
@@ -252,6 +253,18 @@ public abstract class BufferedTx implements Tx, Execution, RegionAccess {
     forgetRewritten();
     while (undo.size() > savepoint) undo.removeLast().run();
   }
+
+  @Override
+  public final List<OverlayCursor.Entry> writtenIn(KeyRange range) { return entries(part(written, range)); }
+
+  @Override
+  public long bytesAtOnceMax() { return Long.MAX_VALUE; }
+
+  @Override
+  public StagedWrite.Done stage(StagedWrite write) { return null; }
+
+  @Override
+  public List<StagedWrite.Done> staged() { return List.of(); }
 
   @Override
   public final Execution execution() { return this; }

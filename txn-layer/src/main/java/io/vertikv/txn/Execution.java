@@ -1,5 +1,6 @@
 package io.vertikv.txn;
 
+import io.vertikv.store.bytes.KeyRange;
 import java.util.List;
 
 /** How the operation of a {@link Tx} is run: its savepoints, its time and memory, and what follows it. For the operation's thread. */
@@ -42,6 +43,22 @@ public interface Execution {
 
   /** Releases all that was {@linkplain #keep reserved}, at the end of a command. */
   void dropKept();
+
+  /** A value whose rows take more memory than this, with {@link StagedWrite#ROW_BYTES} for each, is better {@linkplain #stage staged}. */
+  long bytesAtOnceMax();
+
+  /** The rows in the range that this operation has written so far; a null value: deleted. May take time in proportion to all its writes. */
+  List<OverlayCursor.Entry> writtenIn(KeyRange range);
+
+  /**
+   * Takes over rows that were made of the committed state of their sources; the caller must refer to them. Until they are stored this throws: let it pass.
+   *
+   * @return null if that is impossible, as in an open transaction
+   */
+  StagedWrite.Done stage(StagedWrite write);
+
+  /** What {@link #stage} has returned in this run. */
+  List<StagedWrite.Done> staged();
 
   /**
    * For an operation that has found nothing and left no writes: it waits until one of the keys is written, and then runs again.

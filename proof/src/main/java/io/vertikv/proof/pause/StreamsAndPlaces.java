@@ -41,8 +41,9 @@ final class StreamsAndPlaces {
     String large = "x".repeat(1 << 20);
     for (int i = 0; i < 400; i++) client.ask("XADD", "s", "*", "f", large);
     client.ask("XGROUP", "CREATE", "s", "g", "0");
-    trial.measure("copies and reads of a stream of 400 MB", () -> {
-      for (String command : List.of("COPY s t", "DUMP s", "XREVRANGE s + -", "XINFO STREAM s FULL COUNT 0",
+    measure(trial, client, "COPY of a stream of 400 MB", "COPY s t", 1);
+    trial.measure("reads of a stream of 400 MB", () -> {
+      for (String command : List.of("DUMP s", "XREVRANGE s + -", "XINFO STREAM s FULL COUNT 0",
           "XREADGROUP GROUP g c STREAMS s >")) {
         client.send(1, command);
         check(client.receive(text -> check(false, command)) == 1, command + " is refused");

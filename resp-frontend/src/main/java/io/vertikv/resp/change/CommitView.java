@@ -1,5 +1,7 @@
 package io.vertikv.resp.change;
 
+import io.vertikv.resp.type.Header;
+import io.vertikv.resp.type.Key;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
@@ -28,6 +30,13 @@ final class CommitView extends BufferedTx {
   }
 
   static Tx before(CommittedWrite write) { return new CommitView(write, new TreeMap<>(Arrays::compareUnsigned)); }
+
+  /** As if the key had had this header already. */
+  static Tx before(CommittedWrite write, Key key, Header header) {
+    NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
+    rows.put(key.header(), header.bytes());
+    return new CommitView(write, rows);
+  }
 
   static Tx behind(CommittedWrite write) { return new CommitView(write, write.rows()); }
 

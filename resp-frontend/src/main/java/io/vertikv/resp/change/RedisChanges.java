@@ -1,6 +1,7 @@
 package io.vertikv.resp.change;
 
 import io.vertikv.resp.datatype.all.DataTypes;
+import io.vertikv.resp.datatype.large.StagedValue;
 import io.vertikv.resp.eval.LibraryRecord;
 import io.vertikv.resp.type.DatabaseNumbers;
 import io.vertikv.resp.type.Header;
@@ -15,6 +16,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.StageRecord;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.change.CommittedWrite;
@@ -29,6 +31,7 @@ import java.util.stream.IntStream;
  *
  * <pre>
  * version u8 = 1 | {@link WriteCommand}*
+ * version u8 = 2 | count varint | {@link StagedChange}* | {@link WriteCommand}*
  * </pre>
  *
  * What all regions do together is told by the first one that it concerns; so the commands of one timestamp are right in the order of their regions.
@@ -37,23 +40,32 @@ public final class RedisChanges {
   public static final ChangeFormat FORMAT = write -> new RedisChanges(write).describe();
 
   private static final int VERSION = 1;
+  private static final int WITH_STAGED = 2;
   private static final byte[] LIBRARIES = RedisKeys.libraries();
   private static final byte[] NOTHING = new byte[0];
 
   private final CommittedWrite write;
   private final int[] stored;
   private final ByteWriter out = new ByteWriter().u8(VERSION);
+  private final List<StagedChange> staged = new ArrayList<>(0);
 
   private RedisChanges(CommittedWrite write) {
     this.write = write;
     stored = storedDatabases(write.settings());
   }
 
-  public static List<WriteCommand> decode(byte[] record) {
-    ByteReader in = new ByteReader(record);
-    if (in.u8() != VERSION) throw new MalformedBytes("changes of an unknown version");
+  /** The commands of one commit. @param records in the order of their regions */
+  public static List<WriteCommand> decode(long ts, List<byte[]> records) {
+    List<StagedChange> staged = new ArrayList<>(0);
     List<WriteCommand> commands = new ArrayList<>();
-    while (in.remaining() > 0) commands.add(WriteCommand.readFrom(in));
+    for (byte[] record : records) {
+      ByteReader in = new ByteReader(record);
+      int version = in.u8();
+      if (version != VERSION && version != WITH_STAGED) throw new MalformedBytes("changes of an unknown version");
+      for (long left = version == VERSION ? 0 : in.varint(); left > 0; left--) staged.add(StagedChange.readFrom(in));
+      while (in.remaining() > 0) commands.add(WriteCommand.readFrom(in));
+    }
+    commands.addAll(0, StagedChange.commands(ts, staged));
     return commands;
   }
 
@@ -77,7 +89,10 @@ public final class RedisChanges {
       else if (RawKeys.isRaw(key) && RawKeys.isValue(key)) emit(raw(key, value));
       else if (Arrays.equals(key, LIBRARIES)) emit(LibraryRecord.command(value));
     });
-    return out.length() == 1 ? NOTHING : out.toByteArray();
+    if (staged.isEmpty()) return out.length() == 1 ? NOTHING : out.toByteArray();
+    ByteWriter record = new ByteWriter().u8(WITH_STAGED).varint(staged.size());
+    for (StagedChange change : staged) change.writeTo(record);
+    return record.raw(out.toByteArray(), 1, out.length() - 1).toByteArray();
   }
 
   private void emit(WriteCommand command) { command.writeTo(out); }
@@ -117,8 +132,23 @@ public final class RedisChanges {
         header.expires() ? List.of("PXAT", header.expireAtMillis()) : List.of());
   }
 
+  /** The state from which the commit's rows lead to the key's new value: the staged value, if the commit has taken one over. */
+  private Tx base(Key key, Tx was) {
+    byte[] value = write.rows().get(key.header());
+    Header after = value == null ? null : Header.decode(value);
+    if (after == null || !after.encoding().hasParts() || after.generation() > 0) return was;
+    byte[] stageKey = RedisKeys.stage(key, after.generation());
+    StageRecord stage = write.rows().containsKey(stageKey) ? StageRecord.decode(was.get(stageKey)) : null;
+    if (stage == null || !stage.hasRows()) return was;
+    StagedValue made = StagedValue.decode(stage.result());
+    int[] before = storedDatabases(write.settingsBefore());
+    staged.add(new StagedChange(new WriteCommand(numberOf(made.origin().db(), before), made.origin().words()),
+        numberOf(key.db(), before), key.name()));
+    return CommitView.before(write, key, made.header());
+  }
+
   private void changed(Key key, Tx was, Tx is) {
-    KeyChange change = new KeyChange(key, numberOf(key.db(), stored), write, was, is, this::emit);
+    KeyChange change = new KeyChange(key, numberOf(key.db(), stored), write, base(key, was), is, this::emit);
     if (change.after() == null) change.remove();
     else DataTypes.of(change.after()).describe(change);
   }

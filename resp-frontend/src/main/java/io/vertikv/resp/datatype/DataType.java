@@ -6,6 +6,7 @@ import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.KeyChange;
+import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.store.version.Feature;
@@ -69,6 +70,17 @@ public interface DataType {
 
   /** Stores a later part, which may come twice. @throws CommandError {@link #GAP} */
   void append(Tx tx, Key key, long offset, RdbValue part);
+
+  /** When a row under the generation needs its reminder, in milliseconds since 1970; 0: it has none. */
+  default long dueMillis(byte[] row) { return 0; }
+
+  /**
+   * Copies a value with parts and its TTL within one transaction, if the type has a better way than row by row.
+   *
+   * @param weigh is told the bytes of each element; it may throw
+   * @return false: nothing was done
+   */
+  default boolean copy(Tx tx, KeyEntry source, KeyEntry target, LongConsumer weigh) { return false; }
 
   /** Emits the Redis commands for a commit that leaves a value of this type. */
   void describe(KeyChange change);

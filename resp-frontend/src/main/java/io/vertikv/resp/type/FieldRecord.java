@@ -39,15 +39,11 @@ public final class FieldRecord {
     return new Slice(record, valueAt, record.length - valueAt);
   }
 
-  /**
-   * The record lies under another key from here on.
-   *
-   * @param from null: it was copied
-   */
-  public static void moved(Tx tx, byte[] record, byte[] from, byte[] to) {
+  /** The record lies under another key from here on. */
+  static void moved(Tx tx, byte[] record, byte[] from, byte[] to) {
     long dueMillis = expireAtMillis(record);
     if (dueMillis == 0) return;
-    if (from != null) tx.remind(from, dueMillis, 0);
+    tx.remind(from, dueMillis, 0);
     tx.remind(to, 0, dueMillis);
   }
 }

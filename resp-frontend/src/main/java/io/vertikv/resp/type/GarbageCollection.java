@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
+import io.vertikv.txn.StageRecord;
 import io.vertikv.txn.Tx;
 import java.util.Arrays;
 import java.util.List;
@@ -33,6 +34,13 @@ public final class GarbageCollection {
     tx.remind(RedisKeys.garbage(elements), 0, DUE_MILLIS);
   }
 
+  /** Deletes a stage record, and leaves its rows. One without rows may be a late copy, whose generation is in use. */
+  public static void abandon(Tx tx, byte[] stageKey) {
+    StageRecord stage = StageRecord.decode(tx.get(stageKey));
+    stage.delete(tx, stageKey);
+    if (stage.hasRows()) leave(tx, RedisKeys.keyOf(stageKey), RedisKeys.generationOf(stageKey));
+  }
+
   /** Keys to delete: parts first, the task of a generation only behind all of its parts. Reads only, until it has found enough. */
   public static void find(Tx tx, SweepBatch<byte[]> found) {
     byte[] behind = found.behind();
@@ -50,9 +58,7 @@ public final class GarbageCollection {
         Key key = RedisKeys.keyOf(task);
         long generation = RedisKeys.generationOf(task);
         KeyRange left = Arrays.equals(task, begun) ? new KeyRange(behind, task) : KeyRange.ALL;
-        collect(tx, left.intersect(RedisKeys.elements(key, generation)), found);
-        collect(tx, left.intersect(RedisKeys.scores(key, generation)), found);
-        collect(tx, left.intersect(RedisKeys.ranks(key, generation)), found);
+        for (KeyRange part : RedisKeys.parts(key, generation)) collect(tx, left.intersect(part), found);
         if (!found.isFull()) found.add(task, task.length);
       }
     }

@@ -125,6 +125,9 @@ public final class Header {
     return header;
   }
 
+  /** The same value with its parts under another generation. */
+  public Header under(long generation) { return ofParts(this, generation, size(), own().rest()); }
+
   /** The same value with another time to die; 0: never. */
   public Header expiringAt(long expireAtMillis) {
     return of(type, encoding, bytes[3] & FLAG_CHANGED, expireAtMillis, bytes, bodyOffset, bodyLength());

@@ -8,6 +8,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Every key that Redis data uses. All keys of one Redis key share a prefix, so they lie together:
@@ -22,6 +23,7 @@ import java.util.Arrays;
  * d | db u16 | slot u16 | position u32 | esc(key) | 04 | generation u64                        garbage task: only reminded of
  * d | db u16 | slot u16 | position u32 | esc(key) | 04 | generation u64 | from sized | until   the same for a range of its elements
  * d | db u16 | slot u16 | position u32 | esc(key) | 05 | name                                  record of a transaction over several regions
+ * d | db u16 | slot u16 | position u32 | esc(key) | 06 | generation u64                        stage record: no header names these rows yet
  * m | name                                                                                     the keyspace's own records
  * </pre>
  *
@@ -43,6 +45,7 @@ public final class RedisKeys {
   private static final byte RANKS = 3;
   private static final byte GARBAGE = 4;
   private static final byte TRANSACTION = 5;
+  private static final byte STAGE = 6;
   /** Tag, db, slot, position. */
   private static final int FIXED = 1 + 2 + 2 + 4;
   /** So many bytes of a key say its place in its database. */
@@ -149,6 +152,19 @@ public final class RedisKeys {
   public static KeyRange scores(Key key, long generation) {
     return part(key, SCORES, generation);
   }
+
+  /** All rows of one generation. */
+  public static List<KeyRange> parts(Key key, long generation) {
+    return List.of(elements(key, generation), scores(key, generation), ranks(key, generation));
+  }
+
+  /** The header and all rows of a key. */
+  public static KeyRange all(Key key) { return new KeyRange(key.header(), after(key.header())); }
+
+  /** Of a {@link io.vertikv.txn.StageRecord}. */
+  public static byte[] stage(Key key, long generation) { return part(key, STAGE, generation).start(); }
+
+  static boolean isStage(byte[] bytes) { return bytes[0] == DATA && bytes[OrderedBytes.endOf(bytes, FIXED)] == STAGE; }
 
   private static KeyRange part(Key key, byte tag, long generation) {
     int prefix = key.header().length - 1;

@@ -2,6 +2,7 @@ package io.vertikv.resp.type;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.txn.Cursor;
+import io.vertikv.txn.StageRecord;
 import io.vertikv.txn.Tx;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -9,9 +10,12 @@ import java.util.function.Consumer;
 /**
  * An entry of the index of due times, which may have outlived what it was made for.
  *
- * @param key of a header, a raw key or a hash's field
+ * @param key of a header, a raw key, a hash's field or a stage record
  */
 public record Reminder(byte[] key, long dueMillis) {
+  /** A staged field cannot be removed before a header counts it, so it is looked at again after this time. */
+  private static final long STAGED_FIELD_MILLIS = 10_000;
+
   /** Reminders of keys whose time has come, earliest first; see {@link GarbageCollection} for the others. */
   public static Cursor expiring(Tx tx) {
     return tx.region().due(Tx.DUE_MILLIS_MIN, new byte[0], tx.nowMillis() - 1);
@@ -29,6 +33,9 @@ public record Reminder(byte[] key, long dueMillis) {
 
   public static Reminder of(Cursor due) { return new Reminder(due.key(), new ByteReader(due.value()).u64()); }
 
+  public boolean isOfStage() { return RedisKeys.isStage(key); }
+
+  /** Also true of a stage record. */
   public boolean isOfField() { return !RawKeys.isRaw(key) && !RedisKeys.isHeader(key); }
 
   /** Of the Redis key or raw key that it belongs to. */
@@ -46,6 +53,11 @@ public record Reminder(byte[] key, long dueMillis) {
    * When what it stands for expires, which is later than {@link #dueMillis} if the TTL was extended since. 0: that is gone, or has another reminder.
    */
   public long deadlineMillis(Tx tx) {
+    if (isOfStage()) {
+      StageRecord stage = StageRecord.decode(tx.get(key));
+      return stage != null && stage.deadlineMillis() == dueMillis ? dueMillis : 0;
+    }
+    if (isOfField() && isStaged(tx)) return tx.nowMillis() + STAGED_FIELD_MILLIS;
     byte[] stored = tx.get(header());
     if (stored == null) return 0;
     Header header = Header.decode(stored);
@@ -53,8 +65,13 @@ public record Reminder(byte[] key, long dueMillis) {
     if (!isOfField())
       return dueMillis >= header.reminderMillis() && dueMillis <= header.expireAtMillis() ? header.expireAtMillis() : 0;
     boolean stale = header.expiredAt(tx.nowMillis()) || !header.encoding().hasParts()
-        || header.generation() != RedisKeys.generationOf(key)
-        || FieldRecord.expireAtMillis(tx.get(key)) != dueMillis;
-    return stale ? 0 : dueMillis;
+        || header.generation() != RedisKeys.generationOf(key);
+    long expireAtMillis = stale ? 0 : FieldRecord.expireAtMillis(tx.get(key));
+    return expireAtMillis <= dueMillis ? expireAtMillis : 0;
+  }
+
+  private boolean isStaged(Tx tx) {
+    long generation = RedisKeys.generationOf(key);
+    return generation < 0 && tx.get(RedisKeys.stage(RedisKeys.keyOf(key), generation)) != null;
   }
 }

@@ -13,9 +13,11 @@ import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Execution;
 import io.vertikv.txn.LeaderDuties;
+import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.RegionAccess;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.StagedWrite;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.Waiter;
@@ -112,6 +114,18 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
     awaits = false;
     return now;
   }
+
+  @Override
+  public long bytesAtOnceMax() { return Long.MAX_VALUE; }
+
+  @Override
+  public List<OverlayCursor.Entry> writtenIn(KeyRange range) { throw new UnsupportedOperationException("no value is large here"); }
+
+  @Override
+  public StagedWrite.Done stage(StagedWrite write) { return null; }
+
+  @Override
+  public List<StagedWrite.Done> staged() { return List.of(); }
 
   @Override
   public AccessCounts tally() { return tally; }

@@ -25,6 +25,8 @@ public final class ClusterLink implements Closeable {
   }
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);
+  /** The lock may be that of our own first try, which is still copying a large value. */
+  private static final int LOCK_PATIENCE_FACTOR = 30;
   private static final long PAUSE_MILLIS_MIN = 20;
   private static final long PAUSE_MILLIS_MAX = 1_000;
 
@@ -122,12 +124,15 @@ public final class ClusterLink implements Closeable {
   /** Tries until it succeeds, is refused for good, or has failed for too long. */
   public <T> T patiently(Attempt<T> attempt) throws IOException {
     long deadlineNanos = System.nanoTime() + patience.toNanos();
+    long lockDeadlineNanos = System.nanoTime() + LOCK_PATIENCE_FACTOR * patience.toNanos();
     for (long pauseMillis = PAUSE_MILLIS_MIN;; pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX)) {
       try {
         return attempt.run();
       } catch (IOException failure) {
         boolean stays = failure instanceof Refusal refusal && !refusal.isPassing()
             || failure instanceof ProtocolException;
+        if (failure instanceof Refusal && failure.getMessage().startsWith("LOCKTIMEOUT") && System.nanoTime() - lockDeadlineNanos < 0)
+          deadlineNanos = System.nanoTime() + patience.toNanos();
         if (stays || System.nanoTime() - deadlineNanos > 0) throw failure;
       }
       pause(pauseMillis);

@@ -87,6 +87,7 @@ public final class StoreRouting {
             told -> timestamp(at, told), reads, ports.version()),
         ports.secureRandom().get(), config.leaderWaitNanos(), counters);
     coordinator.runLongOperationsOn(ports.storage().wideScriptWorkers(), store.host().work());
+    coordinator.watchDisk(() -> ports.storage().room().lacking());
     return coordinator;
   }
 

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * </pre>
  */
 public abstract sealed class Action
-    permits ReadUnits, ReadRange, CheckRanges, RegionScan, Lock, TransactionHeartbeat, Prewrite, Decision {
+    permits ReadUnits, ReadRange, CheckRanges, RegionScan, Lock, TransactionHeartbeat, Prewrite, Decision, StageStep {
   static final int READ_UNITS = 1;
   static final int PREWRITE = 2;
   static final int DECISION = 3;
@@ -36,6 +36,7 @@ public abstract sealed class Action
   static final int CHECK_RANGES = 13;
   /** A prewrite of an open transaction that has read ranges, or that commits at once. */
   static final int PREWRITE_OPEN = 14;
+  static final int STAGE_STEP = 15;
 
   /** False: it only reads. */
   public abstract boolean writes();
@@ -81,6 +82,7 @@ public abstract sealed class Action
       case HEARTBEAT_BUSY -> TransactionHeartbeat.readFrom(in, true);
       case REGION_SCAN -> RegionScan.readFrom(in, units);
       case PREWRITE_CLEARING -> Prewrite.readFrom(in, true);
+      case STAGE_STEP -> StageStep.readFrom(in);
       default -> throw new MalformedBytes("a step of unknown kind " + kind);
     };
   }

@@ -20,6 +20,8 @@ import java.util.List;
  */
 public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> counts, long uniqueId,
     RegionWideChange clearance) {
+  public static final Effects NONE = new Effects(List.of(), List.of(), List.of(), 0);
+
   /** @param value null: deleted */
   public record Write(byte[] key, byte[] value) {}
 

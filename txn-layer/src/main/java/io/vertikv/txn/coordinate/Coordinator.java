@@ -5,6 +5,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
@@ -15,6 +16,7 @@ import io.vertikv.txn.region.execute.WorkBudget;
 import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.split.KeyUnits;
+import io.vertikv.txn.stage.StageHost;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -24,6 +26,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +40,8 @@ public final class Coordinator implements CrossRegionExecutor {
   static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
   /** Before a region that is not what was thought is asked again. */
   static final int MOVED_MILLIS = 5;
+  /** A step of a large value is this many times smaller than what is written at once: a few milliseconds of work. */
+  private static final int STEPS_AT_ONCE = 32;
   static final RegionFailure MOVING = new RegionFailure.Unavailable(
       "the regions of its keys keep changing");
 
@@ -66,6 +71,7 @@ public final class Coordinator implements CrossRegionExecutor {
   /** Null: all operations stay on the loop. */
   private BlockingWorkers workers;
   private WorkBudget work;
+  private Supplier<String> roomLacking = () -> null;
 
   /**
    * @param patienceNanos so long an operation is tried while others are in its way
@@ -95,6 +101,9 @@ public final class Coordinator implements CrossRegionExecutor {
     work = budget;
   }
 
+  /** Before the first operation. @param lacking says why this node's disk is full, or null; no large value is staged while it is */
+  public void watchDisk(Supplier<String> lacking) { roomLacking = lacking; }
+
   @Override
   public void run(RegionOperation operation, Consumer<RegionFailure> end) {
     loop.execute(() -> new DistributedOperation(this, operation, end).begin());
@@ -122,6 +131,16 @@ public final class Coordinator implements CrossRegionExecutor {
   BlockingWorkers workers() { return workers; }
 
   WorkBudget work() { return work; }
+
+  /** For one attempt of an operation. */
+  StageHost stageHost(TransactionId locker, long settings) {
+    return new StageHost(loop, units(), random, locker, (step, then) -> {
+      // A stage ends at its next read, and can still be discarded.
+      String lacking = step.writes() ? null : roomLacking.get();
+      if (lacking == null) steps.ask(step, settings, then);
+      else loop.execute(() -> then.accept(new RegionFailure.DiskFull(lacking)));
+    }, work.bytesAtOnceMax() / STEPS_AT_ONCE);
+  }
 
   StepBatcher steps() { return steps; }
 

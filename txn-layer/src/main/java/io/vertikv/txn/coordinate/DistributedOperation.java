@@ -7,6 +7,7 @@ import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.stage.Stages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -53,7 +54,8 @@ final class DistributedOperation {
   private final Coordinator home;
   private final RegionOperation operation;
   private final Consumer<RegionFailure> end;
-  private final long deadlineNanos;
+  private final Stages stages = new Stages();
+  private long deadlineNanos;
   private GatheredTx tx;
   private TransactionId id;
   private AcquiredLocks locks;
@@ -86,6 +88,11 @@ final class DistributedOperation {
     closures = new RegionLocks(home, id, tx::busy);
     scanPhase = new ScanPhase(home, tx, id, closures);
     runs = 0;
+    if (home.work() != null) tx.stageIn(stages, home.work().bytesAtOnceMax());
+    if (!stages.isEmpty()) {
+      lock(stages.sources(), failure -> unless(failure, this::stage));
+      return;
+    }
     if (offLoop) {
       runOffLoop();
       return;
@@ -93,6 +100,21 @@ final class DistributedOperation {
     if (failures == 0 && operation.mode() != RegionOperation.Mode.READ) expectContention();
     if (failures < LOSSES_MAX && !contended || rests.isEmpty()) start();
     else lock(rests, this::locked);
+  }
+
+  /** Its time does not count against the deadline. The other keys are locked afterwards, so that the work is not lost over them. */
+  private void stage() {
+    long leftNanos = stages.hasWanted() ? home.patienceNanos() : deadlineNanos - home.loop().nanoTime();
+    stages.prepare(home.stageHost(id, tx.settingsNumber()), failure -> unless(failure, () -> {
+      deadlineNanos = home.loop().nanoTime() + leftNanos;
+      if (offLoop) runOffLoop();
+      else lock(rests, this::locked);
+    }));
+  }
+
+  private void unless(RegionFailure failure, Runnable next) {
+    if (failure == null) next.run();
+    else refused(failure);
   }
 
   private void expectContention() {
@@ -107,10 +129,7 @@ final class DistributedOperation {
     locks.take(units.stream().filter(unit -> !home.units().isReadMostly(unit)).toList(), then);
   }
 
-  private void locked(RegionFailure failure) {
-    if (failure == null) start();
-    else refused(failure);
-  }
+  private void locked(RegionFailure failure) { unless(failure, this::start); }
 
   private void start() {
     if (failures == 0 && !contended && operation.onlyOverwrites() && mayRunBlind()) run();
@@ -148,6 +167,7 @@ final class DistributedOperation {
 
   private void over(RegionFailure failure) {
     letGo();
+    stages.close();
     end.accept(failure);
     if (failure == null) tx.following().forEach(Runnable::run);
   }
@@ -219,7 +239,7 @@ final class DistributedOperation {
 
   private void endAttempt() {
     letGo();
-    List<byte[]> needed = Stream.concat(tx.touched().stream().map(unit -> unit.start), awaited.stream()).toList();
+    List<byte[]> needed = Stream.concat(tx.touched().stream().map(unit -> home.units().startOf(unit.start)), awaited.stream()).toList();
     if (!needed.isEmpty()) rests = needed;
     awaited = List.of();
   }
@@ -233,6 +253,7 @@ final class DistributedOperation {
       operation.run(tx);
     } catch (NotInMemory missing) {
       if (tx.isBlind()) readAfterAll();
+      else if (stages.hasWanted()) restart();
       else if (tx.leavesLoop()) leaveLoop();
       else if (tx.missing() == null) read(tx.wanted(), this::runOn);
       else regionScan(tx.missing());
@@ -255,6 +276,10 @@ final class DistributedOperation {
   /** It holds nothing while it waits for a worker: the scripts on the workers might wait for that. */
   private void leaveLoop() {
     offLoop = true;
+    restart();
+  }
+
+  private void restart() {
     endAttempt();
     begin();
   }
@@ -268,13 +293,19 @@ final class DistributedOperation {
     new OffLoopRun(home, tx, operation, this::fetch).start(() -> {
       if (tx.wrote()) plan.addAll(PrewritePhase.plan(home, tx, id, unique));
     }, failure -> {
-      if (failure != null) refused(failure);
+      if (stages.hasWanted()) restart();
+      else if (failure != null) refused(failure);
       else if (tx.wrote()) PrewritePhase.of(home, tx, plan, new Outcome());
       else prove();
     });
   }
 
   private void fetch(Consumer<RegionFailure> then) {
+    if (stages.hasWanted()) {
+      // Any failure ends the run.
+      then.accept(CHANGED);
+      return;
+    }
     if (tx.missing() != null) {
       scanPhase.bring(tx.missing(), then);
       return;

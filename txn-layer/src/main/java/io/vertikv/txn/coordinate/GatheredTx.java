@@ -13,6 +13,8 @@ import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.StageRecord;
+import io.vertikv.txn.StagedWrite;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.action.ReadRange;
 import io.vertikv.txn.action.ReadUnits;
@@ -21,6 +23,7 @@ import io.vertikv.txn.action.RegionWideChange;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.split.KeyUnits;
+import io.vertikv.txn.stage.Stages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -140,6 +143,10 @@ final class GatheredTx extends BufferedTx {
   private boolean leavesLoop;
   /** Written by the worker, read by the loop. */
   private volatile String busy;
+  /** Null: the operations cannot stage. */
+  private Stages stages;
+  private long bytesAtOnceMax = Long.MAX_VALUE;
+  private final List<StagedWrite.Done> staged = new ArrayList<>(0);
 
   /** @param nowMillis by the clock here; those of the regions may be ahead */
   GatheredTx(KeyUnits units, SharedSettings settings, long nowMillis, long seed, ClusterVersion version) {
@@ -390,6 +397,7 @@ final class GatheredTx extends BufferedTx {
     clear();
     writtenBytes = 0;
     resetCounters.clear();
+    staged.clear();
     if (overview != null) overview.begin();
     for (Unit unit : known.values()) {
       unit.touched = false;
@@ -468,6 +476,49 @@ final class GatheredTx extends BufferedTx {
   @Override
   public void dropKept() { if (offLoop != null) offLoop.memory().dropKept(); }
 
+  // ---- large values
+
+  void stageIn(Stages ofOperation, long aboveBytes) {
+    stages = ofOperation;
+    bytesAtOnceMax = aboveBytes;
+  }
+
+  @Override
+  public long bytesAtOnceMax() { return bytesAtOnceMax; }
+
+  @Override
+  public List<StagedWrite.Done> staged() { return staged; }
+
+  @Override
+  public StagedWrite.Done stage(StagedWrite write) {
+    // The commit would delete the staged rows with the range.
+    if (stages == null || isDeleted(write.recordKey(0))) return null;
+    StagedWrite.Done done = stages.find(write, this, this::isUsable);
+    if (done == null) {
+      // After a miss that the operation has passed over, it may ask for the wrong thing.
+      if (wanted.isEmpty()) stages.want(write);
+      miss();
+      throw NotInMemory.INSTANCE;
+    }
+    recordOf(done).delete(this, write.recordKey(done.id()));
+    staged.add(done);
+    undoBy(staged::removeLast);
+    return done;
+  }
+
+  private boolean isUsable(StagedWrite.Done done) {
+    if (staged.stream().anyMatch(taken -> taken.id() == done.id())) return false;
+    StageRecord record = recordOf(done);
+    return record != null && record.result().length > 0;
+  }
+
+  /** The prewrite checks and holds the record like a unit, because a flush or its deadline deletes it without a change of its unit's version. */
+  private StageRecord recordOf(StagedWrite.Done done) {
+    byte[] key = done.write().recordKey(done.id());
+    touch(units.startOf(key));
+    return StageRecord.decode(touch(key).value);
+  }
+
   // ---- what a run touches
 
   /** What the last run rests on. */
@@ -495,7 +546,7 @@ final class GatheredTx extends BufferedTx {
   private Unit touch(byte[] start) {
     Unit unit = known.get(Bytes.of(start));
     while (unit == null || unit.isEvicted()) {
-      want(start);
+      wanted.putIfAbsent(Bytes.of(start), ReadUnits.Wanted.first(start));
       if (offLoop != null && overview != null) overview.readAhead(start).forEach(this::want);
       miss();
       unit = known.get(Bytes.of(start));

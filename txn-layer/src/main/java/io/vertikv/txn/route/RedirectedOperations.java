@@ -37,8 +37,8 @@ public final class RedirectedOperations {
     if (operation.mayNeedOtherKeys()) return true;
     boolean[] lies = new boolean[2];
     operation.routingKeys(key -> lies[region.range().contains(key) ? 0 : 1] = true);
-    // One that names no key needs all.
-    return lies[0] == lies[1];
+    // One that names no key needs all, and one whose keys are all here needs a coordinator.
+    return lies[0] || !lies[1];
   }
 
   /** True when one of the same lane and attempt was sent back. */

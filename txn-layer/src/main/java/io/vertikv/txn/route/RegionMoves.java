@@ -10,7 +10,7 @@ interface RegionMoves {
   void learned(List<RegionRoute> routes);
 
   /**
-   * The regions agree on something newer than what the gateway's operations were placed by: their keys may lie elsewhere. The gateway is told to leave before
+   * The regions agree on something newer than what the gateway's operations were placed by: their keys may lie elsewhere. Or one of them has to stand alone. The gateway is told to leave before
    * this returns.
    */
   void settled(RoutedGateway gateway, SharedSettings current);

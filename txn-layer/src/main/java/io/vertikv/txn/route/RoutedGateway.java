@@ -403,8 +403,14 @@ public final class RoutedGateway implements RegionGateway {
     if (leaving) return new RegionFailure.NotLeader(0);
     for (RegionRoute told : current) {
       boolean asPlaced = told.region() == route.region() && told.epoch().version() == route.epoch().version();
-      // It was placed by its keys, and met one that they do not tell of: SORT BY.
-      if (asPlaced) return new RegionFailure.SeveralRegions();
+      if (!asPlaced) continue;
+      // It was placed by its keys, and met one that they do not tell of (SORT BY), or a large value.
+      if (pending.reads() || pending.mayNeedOtherKeys() || pending.lane() == null || pending.lane().underWay() == 1)
+        return new RegionFailure.SeveralRegions();
+      // Those behind it in its lane were sent back, and must be placed anew to wait for it.
+      pending.spreads = true;
+      moves.settled(this, settings);
+      break;
     }
     // That store has not heard yet of what is known here.
     return new RegionFailure.NotLeader(0);

@@ -18,6 +18,7 @@ public final class ChaosNode implements AutoCloseable {
   private final FaultProxy proxy;
   private NodeLauncher launcher;
   private Program program;
+  private List<String> javaFlags = NodeLauncher.JAVA_FLAGS;
   private NodeProcess process;
   private boolean expected;
   private Optional<SmallDisk> disk = Optional.empty();
@@ -81,8 +82,11 @@ public final class ChaosNode implements AutoCloseable {
     launcher = launcher.with(List.of(settings));
   }
 
+  /** From its next start on, instead of the usual limits of memory. */
+  public void useJavaFlags(List<String> flags) { javaFlags = flags; }
+
   public void start() throws IOException {
-    process = launcher.launch(program, ports, proxy.port(), data, output);
+    process = launcher.launch(program, javaFlags, ports, proxy.port(), data, output);
     expected = true;
   }
 

@@ -1,6 +1,5 @@
 package io.vertikv.proof.chaos.cluster;
 
-import java.util.stream.Stream;
 import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
@@ -8,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * How a node of the cluster is started. The others are to reach it through its proxy, which it advertises; to find each
@@ -20,7 +20,7 @@ record NodeLauncher(String join, int founders, List<String> settings) {
   private static final String HOST = "127.0.0.1:";
   private static final String CLUSTER = "chaos";
   /** Several nodes share this machine: none may take it for its own. */
-  private static final List<String> JAVA_FLAGS = List.of("-Xms64m", "-Xmx512m", "-XX:MaxDirectMemorySize=256m",
+  static final List<String> JAVA_FLAGS = List.of("-Xms64m", "-Xmx512m", "-XX:MaxDirectMemorySize=256m",
       "-Dvertikv.memory.bytes=" + (1L << 30));
 
   /** @param ports of the founders */
@@ -39,7 +39,7 @@ record NodeLauncher(String join, int founders, List<String> settings) {
     return flag < 0 ? "" : settings.get(flag + 1);
   }
 
-  NodeProcess launch(Program program, ChaosPorts ports, int proxyPort, Path data, Path output) throws IOException {
+  NodeProcess launch(Program program, List<String> javaFlags, ChaosPorts ports, int proxyPort, Path data, Path output) throws IOException {
     List<String> all = new ArrayList<>();
     if (!settings.contains("--cluster")) all.addAll(List.of("--cluster", CLUSTER));
     all.addAll(List.of("--join", join, "--founders", text(founders), "--advertise",
@@ -47,7 +47,7 @@ record NodeLauncher(String join, int founders, List<String> settings) {
     all.addAll(List.of("--port", text(ports.redis()), "--node-port", text(ports.node()), "--admin-port",
         text(ports.admin()), "--data", data.toString()));
     all.addAll(settings);
-    return NodeProcess.launch(program, JAVA_FLAGS, all, output);
+    return NodeProcess.launch(program, javaFlags, all, output);
   }
 
   private static String text(int port) { return Integer.toString(port); }

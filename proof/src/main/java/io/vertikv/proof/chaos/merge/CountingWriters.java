@@ -1,6 +1,5 @@
 package io.vertikv.proof.chaos.merge;
 
-import java.util.concurrent.atomic.AtomicLongArray;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.WireReply;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * Clients that increment counters of their own, in turn, all over the key space. Each reply shows whether an earlier write to its
  * counter was lost or applied twice. There are two clients for each node; one whose connection breaks goes on with the next node.
  */
-final class CountingWriters implements AutoCloseable {
+public final class CountingWriters implements AutoCloseable {
   private static final int CLIENTS = 6;
   private static final int COUNTERS = 40;
   private static final int ANSWER_MILLIS = 15_000;
@@ -36,7 +36,7 @@ final class CountingWriters implements AutoCloseable {
   private volatile boolean stopped;
 
   /** @param rate writes a second of all clients together */
-  CountingWriters(ChaosCluster cluster, int rate) {
+  public CountingWriters(ChaosCluster cluster, int rate) {
     this.cluster = cluster;
     pauseNanos = TimeUnit.SECONDS.toNanos(CLIENTS) / rate;
     for (int i = 0; i < CLIENTS; i++)
@@ -48,7 +48,7 @@ final class CountingWriters implements AutoCloseable {
   }
 
   /** Requests that were answered with an error, or lost with their connection. */
-  long failed() {
+  public long failed() {
     return failed.get();
   }
 
@@ -57,17 +57,17 @@ final class CountingWriters implements AutoCloseable {
   }
 
   /** The longest wait of the writes that have ended since the last call. */
-  long takeLongestMillis() {
+  public long takeLongestMillis() {
     return TimeUnit.NANOSECONDS.toMillis(longestNanos.getAndSet(0));
   }
 
   /** Writes that were lost or applied twice. */
-  List<String> problems() {
+  public List<String> problems() {
     return List.copyOf(problems);
   }
 
   /** Returns when every counter has been checked since the call. */
-  void awaitCheck() throws IOException, InterruptedException {
+  public void awaitCheck() throws IOException, InterruptedException {
     long[] before = IntStream.range(0, CLIENTS).mapToLong(rounds::get).toArray();
     PlacementRequests.await("every counter takes a write",
         () -> IntStream.range(0, CLIENTS).allMatch(client -> rounds.get(client) >= before[client] + 2));

@@ -4,7 +4,6 @@ import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -113,16 +111,13 @@ final class MergeKills {
     PlacementRequests.await(count + " healthy regions", () -> {
       regions.clear();
       regions.addAll(placement.regions());
-      return regions.size() == count && regions.stream().allMatch(MergeKills::isHealthy);
+      return regions.size() == count && regions.stream().allMatch(PlacementRequests::isHealthy);
     });
     placement.reach("regions/transfer?id=" + regions.get(position).getLong("region") + "&store="
         + stores.get(node.index()));
   }
 
-  private static boolean isHealthy(JsonObject region) {
-    JsonArray peers = region.getJsonArray("peers");
-    return IntStream.range(0, peers.size()).allMatch(i -> peers.getJsonObject(i).getString("health").equals("good"));
-  }
+  
 
   /** A merge that is given up before that step is requested again. */
   private void awaitStep(MergeStep step, long[] offsets) throws IOException, InterruptedException {

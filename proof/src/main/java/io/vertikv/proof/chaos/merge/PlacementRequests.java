@@ -12,17 +12,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** Asks placement through the first node that is up, as an administrator does. */
-final class PlacementRequests {
+public final class PlacementRequests {
   private static final int LOOK_MILLIS = 100;
   private static final long GOAL_SECONDS = 90;
 
-  interface Goal {
+  public interface Goal {
     boolean reached() throws IOException, InterruptedException;
   }
 
   private final ChaosCluster cluster;
 
-  PlacementRequests(ChaosCluster cluster) {
+  public PlacementRequests(ChaosCluster cluster) {
     this.cluster = cluster;
   }
 
@@ -39,7 +39,7 @@ final class PlacementRequests {
   }
 
   /** Asks for a change until it is accepted, and does not wait for its end. */
-  void change(String page) throws IOException, InterruptedException {
+  public void change(String page) throws IOException, InterruptedException {
     try (AdminPort admin = admin()) {
       admin.change(page);
     }
@@ -52,12 +52,25 @@ final class PlacementRequests {
     }
   }
 
+  /** Until all replicas have caught up. */
+  public void awaitHealthy() throws IOException, InterruptedException {
+    await("healthy regions", () -> {
+      List<JsonObject> regions = regions();
+      return !regions.isEmpty() && regions.stream().allMatch(PlacementRequests::isHealthy);
+    });
+  }
+
+  static boolean isHealthy(JsonObject region) {
+    JsonArray peers = region.getJsonArray("peers");
+    return IntStream.range(0, peers.size()).allMatch(i -> peers.getJsonObject(i).getString("health").equals("good"));
+  }
+
   private AdminPort admin() {
     return cluster.nodes().stream().filter(ChaosNode::isUp).findFirst()
         .orElseThrow(() -> new ChaosFailed("no node is up")).admin();
   }
 
-  static void await(String what, Goal goal) throws IOException, InterruptedException {
+  public static void await(String what, Goal goal) throws IOException, InterruptedException {
     long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(GOAL_SECONDS);
     while (!goal.reached()) {
       if (System.nanoTime() - untilNanos > 0) throw new ChaosFailed("not reached in " + GOAL_SECONDS + " s: " + what);

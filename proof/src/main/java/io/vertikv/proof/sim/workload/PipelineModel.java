@@ -91,7 +91,8 @@ final class PipelineModel {
   /** A few members at a time: of many commands at once most would be refused. */
   private List<List<String>> onLargeSet() {
     builds = !hasLargeSet();
-    if (!builds) return List.of(List.of("SUNIONSTORE", key("s"), key("s")), List.of("DEL", key("s")));
+    if (!builds) return List.of(List.of("ZUNION", "1", key("s")), List.of("SUNIONSTORE", key("s"), key("s")),
+        List.of("SADD", key("s"), text(8)), List.of("SCARD", key("s")), List.of("DEL", key("s")));
     return Stream.generate(() -> List.of("SADD", key("s"), text(LARGE_SET_MEMBER_BYTES))).limit(LARGE_SET_STEP)
         .toList();
   }
@@ -162,8 +163,9 @@ final class PipelineModel {
    * @param behind what was sent after the command
    */
   boolean hears(List<String> command, WireReply reply, List<List<String>> behind) {
+    // SUNIONSTORE is refused only below cluster version 12.
     if (reply instanceof WireReply.Failure(String why) && why.startsWith(TOO_LARGE)) {
-      SimViolation.check(command.getFirst().equals("SUNIONSTORE") && copyBytes() > FaultProfile.WORK_BYTES_MAX / 2,
+      SimViolation.check(command.getFirst().matches("ZUNION|SUNIONSTORE") && copyBytes() > FaultProfile.WORK_BYTES_MAX / 2,
           "%.300s was answered: %s", command, why);
       return true;
     }
@@ -238,10 +240,8 @@ final class PipelineModel {
       case "DEL" -> new WireReply.Number(keys.stream().filter(this::deletes).count());
       case "SADD" -> new WireReply.Number(members.add(keys.get(1)) ? 1 : 0);
       case "LRANGE" -> texts(queue.stream().limit(Long.parseLong(keys.get(2)) + 1).toList());
-      case "SUNIONSTORE" -> copyBytes() > 2L * FaultProfile.WORK_BYTES_MAX
-          ? new WireReply.Failure(TOO_LARGE)
-          : new WireReply.Number(members.size());
-      case "SCARD" -> new WireReply.Number(members.size());
+      case "ZUNION" -> new WireReply.Failure(TOO_LARGE);
+      case "SUNIONSTORE", "SCARD" -> new WireReply.Number(members.size());
       case "LPOP" -> popped(Integer.parseInt(keys.get(1)));
       case "RPUSH" -> {
         if (keys.getFirst().equals(key("q"))) {

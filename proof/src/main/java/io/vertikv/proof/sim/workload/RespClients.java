@@ -9,6 +9,7 @@ import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.check.online.ConfigWorkload;
 import io.vertikv.proof.check.online.CopyWorkload;
 import io.vertikv.proof.check.online.FilterWorkload;
+import io.vertikv.proof.check.online.LargeValueWorkload;
 import io.vertikv.proof.check.online.SnapshotWorkload;
 import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
@@ -107,6 +108,8 @@ public final class RespClients implements SimTraffic {
     // Beside the observer of the change feed. No planted bug needs filters.
     if (drops && profile.users()) online.add(new OnlineClients(cluster, random, new FilterWorkload(violation)));
     if (cluster.storesConfig()) online.add(new OnlineClients(cluster, random, new ConfigWorkload(violation)));
+    if (drops && profile.users() && !cluster.programs().present())
+      online.add(new OnlineClients(cluster, random, new LargeValueWorkload(violation, FaultProfile.WORK_BYTES_MAX / 3)));
     if (profile.ranges())
       online.add(new OnlineClients(cluster, random,
           new RangeWorkload(violation, what -> cluster.trace().note(0, what.label(), 0, 0),

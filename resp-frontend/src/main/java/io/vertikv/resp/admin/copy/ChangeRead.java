@@ -76,8 +76,7 @@ final class ChangeRead {
     }
     List<RespReply> shown = new ArrayList<>();
     commits.forEach((ts, records) -> shown.add(RespReply.array(RespReply.integer(ts),
-        RespReply.array(records.stream().flatMap(record -> RedisChanges.decode(record).stream())
-            .map(WriteCommand::toReply).toList()))));
+        RespReply.array(RedisChanges.decode(ts, records).stream().map(WriteCommand::toReply).toList()))));
     tour.reply(RespReply.array(RespReply.integer(untilTs), RespReply.array(shown)));
   }
 }

@@ -7,6 +7,7 @@ import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.Tip;
+import io.vertikv.resp.datatype.large.StoredCombination;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.EventKind;
@@ -18,7 +19,9 @@ import io.vertikv.resp.type.set.SetAlgebra;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Union, intersection and difference of sets, answered, counted or stored. */
 public final class SetAlgebraCommands {
@@ -73,14 +76,14 @@ public final class SetAlgebraCommands {
   private static RespReply sunion(Tx tx, Args args) { return reply(tx, args, SetAlgebra::union); }
 
   private static RespReply sdiffstore(Tx tx, Args args) {
-    return store(tx, args, SetAlgebra::difference, "sdiffstore");
+    return store(tx, args, StoredCombination.Kind.DIFF, SetAlgebra::difference, "sdiffstore");
   }
 
   private static RespReply sinterstore(Tx tx, Args args) {
-    return store(tx, args, INTERSECTION, "sinterstore");
+    return store(tx, args, StoredCombination.Kind.INTER, INTERSECTION, "sinterstore");
   }
 
-  private static RespReply sunionstore(Tx tx, Args args) { return store(tx, args, SetAlgebra::union, "sunionstore"); }
+  private static RespReply sunionstore(Tx tx, Args args) { return store(tx, args, StoredCombination.Kind.UNION, SetAlgebra::union, "sunionstore"); }
 
   private static RespReply sintercard(Tx tx, Args args) {
     long keys = args.integer(1, NO_KEYS);
@@ -115,9 +118,13 @@ public final class SetAlgebraCommands {
     return RespReply.set(members);
   }
 
-  private static RespReply store(Tx tx, Args args, Combination combination, String event) {
+  private static RespReply store(Tx tx, Args args, StoredCombination.Kind kind, Combination combination, String event) {
+    List<RedisSet> sets = from(tx, args, 2);
+    List<StoredCombination.Term> terms = IntStream.range(2, args.count()).mapToObj(i -> new StoredCombination.Term(args.key(i), 1)).toList();
+    OptionalLong stored = new StoredCombination(kind, terms, null, args.key(1)).storeIfLarge(tx);
+    if (stored.isPresent()) return RespReply.integer(stored.getAsLong());
     List<Slice> members = new ArrayList<>();
-    combination.show(tx, from(tx, args, 2), member -> {
+    combination.show(tx, sets, member -> {
       tx.execution().keep(member.keptBytes());
       members.add(member);
     });

@@ -7,6 +7,7 @@ import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.collection.CombineArgs.Operation;
+import io.vertikv.resp.datatype.large.StoredCombination;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.EventKind;
 import io.vertikv.resp.type.Key;
@@ -18,6 +19,8 @@ import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
 
 /** Union, intersection and difference of sorted sets and sets, answered, counted or stored. */
 final class SortedSetAlgebraCommands {
@@ -60,7 +63,10 @@ final class SortedSetAlgebraCommands {
   private static CommandSpec stores(String name, Operation operation) {
     String event = name.toLowerCase(Locale.ROOT);
     return CommandSpec.write(name, -4, Keys.counted(2, 1), (tx, args) -> {
-      List<ScoredMember> members = combine(tx, CombineArgs.of(tx, args, operation, true), operation);
+      CombineArgs combined = CombineArgs.of(tx, args, operation, true);
+      OptionalLong stored = combination(args, combined, operation).storeIfLarge(tx);
+      if (stored.isPresent()) return RespReply.integer(stored.getAsLong());
+      List<ScoredMember> members = combine(tx, combined, operation);
       store(tx, args.key(1), members, event);
       return RespReply.integer(members.size());
     }).denyOom().needing(Feature.REDIS_8, CombineArgs::counts);
@@ -73,6 +79,17 @@ final class SortedSetAlgebraCommands {
       RedisZset.replace(tx, destination, members);
       EventKind.ZSET.tell(tx, event, destination);
     }
+  }
+
+  private static StoredCombination combination(Args args, CombineArgs combined, Operation operation) {
+    List<StoredCombination.Term> terms = IntStream.range(0, combined.inputs().size())
+        .mapToObj(i -> new StoredCombination.Term(args.key(3 + i), combined.inputs().get(i).weight())).toList();
+    StoredCombination.Kind kind = switch (operation) {
+      case UNION -> StoredCombination.Kind.UNION;
+      case INTERSECTION, CARDINALITY -> StoredCombination.Kind.INTER;
+      case DIFFERENCE -> StoredCombination.Kind.DIFF;
+    };
+    return new StoredCombination(kind, terms, combined.aggregate(), args.key(1));
   }
 
   private static List<ScoredMember> combine(Tx tx, CombineArgs combined, Operation operation) {

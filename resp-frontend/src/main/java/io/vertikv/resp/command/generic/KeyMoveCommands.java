@@ -6,12 +6,13 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.datatype.all.DataTypes;
+import io.vertikv.resp.datatype.large.ValueCopy;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.EventKind;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.KeyEntry;
-import io.vertikv.resp.type.generic.ValueCopy;
 import io.vertikv.txn.Tx;
 import java.util.List;
 
@@ -76,7 +77,7 @@ public final class KeyMoveCommands {
   /** To Redis it is a new key, whatever was there. */
   private static void putCopy(Tx tx, KeyEntry source, KeyEntry target) {
     if (target.exists()) EventKind.NEW.tell(tx, "new", target.key());
-    ValueCopy.run(tx, source, target);
+    ValueCopy.run(tx, DataTypes.of(source.header()), source, target);
   }
 
   private static RespReply copy(Tx tx, Args args) {

@@ -42,6 +42,9 @@ public final class HashType extends MemberType {
   }
 
   @Override
+  public long dueMillis(byte[] row) { return FieldRecord.expireAtMillis(row); }
+
+  @Override
   public boolean owns(RdbValue value) {
     return value instanceof RdbValue.Hash || value instanceof RdbValue.ExpiringHash;
   }

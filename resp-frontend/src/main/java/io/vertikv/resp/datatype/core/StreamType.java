@@ -54,6 +54,14 @@ public final class StreamType extends CoreType {
     return new RdbValue.StreamOf(StreamValue.of(tx, RedisStream.find(tx, key), weigh));
   }
 
+  /** By its content: what was trimmed off may still lie among its rows. */
+  @Override
+  public boolean copy(Tx tx, KeyEntry source, KeyEntry target, LongConsumer weigh) {
+    StreamValue.of(tx, RedisStream.find(tx, source), weigh).writeTo(tx, target);
+    target.write(target.header().expiringAt(source.expireAtMillis()));
+    return true;
+  }
+
   @Override
   public boolean owns(RdbValue value) { return value instanceof RdbValue.StreamOf; }
 

@@ -1,5 +1,6 @@
 package io.vertikv.resp.type.generic;
 
+import io.vertikv.resp.type.GarbageCollection;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.RawKeys;
@@ -66,7 +67,8 @@ public final class ExpirySweep {
     if (deadlineMillis != reminder.dueMillis()) tx.remind(reminder.key(), reminder.dueMillis(), deadlineMillis);
     if (deadlineMillis == 0 || deadlineMillis >= tx.nowMillis()) return 0;
     long keptBytes = LeaderDuties.of(tx).keepsHistory() ? tx.get(reminder.key()).length : 0;
-    if (reminder.isOfField()) removeField(tx, reminder.key());
+    if (reminder.isOfStage()) GarbageCollection.abandon(tx, reminder.key());
+    else if (reminder.isOfField()) removeField(tx, reminder.key());
     else remove(tx, reminder.key());
     return keptBytes;
   }

@@ -80,10 +80,12 @@ public final class ElementsZset implements ZsetBody {
     return score;
   }
 
+  static byte[] encode(double score) { return new ByteWriter(Long.BYTES).u64(Double.doubleToRawLongBits(score)).finish(); }
+
   @Override
   public void put(byte[] member, double old, double score) {
     changed = true;
-    byte[] record = new ByteWriter(Long.BYTES).u64(Double.doubleToRawLongBits(score)).finish();
+    byte[] record = encode(score);
     if (Double.isNaN(old)) elements.append(member, record);
     else elements.replace(member, record);
     if (!Double.isNaN(old)) order().remove(RedisKeys.place(old, member));

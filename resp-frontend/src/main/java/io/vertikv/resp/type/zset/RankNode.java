@@ -131,6 +131,13 @@ final class RankNode implements RankPart {
 
   boolean full() { return children() > CHILDREN_MAX || bounds.length > BOUND_BYTES_MAX && children() > 2; }
 
+  /** Whether a new node should get no more children, so that the next changes do not halve it. */
+  static boolean isWellFilled(List<Child> children) {
+    int bytes = 0;
+    for (Child child : children) bytes += child.lower().length;
+    return children.size() >= CHILDREN_MAX * 2 / 3 || bytes > BOUND_BYTES_MAX / 2 && children.size() > 1;
+  }
+
   /** The child in whose part of the order a place lies: the last one that does not begin behind it. */
   int child(byte[] place) {
     int low = 0;

@@ -1,10 +1,15 @@
 package io.vertikv.resp.type.zset;
 
 import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.type.Encoding;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.KeyEntry;
+import io.vertikv.resp.type.Numbers;
+import io.vertikv.resp.type.Packed;
+import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.ValueType;
+import io.vertikv.resp.type.set.IntSet;
 import io.vertikv.resp.type.set.RedisSet;
 import io.vertikv.txn.Tx;
 
@@ -33,6 +38,18 @@ public interface ScoredMembers {
     Header header = KeyEntry.of(tx, key).header();
     if (header == null) return NONE;
     return header.type() == ValueType.SET ? new Unscored(RedisSet.of(tx, key)) : RedisZset.of(tx, key);
+  }
+
+  /** The members of a set or sorted set that has no parts. */
+  static void eachInHeader(Header header, ScoredMember.Visitor visitor) {
+    if (header.type() == ValueType.ZSET) {
+      new InlineZset(Packed.of(header)).each(visitor);
+    } else if (header.encoding() == Encoding.INLINE) {
+      for (Slice member : Packed.of(header).slices()) visitor.member(member, 1);
+    } else {
+      IntSet integers = IntSet.of(header);
+      for (int i = 0; i < integers.count(); i++) visitor.member(Slice.of(Numbers.text(integers.at(i))), 1);
+    }
   }
 
   /** A set's members. */

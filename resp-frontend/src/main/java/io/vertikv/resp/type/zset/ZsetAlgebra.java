@@ -34,7 +34,7 @@ public final class ZsetAlgebra {
 
     private double term(double score) { return this == COUNT ? 1 : score; }
 
-    private double of(double one, double other) {
+    public double of(double one, double other) {
       return switch (this) {
         case SUM, COUNT -> {
           double sum = one + other;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.resp.datatype.core.SortedSetType;
+import io.vertikv.resp.datatype.large.ValueCopy;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.type.CountingTx;
 import io.vertikv.resp.type.GarbageCollection;
@@ -14,7 +16,6 @@ import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.StoredParts;
-import io.vertikv.resp.type.generic.ValueCopy;
 import io.vertikv.resp.type.zset.ZsetRange.Kind;
 import io.vertikv.resp.type.zset.ZsetRange.LexBound;
 import io.vertikv.resp.type.zset.ZsetRange.LexRange;
@@ -239,7 +240,7 @@ class RedisZsetTest {
   void aCopyHasAnOrderOfItsOwnAndTheOriginalsIsCollected() {
     fill(20_000);
     Key to = new Key(4, bytes("another name"));
-    ValueCopy.run(tx, KeyEntry.of(tx, KEY), KeyEntry.of(tx, to));
+    ValueCopy.run(tx, new SortedSetType(), KeyEntry.of(tx, KEY), KeyEntry.of(tx, to));
     KeyEntry.of(tx, KEY).remove();
     while (GarbageCollection.run(tx, 1000)) tx.commit();
     RedisZset copy = RedisZset.of(tx, to);

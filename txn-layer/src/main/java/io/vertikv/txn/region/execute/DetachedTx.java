@@ -14,6 +14,7 @@ import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.StagedWrite;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.action.TransactionRecord.State;
@@ -128,6 +129,13 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
 
   @Override
   public void dropKept() { memory.dropKept(); }
+
+  @Override
+  public long bytesAtOnceMax() { return memory.bytesAtOnceMax(); }
+
+  /** Only a coordinator can, so the operation is sent back like one that needs another region. */
+  @Override
+  public StagedWrite.Done stage(StagedWrite write) { throw KeyOutsideRegion.INSTANCE; }
 
   WorkMemory memory() { return memory; }
 

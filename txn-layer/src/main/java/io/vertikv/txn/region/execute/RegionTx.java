@@ -16,6 +16,7 @@ import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.RegionAccess;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.StagedWrite;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.Waiter;
@@ -45,6 +46,7 @@ import io.vertikv.txn.region.lock.EndedTransactions;
 import io.vertikv.txn.region.lock.LockTable;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -663,6 +665,25 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   @Override
   public void dropKept() { memory.dropKept(); }
+
+  @Override
+  public long bytesAtOnceMax() { return memory.bytesAtOnceMax(); }
+
+  /** Only a coordinator can, so the operation is sent back like one that needs another region. */
+  @Override
+  public StagedWrite.Done stage(StagedWrite write) { throw KeyOutsideRegion.INSTANCE; }
+
+  @Override
+  public List<StagedWrite.Done> staged() { return List.of(); }
+
+  @Override
+  public List<OverlayCursor.Entry> writtenIn(KeyRange range) {
+    Set<KeyState> rows = new LinkedHashSet<>();
+    eachWritten(row -> {
+      if (range.contains(row.key)) rows.add(row);
+    });
+    return rows.stream().map(row -> new OverlayCursor.Entry(row.key, row.value)).toList();
+  }
 
   @Override
   public AccessCounts tally() { return tally; }

@@ -4,12 +4,19 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The memory that all running operations of a store share, for what they gather and write. Any thread. */
 public final class WorkBudget {
+  private static final long AT_ONCE_BYTES_MAX = 16 << 20;
+  /** A stored union may be twice as large, and takes up to three times its rows while it is made. */
+  private static final int AT_ONCE_SHARE = 6;
+
   private final long bytesMax;
   private final AtomicLong used = new AtomicLong();
 
   public WorkBudget(long bytesMax) { this.bytesMax = bytesMax; }
 
   long bytesMax() { return bytesMax; }
+
+  /** See {@link io.vertikv.txn.Execution#bytesAtOnceMax}. */
+  public long bytesAtOnceMax() { return Math.min(AT_ONCE_BYTES_MAX, bytesMax / AT_ONCE_SHARE); }
 
   public long usedBytes() { return used.get(); }
 

@@ -71,6 +71,8 @@ public final class WorkMemory {
     keptBytes = 0;
   }
 
+  long bytesAtOnceMax() { return budget.bytesAtOnceMax(); }
+
   private void ask() {
     if (heldBytes > budget.bytesMax()) throw new Lacking(new RegionFailure.TooLarge(heldBytes, budget.bytesMax()));
     boolean fits = budget.take(takenBytes, heldBytes - takenBytes);

@@ -1,9 +1,10 @@
-package io.vertikv.resp.type.generic;
+package io.vertikv.resp.datatype.large;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.type.GarbageCollection;
@@ -29,7 +30,7 @@ class ValueCopyTest {
 
   private void move() {
     KeyEntry source = KeyEntry.of(tx, from);
-    ValueCopy.run(tx, source, KeyEntry.of(tx, to));
+    ValueCopy.run(tx, DataTypes.of(source.header()), source, KeyEntry.of(tx, to));
     source.remove();
     while (GarbageCollection.run(tx, 50)) assertTrue(tx.data().size() > 1);
   }
@@ -74,6 +75,6 @@ class ValueCopyTest {
     for (long at = 0; at <= RedisString.WHOLE_BYTES_MAX; at += 1 << 20) {
       RedisString.of(tx, from).setRange(at, new byte[1 << 20], 0, 1 << 20);
     }
-    assertThrows(CommandError.class, () -> ValueCopy.run(tx, KeyEntry.of(tx, from), KeyEntry.of(tx, to)));
+    assertThrows(CommandError.class, () -> ValueCopy.run(tx, DataTypes.of(KeyEntry.of(tx, from).header()), KeyEntry.of(tx, from), KeyEntry.of(tx, to)));
   }
 }

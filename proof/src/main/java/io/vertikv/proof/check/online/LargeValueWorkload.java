@@ -1,0 +1,119 @@
+package io.vertikv.proof.check.online;
+
+import io.vertikv.proof.check.online.OnlineWorkload.Question;
+import io.vertikv.proof.run.WireReply;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * One set, too large for a log entry, is renamed and stored anew while members are added. It must always exist under exactly one of its names, with as
+ * many members as it counts, all that were acknowledged and none that was refused.
+ */
+public final class LargeValueWorkload implements OnlineWorkload {
+  private static final List<String> NAMES = List.of("large:a", "large:b", "large:c");
+  private static final String BASE = "large:base";
+  private static final int LONG_MEMBERS = 12;
+  /** Scripts begin with this. */
+  private static final String FIND = "local at for i = 1, #KEYS do if redis.call('EXISTS', KEYS[i]) == 1 then "
+      + "if at then return redis.error_reply('ERR two keys exist') end at = i end end "
+      + "local key, other = KEYS[at or 1], KEYS[(at or 1) % #KEYS + 1] ";
+  private static final String ADD = "redis.call('SADD', key, ARGV[1]) ";
+  private static final List<String> WRITES = List.of(ADD, ADD + "redis.call('RENAME', key, other)",
+      "redis.call('SUNIONSTORE', other, key) redis.call('DEL', key) key = other " + ADD);
+  private static final String READ = "local names = redis.call('SMEMBERS', key) "
+      + "if #names ~= redis.call('SCARD', key) then return redis.error_reply('ERR its size is wrong') end "
+      + "for i = 1, #names do names[i] = names[i]:match('%w+') end return names";
+
+  private final Consumer<String> violation;
+  private final String filler;
+  private final Set<String> acknowledged = new HashSet<>();
+  /** Sent, and not refused. */
+  private final Set<String> possible = new HashSet<>();
+  private boolean created;
+  private int sent;
+  private int writing;
+  private int renamed;
+  private boolean stopped;
+  private boolean over;
+
+  /** @param bytes of the set */
+  public LargeValueWorkload(Consumer<String> violation, int bytes) {
+    this.violation = violation;
+    filler = "-".repeat(bytes / LONG_MEMBERS);
+  }
+
+  @Override
+  public int clients() { return 2; }
+
+  @Override
+  public Question next(int client, int node, RandomGenerator random) {
+    if (!created) return client == 0 && !stopped ? create() : null;
+    if (stopped) return writing == 0 && !over ? read(true) : null;
+    if (client == 0) return random.nextInt(4) == 0 ? read(false) : write(ADD);
+    if (random.nextInt(4) == 0) return write(WRITES.get(random.nextInt(WRITES.size())));
+    int from = random.nextInt(NAMES.size());
+    return change(List.of("RENAME", NAMES.get(from), NAMES.get((from + 1) % NAMES.size())), () -> renamed++, () -> {});
+  }
+
+  /** Each step may be done twice, or late. */
+  private Question create() {
+    if (acknowledged.size() == LONG_MEMBERS)
+      return change(script("if not at then redis.call('COPY', ARGV[1], key) end", BASE), () -> created = true, () -> {});
+    String member = "long" + acknowledged.size();
+    possible.add(member);
+    return change(List.of("SADD", BASE, member + filler), () -> acknowledged.add(member), () -> {});
+  }
+
+  private Question write(String script) {
+    String member = "m" + ++sent;
+    possible.add(member);
+    return change(script(script, member), () -> acknowledged.add(member), () -> possible.remove(member));
+  }
+
+  private Question change(List<String> command, Runnable done, Runnable refused) {
+    writing++;
+    return new Question(command, reply -> {
+      writing--;
+      if (!(reply instanceof WireReply.Failure(String message))) done.run();
+      else if (!message.equals("ERR no such key")) violation.accept("large value: " + command.getFirst() + " was answered: " + message);
+    }, mayHappen -> {
+      writing--;
+      if (!mayHappen) refused.run();
+    });
+  }
+
+  private Question read(boolean last) {
+    Set<String> missing = new TreeSet<>(acknowledged);
+    return new Question(script(READ, ""), reply -> {
+      if (!(reply instanceof WireReply.Items(List<WireReply> members))) {
+        violation.accept("large value: a read was answered: " + reply);
+        return;
+      }
+      for (WireReply member : members) {
+        String name = ((WireReply.Text) member).value();
+        missing.remove(name);
+        if (!possible.contains(name)) violation.accept("large value: it has " + name + ", which was refused");
+      }
+      if (!missing.isEmpty()) violation.accept("large value: it has lost " + missing);
+      over |= last;
+    }, _ -> {});
+  }
+
+  private static List<String> script(String text, String argument) {
+    return Stream.of(List.of("EVAL", FIND + text, "" + NAMES.size()), NAMES, List.of(argument)).flatMap(List::stream).toList();
+  }
+
+  @Override
+  public void stop() { stopped = true; }
+
+  @Override
+  public boolean isOver() { return over || stopped && !created; }
+
+  @Override
+  public String summary() { return "large value: %,d renames, %,d members".formatted(renamed, acknowledged.size()); }
+}
