@@ -22,6 +22,7 @@ import io.vertikv.proof.copy.MoveTestCommand;
 import io.vertikv.proof.crash.CrashTestCommand;
 import io.vertikv.proof.differential.ScriptComparisonCommand;
 import io.vertikv.proof.differential.trial.DifferentialCommand;
+import io.vertikv.proof.eviction.EvictionCommand;
 import io.vertikv.proof.growth.GrowthCommand;
 import io.vertikv.proof.kubernetes.KubernetesCommand;
 import io.vertikv.proof.lua.ScriptFuzzCommand;
@@ -71,7 +72,8 @@ public final class ProofMain {
         new MoveTestCommand(),
         new BackupTestCommand(), new KubernetesCommand(),
         new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand(),
-        new PushDownCommand(), new PgbenchCommand(), new SentinelTrialCommand());
+        new PushDownCommand(),
+        new EvictionCommand(), new PgbenchCommand(), new SentinelTrialCommand());
   }
 
   private static String alias(String trial) {

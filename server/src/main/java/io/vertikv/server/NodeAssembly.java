@@ -87,13 +87,14 @@ public final class NodeAssembly implements NodeServices {
     scripts.limit(context.config().memory().scriptBytes(), context.config().memory().workBytes());
     scripts.clustered(store.facts().clustered() || frontEnd.config().clusterMode());
     frontEnd.events().tellOf(EventKind.parse(context.config().server().keyspaceEvents()));
+    context.config().eviction().applyTo(frontEnd.eviction());
     frontEnd.busyReplyAfter(context.config().server().busyReplyMillis());
     frontEnd.slowLog().keep(context.config().watch().slowlogLength());
     frontEnd.latencyEvents().keepFrom(context.config().watch().latencyThresholdMillis());
     context.meters().getPrometheusRegistry().register(
         new ServerMetrics(() -> new ServerReadings(frontEnd.statistics(), frontEnd.stageTimes(), frontEnd.channels(),
             frontEnd.tracking().figures(), store.readings(), frontEnd.events().lost(), frontEnd.replyBytes(),
-            frontEnd.scripts().figures(), frontEnd.memoryAccounts())));
+            frontEnd.scripts().figures(), frontEnd.memoryAccounts(), frontEnd.eviction())));
     trace(context, member, frontEnd).ifPresent(services::add);
     services.add(new ScriptService(context.vertx(), scripts));
     services.add(store);

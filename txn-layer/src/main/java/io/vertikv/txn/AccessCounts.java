@@ -15,6 +15,8 @@ public final class AccessCounts {
 
   /** Null: none. */
   private Consumer<byte[]> readListener;
+  private KeyUsage usage = KeyUsage.NONE;
+  private boolean touches = true;
 
   public void clear() {
     hits = misses = expired = 0;
@@ -32,6 +34,19 @@ public final class AccessCounts {
   /** Not cleared with the rest, but when it is said what is wanted. */
   public KeyEvents events() {
     return events;
+  }
+
+  /** {@link KeyUsage#NONE} except at a region's leader. */
+  public KeyUsage usage() { return usage; }
+
+  public void recordUsageIn(KeyUsage recorder) { usage = recorder; }
+
+  /** Whether {@link #used} has an effect. A caller that turns it off turns it on again. */
+  public void touches(boolean on) { touches = on; }
+
+  /** A client reads or writes this key, which exists. */
+  public void used(byte[] key) {
+    if (touches) usage.used(key);
   }
 
   /** A key was looked up. */

@@ -3,6 +3,8 @@ package io.vertikv.proof.chaos;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
@@ -12,6 +14,18 @@ public final class EvenSplit {
   private static final int LOOK_MILLIS = 100;
 
   private EvenSplit() {}
+
+  /** For a single node. */
+  public static void into(int regions, int adminPort) throws IOException, InterruptedException {
+    long untilNanos = System.nanoTime() + NANOS_MAX;
+    try (AdminPort admin = new AdminPort(adminPort)) {
+      while (new JsonObject(admin.page("/placement/regions")).getJsonArray("regions", new JsonArray()).size() < regions) {
+        if (System.nanoTime() - untilNanos > 0) throw new ChaosFailed("there are no " + regions + " regions in time");
+        admin.change("regions/split?even=" + regions);
+        Thread.sleep(LOOK_MILLIS);
+      }
+    }
+  }
 
   /** Into so many regions by slots, with leaders on all nodes. */
   public static void into(int regions, ChaosCluster cluster, int replicas) throws InterruptedException {

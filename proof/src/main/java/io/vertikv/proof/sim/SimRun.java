@@ -23,6 +23,7 @@ import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.work.StoredReminder;
+import io.vertikv.proof.sim.workload.BoundedCache;
 import io.vertikv.proof.sim.workload.Broadcasts;
 import io.vertikv.proof.sim.workload.Caches;
 import io.vertikv.proof.sim.workload.RespClients;
@@ -36,6 +37,7 @@ import io.vertikv.store.engine.ReadTier;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.random.RandomGenerator;
 
 /**
  * One run: trouble for a number of steps, all checks after each; then everything heals, and within bounded virtual time
@@ -69,15 +71,21 @@ public final class SimRun {
     checks.add(new StoreLives());
     checks.add(new HeldRangesStay());
     checks.addAll(PlacementChecks.all(cluster.profile().placement()));
-    clients = cluster.profile().front()
-        ? new RespClients(cluster, random.of("clients"))
-        : new SimClients(cluster, random.of("clients"));
+    clients = newClients(random.of("clients"));
     nemesis = new SimNemesis(cluster, random.of("nemesis"));
     accidents = new MachineFaults(cluster, random.of("accidents"));
     placement = new PlacementFaults(cluster, random.of("placement trouble"));
     replicas = new ReplicaCount(cluster);
     broadcasts = new Broadcasts(cluster, random.of("broadcasting clients"));
     caches = new Caches(cluster, random.of("caching clients"));
+  }
+
+  private SimTraffic newClients(RandomGenerator random) {
+    if (cluster.sizeLimit().bytes() == 0)
+      return cluster.profile().front() ? new RespClients(cluster, random) : new SimClients(cluster, random);
+    BoundedCache cache = new BoundedCache(cluster, random);
+    checks.add(_ -> cache.check());
+    return cache;
   }
 
   /** Runs the plan; one that fails is run again to get its trace. */

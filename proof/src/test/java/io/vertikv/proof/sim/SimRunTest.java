@@ -29,7 +29,8 @@ class SimRunTest {
 
   /** What must have happened in the fixed set, for the set to be worth anything. */
   private static final Set<String> HAPPENS = Set.of("acknowledges", "answers a read", "is at snapshot",
-      "gives leadership away", "is going to fail a sync", "is killed", "loses power", "membership changes", "sleeps",
+      "gives leadership away", "is going to fail a sync", "evicts a key", "moves its ballast",
+      "is killed", "loses power", "membership changes", "sleeps",
       "starts", "does not know",
       "runs a slow script over several regions", "refuses, TRYAGAIN", "has a full disk",
       "has its clock set back",

@@ -68,7 +68,7 @@ final class DebugCommand {
 
   /** Redis' fields; what has no meaning here says 0. */
   private static RespReply describe(Tx tx, int db, byte[] name) {
-    KeyEntry entry = KeyEntry.of(tx, new Key(db, name));
+    KeyEntry entry = KeyEntry.inspect(tx, new Key(db, name));
     if (!entry.exists()) throw CommandError.NO_SUCH_KEY;
     long bytes = MemoryUsage.bytes(tx, entry, SAMPLES);
     return RespReply.simple("Value at:0x0 refcount:1 encoding:" + DataTypes.of(entry.header()).encodingName(entry.header())

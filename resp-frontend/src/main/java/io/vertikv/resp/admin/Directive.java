@@ -157,14 +157,8 @@ final class Directive {
 
   /** The only value there is, and what to say of others. */
   static Directive only(String name, String value, String reason) {
-    return only(name, value, Pattern.quote(value), reason);
-  }
-
-  /** @param forms how the value may be written, in any letter case */
-  static Directive only(String name, String value, String forms, String reason) {
-    Pattern form = Pattern.compile(forms, Pattern.CASE_INSENSITIVE);
     return constant(name, frontEnd -> value, (frontEnd, text) -> {
-      if (!form.matcher(text).matches()) throw new Refused(reason);
+      if (!value.equalsIgnoreCase(text)) throw new Refused(reason);
     });
   }
 }

@@ -32,15 +32,13 @@ final class Directives {
   static final String PASSWORD = "requirepass";
   static final String MASTER_PASSWORD = "masterauth";
   static final String PROTECTED_MODE = "protected-mode";
-  private static final String NO_LIMIT = "maxmemory must be 0: data is stored on disk, and caches have their own limits";
-  private static final String NO_EVICTION = "argument(s) must be one of the following: noeviction";
   private static final Map<String, String> FSYNC = Map.of("always", "always", "interval", "everysec", "never", "no");
 
   private Directives() {}
 
   /** Those that need only a front end. */
   static List<Directive> ofFrontEnd() {
-    return Stream.of(settled(), network(), watching(), IgnoredDirectives.all()).flatMap(List::stream).toList();
+    return Stream.of(settled(), network(), EvictionDirectives.all(), watching(), IgnoredDirectives.all()).flatMap(List::stream).toList();
   }
 
   static List<Directive> ofProcess(ServerFacts facts) {
@@ -68,8 +66,6 @@ final class Directives {
         fixed("daemonize", "no"),
         fixed("databases", frontEnd -> Integer.toString(frontEnd.databases().count())),
         fixed("io-threads", frontEnd -> Integer.toString(Math.max(1, frontEnd.loops()))),
-        only("maxmemory", "0", "0+([kmg]?b|[kmg])?", NO_LIMIT),
-        only("maxmemory-policy", "noeviction", NO_EVICTION),
         only("min-replicas-to-write", "0", NEEDS_MAJORITY).alias("min-slaves-to-write"),
         only("save", "", NO_SNAPSHOTS),
         fixed("supervised", "no"));

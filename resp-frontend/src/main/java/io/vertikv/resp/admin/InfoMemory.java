@@ -2,6 +2,7 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.resp.admin.InfoCommand.Findings;
 import io.vertikv.resp.admin.InfoSection.Lines;
+import io.vertikv.resp.evict.Eviction;
 import io.vertikv.resp.session.stats.MemoryAccount;
 import io.vertikv.resp.session.stats.ScriptReport;
 import java.util.Locale;
@@ -21,8 +22,10 @@ final class InfoMemory {
         .put("allocator_resident", memory.resident());
     bytes(lines, "total_system_memory", memory.machine());
     scripts(findings.frontEnd().scripts().figures(), lines);
-    bytes(lines, "maxmemory", 0);
-    lines.put("maxmemory_policy", "noeviction")
+    Eviction eviction = findings.frontEnd().eviction();
+    lines.put("used_memory_dataset", eviction.storedBytes());
+    bytes(lines, "maxmemory", eviction.limit().bytes());
+    lines.put("maxmemory_policy", eviction.limit().policy().label())
         .put("mem_fragmentation_ratio", "%.2f", (double) memory.resident() / Math.max(1, memory.used()))
         .put("mem_fragmentation_bytes", memory.resident() - memory.used())
         .put("mem_not_counted_for_evict", 0)

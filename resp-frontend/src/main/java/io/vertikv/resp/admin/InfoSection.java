@@ -92,7 +92,7 @@ enum InfoSection {
         .put("sync_partial_err", 0)
         .put("expired_keys", lookups.expiredKeys())
         .put("expired_time_cap_reached_count", 0)
-        .put("evicted_keys", 0).put("evicted_clients", 0)
+        .put("evicted_keys", findings.frontEnd().eviction().evictedKeys()).put("evicted_clients", 0)
         .put("total_eviction_exceeded_time", 0).put("current_eviction_exceeded_time", 0)
         .put("keyspace_hits", lookups.hits()).put("keyspace_misses", lookups.misses())
         .put("pubsub_channels", channels.count(ChannelKind.CHANNEL))

@@ -7,6 +7,7 @@ import java.util.Locale;
 
 /** The error texts of the front end, Redis' own wherever it has one (server.c, multi.c). */
 public final class Errors {
+  public static final CommandError OOM = new CommandError("OOM command not allowed when used memory > 'maxmemory'.");
   public static final CommandError NO_AUTH = new CommandError("NOAUTH Authentication required.");
   public static final CommandError NOT_OPEN = new CommandError("ERR no transaction is open: BEGIN one first");
   public static final CommandError IN_TRANSACTION = new CommandError(

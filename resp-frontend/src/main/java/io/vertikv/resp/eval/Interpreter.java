@@ -5,6 +5,7 @@ import io.vertikv.lua.Lua;
 import io.vertikv.lua.LuaCall;
 import io.vertikv.lua.RunMonitor;
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.lua.Sandbox;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
@@ -23,7 +24,7 @@ final class Interpreter {
   private static final int HEAVY_MAX = 256;
 
   /** @param name as errors give it */
-  record Program(String name, boolean isFunction, boolean readOnly) {}
+  record Program(String name, boolean isFunction, boolean readOnly, boolean allowsOom) {}
 
   private final ScriptMachines machines = new ScriptMachines();
   private final SlowScripts slow = new SlowScripts();
@@ -105,7 +106,8 @@ final class Interpreter {
     ScriptMachine machine = takeMachine();
     try {
       if (!machine.hasCompiled(script)) ScriptBudget.compiles(tx, script.text().length);
-      Program program = new Program(script.hash(), false, readOnly);
+      Program program = new Program(script.hash(), false, readOnly, ScriptFlag.ALLOW_OOM.isIn(script.flags()));
+      if (script.saysThatItWrites()) refuseIfFull(program);
       return run(machine.sandbox, tx, args, program, frame -> {
         Closure code = machine.compile(script);
         onCompiled.run();
@@ -119,14 +121,20 @@ final class Interpreter {
   /** Returns the functions that the library registers. @throws CommandError it fails */
   List<LibraryFunction> load(Tx tx, Args args, LibraryMachine machine, byte[] text) {
     ScriptBudget.compiles(tx, text.length);
-    return new ScriptRun(this, machine.sandbox, tx, args, new Program("", true, true),
+    return new ScriptRun(this, machine.sandbox, tx, args, new Program("", true, true, false),
         ScriptBudget.ofLibrary(tx, nanoTime)).run(_ -> machine.load(text));
   }
 
   /** @param machine has loaded the function's library */
   RespReply call(Tx tx, Args args, LibraryMachine machine, LibraryFunction function) {
-    Program program = new Program(function.name(), true, function.is(ScriptFlag.NO_WRITES));
+    Program program = new Program(function.name(), true, function.is(ScriptFlag.NO_WRITES),
+        function.is(ScriptFlag.ALLOW_OOM));
+    if (!program.readOnly) refuseIfFull(program);
     return run(machine.sandbox, tx, args, program, frame -> machine.call(frame, function.name(), args));
+  }
+
+  private void refuseIfFull(Program program) {
+    if (!program.allowsOom && frontEnd.eviction().credit().isFull()) throw Errors.OOM;
   }
 
   /** A script that was heavy last time starts on a worker: its first milliseconds on the loop would be wasted. */

@@ -44,6 +44,7 @@ final class ScriptClient {
   private final Tx tx;
   private final Args script;
   private final boolean readOnly;
+  private final boolean allowsOom;
   private final ScriptBudget budget;
   /** Null: everything is allowed. */
   private final User user;
@@ -59,12 +60,14 @@ final class ScriptClient {
   private RespReply time;
 
   /** @param script the EVAL or FCALL command */
-  ScriptClient(ScriptCalls calls, FrontEnd frontEnd, Tx tx, Args script, boolean readOnly, ScriptBudget budget) {
+  ScriptClient(ScriptCalls calls, FrontEnd frontEnd, Tx tx, Args script, Interpreter.Program program,
+      ScriptBudget budget) {
     this.calls = calls;
     this.frontEnd = frontEnd;
     this.tx = tx;
     this.script = script;
-    this.readOnly = readOnly;
+    readOnly = program.readOnly();
+    allowsOom = program.allowsOom();
     this.budget = budget;
     meter = tx.execution()::keep;
     db = script.db();
@@ -112,6 +115,7 @@ final class ScriptClient {
     // What a script has written stays when it fails, and MISCONF promises that nothing was done.
     String lacking = wrote || !route.grows ? null : frontEnd.roomLacking();
     if (lacking != null) throw noRoom(lacking);
+    if (!wrote && route.growsKeys && !allowsOom && frontEnd.eviction().credit().isFull()) throw Errors.OOM;
     if (!wrote && command.is(Flag.WRITE)) {
       wrote = true;
       if (writeListener != null) writeListener.run();

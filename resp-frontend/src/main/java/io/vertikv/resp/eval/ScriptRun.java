@@ -38,7 +38,7 @@ final class ScriptRun implements ScriptHost {
     this.script = script;
     this.program = program;
     this.budget = budget;
-    client = new ScriptClient(interpreter.calls(), interpreter.frontEnd(), tx, script, program.readOnly(), budget);
+    client = new ScriptClient(interpreter.calls(), interpreter.frontEnd(), tx, script, program, budget);
   }
 
   <T> T run(Function<LuaCall, T> task) {

@@ -13,6 +13,7 @@ import io.vertikv.resp.command.table.BoundCommands;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.ExpiredKeys;
 import io.vertikv.resp.events.KeyspaceEvents;
+import io.vertikv.resp.evict.Eviction;
 import io.vertikv.resp.node.FrontPorts;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.pubsub.Channels;
@@ -62,6 +63,7 @@ public final class FrontEnd {
   private final KeyspaceEvents events = new KeyspaceEvents(channels);
   private final Tracking tracking = new Tracking(() -> config().limits().subscribers().totalBytes());
   private final ReplyMemory replyMemory = new ReplyMemory(() -> config().limits().load().repliesBytesMax());
+  private final Eviction eviction = new Eviction();
   private final SlowLog slowLog = new SlowLog();
   private final LatencyEvents latencyEvents = new LatencyEvents();
   /** As in Redis. */
@@ -96,6 +98,8 @@ public final class FrontEnd {
   Dispatch dispatchFor(FrontLoop loop) { return dispatch.apply(loop); }
 
   public NodeDatabases databases() { return databases; }
+
+  public Eviction eviction() { return eviction; }
 
   public ExpiredKeys expired() { return expired; }
 
@@ -196,6 +200,7 @@ public final class FrontEnd {
             listenersMax),
         new MemoryAccount("subscriptions", channels.bytes() + channels.remoteBytes(), listenersMax),
         new MemoryAccount("tracking", tracking.figures().bytes(), listenersMax)));
+    all.add(eviction.memoryAccount());
     all.addAll(scripts().memoryAccounts());
     all.addAll(ports.storeAccounts().get());
     return all;
@@ -236,6 +241,7 @@ public final class FrontEnd {
   /** CONFIG RESETSTAT: everything but what the stages took, which nobody but a metrics system reads. */
   public void resetStatistics() {
     expired.resetCount();
+    eviction.resetCount();
     clients.resetStatistics();
   }
 

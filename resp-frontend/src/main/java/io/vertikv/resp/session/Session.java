@@ -199,11 +199,26 @@ public final class Session implements ReplicaConnection.Link {
     }, reply -> {});
   }
 
-  public void pause(Args args, BoundCommand route) {
+  /** No further command is taken until {@link #resume}. */
+  public void holdBack(Args args) {
     pausedArgs = args;
-    pausedRoute = route;
     intake.hold();
     frontLoop.frontEnd().clients().blocked(1);
+  }
+
+  /** @param start dispatches the command that was held back, unless the connection is closed */
+  public void resume(Runnable start) {
+    if (closed) return;
+    pausedArgs = null;
+    pausedRoute = null;
+    frontLoop.frontEnd().clients().blocked(-1);
+    start.run();
+    intake.release();
+  }
+
+  public void pause(Args args, BoundCommand route) {
+    pausedRoute = route;
+    holdBack(args);
     frontLoop.pause(this, frontLoop.frontEnd().clients().pause());
   }
 
@@ -215,11 +230,7 @@ public final class Session implements ReplicaConnection.Link {
       frontLoop.pause(this, frontLoop.frontEnd().clients().pause());
       return;
     }
-    pausedArgs = null;
-    pausedRoute = null;
-    frontLoop.frontEnd().clients().blocked(-1);
-    frontLoop.dispatcher().admitted(this, route, args);
-    intake.release();
+    resume(() -> frontLoop.dispatcher().admitted(this, route, args));
   }
 
   public boolean isPaused() { return pausedArgs != null; }

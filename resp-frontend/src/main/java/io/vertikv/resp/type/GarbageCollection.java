@@ -20,7 +20,7 @@ import java.util.List;
  */
 public final class GarbageCollection {
   /** Before the time of any key that can expire: who is given a time that has passed dies at once. */
-  static final long DUE_MILLIS = 1;
+  public static final long DUE_MILLIS = 1;
 
   private GarbageCollection() {}
 

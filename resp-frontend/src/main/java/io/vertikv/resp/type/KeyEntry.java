@@ -24,6 +24,13 @@ public final class KeyEntry {
   }
 
   public static KeyEntry of(Tx tx, Key key) {
+    KeyEntry entry = inspect(tx, key);
+    if (entry.live != null) tx.execution().tally().used(key.header());
+    return entry;
+  }
+
+  /** As {@link #of}, but for eviction it does not count as a use of the key. */
+  public static KeyEntry inspect(Tx tx, Key key) {
     byte[] bytes = tx.get(key.header());
     Header stored = bytes == null ? null : Header.decode(bytes);
     KeyEntry entry = new KeyEntry(tx, key, stored, stored != null && isAlive(tx, key.header(), stored));
@@ -71,6 +78,8 @@ public final class KeyEntry {
     if (stored == null) tx.count(keysCounter(key.db()), 1);
     else if (live == null) expired();
     if (live == null) EventKind.NEW.tell(tx, "new", key);
+    if (live == null) tx.execution().tally().usage().created(key.header());
+    else tx.execution().tally().usage().modified(key.header());
     Header filed = next.remindedAt(moveReminder(next.expireAtMillis()));
     account(stored, filed);
     tx.put(key.header(), filed.bytes());
@@ -87,6 +96,7 @@ public final class KeyEntry {
       moveReminder(0);
       account(stored, null);
       tx.delete(key.header());
+      tx.execution().tally().usage().removed(key.header());
     }
     stored = null;
     live = null;

@@ -198,7 +198,7 @@ public final class RedisKeys {
   }
 
   /** The range that a garbage task names; null: it names a whole generation. */
-  static KeyRange rangeOf(byte[] garbage) {
+  public static KeyRange rangeOf(byte[] garbage) {
     int length = OrderedBytes.endOf(garbage, FIXED) + 1 + GENERATION;
     if (garbage.length == length) return null;
     byte[] elements = Arrays.copyOf(garbage, length);

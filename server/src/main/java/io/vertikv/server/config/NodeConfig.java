@@ -19,7 +19,8 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
     LimitsConfig limits, MemoryConfig memory, RegionLimitsConfig region, CleaningConfig cleaning,
     DiagnosticsConfig watch,
     TlsConfig tls, StoreConfig store, AclConfig acl, ReplicationConfig replication, TracingConfig tracing,
-    ConsoleConfig console, SqlConfig sql, SentinelConfig sentinel, UnixSocketConfig unixSocket) {
+    ConsoleConfig console, SqlConfig sql, SentinelConfig sentinel, UnixSocketConfig unixSocket,
+    EvictionConfig eviction) {
   /** Every setting there is, in the order of the reference file. */
   static final List<ConfigSection> ROOMS = List.of(
       new ConfigSection("", "The most common settings.", topLevel()),
@@ -41,6 +42,8 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
       new ConfigSection("region", "Backpressure and timeouts of regions.", RegionLimitsConfig.SETTINGS),
       new ConfigSection("gc", "Old versions.", CleaningConfig.GC),
       new ConfigSection("expiry", "Keys with a time to live.", CleaningConfig.EXPIRY),
+      new ConfigSection("eviction", "A cache that bounds itself. All nodes need the same limit and policy.",
+          EvictionConfig.SETTINGS),
       new ConfigSection("slowlog", "Slow commands.", DiagnosticsConfig.SLOWLOG),
       new ConfigSection("latency", "Latency events.", DiagnosticsConfig.LATENCY),
       new ConfigSection("tracing", "OpenTelemetry traces of commands.", TracingConfig.SETTINGS),
@@ -129,7 +132,8 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
         RegionLimitsConfig.from(values),
         CleaningConfig.from(values), DiagnosticsConfig.from(values), TlsConfig.from(values), StoreConfig.from(values),
         AclConfig.from(values), ReplicationConfig.from(values), TracingConfig.from(values), ConsoleConfig.from(values),
-        SqlConfig.from(values), SentinelConfig.from(values), UnixSocketConfig.from(values));
+        SqlConfig.from(values), SentinelConfig.from(values), UnixSocketConfig.from(values),
+        EvictionConfig.from(values));
   }
 
   private static List<Setting<?>> topLevel() {

@@ -127,12 +127,14 @@ public final class NodeCore {
     if (collections++ % secondsPerPass() == 0) loops.onEach(StoreLoop::collectGarbage);
   }
 
-  /** Stops the expiry of keys; the first step of a shutdown. */
+  /** Stops the expiry and eviction of keys; the first step of a shutdown. */
   public void stopHousekeeping() {
     frontEnd.stopHousekeeping();
   }
 
   public void stop() {
+    // After a failed start nothing else releases the snapshots that eviction holds.
+    if (frontEnd != null) stopHousekeeping();
     loops.onEach(StoreLoop::stop);
     if (peer != null) peer.stop();
     if (placement != null) placement.stop();

@@ -4,6 +4,7 @@ import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.command.DatabaseMap;
 import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.evict.StoreEviction;
 import io.vertikv.resp.node.FrontPorts;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.SessionCommand;
@@ -11,24 +12,28 @@ import io.vertikv.resp.session.dispatch.FrontEnds;
 import io.vertikv.resp.session.operation.SessionOperationReader;
 import io.vertikv.server.feature.FeatureHost;
 import io.vertikv.server.feature.NodeFeature;
+import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The front end without its sockets: the command table, the features, and the expiry of keys in the regions that are led here. */
+/** The front end without its sockets: the command table, the features, and the expiry and eviction of keys in the regions that are led here. */
 final class NodeFrontEnd implements StoreReplicas.Listener {
 
   private final List<NodeFeature> features;
   private final FrontEnd frontEnd;
   private final StoreHousekeeping housekeeping;
+  private final StoreEviction eviction;
+  private final StoreRouting routing;
   private final CoreProbe probe;
 
   /** May block. */
   NodeFrontEnd(SharedStore store, StoreRouting routing, CoreConfig.Front config, List<NodeFeature> features) {
     NodePorts ports = store.ports();
     this.features = features;
+    this.routing = routing;
     probe = ports.probe();
     Databases databases = new Databases(config.resp().databases(), () -> ports.version().supports(Feature.SETTINGS));
     List<CommandSpec> commands = features.stream().flatMap(each -> each.commands(databases).stream())
@@ -44,6 +49,10 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
     routing.replicas().tell(this);
     routing.serve(loop -> probe.reader(new SessionOperationReader(frontEnd, loop)));
     StoreLinks links = ports.links();
+    eviction = new StoreEviction(new StoreEviction.Ports(ports.store(), links.home(), links.transport(links.home()),
+        routing::others, ports.storage().workers(), () -> frontEnd.supports(Feature.EVICTION) && frontEnd.hasStoredConfig(),
+        frontEnd.eviction(), frontEnd.expired()));
+    store.handle(RequestKind.EVICTION, eviction);
     FeatureHost host = new FeatureHost(ports.member().identity(), ports.member().isAlone(), ports.version(),
         links.home(),
         links.background(links.home()), links::transport, routing.home(), routing::others, links::reaches,
@@ -57,7 +66,10 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
 
   FrontEnd frontEnd() { return frontEnd; }
 
-  void tick() { features.forEach(NodeFeature::tick); }
+  void tick() {
+    features.forEach(NodeFeature::tick);
+    eviction.tick();
+  }
 
   void connected(long store) {
     tick();
@@ -68,13 +80,18 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
   public void begins(RegionHost.Hosted region) {
     if (DatabaseMap.isIn(region.region().range())) frontEnd.databases().regionLed(region.loop());
     if (probe.performs(CoreProbe.Duty.HOUSEKEEPING)) housekeeping.begins(region);
+    eviction.begins(region, probe.housekeeping(routing.whereLed(region)));
   }
 
   @Override
   public void ends(RegionHost.Hosted region) {
     if (DatabaseMap.isIn(region.region().range())) frontEnd.databases().regionFollowed();
     housekeeping.ends(region);
+    eviction.ends(region);
   }
 
-  void stopHousekeeping() { housekeeping.stop(); }
+  void stopHousekeeping() {
+    housekeeping.stop();
+    eviction.stop();
+  }
 }

@@ -1,5 +1,6 @@
 package io.vertikv.server.metrics;
 
+import io.vertikv.resp.evict.Eviction;
 import io.vertikv.resp.pubsub.Channels;
 import io.vertikv.resp.session.stats.MemoryAccount;
 import io.vertikv.resp.session.stats.ScriptReport;
@@ -11,4 +12,4 @@ import java.util.List;
 /** Everything that one look at the metrics is written from. @param lostEvents keyspace events that subscribers were too slow for @param replyBytes of long replies that were not taken */
 public record ServerReadings(Statistics front, StageTimes stages, Channels channels, TrackingFigures tracking,
     StoreReadings store, long lostEvents, long replyBytes, ScriptReport.Figures scripts,
-    List<MemoryAccount> accounts) {}
+    List<MemoryAccount> accounts, Eviction eviction) {}

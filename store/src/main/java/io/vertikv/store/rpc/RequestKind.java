@@ -23,6 +23,8 @@ public enum RequestKind {
   USERS(17),
   /** The history that the snapshots of a node need. */
   HISTORY(18),
+  /** A round of measuring the stored size and evicting keys. */
+  EVICTION(24),
   /** Whether a region is merged into its left neighbour, or shall be. */
   MERGE(25),
   /** The stored directives of CONFIG. */

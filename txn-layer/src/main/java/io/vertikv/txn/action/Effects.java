@@ -47,6 +47,9 @@ public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> 
     for (Write write : writes) {
       if (write.value() == null) tx.delete(write.key());
       else tx.put(write.key(), write.value());
+      if (write.value() == null) continue;
+      tx.execution().tally().used(write.key());
+      tx.execution().tally().usage().modified(write.key());
     }
     for (Reminder reminder : reminders) tx.remind(reminder.key(), reminder.oldDueMillis(), reminder.newDueMillis());
     for (Count count : counts) tx.count(count.counter(), count.delta());

@@ -110,6 +110,7 @@ public final class ReadUnits extends Action {
     tx.region().leader().ifPresent(leader -> leader.actFor(reader.name()));
     for (Wanted unit : wanted) {
       byte[] value = tx.get(unit.unit());
+      if (value != null && !unit.hasRows()) tx.execution().tally().used(unit.unit());
       List<Row> rows = unit.hasRows() ? new ArrayList<>() : null;
       byte[] until = rows == null ? NO_END : read(tx, unit, unit.bytes() > 0 ? unit.bytes() : BYTES_MAX - bytes, rows);
       if (value != null) bytes += value.length;

@@ -53,6 +53,8 @@ public final class ReferenceStore {
   private final Map<Long, Copy> merged = new TreeMap<>();
   private final Set<SharedSettings> settings = new HashSet<>(Set.of(SharedSettings.NONE));
 
+  private long appliedEntries;
+
   private final class Copy {
     final long region;
     final RegionExecutor executor;
@@ -102,6 +104,7 @@ public final class ReferenceStore {
     if (entry.kind() == EntryKind.MEMBERSHIP) GroupRecord.put(region, (MembershipPayload) entry.payload(), batch);
     engine.write(batch);
     engine.flush();
+    appliedEntries++;
     RegionRecord before = copy.record;
     copy.record = RegionRecord.read(engine, region).orElseThrow();
     copy.look();
@@ -182,6 +185,8 @@ public final class ReferenceStore {
   public Membership membership(long region) { return GroupRecord.membership(engine, region).orElseThrow(); }
 
   public PeerAddresses addresses(long region) { return GroupRecord.addresses(engine, region).orElseThrow(); }
+
+  public long appliedEntries() { return appliedEntries; }
 
   public EngineReader engine() { return engine; }
 }

@@ -18,6 +18,8 @@ import io.vertikv.proof.sim.profile.PlacementProfile;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.resp.change.RedisChanges;
+import io.vertikv.resp.evict.EvictionPolicy;
+import io.vertikv.resp.evict.SizeLimit;
 import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.raftlog.LogPoisoned;
 import io.vertikv.store.rpc.StoreAddress;
@@ -34,6 +36,7 @@ import java.util.random.RandomGenerator;
 public final class SimCluster implements MutatedReplica.Finder {
   /** One run of so many has only faults that snapshots must survive. */
   private static final int RUNS_PER_SNAPSHOT_RUN = 12;
+  private static final int RUNS_PER_EVICTION_RUN = 6;
   private static final long CLOCK_ORIGIN_MAX = 1L << 45;
   private static final int LOOPS_MAX = 4;
   private static final int NOTICE_MILLIS_MAX = 5;
@@ -67,6 +70,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   private final SimRandom random;
   private long lastId;
   private final boolean broadcasts;
+  private final SizeLimit sizeLimit;
   /** Its store; 0: there is none. */
   private final long gateway;
   private final Optional<PlacementRule> rule;
@@ -113,6 +117,13 @@ public final class SimCluster implements MutatedReplica.Finder {
       trace.note(gateway, "is a gateway", 0, 0);
     }
     rule = plain ? profile.placement().rule(random.of("rule"), profile.stores, profile.front()) : Optional.empty();
+    RandomGenerator eviction = random.of("eviction");
+    boolean mayEvict = mutation == Mutation.NONE && need == FaultProfile.Need.NOTHING && profile.front()
+        && !forSnapshots && !profile.caches() && !programs.present();
+    EvictionPolicy policy = EvictionPolicy.values()[eviction.nextInt(EvictionPolicy.values().length)];
+    sizeLimit = mayEvict && eviction.nextInt(RUNS_PER_EVICTION_RUN) == 0
+        ? new SizeLimit(SizeLimit.EVICTING_BYTES_MIN, policy)
+        : SizeLimit.NONE;
     network.greetWith(programs::greet);
     nodes.forEach(node -> node.start(this));
   }
@@ -130,6 +141,9 @@ public final class SimCluster implements MutatedReplica.Finder {
   Map<Long, StoreAddress> addresses() { return addresses; }
 
   public SimScheduler time() { return time; }
+
+  /** A run with a limit has clients of its own, since the others expect their keys to stay. */
+  public SizeLimit sizeLimit() { return sizeLimit; }
 
   public SimTrace trace() { return trace; }
 

@@ -9,6 +9,7 @@ import io.vertikv.resp.admin.copy.CopyCommands;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.eval.Scripts;
+import io.vertikv.resp.evict.Eviction;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
@@ -35,6 +36,8 @@ import java.util.function.Consumer;
 public final class SimFront {
 
   private static final int USERS_WRITE_MICROS_MAX = 20_000;
+  /** So little that the written rows sometimes overflow it. */
+  private static final int EVICTION_BYTES = 16 << 10;
 
   private final SimStore store;
   private final SimCluster cluster;
@@ -58,6 +61,8 @@ public final class SimFront {
     UsersFeature users = new UsersFeature(null, node.frontRandom(), this::writeUsers, node.users(), access -> {});
     ConfigFeature config = new ConfigFeature(new ConfigCommands());
     FrontEnd frontEnd = core.openFrontEnd(NodeFeatures.all(new Administration(), users, config, scripts));
+    frontEnd.eviction().useMemory(EVICTION_BYTES);
+    frontEnd.eviction().limit(_ -> cluster.sizeLimit());
     frontEnd.traceTo(cluster.traces().of(store.id(), cluster.programs()));
     frontLoop = new FrontLoop(frontEnd, loop, waits.door(core.routing().router(loop)));
     if (cluster.profile().tells()) cluster.toldKeys().listen(frontEnd, loop);
@@ -91,6 +96,8 @@ public final class SimFront {
   SimLoop loop() { return loop; }
 
   SimTransport transport() { return transport; }
+
+  public Eviction eviction() { return frontLoop.frontEnd().eviction(); }
 
   Scripts scripts() { return scripts; }
 

@@ -74,34 +74,33 @@ public final class DumpCommands {
     };
   }
 
-  private record Options(boolean replace, boolean absolute) {
+  private record Options(boolean replace, boolean absolute, long idleSeconds, int frequency) {
     static Options of(Args args) {
       boolean replace = false;
       boolean absolute = false;
-      boolean idle = false;
-      boolean frequency = false;
+      long idle = -1;
+      int frequency = -1;
       for (int i = 4; i < args.count(); i++) {
         boolean more = i + 1 < args.count();
         if (args.is(i, "REPLACE")) {
           replace = true;
         } else if (args.is(i, "ABSTTL")) {
           absolute = true;
-        } else if (args.is(i, "IDLETIME") && more && !frequency) {
-          if (args.integer(++i) < 0) throw BAD_IDLE_TIME;
-          idle = true;
-        } else if (args.is(i, "FREQ") && more && !idle) {
+        } else if (args.is(i, "IDLETIME") && more && frequency < 0) {
+          idle = args.integer(++i);
+          if (idle < 0) throw BAD_IDLE_TIME;
+        } else if (args.is(i, "FREQ") && more && idle < 0) {
           long value = args.integer(++i);
           if (value < 0 || value > FREQUENCY_MAX) throw BAD_FREQUENCY;
-          frequency = true;
+          frequency = (int) value;
         } else {
           throw CommandError.SYNTAX;
         }
       }
-      return new Options(replace, absolute);
+      return new Options(replace, absolute, idle, frequency);
     }
   }
 
-  /** IDLETIME and FREQ are checked and dropped: neither is kept here. */
   private static RespReply restore(Tx tx, Args args) {
     Options options = Options.of(args);
     KeyEntry entry = KeyEntry.of(tx, args.key(1));
@@ -120,6 +119,7 @@ public final class DumpCommands {
     RestoredValue.create(tx, entry.key(), value);
     KeyEntry restored = KeyEntry.of(tx, entry.key());
     if (expireAtMillis != 0 && restored.exists()) restored.write(restored.header().expiringAt(expireAtMillis));
+    tx.execution().tally().usage().restored(entry.key().header(), options.idleSeconds(), options.frequency());
     EventKind.GENERIC.tell(tx, "restore", entry.key());
     return RespReply.OK;
   }

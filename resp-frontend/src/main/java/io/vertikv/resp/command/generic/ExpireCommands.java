@@ -105,7 +105,7 @@ public final class ExpireCommands {
   }
 
   private static RespReply remaining(Tx tx, Args args, boolean fromNow, long unitMillis) {
-    KeyEntry entry = KeyEntry.of(tx, args.key(1));
+    KeyEntry entry = KeyEntry.inspect(tx, args.key(1));
     if (!entry.exists()) return NO_KEY;
     if (entry.expireAtMillis() == 0) return NO_TIME;
     long millis = fromNow ? Math.max(0, entry.expireAtMillis() - tx.nowMillis()) : entry.expireAtMillis();

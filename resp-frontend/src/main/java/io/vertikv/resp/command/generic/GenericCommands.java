@@ -27,9 +27,9 @@ public final class GenericCommands {
       CommandSpec.read("EXISTS", -2, Keys.range(1, -1, 1), GenericCommands::exists).uses(KeyUse.INSPECT)
           .tips(Tip.MULTI_SHARD, Tip.SUM).syntax("key...").fast()
           .doc(GENERIC, "1.0.0", "O(N) with N keys", "Counts which of the named keys exist."),
-      CommandSpec.read("TOUCH", -2, Keys.range(1, -1, 1), GenericCommands::exists).uses(KeyUse.INSPECT)
+      CommandSpec.read("TOUCH", -2, Keys.range(1, -1, 1), GenericCommands::touch).uses(KeyUse.INSPECT)
           .tips(Tip.MULTI_SHARD, Tip.SUM).syntax("key...").fast()
-          .doc(GENERIC, "3.2.1", "O(N) with N keys", "Counts which of the named keys exist; nothing is recorded."),
+          .doc(GENERIC, "3.2.1", "O(N) with N keys", "Counts which of the named keys exist, and marks them as used."),
       CommandSpec.read("TYPE", 2, Keys.at(1), GenericCommands::type).uses(KeyUse.INSPECT).syntax("key").fast()
           .doc(GENERIC, "1.0.0", "O(1)", "Returns the data type of a key's value."));
 
@@ -43,12 +43,24 @@ public final class GenericCommands {
 
   private static RespReply exists(Tx tx, Args args) {
     int found = 0;
-    for (int i = 1; i < args.count(); i++) if (KeyEntry.of(tx, args.key(i)).exists()) found++;
+    for (int i = 1; i < args.count(); i++) if (KeyEntry.inspect(tx, args.key(i)).exists()) found++;
+    return RespReply.integer(found);
+  }
+
+  /** Also under CLIENT NO-TOUCH. */
+  private static RespReply touch(Tx tx, Args args) {
+    int found = 0;
+    for (int i = 1; i < args.count(); i++) {
+      KeyEntry entry = KeyEntry.inspect(tx, args.key(i));
+      if (!entry.exists()) continue;
+      tx.execution().tally().usage().used(entry.key().header());
+      found++;
+    }
     return RespReply.integer(found);
   }
 
   private static RespReply type(Tx tx, Args args) {
-    KeyEntry entry = KeyEntry.of(tx, args.key(1));
+    KeyEntry entry = KeyEntry.inspect(tx, args.key(1));
     return entry.exists() ? RespReply.simple(DataTypes.of(entry.header()).name()) : NONE;
   }
 }

@@ -34,7 +34,7 @@ public final class MemoryUsage {
       if (samples < 0) throw CommandError.SYNTAX;
     }
     EventKind.tellMisses(tx, false);
-    KeyEntry entry = KeyEntry.of(tx, args.key(2));
+    KeyEntry entry = KeyEntry.inspect(tx, args.key(2));
     if (!entry.exists()) return RespReply.NIL;
     return RespReply.integer(bytes(tx, entry, samples == 0 ? Long.MAX_VALUE : samples));
   }

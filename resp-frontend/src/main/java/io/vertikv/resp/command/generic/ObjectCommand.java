@@ -13,6 +13,7 @@ import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.EventKind;
 import io.vertikv.resp.type.KeyEntry;
+import io.vertikv.txn.KeyUsage;
 import io.vertikv.txn.Tx;
 import java.util.List;
 import java.util.Locale;
@@ -21,10 +22,12 @@ import java.util.function.IntConsumer;
 /** OBJECT: what Redis would tell of its memory, as far as it means something here. */
 public final class ObjectCommand {
   private static final RespReply ONE_REFERENCE = RespReply.integer(1);
-  private static final RespReply NOT_IDLE = RespReply.integer(0);
+  private static final String SWITCHING = " Please note that when switching between policies at runtime LRU and LFU "
+      + "data will take some time to adjust.";
   private static final CommandError NO_FREQUENCY = new CommandError(
-      "ERR An LFU maxmemory policy is not selected, access frequency not tracked. Please note that when switching "
-          + "between policies at runtime LRU and LFU data will take some time to adjust.");
+      "ERR An LFU maxmemory policy is not selected, access frequency not tracked." + SWITCHING);
+  private static final CommandError NO_IDLE_TIME = new CommandError(
+      "ERR An LFU maxmemory policy is selected, idle time not tracked." + SWITCHING);
   private static final List<String> HELP = List.of(
       "OBJECT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "ENCODING <key>",
@@ -46,13 +49,13 @@ public final class ObjectCommand {
       CommandSpec.read("ENCODING", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, ObjectCommand::encoding))
           .uses(KeyUse.INSPECT).tips(Tip.NONDETERMINISTIC).syntax("key")
           .doc(GENERIC, "2.2.3", "O(1)", "Returns the encoding that Redis would use for the value."),
-      CommandSpec.read("FREQ", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, entry -> {
-        throw NO_FREQUENCY;
-      })).uses(KeyUse.INSPECT).tips(Tip.NONDETERMINISTIC).syntax("key")
-          .doc(GENERIC, "4.0.0", "O(1)", "Access frequencies are not kept: always an error for a key that exists."),
-      CommandSpec.read("IDLETIME", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, entry -> NOT_IDLE)).uses(KeyUse.INSPECT)
+      CommandSpec.read("FREQ", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, entry -> frequency(tx, entry)))
+          .uses(KeyUse.INSPECT).tips(Tip.NONDETERMINISTIC).syntax("key")
+          .doc(GENERIC, "4.0.0", "O(1)", "Returns the key's logarithmic access counter, under an LFU policy."),
+      CommandSpec.read("IDLETIME", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, entry -> idleTime(tx, entry)))
+          .uses(KeyUse.INSPECT)
           .tips(Tip.NONDETERMINISTIC).syntax("key")
-          .doc(GENERIC, "2.2.3", "O(1)", "Access times are not kept: 0 for every key."),
+          .doc(GENERIC, "2.2.3", "O(1)", "Returns the seconds since the key was used; 0 while eviction is off."),
       CommandSpec.read("REFCOUNT", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, entry -> ONE_REFERENCE))
           .uses(KeyUse.INSPECT).tips(Tip.NONDETERMINISTIC).syntax("key")
           .doc(GENERIC, "2.2.3", "O(1)", "Values are never shared: 1 for every key."),
@@ -88,12 +91,23 @@ public final class ObjectCommand {
 
   private static RespReply ofKey(Tx tx, Args args, Question question) {
     EventKind.tellMisses(tx, false);
-    KeyEntry entry = KeyEntry.of(tx, args.key(2));
+    KeyEntry entry = KeyEntry.inspect(tx, args.key(2));
     return entry.exists() ? question.answer(entry) : RespReply.NIL;
   }
 
   private static RespReply encoding(KeyEntry entry) {
     return RespReply.bulk(DataTypes.of(entry.header()).encodingName(entry.header()));
+  }
+
+  private static RespReply frequency(Tx tx, KeyEntry entry) {
+    KeyUsage usage = tx.execution().tally().usage();
+    return RespReply.integer(usage.frequency(entry.key().header()).orElseThrow(() -> NO_FREQUENCY));
+  }
+
+  private static RespReply idleTime(Tx tx, KeyEntry entry) {
+    KeyUsage usage = tx.execution().tally().usage();
+    if (usage.frequency(entry.key().header()).isPresent()) throw NO_IDLE_TIME;
+    return RespReply.integer(usage.idleMillis(entry.key().header()) / 1000);
   }
 
   private static RespReply help() {

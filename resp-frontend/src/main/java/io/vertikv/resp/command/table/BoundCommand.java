@@ -1,12 +1,12 @@
 package io.vertikv.resp.command.table;
 
-import java.util.EnumSet;
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Flag;
+import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.Scope;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 
@@ -25,6 +25,8 @@ public final class BoundCommand {
   public final List<BoundCommand> subcommands;
   /** May add data: refused while there is no room for it. */
   public final boolean grows;
+  /** May add data that counts against {@code maxmemory}; raw keys do not. */
+  public final boolean growsKeys;
   public final boolean openToStrangers;
   public final boolean refusedInBlock;
   public final boolean neverQueued;
@@ -67,6 +69,7 @@ public final class BoundCommand {
     this.subcommands = subcommands;
     mode = command.exclusive() ? Mode.EXCLUSIVE : command.mayWrite() ? Mode.WRITE : Mode.READ;
     grows = command.is(Flag.DENYOOM);
+    growsKeys = grows && command.doc().group() != CommandSpec.Group.RAW;
     openToStrangers = command.is(Flag.NO_AUTH);
     refusedInBlock = command.is(Flag.NO_MULTI);
     neverQueued = command.is(Trait.NEVER_QUEUED);

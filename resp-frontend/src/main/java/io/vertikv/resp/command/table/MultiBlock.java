@@ -44,6 +44,8 @@ public final class MultiBlock {
     return false;
   }
 
+  public boolean mayGrowKeys() { return commands.stream().anyMatch(queued -> queued.route().growsKeys); }
+
   public boolean mayWrite() {
     for (Queued queued : commands)
       if (queued.route().handler != null && queued.route().mayWrite(queued.args())) return true;

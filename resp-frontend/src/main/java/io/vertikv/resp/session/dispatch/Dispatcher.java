@@ -9,6 +9,7 @@ import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.command.table.BoundCommands;
 import io.vertikv.resp.command.table.MultiBlock;
+import io.vertikv.resp.evict.WriteCredit;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.ClientRegistry;
@@ -32,11 +33,15 @@ import io.vertikv.txn.region.RegionOperation.Mode;
  * it a command is queued by MULTI, answered by the session, or submitted.
  */
 final class Dispatcher implements Dispatch {
+  /** About what the store adds to an argument. */
+  private static final int STORED_BYTES_PER_ARGUMENT = 16;
+
   private final FrontLoop frontLoop;
   private final FrontEnd frontEnd;
   private final BoundCommands routes;
   private final LoopStatistics statistics;
   private final DirectReads directReads;
+  private final WriteCredit credit;
 
   Dispatcher(FrontLoop frontLoop) {
     this.frontLoop = frontLoop;
@@ -44,6 +49,7 @@ final class Dispatcher implements Dispatch {
     routes = frontEnd.routes();
     statistics = frontLoop.statistics();
     directReads = new DirectReads(frontLoop);
+    credit = frontEnd.eviction().credit();
   }
 
   @Override
@@ -94,6 +100,29 @@ final class Dispatcher implements Dispatch {
 
   @Override
   public void admitted(Session session, BoundCommand route, Args args) {
+    if (!credit.isLimited() || session.isInternal()) start(session, route, args);
+    else if (takeCredit(session, route, args)) startUnlessFull(session, route, args);
+    else session.holdBack(args);
+  }
+
+  /** False: the command starts later, when eviction has made room. */
+  private boolean takeCredit(Session session, BoundCommand route, Args args) {
+    if (!route.growsKeys && !(route.runsScript && route.mayWrite(args))) return true;
+    return credit.take(args.totalBytes() + (long) STORED_BYTES_PER_ARGUMENT * args.count(),
+        () -> session.loop().execute(() -> session.resume(() -> {
+          if (mustWait(session, route, args)) session.pause(args, route);
+          else startUnlessFull(session, route, args);
+        })));
+  }
+
+  private void startUnlessFull(Session session, BoundCommand route, Args args) {
+    MultiBlock block = session.state().block();
+    if (credit.isFull() && (route.isExec ? block != null && block.mayGrowKeys() : route.growsKeys))
+      refuse(session, route, Errors.OOM);
+    else start(session, route, args);
+  }
+
+  private void start(Session session, BoundCommand route, Args args) {
     MultiBlock block = session.state().block();
     boolean waits = route.blocks && route.command.waits().isAsked(args);
     if (waits && !frontEnd.supports(Feature.WAITING_OPERATIONS) || !frontEnd.isUnderstood(route.command, args)) {

@@ -51,6 +51,9 @@ final class BlockRun implements OperationRun {
   public Mode mode() { return mode; }
 
   @Override
+  public void leaveUntouched() { commands.forEach(CommandRun::leaveUntouched); }
+
+  @Override
   public boolean mayGrow() { return commands.stream().anyMatch(CommandRun::mayGrow); }
 
   @Override

@@ -1,10 +1,8 @@
 package io.vertikv.resp.session.operation;
 
-import java.util.function.UnaryOperator;
-import io.vertikv.resp.type.Header;
-import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec.Group;
+import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.command.Scope;
@@ -20,6 +18,7 @@ import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.TrackedOperation;
 import io.vertikv.resp.session.client.ScriptReads;
 import io.vertikv.resp.session.output.ReplyMemory;
+import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Keyspace;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.ByteReader;
@@ -30,6 +29,7 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * A data command where it runs, and its outcome; for a session of this front end or of one on another node.
@@ -55,6 +55,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
   private int misses;
   private int expiredKeys;
   private boolean changed;
+  private boolean touches = true;
   private long nanos;
   /** Null: it is no script, or its client does not cache. */
   private ScriptReads scriptReads;
@@ -77,6 +78,9 @@ final class CommandRun implements OperationRun, ReplyMeter {
   void track() {
     if (route.runsScript) scriptReads = new ScriptReads();
   }
+
+  @Override
+  public void leaveUntouched() { touches = false; }
 
   boolean isTracked() { return scriptReads != null; }
 
@@ -192,6 +196,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
       tally.onRead(scriptReads::add);
     }
     events.listen(tally, route.mode == Mode.READ);
+    tally.touches(touches);
     int savepoint = tx.execution().savepoint();
     try {
       if (trail != null) trail.clear();
@@ -205,6 +210,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
       reply = RespReply.error(error.text());
       replyBytes = RespEncoder.lengthUpTo(reply, replyBytesMax);
     } finally {
+      tally.touches(true);
       tx.execution().dropKept();
       memory.use(-madeBytes);
       madeBytes = 0;

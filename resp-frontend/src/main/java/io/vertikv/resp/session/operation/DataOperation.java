@@ -38,6 +38,7 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
     super(session, route, route.mode == Mode.READ && session.state().mayReadAnyReplica());
     run = new CommandRun(route, args, session.frontEnd().replyMemory());
     if (route.runsScript && session.frontEnd().monitorsScripts()) run.monitor(ScriptTrail.CALLS_BYTES_MAX);
+    if (untouched) run.leaveUntouched();
     transaction = session.state().transaction();
   }
 

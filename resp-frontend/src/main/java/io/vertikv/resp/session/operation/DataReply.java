@@ -28,6 +28,8 @@ import java.util.regex.Pattern;
  * has no stages here.
  */
 public abstract class DataReply extends PendingReply implements PortableOperation {
+  /** CLIENT NO-TOUCH was on when the command came. */
+  final boolean untouched = session.client().noTouch();
   private static final Pattern ERROR_CODE = Pattern.compile("[A-Z]{1,32}(?= )");
 
   private final long receivedNanos;
@@ -96,6 +98,7 @@ public abstract class DataReply extends PendingReply implements PortableOperatio
       if (session.frontEnd().supports(Feature.TRACED_OPERATIONS))
         trace.context().writeTo(OperationCodec.begin(OperationCodec.TRACED, out));
     }
+    if (untouched && session.frontEnd().supports(Feature.EVICTION)) OperationCodec.begin(OperationCodec.UNTOUCHED, out);
     writeOperation(out);
   }
 

@@ -39,6 +39,7 @@ public final class DirectReads {
   public boolean answer(Session session, BoundCommand route, Args args) {
     if (!route.readsOneKey || args.count() > ARGUMENTS_MAX || !mayReadNow(session)) return false;
     CommandRun run = new CommandRun(route, args, frontEnd.replyMemory());
+    if (session.client().noTouch()) run.leaveUntouched();
     byte[] key = run.firstKey(frontEnd.databases().latest());
     if (key == null) return false;
     SessionClock pace = session.delivery().pace();

@@ -1,6 +1,5 @@
 package io.vertikv.resp.session.operation;
 
-import java.util.function.UnaryOperator;
 import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
@@ -9,6 +8,7 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * The part of an operation that runs at the leader, and holds its outcome. It is the same for a session of this node and for one of
@@ -49,6 +49,9 @@ interface OperationRun {
   }
 
   void run(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax);
+
+  /** Before it runs: CLIENT NO-TOUCH. */
+  default void leaveUntouched() {}
 
   /** Receives the duration of the last run, for the statistics of commands. */
   default void took(long nanos) {}

@@ -41,8 +41,11 @@ public final class SessionOperationReader implements OperationReader {
     int kind = OperationCodec.begin(in);
     TraceContext traced = kind == OperationCodec.TRACED ? TraceContext.readFrom(in) : null;
     if (traced != null) kind = OperationCodec.begin(in);
+    boolean untouched = kind == OperationCodec.UNTOUCHED;
+    if (untouched) kind = OperationCodec.begin(in);
     OperationRun run = kind == OperationCodec.MONITORED ? monitored(read(in.u8(), in)) : read(kind, in);
     in.expectEnd();
+    if (untouched) run.leaveUntouched();
     if (run instanceof WaitRun wait) return new ReceivedWait(frontEnd, loop, wait);
     return traced == null ? new Received<>(frontEnd, loop, run) : new ReceivedTraced(frontEnd, loop, run, traced);
   }

@@ -47,6 +47,8 @@ public record MemoryBudget(Machine machine) {
 
   public long scripts() { return Math.min(share(2), 64 * MIB); }
 
+  public long eviction() { return share(4); }
+
   public int connections() {
     return (int) Math.min(CONNECTIONS_MAX,
         Math.min(share(15) / CONNECTION_HEAP_BYTES, direct() / 3 / CONNECTION_DIRECT_BYTES));
@@ -59,7 +61,7 @@ public record MemoryBudget(Machine machine) {
 
   public long cache() {
     if (machine.gateway()) return MIB;
-    return wholeMib(shared() - input() - pipelines() - 5 * pendingWrites() / 2 - 3 * subscribers() - scripts()
+    return wholeMib(shared() - input() - pipelines() - 5 * pendingWrites() / 2 - 3 * subscribers() - scripts() - eviction()
         - connections() * CONNECTION_HEAP_BYTES);
   }
 

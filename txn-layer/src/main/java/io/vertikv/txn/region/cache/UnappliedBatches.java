@@ -4,6 +4,7 @@ import io.vertikv.txn.region.batch.Batch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The batches of a region that are proposed and not yet in the engine, in log order. Belongs to the region's loop. */
 public final class UnappliedBatches {
@@ -13,6 +14,8 @@ public final class UnappliedBatches {
   private long payloadBytes;
 
   public boolean isEmpty() { return batches.isEmpty(); }
+
+  public Stream<Batch> stream() { return batches.stream(); }
 
   public long payloadBytes() { return payloadBytes; }
 

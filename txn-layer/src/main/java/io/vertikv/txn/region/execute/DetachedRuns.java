@@ -166,7 +166,9 @@ final class DetachedRuns {
     DetachedTx.Moment moment = new DetachedTx.Moment(bounds.region(), tx.nowMillis(), tx.uniqueId(), random,
         tx.counters().clone(), tx.agreed(), tx.locks().closedSince(), tx.leasesNow(), tx.keepsHistory(),
         parts.version());
-    return new Detached(new DetachedTx(snapshot, pending, unreadable, moment, parts.work()), snapshot);
+    DetachedTx detached = new DetachedTx(snapshot, pending, unreadable, moment, parts.work());
+    detached.tally().recordUsageIn(tx.tally().usage());
+    return new Detached(detached, snapshot);
   }
 
   private void run(ParkedOperation parked, Detached detached, Consumer<RegionFailure> then) {

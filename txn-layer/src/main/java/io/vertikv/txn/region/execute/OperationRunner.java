@@ -82,6 +82,7 @@ public final class OperationRunner implements MergeIntake {
   private final Waiters waiters;
   private final ReplicationWaiters replicationWaiters;
   private final CommittedChanges changes;
+  private final RegionJournal journal;
   private final ArrayDeque<RegionOperation> inbox = new ArrayDeque<>();
   private final Deduplicator once;
 
@@ -129,6 +130,7 @@ public final class OperationRunner implements MergeIntake {
     this.waiters = new Waiters(outcomes, loop, flush);
     this.replicationWaiters = new ReplicationWaiters(outcomes, flush);
     this.changes = parts.changes();
+    this.journal = new RegionJournal(parts.engine(), bounds, tx, index, unapplied, batches);
     this.exclusive = new ExclusiveRun(this, parking, tx, detached);
     this.appliedReads = new AppliedReads(loop, detached);
     this.past = new HistoricalReads(tx, batches, appliedReads);
@@ -151,6 +153,8 @@ public final class OperationRunner implements MergeIntake {
   AppliedReads appliedReads() { return appliedReads; }
 
   OutcomeNotifier outcomes() { return outcomes; }
+
+  RegionJournal journal() { return journal; }
 
   RegionTraffic traffic() { return traffic; }
 
@@ -224,6 +228,7 @@ public final class OperationRunner implements MergeIntake {
   /** The region has taken over another one, whose rows are not in memory and were not committed in this era. */
   void grown() {
     table.grown();
+    journal.stop();
     tx.locks().endEra();
     tx.deletes().forget(batches.maxTs());
   }
@@ -553,6 +558,7 @@ public final class OperationRunner implements MergeIntake {
     if (request != null && !note(request, operation, remembered)) return;
     traffic.ran(operation, written);
     batches.wrote(written);
+    journal.ran();
     // One that was sent again is remembered even when it wrote nothing: the earlier copy may yet come, and would write.
     Batch gate = remembered ? batches.open() : tx.gate();
     batches.gate(gate, operation);
@@ -675,6 +681,7 @@ public final class OperationRunner implements MergeIntake {
     parking.forgetRows();
     table.clear();
     index.clear();
+    journal.stop();
   }
 
   // ---- what the group tells

@@ -757,6 +757,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
     }
   }
 
+  public RegionJournal journal() { return runner.journal(); }
+
   public Stats stats() { return runner.stats(); }
 
   /** Of transactions over several regions that have come here so far; a new reign counts as one. For its loop. */

@@ -753,7 +753,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   }
 
   /** A scan may have seen any batch; finding out which is dearer than waiting for the youngest. */
-  private void gateOnEverything() {
+  void gateOnEverything() {
     Batch youngest = youngest();
     if (youngest != null) raiseGate(youngest);
   }

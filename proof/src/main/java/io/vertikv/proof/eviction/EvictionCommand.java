@@ -1,0 +1,64 @@
+package io.vertikv.proof.eviction;
+
+import io.vertikv.proof.chaos.EvenSplit;
+import io.vertikv.proof.chaos.cluster.ChaosCluster;
+import io.vertikv.proof.run.NodeProcess;
+import io.vertikv.proof.run.PeerProgram;
+import io.vertikv.proof.run.ScratchFolder;
+import io.vertikv.proof.run.TrialCommand;
+import io.vertikv.tools.Main;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code vertikv trial eviction}. */
+@Command(name = "eviction", header = "Run a cache on ten times maxmemory, beside Redis.",
+    description = "Reads keys with a Zipf distribution and writes those that are missing, under allkeys-lru and allkeys-lfu. "
+        + "Fails unless the size stays within a tenth of the limit, and the hit rate within two points of a Redis "
+        + "that holds as many keys.")
+public final class EvictionCommand extends TrialCommand {
+  @Option(names = "--nodes", paramLabel = "N", defaultValue = "1", description = "1 or 3. Default: ${DEFAULT-VALUE}.")
+  private int nodes;
+  @Option(names = "--regions", paramLabel = "N", defaultValue = "6", description = "Default: ${DEFAULT-VALUE}.")
+  private int regions;
+  @Option(names = "--keys", paramLabel = "N", defaultValue = "200000",
+      description = "Of which a tenth fits. Default: ${DEFAULT-VALUE}.")
+  private int keys;
+  @Option(names = "--rate", paramLabel = "N", defaultValue = "15000",
+      description = "Reads a second at most; Redis keeps access times in whole seconds. Default: ${DEFAULT-VALUE}.")
+  private int rate;
+
+  @Override
+  protected boolean run(PrintWriter out) throws IOException, InterruptedException {
+    check(nodes == 1 || nodes == 3, "--nodes = " + nodes + ": must be 1 or 3");
+    checkRange("--regions", regions, 2, 256);
+    checkRange("--keys", keys, 20_000, 20_000_000);
+    checkAtLeast("--rate", rate, 1_000);
+    Optional<Path> redis = PeerProgram.REDIS_8.installed();
+    check(redis.isPresent(), PeerProgram.REDIS_8.missing());
+    EvictionTrial trial = new EvictionTrial(redis.orElseThrow(), keys, rate, out);
+    return ScratchFolder.use("vertikv-eviction", out,
+        folder -> nodes == 1 ? onOneNode(trial, folder) : onCluster(trial, folder));
+  }
+
+  private boolean onOneNode(EvictionTrial trial, Path folder) throws IOException, InterruptedException {
+    try (NodeProcess node = NodeProcess.launch(Main.class, folder.resolve("data"), folder.resolve("output"), List.of())) {
+      int port = node.awaitPort();
+      EvenSplit.into(regions, node.adminPort());
+      boolean passed = trial.run(port);
+      return node.terminate() == 0 && passed;
+    }
+  }
+
+  private boolean onCluster(EvictionTrial trial, Path folder) throws IOException, InterruptedException {
+    try (ChaosCluster cluster = ChaosCluster.of(nodes, Main.class, folder, List.of())) {
+      cluster.start();
+      EvenSplit.into(regions, cluster, nodes);
+      return trial.run(cluster.node(0).redisPort());
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** The trial of {@code maxmemory} beside a real Redis. */
+package io.vertikv.proof.eviction;

@@ -1,0 +1,78 @@
+package io.vertikv.resp.evict;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.resp.evict.RoundAnswer.Candidate;
+import io.vertikv.resp.evict.RoundAnswer.Measured;
+import io.vertikv.store.bytes.KeyRange;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class EvictionPlannerTest {
+  private static final SizeLimit LIMIT = new SizeLimit(100_000, EvictionPolicy.ALLKEYS_LRU);
+  private static final KeyRange LEFT = new KeyRange(new byte[0], new byte[]{9});
+  private static final KeyRange RIGHT = new KeyRange(new byte[]{9}, new byte[0]);
+
+  private final EvictionPlanner planner = new EvictionPlanner(LIMIT, 1, 0);
+  private long nowMillis;
+
+  private static Measured region(long id, KeyRange range, long bytes, long leastBytes, long... ranks) {
+    return new Measured(id, range, bytes, leastBytes, 50, 50,
+        LongStream.of(ranks).mapToObj(rank -> new Candidate(rank, 1_000)).toList());
+  }
+
+  private RoundRequest round(Measured... regions) {
+    planner.plan(Map.of(1L, new RoundAnswer(LIMIT, 0, 0, List.of(regions))), 5, nowMillis);
+    return planner.request();
+  }
+
+  @Test
+  void theExcessIsTakenFromTheBestCandidatesOfAllRegions() {
+    round(region(1, LEFT, 50_000, 0), region(2, RIGHT, 52_500, 0));
+    assertEquals(Map.of(1L, 1, 2L, 2),
+        round(region(1, LEFT, 50_000, 50_000, 8, 2, 1), region(2, RIGHT, 52_500, 52_500, 9, 7, 6)).orders());
+  }
+
+  @Test
+  void aValueThatMovesBetweenRegionsCausesNoEviction() {
+    round(region(1, LEFT, 70_000, 0), region(2, RIGHT, 70_000, 0));
+    assertEquals(Map.of(), round(region(1, LEFT, 70_000, 20_000, 1), region(2, RIGHT, 70_000, 20_000, 1)).orders());
+  }
+
+  @Test
+  void aRegionThatHasMissedTheLastRoundCountsAsEmpty() {
+    assertNull(round(region(1, LEFT, 110_000, 0)).grant());
+    assertEquals(Map.of(), round(region(1, LEFT, 90_000, 90_000, 1), region(2, RIGHT, 50_000, 50_000, 1)).orders());
+  }
+
+  @Test
+  void regionsThatOverlapAreNotAddedUp() {
+    for (int i = 0; i < 3; i++)
+      assertEquals(Map.of(), round(region(1, KeyRange.ALL, 90_000, 90_000, 1), region(2, RIGHT, 50_000, 50_000, 1)).orders());
+  }
+
+  @Test
+  void writersWaitAboveTheMarginAndAreRefusedIfNothingIsEvicted() {
+    assertEquals(4_000, round(region(1, KeyRange.ALL, 102_000, 0)).grant().creditBytes());
+    assertEquals(new RoundRequest.Grant(110_000, 0, false), round(region(1, KeyRange.ALL, 110_000, 0)).grant());
+    nowMillis += EvictionPlanner.PATIENCE_MILLIS + 1;
+    assertTrue(round(region(1, KeyRange.ALL, 110_000, 0)).grant().full());
+    assertFalse(round(region(1, KeyRange.ALL, 100_000, 0)).grant().full());
+  }
+
+  @Test
+  void theMessagesKeepTheirBytes() {
+    RoundRequest request = new RoundRequest(7, LIMIT, new RoundRequest.Grant(2, 3, true), 4, 0.5, Map.of(5L, 6));
+    assertEquals("18010000000000000007a08d060501020301043fe0000000000000010506", HexFormat.of().formatHex(request.encode()));
+    assertEquals(request, RoundRequest.decode(request.encode()));
+    RoundAnswer answer = new RoundAnswer(LIMIT, 1, 2, List.of(region(3, LEFT, 5, 4, 6)));
+    assertEquals("01a08d06050102010300010905043232010000000000000006e807", HexFormat.of().formatHex(answer.encode()));
+    assertEquals(answer, RoundAnswer.decode(answer.encode()));
+  }
+}
