@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.clients.OnNodeAndCluster.Address;
+import io.vertikv.proof.copy.MoveTrial;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -31,11 +33,19 @@ import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.Response;
+import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.Transaction;
+import redis.clients.jedis.args.XNackMode;
+import redis.clients.jedis.csc.CacheConfig;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.ScanParams;
 import redis.clients.jedis.params.SetParams;
+import redis.clients.jedis.params.XAddParams;
+import redis.clients.jedis.params.XCfgSetParams;
+import redis.clients.jedis.params.XReadGroupParams;
+import redis.clients.jedis.params.ZParams;
 import redis.clients.jedis.resps.ScanResult;
+import redis.clients.jedis.resps.StreamEntry;
 import redis.clients.jedis.resps.Tuple;
 import redis.clients.jedis.util.SafeEncoder;
 
@@ -85,6 +95,44 @@ class JedisTest {
       cluster.set("b", "2");
       assertEquals(List.of("1", "2"), jedis.mget("{tag}a", "b"));
     }
+  }
+
+  @Test
+  void theClientSideCacheAnswersUntilAnotherClientWrites() throws IOException {
+    jedis.set("cached", "old");
+    try (RedisClient caching = RedisClient.builder().hostAndPort(node.host(), node.port())
+        .clientConfig(DefaultJedisClientConfig.builder().resp3().build()).cacheConfig(CacheConfig.builder().build())
+        .build()) {
+      MoveTrial.await(() -> caching.get("cached").equals("old") && caching.getCache().getStats().getHitCount() > 0);
+      jedis.set("cached", "new");
+      MoveTrial.await(() -> caching.get("cached").equals("new"));
+      assertTrue(caching.getCache().getStats().getInvalidationCount() > 0);
+    }
+  }
+
+  @Test
+  void anEntryIsAddedOnceAndClaimedWhenItIsIdleOrReleased() {
+    jedis.xgroupCreate("jobs", "g", new StreamEntryID(), true);
+    jedis.xcfgset("jobs", new XCfgSetParams().idmpDuration(600));
+    StreamEntryID id = jedis.xadd("jobs", new XAddParams().idmp("p", "1"), Map.of("f", "v"));
+    assertEquals(id, jedis.xadd("jobs", new XAddParams().idmp("p", "1"), Map.of("f", "v")));
+    assertEquals(1, jedis.xinfoStream("jobs").getIidsDuplicates());
+    assertEquals(0, claim(200).getDeliveredCount());
+    // Nobody writes while it waits.
+    assertTrue(claim(200).getMillisElapsedFromDelivery() >= 200);
+    assertEquals(1, jedis.xnack("jobs", "g", XNackMode.FAIL, id));
+    assertEquals(2, claim(1_000_000).getDeliveredCount());
+  }
+
+  private StreamEntry claim(long idleMillis) {
+    return jedis.xreadGroupAsMap("g", "c", new XReadGroupParams().claim(idleMillis).block(30_000),
+        Map.of("jobs", StreamEntryID.XREADGROUP_UNDELIVERED_ENTRY)).get("jobs").getFirst();
+  }
+
+  @Test
+  void aUnionCountsItsSets() {
+    jedis.zadd("z", 7, "m");
+    assertEquals(2, jedis.zunionWithScores(new ZParams().aggregate(ZParams.Aggregate.COUNT), "z", "z").getFirst().getScore());
   }
 
   @Test

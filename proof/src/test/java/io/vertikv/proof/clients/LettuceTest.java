@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lettuce.core.ClientOptions;
+import io.lettuce.core.Consumer;
 import io.lettuce.core.KeyValue;
 import io.lettuce.core.LettuceFutures;
 import io.lettuce.core.RedisClient;
@@ -18,6 +19,12 @@ import io.lettuce.core.ScanIterator;
 import io.lettuce.core.ScoredValue;
 import io.lettuce.core.SetArgs;
 import io.lettuce.core.TransactionResult;
+import io.lettuce.core.XAddArgs;
+import io.lettuce.core.XCfgSetArgs;
+import io.lettuce.core.XGroupCreateArgs;
+import io.lettuce.core.XNackMode;
+import io.lettuce.core.XReadArgs;
+import io.lettuce.core.ZAggregateArgs;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.lettuce.core.codec.ByteArrayCodec;
@@ -64,6 +71,22 @@ class LettuceTest {
     String info = redis.clientList().lines().filter(line -> line.contains(" name=the-lettuce ")).findFirst()
         .orElseThrow();
     assertTrue(info.contains(" resp=3 ") && info.contains(" lib-name=Lettuce"), info);
+  }
+
+  @Test
+  @SuppressWarnings("unchecked")
+  void theCommandsOfRedis8WorkAsLettuceSendsThem() {
+    redis.xgroupCreate(XReadArgs.StreamOffset.from("jobs", "0"), "g", new XGroupCreateArgs().mkstream(true));
+    redis.xcfgset("jobs", new XCfgSetArgs().idmpMaxsize(5));
+    String id = redis.xadd("jobs", new XAddArgs().idmpAuto("p"), "f", "v");
+    assertEquals(id, redis.xadd("jobs", new XAddArgs().idmpAuto("p"), "f", "v"));
+    for (long deliveries : new long[]{0, Long.MAX_VALUE}) {
+      assertEquals(deliveries, redis.xreadgroup(Consumer.from("g", "c"), new XReadArgs().claim(1_000_000),
+          XReadArgs.StreamOffset.lastConsumed("jobs")).getFirst().getDeliveredCount());
+      assertEquals(1, redis.xnack("jobs", "g", XNackMode.FATAL, id));
+    }
+    redis.zadd("z", 7, "m");
+    assertEquals(2, redis.zinterWithScores(new ZAggregateArgs().count(), "z", "z").getFirst().getScore());
   }
 
   @Test

@@ -27,7 +27,7 @@ public final class CommandReference {
 
           mvn -q -pl resp-frontend -am test -Dtest=CommandReferenceTest -Drewrite=true -Dsurefire.failIfNoSpecifiedTests=false
 
-      Every command has all options of Redis 7.2, with its replies and its error texts, unless the last section says
+      Every command has all options of Redis 8.8, with its replies and its error texts, unless the last section says
       otherwise. A command that is not here answers `ERR unknown command`. *Since* is the version of Redis that had the
       command first.
       """;
@@ -47,7 +47,7 @@ public final class CommandReference {
         for (CommandSpec sub : command.subcommands()) row(text, command.name() + " " + sub.name(), sub.doc());
       }
     }
-    text.append("\n## Commands of Redis 7.2 that are missing\n\n| commands | why |\n|---|---|\n");
+    text.append("\n## Commands of Redis 8.8 that are missing\n\n| commands | why |\n|---|---|\n");
     for (MissingCommands.Group group : MissingCommands.ALL) {
       text.append(group.names().stream().map(name -> '`' + name.toUpperCase(Locale.ROOT).replace('|', ' ') + '`')
           .collect(Collectors.joining(", ", "| ", " | ")))

@@ -3,6 +3,7 @@ package io.vertikv.resp.admin;
 import io.vertikv.resp.admin.InfoCommand.Findings;
 import io.vertikv.resp.admin.InfoSection.Lines;
 import io.vertikv.resp.cluster.ClusterMap;
+import io.vertikv.resp.command.RedisVersion;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.replication.ReplicaConnection;
 import io.vertikv.resp.session.FrontEnd;
@@ -19,7 +20,7 @@ final class InfoServer {
     ServerFacts.Identity identity = findings.facts().identity();
     long nowMillis = findings.nowMillis();
     long upSeconds = Math.max(0, nowMillis - identity.startedUnixMillis()) / 1000;
-    lines.put("redis_version", FrontEnd.REDIS_VERSION)
+    lines.put("redis_version", RedisVersion.TEXT)
         .put("vertikv_version", identity.version())
         .put("vertikv_cluster_version", findings.facts().clusterVersion())
         .put("vertikv_cluster_client_port", findings.port().forClusterClients() ? 1 : 0)

@@ -3,9 +3,9 @@ package io.vertikv.resp.admin;
 import static io.vertikv.resp.session.SessionCommand.ofNode;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.RedisVersion;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.handler.ReplicaWait;
@@ -105,7 +105,7 @@ final class StatusCommands {
   private static RespReply picture(ServerFacts facts, Args args) {
     // There is one picture for all versions.
     if (args.count() > 2 && args.is(1, "VERSION")) args.integer(2);
-    String text = PICTURE + "VertiKV ver. " + facts.identity().version() + ", Redis ver. " + FrontEnd.REDIS_VERSION
+    String text = PICTURE + "VertiKV ver. " + facts.identity().version() + ", Redis ver. " + RedisVersion.TEXT
         + "\n";
     return new RespReply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
   }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The commands of Redis 7.2 that this server does not have, each with the reason. */
+/** The commands of Redis 8.8 that this server does not have, each with the reason. */
 public final class MissingCommands {
   /** @param names in lower case, as {@code cluster|meet} */
   public record Group(List<String> names, String reason) {}
@@ -19,7 +19,15 @@ public final class MissingCommands {
       group("cluster|meet cluster|forget cluster|replicate cluster|failover cluster|reset",
           "Nodes join with `--join`; `vertikv ctl` changes members and leaders."),
       group("module|load module|loadex module|unload", "Modules are C libraries for Redis' own memory."),
-      group("pfdebug pfselftest", "They test Redis' own code."));
+      group("pfdebug pfselftest", "They test Redis' own code."),
+      group("vadd vcard vdim vemb vgetattr vinfo vismember vlinks vrandmember vrange vrem vsetattr vsim",
+          "Vector sets are a module. The modules for search, time series, CMS, Top-K and t-digest are missing too."),
+      group("cluster|slot-stats cluster|migration cluster|syncslots trimslots",
+          "Redis 8.2 and 8.4. Placement measures and moves regions, not slots."),
+      group("hotkeys hotkeys|get hotkeys|help hotkeys|reset hotkeys|start hotkeys|stop", "Redis 8.6. Not implemented."),
+      group("increx", "Redis 8.8. Not implemented; a script can do the same."),
+      group("arcount ardel ardelrange arget argetrange argrep arinfo arinsert arlastitems arlen armget armset arnext arop "
+          + "arring arscan arseek arset", "Redis 8.8. There is no array type."));
 
   private MissingCommands() {}
 

@@ -6,6 +6,7 @@ import io.vertikv.lua.LuaCall;
 import io.vertikv.lua.LuaError;
 import io.vertikv.lua.LuaString;
 import io.vertikv.lua.LuaTable;
+import io.vertikv.resp.command.RedisVersion;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.Numbers;
 import io.vertikv.store.bytes.Digest;
@@ -73,8 +74,8 @@ final class RedisLibrary {
     table.set("LOG_VERBOSE", 1.0);
     table.set("LOG_NOTICE", 2.0);
     table.set("LOG_WARNING", 3.0);
-    table.set("REDIS_VERSION_NUM", (double) 0x070204);
-    table.set("REDIS_VERSION", LuaString.constant("7.2.4"));
+    table.set("REDIS_VERSION_NUM", (double) RedisVersion.NUMBER);
+    table.set("REDIS_VERSION", LuaString.constant(RedisVersion.TEXT));
     return table;
   }
 

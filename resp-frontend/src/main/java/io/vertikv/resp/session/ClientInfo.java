@@ -5,7 +5,7 @@ import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.session.client.Client;
 import io.vertikv.resp.session.client.Subscriptions;
 
-/** One line of CLIENT LIST, with every field of Redis 7.2 in its order (networking.c, catClientInfoString). */
+/** One line of CLIENT LIST, with every field of Redis 8.0 in its order (networking.c, catClientInfoString). */
 public final class ClientInfo {
   private static final long NANOS_PER_SECOND = 1_000_000_000L;
   /** What a session takes without anything going on, roughly. */
@@ -22,10 +22,10 @@ public final class ClientInfo {
     long queued = block == null ? 0 : block.bytes();
     long unsent = session.unsent();
     return "id=" + session.id() + " addr=" + session.peerAddress() + " laddr=" + session.localAddress() + " fd=0 name="
-        + client.name() + " age=" + (now - client.connectedNanos()) / NANOS_PER_SECOND + " idle="
+        + client.name() + " age=" + ageSeconds(session) + " idle="
         + (now - client.activeNanos()) / NANOS_PER_SECOND + " flags=" + flags(session) + " db=" + session.db()
         + subscriptions(session.state().subscriptions()) + " multi=" + (block == null ? -1 : block.commands().size())
-        + " qbuf=" + input
+        + " watch=" + session.state().watches().size() + " qbuf=" + input
         + " qbuf-free=" + (held - input) + " argv-mem=0 multi-mem=" + queued + " rbs=0 rbp=0 obl=0 oll="
         + session.delivery().outstanding() + " omem=" + unsent + " tot-mem=" + memoryBytes(session)
         + " events=" + (session.intake().isReading() ? "r" : "") + (unsent > 0 ? "w" : "") + " cmd="
@@ -33,7 +33,11 @@ public final class ClientInfo {
         + " user=" + session.login().user().shownName() + " redir=" + redirect(session.state().tracking()) + " resp="
         + session.protocol() + " lib-name="
         + client.libraryName() + " lib-ver="
-        + client.libraryVersion();
+        + client.libraryVersion() + " io-thread=0";
+  }
+
+  public static long ageSeconds(Session session) {
+    return (session.loop().nanoTime() - session.client().connectedNanos()) / NANOS_PER_SECOND;
   }
 
   /** The field tot-mem. */

@@ -45,9 +45,6 @@ import org.HdrHistogram.Histogram;
 
 /** What all loops of one node's front end share. {@code FrontEnds} builds it. Any thread. */
 public final class FrontEnd {
-  /** What libraries switch their features by: the version whose commands and replies these are. */
-  public static final String REDIS_VERSION = "7.2.4";
-
   private final AtomicReference<RespConfig> config;
   private final CommandTable table;
   private final BoundCommands routes;

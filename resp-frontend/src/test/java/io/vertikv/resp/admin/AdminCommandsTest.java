@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** What sessions cannot show: figures, events, and the end. */
 class AdminCommandsTest {
   /** Fields that clients, exporters and redis-cli --stat read (reference, section f). */
-  private static final List<String> READ_BY_TOOLS = List.of("redis_version:7.2", "redis_mode:standalone",
+  private static final List<String> READ_BY_TOOLS = List.of("redis_version:8.0", "redis_mode:standalone",
       "arch_bits:64",
       "cluster_enabled:0", "loading:0", "role:master", "connected_clients:1", "blocked_clients:0", "used_memory:",
       "used_memory_human:", "used_memory_rss:", "used_memory_peak:", "maxmemory:0", "maxmemory_policy:noeviction",

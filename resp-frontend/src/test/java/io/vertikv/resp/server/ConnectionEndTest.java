@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -126,6 +127,16 @@ class ConnectionEndTest {
     while (!reached.getAsBoolean()) {
       assertTrue(System.nanoTime() < end, "has not come in ten seconds");
       LockSupport.parkNanos(1_000_000);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aClientIsKilledWhenItHasReachedTheAge() {
+    try (TestServer own = TestServer.start(); Wire admin = own.connect(); Wire old = own.connect()) {
+      while (old.ask("CLIENT", "INFO").contains(" age=0 ")) old.ask("BLPOP", "nothing", "0.1");
+      assertEquals("(integer) 0", admin.ask("CLIENT", "KILL", "MAXAGE", "1000"));
+      assertEquals("(integer) 1", admin.ask("CLIENT", "KILL", "MAXAGE", "1"));
     }
   }
 }

@@ -95,7 +95,7 @@ class RespServerTest {
   @Test
   void speaksBothProtocolsOnOneConnection() {
     try (TestServer server = TestServer.start(); Wire wire = server.connect()) {
-      String two = "*14\r\n$6\r\nserver\r\n$5\r\nredis\r\n$7\r\nversion\r\n$5\r\n7.2.4\r\n$5\r\nproto\r\n:2\r\n$2\r\nid\r\n:1\r\n"
+      String two = "*14\r\n$6\r\nserver\r\n$5\r\nredis\r\n$7\r\nversion\r\n$5\r\n8.0.0\r\n$5\r\nproto\r\n:2\r\n$2\r\nid\r\n:1\r\n"
           + "$4\r\nmode\r\n$10\r\nstandalone\r\n$4\r\nrole\r\n$6\r\nmaster\r\n$7\r\nmodules\r\n*0\r\n";
       String three = two.replace("*14", "%7").replace(":2", ":3");
       assertEquals(two, wire.command("HELLO").raw(two.length()));

@@ -1,10 +1,10 @@
 package io.vertikv.server.replication;
 
 import io.vertikv.placement.time.Timestamps;
+import io.vertikv.resp.command.RedisVersion;
 import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.rdb.RdbWriter;
-import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.LeaseKeeper;
@@ -63,7 +63,7 @@ final class RdbExport {
         ClusterLink link = new ClusterLink(node.cluster());
         RdbWriter rdb = new RdbWriter(channel, dialect, DataTypes::module, dropped,
             node.scratch().resolve(name),
-            new TreeMap<>(Map.of("redis-ver", FrontEnd.REDIS_VERSION, "redis-bits", "64", "ctime",
+            new TreeMap<>(Map.of("redis-ver", RedisVersion.TEXT, "redis-bits", "64", "ctime",
                 "" + Timestamps.millis(lease.ts()) / 1000, "repl-stream-db", "0")))) {
       AtomicFiles.keepPrivate(file);
       PastReader.snapshot(link, lease.ts(), PastReader.ALL, page -> {

@@ -104,7 +104,7 @@ public final class RoundGenerator {
       if (random.nextBoolean()) pipelines.add(pipeline(client, List.of(TestCommand.of("HELLO", "3"))));
     if (theme == Theme.STREAMS || theme == Theme.NEWER)
       pipelines.add(pipeline(0, List.of(TestCommand.of("XGROUP", "CREATE", "x1", "g1", "0", "MKSTREAM"))));
-    if (theme == Theme.NEWER) pipelines.add(pipeline(0, StreamWords.NEWER_START));
+    if (theme == Theme.NEWER || theme == Theme.STREAMS && ours) pipelines.add(pipeline(0, StreamWords.NEWER_START));
     if (theme == Theme.USERS) for (int client = 0; client < clients; client++) logIn(client, pipelines);
     int count = 2 + random.nextInt(theme == Theme.ANYTHING ? PIPELINES_MAX : 2 * PIPELINES_MAX);
     for (int i = 0; i < count; i++) pipelines.add(pipeline(random.nextInt(clients)));

@@ -4,6 +4,7 @@ import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
+import io.vertikv.resp.command.RedisVersion;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
@@ -81,7 +82,7 @@ public final class SentinelFrontEnd {
 
   private static RespReply greeting(Session session) {
     return RespReply.map(List.of(RespReply.bulk("server"), RespReply.bulk("redis"),
-        RespReply.bulk("version"), RespReply.bulk(FrontEnd.REDIS_VERSION),
+        RespReply.bulk("version"), RespReply.bulk(RedisVersion.TEXT),
         RespReply.bulk("proto"), RespReply.integer(session.protocol()),
         RespReply.bulk("id"), RespReply.integer(session.id()),
         RespReply.bulk("mode"), RespReply.bulk("sentinel"),
@@ -92,7 +93,7 @@ public final class SentinelFrontEnd {
     SentinelView view = new SentinelView(map.get(), session.usesTls());
     List<String> lines = new ArrayList<>();
     if (asksFor("SERVER", args))
-      lines.addAll(List.of("# Server", "redis_version:" + FrontEnd.REDIS_VERSION, "redis_mode:sentinel",
+      lines.addAll(List.of("# Server", "redis_version:" + RedisVersion.TEXT, "redis_mode:sentinel",
           "run_id:" + view.map().own().id(), "tcp_port:" + session.frontEnd().config().port(), ""));
     if (asksFor("CLIENTS", args))
       lines.addAll(List.of("# Clients", "connected_clients:" + session.frontEnd().clients().connected(), ""));

@@ -27,7 +27,7 @@ public final class ConnectionCommands {
       client("INFO", 2, "6.2.0", "O(1)", "Returns information about the connection.").tips(Tip.NONDETERMINISTIC),
       client("KILL", -3, "2.4.0", "O(N) where N is the number of client connections", "Terminates open connections.")
           .syntax(
-              "<ip:port | (ID client-id | TYPE <NORMAL | MASTER | SLAVE | REPLICA | PUBSUB> | USER username | ADDR ip:port | LADDR ip:port | SKIPME yes-no)...>")
+              "<ip:port | (ID client-id | TYPE <NORMAL | MASTER | SLAVE | REPLICA | PUBSUB> | USER username | ADDR ip:port | LADDR ip:port | SKIPME yes-no | MAXAGE maxage:integer)...>")
           .with(Flag.ADMIN),
       client("LIST", -2, "2.4.0", "O(N) where N is the number of client connections", "Lists open connections.")
           .tips(Tip.NONDETERMINISTIC)

@@ -27,7 +27,7 @@ public final class Watches {
 
   public long bytes() { return bytes; }
 
-  int size() { return byKey.size(); }
+  public int size() { return byKey.size(); }
 
   public void clear() {
     byKey.clear();

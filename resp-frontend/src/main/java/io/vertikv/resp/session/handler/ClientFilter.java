@@ -3,6 +3,7 @@ package io.vertikv.resp.session.handler;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.session.ClientInfo;
 import io.vertikv.resp.session.Login;
 import io.vertikv.resp.session.Session;
 
@@ -13,14 +14,15 @@ import io.vertikv.resp.session.Session;
  * @param localAddress that it is connected to, or null for any
  * @param id 0 for any
  * @param user his name, or null for any
+ * @param ageSecondsMin how long it has been connected
  * @param selfToo the caller as well
  */
 record ClientFilter(String address, String localAddress, ClientType type, long id, byte[] user,
-    boolean selfToo) {
+    long ageSecondsMin, boolean selfToo) {
 
   /** {@code CLIENT KILL addr:port}: may be oneself. */
   public static ClientFilter ofAddress(String address) {
-    return new ClientFilter(address, null, ClientType.ANY, 0, null, true);
+    return new ClientFilter(address, null, ClientType.ANY, 0, null, 0, true);
   }
 
   /** {@code CLIENT KILL option value …} from argument 2 on. */
@@ -30,6 +32,7 @@ record ClientFilter(String address, String localAddress, ClientType type, long i
     String localAddress = null;
     ClientType type = ClientType.ANY;
     long id = 0;
+    long ageSecondsMin = 0;
     boolean selfToo = false;
     for (int i = 2; i < args.count(); i += 2) {
       if (i + 1 == args.count()) throw CommandError.SYNTAX;
@@ -38,10 +41,11 @@ record ClientFilter(String address, String localAddress, ClientType type, long i
       else if (args.is(i, "ADDR")) address = args.text(i + 1);
       else if (args.is(i, "LADDR")) localAddress = args.text(i + 1);
       else if (args.is(i, "USER")) user = user(args, i + 1, asker);
+      else if (args.is(i, "MAXAGE")) ageSecondsMin = age(args, i + 1);
       else if (args.is(i, "SKIPME")) selfToo = !yes(args, i + 1);
       else throw CommandError.SYNTAX;
     }
-    return new ClientFilter(address, localAddress, type, id, user, selfToo);
+    return new ClientFilter(address, localAddress, type, id, user, ageSecondsMin, selfToo);
   }
 
   private static long id(Args args, int i) {
@@ -49,6 +53,12 @@ record ClientFilter(String address, String localAddress, ClientType type, long i
     long id = args.integer(i, notAnId);
     if (id < 1) throw notAnId;
     return id;
+  }
+
+  private static long age(Args args, int i) {
+    long seconds = args.integer(i, new CommandError("ERR maxage is not an integer or out of range"));
+    if (seconds < 1) throw new CommandError("ERR maxage should be greater than 0");
+    return seconds;
   }
 
   private static byte[] user(Args args, int i, Login asker) {
@@ -65,6 +75,7 @@ record ClientFilter(String address, String localAddress, ClientType type, long i
 
   public boolean matches(Session session, long caller) {
     return type.has(session) && (id == 0 || id == session.id()) && (selfToo || session.id() != caller)
+        && ClientInfo.ageSeconds(session) >= ageSecondsMin
         && (user == null || session.login().isNamed(user))
         && (address == null || address.equals(session.peerAddress()))
         && (localAddress == null || localAddress.equals(session.localAddress()));

@@ -249,6 +249,8 @@ public final class ClientHandlers {
       "      Kill connections authenticated by <username>.",
       "    * SKIPME (YES|NO)",
       "      Skip killing current connection (default: yes).",
+      "    * MAXAGE <seconds>",
+      "      Kill connections that are at least so old.",
       "LIST [options ...]",
       "    Return information about client connections. Options:",
       "    * TYPE (NORMAL|MASTER|REPLICA|PUBSUB)",

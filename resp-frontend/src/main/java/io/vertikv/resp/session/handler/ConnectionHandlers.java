@@ -2,9 +2,9 @@ package io.vertikv.resp.session.handler;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Errors;
+import io.vertikv.resp.command.RedisVersion;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.Login;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
@@ -138,7 +138,7 @@ public final class ConnectionHandlers {
     boolean isReplica = session.isReplicaClient() || session.frontEnd().replication().isFollowing();
     return RespReply.map(List.of(
         RespReply.bulk("server"), RespReply.bulk("redis"),
-        RespReply.bulk("version"), RespReply.bulk(FrontEnd.REDIS_VERSION),
+        RespReply.bulk("version"), RespReply.bulk(RedisVersion.TEXT),
         RespReply.bulk("proto"), RespReply.integer(session.protocol()),
         RespReply.bulk("id"), RespReply.integer(session.id()),
         RespReply.bulk("mode"), RespReply.bulk(session.frontEnd().config().mode()),
