@@ -43,7 +43,8 @@ class SimRunTest {
       "obeys placement: AddLearner", "obeys placement: EnterJoint", "obeys placement: Split",
       "runs the earlier program", "runs the newer program", "refuses earlier programs",
       "knows of a newer cluster version", "moves to another loop its replica of", "has 1 loops", "has 4 loops",
-      "returns empty under the name of", "is ready in place of", "has handed over its leaders");
+      "returns empty under the name of", "is ready in place of", "has handed over its leaders",
+      "has checked a streamed reply");
 
   @Test
   void theFirstSeedsHold() throws InterruptedException { allHold(1, QUICK_SEEDS); }

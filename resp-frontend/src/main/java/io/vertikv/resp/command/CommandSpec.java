@@ -126,6 +126,7 @@ public final class CommandSpec {
   private Scope scope = Scope.KEYS;
   private List<CommandSpec> subcommands = List.of();
   private Wait wait;
+  private PagedRead pages;
   private BeforeSend departure;
   private List<Need> needs = List.of();
   private ToIntFunction<Args> expectedRows = _ -> 0;
@@ -156,6 +157,7 @@ public final class CommandSpec {
     scope = original.scope;
     subcommands = original.subcommands;
     wait = original.wait;
+    pages = original.pages;
     departure = original.departure;
     needs = original.needs;
     expectedRows = original.expectedRows;
@@ -265,6 +267,11 @@ public final class CommandSpec {
   /** If it finds nothing it waits, except in a block. */
   public CommandSpec waiting(Wait how) {
     return changed(copy -> copy.wait = how).with(Flag.BLOCKING);
+  }
+
+  /** A reply that is too long to build is streamed, except in blocks, scripts and transactions. */
+  public CommandSpec paged(PagedRead how) {
+    return changed(copy -> copy.pages = how);
   }
 
   public CommandSpec departing(BeforeSend check) { return changed(copy -> copy.departure = check); }
@@ -377,6 +384,9 @@ public final class CommandSpec {
   public int expectedRows(Args args) {
     return expectedRows.applyAsInt(args);
   }
+
+  /** Null: its reply is never streamed. */
+  public PagedRead pages() { return pages; }
 
   /** Null: it never waits. */
   public Wait waits() { return wait; }

@@ -25,6 +25,11 @@ public final class LongReply {
   /** A string of which a part was written; null: none. */
   private RespReply.Bulk cut;
   private int written;
+  /** False: a later page continues the string that is cut. */
+  private boolean endsString = true;
+  /** The head of a streamed reply that is yet to be written; 0: none. */
+  private char headType;
+  private long headCount;
 
   /** @param version of the protocol, 2 or 3 */
   public LongReply(RespReply reply, int version) {
@@ -32,8 +37,40 @@ public final class LongReply {
     open.push(new Items(List.of(reply), false));
   }
 
+  /**
+   * One page of a streamed reply.
+   *
+   * @param page   some bytes of a string, or some items of an array, map, set or pairs
+   * @param length of the whole reply, in bytes or items, where a pair is two
+   */
+  public LongReply(RespReply page, int version, long length, boolean first, boolean last) {
+    this.version = version;
+    boolean pairs = version == 3 && (page instanceof RespReply.MapOf || page instanceof RespReply.Pairs);
+    headCount = pairs ? length / 2 : length;
+    char type = switch (page) {
+      case RespReply.Bulk bulk -> {
+        cut = bulk;
+        endsString = last;
+        yield '$';
+      }
+      case RespReply.Array(List<RespReply> all) -> resume('*', all, false);
+      case RespReply.SetOf(List<RespReply> all) -> resume('~', all, false);
+      case RespReply.MapOf(List<RespReply> all) -> resume('%', all, false);
+      case RespReply.Pairs(List<RespReply> all) -> resume('*', all, pairs);
+      default -> throw new IllegalArgumentException("not a page: " + page);
+    };
+    if (first) headType = type;
+  }
+
+  private char resume(char typeInResp3, List<RespReply> all, boolean inPairs) {
+    open.push(new Items(all, inPairs));
+    return version == 3 ? typeInResp3 : '*';
+  }
+
   /** Writes on until the buffer has so many bytes, or a few more. True: that was all. */
   public boolean writeTo(ByteBuf out, int bytes) {
+    if (headType != 0) RespEncoder.beginItems(headType, headCount, out);
+    headType = 0;
     while (out.readableBytes() < bytes) {
       if (cut != null) goOn(out, bytes);
       else if (open.isEmpty()) return true;
@@ -75,7 +112,7 @@ public final class LongReply {
     out.writeBytes(cut.array(), cut.offset() + written, now);
     written += now;
     if (written < cut.length()) return;
-    out.writeShort(CRLF);
+    if (endsString) out.writeShort(CRLF);
     cut = null;
   }
 }

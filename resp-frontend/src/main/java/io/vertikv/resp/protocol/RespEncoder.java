@@ -84,7 +84,7 @@ public final class RespEncoder {
     out.writeShort(CRLF);
   }
 
-  static void beginItems(char type, int count, ByteBuf out) { head(type, count, out); }
+  static void beginItems(char type, long count, ByteBuf out) { head(type, count, out); }
 
   static void beginBulk(int length, ByteBuf out) { head('$', length, out); }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
 
 /** Reads a value in any of the forms that Redis has written since 2.0 (rdb.h, the RDB_TYPE_ codes). */
 final class RdbDecoder {
@@ -57,14 +58,16 @@ final class RdbDecoder {
   private final RdbInput in;
   /** Bytes that may still be allocated. */
   private long budget;
+  private LongConsumer weigh = _ -> {};
 
   RdbDecoder(RdbInput in, long bytesMax) {
     this.in = in;
     this.budget = bytesMax;
   }
 
-  static RdbValue decode(LittleEndian in, boolean ofValkey, int bytesMax) {
+  static RdbValue decode(LittleEndian in, boolean ofValkey, int bytesMax, LongConsumer weigh) {
     RdbDecoder decoder = new RdbDecoder(in, bytesMax);
+    decoder.weigh = weigh;
     int type = in.u8();
     if (ofValkey && type > VALKEY_HASH_WITH_TIMES) throw BadPayload.content("type " + type + " of Valkey");
     RdbValue value = ofValkey && type == VALKEY_HASH_WITH_TIMES ? decoder.valkeyHashWithTimes() : decoder.value(type);
@@ -196,6 +199,7 @@ final class RdbDecoder {
   long allocated(long bytes) {
     if (bytes > budget) throw new BadPayload(Kind.TOO_LARGE, "the value is too large");
     budget -= bytes;
+    weigh.accept(bytes);
     return bytes;
   }
 

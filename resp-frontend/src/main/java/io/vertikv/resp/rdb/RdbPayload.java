@@ -3,6 +3,7 @@ package io.vertikv.resp.rdb;
 import io.vertikv.resp.rdb.BadPayload.Kind;
 import io.vertikv.resp.type.stream.StreamValue;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 
 /**
  * What DUMP answers and RESTORE takes.
@@ -75,10 +76,15 @@ public final class RdbPayload {
    * @throws BadPayload when it is not one
    */
   public static RdbValue decode(byte[] payload, int bytesMax) {
-    return RdbDecoder.decode(body(payload), version(payload) == VERSION_OF_VALKEY_9, bytesMax);
+    return decode(payload, bytesMax, _ -> {});
   }
 
-  private static int version(byte[] payload) {
+  /** @param weigh is told the length of each string before it is allocated; it may throw */
+  public static RdbValue decode(byte[] payload, int bytesMax, LongConsumer weigh) {
+    return RdbDecoder.decode(body(payload), version(payload) == VERSION_OF_VALKEY_9, bytesMax, weigh);
+  }
+
+  static int version(byte[] payload) {
     return new LittleEndian(payload, payload.length - FOOTER, FOOTER).u16();
   }
 

@@ -7,6 +7,7 @@ import io.vertikv.resp.rdb.RdbValue;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.Tx;
 
 /**
  * A key in a batch of {@link RestoreKeysCommand}: a whole string, or the first part of any value.
@@ -36,8 +37,8 @@ public record BatchedKey(byte[] key, long expireAtMillis, boolean isPayload, byt
   public boolean isString() { return !isPayload || value.length > 0 && RdbPayload.isString(value[0]); }
 
   /** @throws CommandError the payload is damaged */
-  RdbValue decoded() {
-    return isPayload ? RestoredValue.decode(value) : new RdbValue.Text(value);
+  RdbValue decoded(Tx tx) {
+    return isPayload ? RestoredValue.decode(tx, value) : new RdbValue.Text(value);
   }
 
   public void writeTo(ByteWriter out) {

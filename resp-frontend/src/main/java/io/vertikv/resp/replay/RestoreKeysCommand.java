@@ -70,7 +70,7 @@ public final class RestoreKeysCommand implements Keys {
       Key key = new Key(args.db(), next.key());
       // If the first key is outside of the region, touching it makes the router try another region.
       if (stored > 0 && !range.contains(key.header())) break;
-      RestorePartCommand.replace(tx, key, next.decoded(), next.expireAtMillis());
+      RestorePartCommand.replace(tx, key, next.decoded(tx), next.expireAtMillis());
     } while (++stored < KEYS_MAX && batch.remaining() > 0);
     return RespReply.integer(stored);
   }

@@ -25,7 +25,7 @@ public final class RestorePartCommand {
     Tx tx = new WithoutExpiry(region);
     long offset = args.is(2, "NEW") ? KeyPart.NEW : Parse.atLeastZero(args, 2, BAD_OFFSET);
     long expireAtMillis = Parse.atLeastZero(args, 3, BAD_TIME);
-    RdbValue value = RestoredValue.decode(args.bytes(4));
+    RdbValue value = RestoredValue.decode(tx, args.bytes(4));
     Key key = args.key(1);
     if (offset == KeyPart.NEW) {
       replace(tx, key, value, expireAtMillis);
@@ -40,7 +40,7 @@ public final class RestorePartCommand {
   static void replace(Tx tx, Key key, RdbValue value, long expireAtMillis) {
     KeyEntry entry = KeyEntry.of(tx, key);
     entry.remove();
-    if (value instanceof RdbValue.Text(byte[] bytes)) {
+    if (value instanceof RdbValue.Text(byte[] bytes) && bytes.length <= RedisString.WHOLE_BYTES_MAX) {
       // Most keys are strings, which need only this one look-up and one write.
       RedisString.of(tx, entry).set(bytes, expireAtMillis);
       finish(tx, key, 0);

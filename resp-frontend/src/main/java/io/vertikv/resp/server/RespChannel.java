@@ -139,6 +139,9 @@ final class RespChannel extends ChannelInboundHandlerAdapter implements Connecti
   }
 
   @Override
+  public boolean takesStreams() { return true; }
+
+  @Override
   public long unsentBytes() {
     ChannelOutboundBuffer unsent = context.channel().unsafe().outboundBuffer();
     return unsent == null ? 0 : unsent.totalPendingWriteBytes();

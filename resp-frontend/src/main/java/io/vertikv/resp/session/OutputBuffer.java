@@ -47,6 +47,8 @@ final class OutputBuffer {
   private long unflushed;
   /** A long reply of which the client has not taken enough yet for the rest; null: none. */
   private LongReply unfinished;
+  /** Asks for the next page of a streamed reply, once {@link #unfinished} is written; null: none is streamed. */
+  private Runnable nextPage;
   /** Messages that came meanwhile and do not wait for anything else; null: none. */
   private ByteBuf behind;
   private long sentBytes;
@@ -82,15 +84,37 @@ final class OutputBuffer {
     goOn();
   }
 
-  boolean isUnfinished() { return unfinished != null; }
+  /** See {@link ReplyWriter#writePage}. */
+  void writePage(LongReply page, Runnable written) {
+    nextPage = written;
+    unfinished = page;
+    lookAgain(session.loop().nanoTime());
+    toSend();
+    goOn();
+  }
+
+  void endPages() {
+    nextPage = null;
+    toSend();
+    goOn();
+  }
+
+  boolean isMuted() { return muted; }
+
+  boolean isUnfinished() { return unfinished != null || nextPage != null; }
+
+  private void finish() {
+    if (unfinished != null && nextPage != null) session.loop().execute(nextPage);
+    unfinished = null;
+  }
 
   private void goOn() {
     for (int parts = 0; parts < PARTS_AT_ONCE && unfinished != null && !full; parts++) {
       if (out == null) out = connection.buffer();
-      if (unfinished.writeTo(out, partBytes())) unfinished = null;
+      if (unfinished.writeTo(out, partBytes())) finish();
       if (out.readableBytes() >= partBytes()) sendPart();
     }
-    if (unfinished != null || behind == null) return;
+    if (isUnfinished() || behind == null) return;
     if (out != null) sendPart();
     out = behind;
     behind = null;
@@ -100,7 +124,7 @@ final class OutputBuffer {
   /** A long one is not copied: all who hear it send from the same memory. */
   void write(Message message, int version) {
     if (muted) return;
-    if (unfinished != null) {
+    if (isUnfinished()) {
       if (behind == null) behind = connection.buffer();
       message.writeHead(version, behind);
       behind.writeBytes(message.body(), message.body().readerIndex(), message.body().readableBytes());
@@ -168,7 +192,7 @@ final class OutputBuffer {
    * @return whether there is room now
    */
   boolean flushEarly() {
-    if (unflushed == 0 || unfinished != null || muted) return false;
+    if (unflushed == 0 || isUnfinished() || muted) return false;
     flushingEarly = true;
     try {
       connection.flush();
@@ -210,7 +234,8 @@ final class OutputBuffer {
   /** Asked now and then: whether the client holds a long reply or more than a narrow window, and has taken nothing for so long. */
   boolean isStuck(long nanosMax, long nowNanos) {
     count();
-    if (owed == 0 && (counted <= 2 * NARROW_WINDOW_BYTES || !load.socketsAreFull())) return false;
+    boolean holdsReply = owed != 0 || unfinished != null;
+    if (!holdsReply && (counted <= 2 * NARROW_WINDOW_BYTES || !load.socketsAreFull())) return false;
     if (sentBytes - connection.unsentBytes() != takenBytes) lookAgain(nowNanos);
     return nowNanos - lookedNanos > nanosMax;
   }
@@ -231,7 +256,7 @@ final class OutputBuffer {
 
   /** False: the client has to take what was sent before it gets more. */
   boolean hasRoom() {
-    return !full && unfinished == null;
+    return !full && !isUnfinished();
   }
 
   /** The client has taken something. */
@@ -276,7 +301,7 @@ final class OutputBuffer {
     out = null;
     if (behind != null) behind.release();
     behind = null;
-    unfinished = null;
+    finish();
     count();
     if (owed != 0) settle();
   }

@@ -82,7 +82,7 @@ public abstract class PendingReply {
   /** Nobody is there any more to hear it. */
   void dropped() {}
 
-  final byte protocol() { return protocol; }
+  public final byte protocol() { return protocol; }
 
   public boolean silent() { return silent; }
 }

@@ -13,6 +13,9 @@ final class ReplyQueue {
 
   boolean isFirst(PendingReply reply) { return head == reply; }
 
+  /** Null if it is empty. */
+  PendingReply first() { return head; }
+
   int size() { return size; }
 
   void add(PendingReply reply) {

@@ -1,11 +1,14 @@
 package io.vertikv.resp.session;
 
+import io.vertikv.resp.protocol.LongReply;
 import io.vertikv.resp.pubsub.Message;
 import io.vertikv.resp.pubsub.Subscriber;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.output.ReplyMode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A session's one way out. Replies leave in the order of the commands, however their outcomes come: at once while nothing is
@@ -28,6 +31,8 @@ public final class ReplyWriter implements Subscriber {
   private List<Message> own;
   /** Waits until the command that holds the connection is the first without an answer; null: none does. */
   private Runnable whenFirst;
+  /** See {@link #whenNext}; null: there never was one. */
+  private Map<PendingReply, Runnable> whenNext;
 
   ReplyWriter(Session session, OutputBuffer output) {
     this.session = session;
@@ -82,6 +87,7 @@ public final class ReplyWriter implements Subscriber {
       }
       if (first.tracked != null) first.tracked.left();
     }
+    if (whenNext != null) startNext();
     if (whenFirst != null && outstanding() == 1) {
       Runnable task = whenFirst;
       whenFirst = null;
@@ -159,11 +165,40 @@ public final class ReplyWriter implements Subscriber {
     return replies.isFirst(reply) && output.hasRoom();
   }
 
+  /** Runs the task, never within this call, once the unanswered reply {@link #isNext} or the session has ended. */
+  public void whenNext(PendingReply reply, Runnable task) {
+    if (whenNext == null) whenNext = new LinkedHashMap<>();
+    whenNext.put(reply, task);
+    startNext();
+  }
+
+  private void startNext() {
+    if (session.isClosed()) {
+      whenNext.values().forEach(session.loop()::execute);
+      whenNext.clear();
+    } else if (output.hasRoom() && whenNext.containsKey(replies.first())) {
+      session.loop().execute(whenNext.remove(replies.first()));
+    }
+  }
+
+  /**
+   * For the first in the line, which streams its reply before it is answered. Nothing else is written until {@link #endPages}.
+   * Not if this {@link #isMuted}.
+   *
+   * @param written runs later, when the page has left memory: it is encoded, or the client has disconnected
+   */
+  public void writePage(LongReply page, Runnable written) { output.writePage(page, written); }
+
+  public void endPages() { output.endPages(); }
+
+  /** True if replies are discarded, because the client has disconnected. */
+  public boolean isMuted() { return output.isMuted(); }
+
   /** The end of a long reply waits for the client. */
   boolean isUnfinished() { return output.isUnfinished(); }
 
   /** See {@link OutputBuffer#isStuck}. */
-  boolean isStuck(long nanosMax, long nowNanos) {
+  public boolean isStuck(long nanosMax, long nowNanos) {
     return output.isStuck(nanosMax, nowNanos);
   }
 
@@ -225,5 +260,6 @@ public final class ReplyWriter implements Subscriber {
     own = null;
     replies.clear();
     output.mute();
+    if (whenNext != null) startNext();
   }
 }

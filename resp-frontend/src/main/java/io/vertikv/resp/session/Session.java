@@ -289,6 +289,9 @@ public final class Session implements ReplicaConnection.Link {
     return connection.hearsMessages();
   }
 
+  /** See {@link Connection#takesStreams}. */
+  public boolean takesStreams() { return connection.takesStreams(); }
+
   /** Made when there are none. */
   public Subscriptions subscriptions() {
     if (state.subscriptions() == null) {

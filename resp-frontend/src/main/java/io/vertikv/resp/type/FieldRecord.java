@@ -30,7 +30,7 @@ public final class FieldRecord {
     return record == null || record[0] == 0 ? 0 : ByteBuffer.wrap(record).getLong(FLAGS_BYTES);
   }
 
-  static boolean isAlive(byte[] record, long nowMillis) {
+  public static boolean isAlive(byte[] record, long nowMillis) {
     return record != null && (record[0] == 0 || expireAtMillis(record) >= nowMillis);
   }
 

@@ -42,12 +42,22 @@ class ServerLongRepliesTest {
   @ParameterizedTest
   @ValueSource(strings = {"LPOP list 6", "RPOP list 6", "LMPOP 2 none list LEFT COUNT 6", "SPOP set 6",
       "ZPOPMIN zset 6", "ZPOPMAX zset 6", "ZMPOP 1 zset MIN COUNT 6", "GETDEL string", "GETSET string x",
-      "SET string x GET", "GETEX string PX 1", "GET string", "DUMP list", "LRANGE list 0 -1", "SMEMBERS set",
-      "SUNION set set", "SRANDMEMBER set -9", "ZRANGE zset 0 -1", "HGETALL hash", "HVALS hash",
+      "SET string x GET", "GETEX string PX 1", "SUNION set set", "SRANDMEMBER set -9", "ZRANGEBYLEX zset - +",
       "HMGET hash f0 f1 f2 f3 f4 f5", "MGET string string", "SORT list ALPHA", "SSCAN set 0 COUNT 100"})
   void itTakesNothing(String command) {
     try (Wire wire = server.connect()) {
       assertEquals(REFUSED, wire.ask(command.split(" ")));
+      assertAllIsThere(wire);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"GET string", "DUMP list", "LRANGE list 0 -1", "SMEMBERS set", "ZRANGE zset 0 -1",
+      "HGETALL hash", "HVALS hash"})
+  void whatIsStreamedAloneIsRefusedInABlock(String command) {
+    try (Wire wire = server.connect()) {
+      assertEquals(List.of("OK", "QUEUED", "1) " + REFUSED),
+          wire.send("MULTI\r\n" + command + "\r\nEXEC\r\n").replies(3));
       assertAllIsThere(wire);
     }
   }

@@ -64,8 +64,8 @@ class UntakenRepliesTest {
       for (int i = 0; i < 5; i++) other.ask("RPUSH", "l", VALUE);
       lazy.send("GET large\r\n");
       assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
-        while (!other.command("LRANGE", "l", "0", "-1").replyLines().equals(List.of(BUSY))) Thread.onSpinWait();
-        while (other.command("LRANGE", "l", "0", "-1").replyLines().equals(List.of(BUSY))) Thread.onSpinWait();
+        while (!other.command("SORT", "l", "BY", "nosort").replyLines().equals(List.of(BUSY))) Thread.onSpinWait();
+        while (other.command("SORT", "l", "BY", "nosort").replyLines().equals(List.of(BUSY))) Thread.onSpinWait();
       });
       assertTrue(lazy.untilClosed().length() < 15 << 20);
     }

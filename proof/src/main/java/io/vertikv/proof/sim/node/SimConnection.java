@@ -110,6 +110,9 @@ public final class SimConnection implements Connection {
   public void reading(boolean on) {}
 
   @Override
+  public boolean takesStreams() { return true; }
+
+  @Override
   public long unsentBytes() { return 0; }
 
   @Override

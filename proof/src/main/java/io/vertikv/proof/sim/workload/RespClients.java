@@ -10,6 +10,7 @@ import io.vertikv.proof.check.online.ConfigWorkload;
 import io.vertikv.proof.check.online.CopyWorkload;
 import io.vertikv.proof.check.online.FilterWorkload;
 import io.vertikv.proof.check.online.LargeValueWorkload;
+import io.vertikv.proof.check.online.LongReadWorkload;
 import io.vertikv.proof.check.online.SnapshotWorkload;
 import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
@@ -110,6 +111,10 @@ public final class RespClients implements SimTraffic {
     if (cluster.storesConfig()) online.add(new OnlineClients(cluster, random, new ConfigWorkload(violation)));
     if (drops && profile.users() && !cluster.programs().present())
       online.add(new OnlineClients(cluster, random, new LargeValueWorkload(violation, FaultProfile.WORK_BYTES_MAX / 3)));
+    // Only with pipelines are replies limited to a few pages. The seeds of planted bugs are pinned without this workload.
+    if (profile.pipelines() && cluster.mutation() == Mutation.NONE && !cluster.programs().present())
+      online.add(new OnlineClients(cluster, random, new LongReadWorkload(violation,
+          () -> cluster.trace().note(0, "has checked a streamed reply", 0, 0), FaultProfile.REPLY_BYTES_MAX)));
     if (profile.ranges())
       online.add(new OnlineClients(cluster, random,
           new RangeWorkload(violation, what -> cluster.trace().note(0, what.label(), 0, 0),

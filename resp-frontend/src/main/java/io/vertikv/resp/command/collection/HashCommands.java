@@ -50,10 +50,13 @@ public final class HashCommands {
       CommandSpec.read("HEXISTS", 3, Keys.at(1), HashCommands::hexists).uses(KeyUse.INSPECT).syntax("key field").fast()
           .doc(HASH, "2.0.0", "O(1)", "Checks whether a hash has a field."),
       CommandSpec.read("HKEYS", 2, Keys.at(1), HashCommands::hkeys).tips(Tip.UNORDERED).syntax("key")
+          .paged(CollectionPages.HKEYS)
           .doc(HASH, "2.0.0", "O(N) with N fields in the hash.", "Lists the fields of a hash."),
       CommandSpec.read("HVALS", 2, Keys.at(1), HashCommands::hvals).tips(Tip.UNORDERED).syntax("key")
+          .paged(CollectionPages.HVALS)
           .doc(HASH, "2.0.0", "O(N) with N fields in the hash.", "Lists the values of a hash."),
       CommandSpec.read("HGETALL", 2, Keys.at(1), HashCommands::hgetall).tips(Tip.UNORDERED).syntax("key")
+          .paged(CollectionPages.HGETALL)
           .doc(HASH, "2.0.0", "O(N) with N fields in the hash.", "Returns all fields and values of a hash."),
       CommandSpec.write("HINCRBY", 4, Keys.at(1), HashCommands::hincrby).syntax("key field increment").denyOom().fast()
           .doc(HASH, "2.0.0", "O(1)", "Increments the integer value of a field; an absent field counts as 0."),

@@ -51,6 +51,7 @@ public final class ListCommands {
           .denyOom()
           .doc(LIST, "1.0.0", "O(N/128) with N elements to the nearer end", "Replaces the element at an index."),
       CommandSpec.read("LRANGE", 4, Keys.at(1), ListCommands::range).syntax("key start stop")
+          .paged(CollectionPages::lrange)
           .doc(LIST, "1.0.0", "O(S/128+N) with S elements to the nearer end and N returned",
               "Returns the elements between two indexes."),
       CommandSpec.write("LTRIM", 4, Keys.at(1), ListCommands::trim).uses(KeyUse.DELETE).syntax("key start stop")

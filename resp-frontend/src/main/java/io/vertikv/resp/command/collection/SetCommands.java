@@ -32,6 +32,7 @@ public final class SetCommands {
       CommandSpec.write("SREM", -3, Keys.at(1), SetCommands::srem).uses(KeyUse.DELETE).syntax("key member...").fast()
           .doc(SET, "1.0.0", "O(N) with N members named.", "Removes members, and the set with its last one."),
       CommandSpec.read("SMEMBERS", 2, Keys.at(1), SetCommands::smembers).tips(Tip.UNORDERED).syntax("key")
+          .paged(CollectionPages::smembers)
           .doc(SET, "1.0.0", "O(N) with N members in the set.", "Returns all members of a set."),
       CommandSpec.read("SISMEMBER", 3, Keys.at(1), SetCommands::sismember).uses(KeyUse.INSPECT).syntax("key member")
           .fast()

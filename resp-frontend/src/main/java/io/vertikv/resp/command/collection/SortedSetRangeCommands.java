@@ -66,7 +66,8 @@ final class SortedSetRangeCommands {
 
   private static CommandSpec range(String name, By by, Direction direction) {
     Shape shape = new Shape(1, by, direction, false);
-    return CommandSpec.read(name, -4, Keys.at(1), (tx, args) -> range(tx, args, shape));
+    return CommandSpec.read(name, -4, Keys.at(1), (tx, args) -> range(tx, args, shape)).paged(
+        (tx, args, page) -> CollectionPages.zrange(RedisZset.of(tx, args.key(1)), ZrangeArgs.of(args, shape), page));
   }
 
   private static RespReply range(Tx tx, Args args, Shape shape) {

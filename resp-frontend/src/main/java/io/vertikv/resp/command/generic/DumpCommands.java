@@ -29,14 +29,15 @@ public final class DumpCommands {
   private static final CommandError BAD_IDLE_TIME = new CommandError("ERR Invalid IDLETIME value, must be >= 0");
   private static final CommandError BAD_FREQUENCY = new CommandError(
       "ERR Invalid FREQ value, must be >= 0 and <= 255");
-  static final CommandError TOO_LARGE = new CommandError(
-      "ERR the value is larger than " + RedisString.WHOLE_BYTES_MAX + " bytes and cannot be moved by one command");
+  public static final CommandError TOO_LARGE = new CommandError("ERR the value is larger than "
+      + RedisString.WHOLE_BYTES_MAX + " bytes, which only a DUMP outside of MULTI, BEGIN and scripts can return");
   private static final int FREQUENCY_MAX = 255;
   /** To copy more and work out its checksum takes milliseconds. */
   private static final int QUICK_BYTES_MAX = 256 << 10;
 
   public static final List<CommandSpec> TABLE = List.of(
       CommandSpec.read("DUMP", 2, Keys.at(1), DumpCommands::dump).tips(Tip.NONDETERMINISTIC).syntax("key")
+          .paged(new DumpPages())
           .doc(GENERIC, "2.6.0", "O(N) with N elements", "Returns a value in the format of Redis' RDB files."),
       restoring("RESTORE").uses(KeyUse.OVERWRITE).in(Category.KEYSPACE, Category.DANGEROUS)
           .needing(Feature.STREAMS, args -> args.length(3) > 0 && RdbPayload.isOfNewerType(args.byteAt(3, 0)))
@@ -107,7 +108,7 @@ public final class DumpCommands {
     if (entry.exists() && !options.replace()) throw BUSY_KEY;
     long ttl = args.integer(2);
     if (ttl < 0) throw BAD_TTL;
-    RdbValue value = RestoredValue.decode(args.bytes(3));
+    RdbValue value = RestoredValue.decode(tx, args.bytes(3));
     if (value instanceof RdbValue.ModulePiece) throw RestoredValue.BAD_FORMAT;
     long expireAtMillis = ttl == 0 || options.absolute() ? ttl : ttl + tx.nowMillis();
     if (expireAtMillis < 0) throw BAD_TTL;

@@ -18,11 +18,23 @@ public final class RestoredValue {
   static final CommandError BAD_FORMAT = new CommandError("ERR Bad data format");
   private static final CommandError BAD_FRAME = new CommandError("ERR DUMP payload version or checksum are wrong");
 
+  /** What one operation may write, and the most that {@code limits.bulk-length} allows. */
+  private static final int BYTES_MAX = 64 << 20;
+  private static final CommandError TOO_LARGE = new CommandError(
+      "ERR the value is larger than " + BYTES_MAX + " bytes and cannot be moved by one command");
+
   private RestoredValue() {}
 
-  public static RdbValue decode(byte[] payload) {
+  /** A short payload may unpack to a large value, so whatever exceeds the usual size of an argument is counted. */
+  public static RdbValue decode(Tx tx, byte[] payload) {
+    long[] free = {RedisString.WHOLE_BYTES_MAX};
+    if (payload.length > free[0]) tx.execution().takeTime();
     try {
-      return RdbPayload.decode(payload, RedisString.WHOLE_BYTES_MAX);
+      return RdbPayload.decode(payload, BYTES_MAX, bytes -> {
+        if ((free[0] -= bytes) >= 0) return;
+        tx.execution().takeTime();
+        tx.execution().keep(Math.min(bytes, -free[0]));
+      });
     } catch (BadPayload bad) {
       throw error(bad);
     }
@@ -52,7 +64,7 @@ public final class RestoredValue {
       case FRAME -> BAD_FRAME;
       case CONTENT -> BAD_FORMAT;
       case UNSUPPORTED -> new CommandError("ERR RESTORE of " + bad.getMessage() + " is not supported");
-      case TOO_LARGE -> DumpCommands.TOO_LARGE;
+      case TOO_LARGE -> TOO_LARGE;
     };
   }
 }

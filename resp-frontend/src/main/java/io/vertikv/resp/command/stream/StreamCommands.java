@@ -48,10 +48,10 @@ public final class StreamCommands {
               "Appends an entry to a stream, and may trim it."),
       CommandSpec.read("XLEN", 2, Keys.at(1), StreamCommands::xlen).uses(KeyUse.INSPECT).syntax("key").fast()
           .doc(STREAM, "5.0.0", "O(1)", "Counts the entries of a stream."),
-      CommandSpec.read("XRANGE", -4, Keys.at(1), (tx, args) -> range(tx, args, 2, 3, Direction.FORWARD))
+      StreamRange.command("XRANGE", Direction.FORWARD)
           .syntax("key start:string end:string [COUNT count]")
           .doc(STREAM, "5.0.0", RANGE, "Returns the entries between two ids."),
-      CommandSpec.read("XREVRANGE", -4, Keys.at(1), (tx, args) -> range(tx, args, 3, 2, Direction.BACKWARD))
+      StreamRange.command("XREVRANGE", Direction.BACKWARD)
           .syntax("key end:string start:string [COUNT count]")
           .doc(STREAM, "5.0.0", RANGE, "Returns the entries between two ids, newest first."),
       CommandSpec.write("XTRIM", -4, Keys.at(1), StreamCommands::xtrim).uses(KeyUse.DELETE).tips(Tip.NONDETERMINISTIC)
@@ -121,21 +121,6 @@ public final class StreamCommands {
   private static RespReply xlen(Tx tx, Args args) {
     KeyEntry entry = KeyEntry.of(tx, args.key(1), ValueType.STREAM);
     return RespReply.integer(entry.exists() ? entry.header().size() : 0);
-  }
-
-  private static RespReply range(Tx tx, Args args, int startAt, int endAt, Direction direction) {
-    StreamId from = StreamIds.start(args, startAt);
-    StreamId to = StreamIds.end(args, endAt);
-    long count = Long.MAX_VALUE;
-    for (int i = 4; i < args.count(); i += 2) {
-      if (!args.is(i, "COUNT") || i + 1 == args.count()) throw CommandError.SYNTAX;
-      count = args.integer(i + 1);
-    }
-    RedisStream stream = RedisStream.find(tx, args.key(1));
-    if (stream == null) return RespReply.EMPTY_ARRAY;
-    return count <= 0
-        ? RespReply.NIL_ARRAY
-        : RespReply.array(StreamReplies.range(args, stream, from, to, direction, count));
   }
 
   private static RespReply xtrim(Tx tx, Args args) {

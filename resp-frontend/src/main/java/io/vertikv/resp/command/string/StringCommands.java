@@ -2,9 +2,9 @@ package io.vertikv.resp.command.string;
 
 import static io.vertikv.resp.command.CommandSpec.Group.STRING;
 
-import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.ExpireTime;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
@@ -25,6 +25,7 @@ public final class StringCommands {
 
   public static final List<CommandSpec> TABLE = List.of(
       CommandSpec.read("GET", 2, Keys.at(1), StringCommands::get).syntax("key").fast()
+          .paged((tx, args, page) -> StringPartCommands.page(RedisString.of(tx, args.key(1)), 0, -1, page))
           .doc(STRING, "1.0.0", "O(1)", "Returns the string of a key."),
       CommandSpec.write("SET", -3, Keys.at(1), StringCommands::set).with(Trait.OVERWRITES)
           .usesByArguments(KeyUse.READ_UPDATE, StringCommands::keyUseOfSet).syntax(

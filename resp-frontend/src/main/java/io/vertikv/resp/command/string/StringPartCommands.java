@@ -6,6 +6,8 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
+import io.vertikv.resp.command.PageBuilder;
+import io.vertikv.resp.command.PagedRead;
 import io.vertikv.resp.command.ValueReplies;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
@@ -29,8 +31,10 @@ public final class StringPartCommands {
           .doc(STRING, "2.2.0", "O(M) with M bytes given, however long the string is",
               "Overwrites a part of a key's string, which grows with zeros where it is too short."),
       CommandSpec.read("GETRANGE", 4, Keys.at(1), StringPartCommands::getRange).syntax("key start end")
+          .paged(StringPartCommands::rangePage)
           .doc(STRING, "2.4.0", "O(N) with N bytes returned", "Returns a part of a key's string."),
       CommandSpec.read("SUBSTR", 4, Keys.at(1), StringPartCommands::getRange).syntax("key start end")
+          .paged(StringPartCommands::rangePage)
           .doc(STRING, "1.0.0", "O(N) with N bytes returned", "The older name of GETRANGE."));
 
   private StringPartCommands() {}
@@ -61,10 +65,30 @@ public final class StringPartCommands {
     long start = args.integer(2);
     long end = args.integer(3);
     RedisString string = RedisString.of(tx, args.key(1));
-    long length = string.length();
-    if (start < 0 && end < 0 && start > end) return EMPTY;
-    long from = start < 0 ? Math.max(0, length + start) : start;
-    long to = Math.min(end < 0 ? Math.max(0, length + end) : end, length - 1);
-    return from > to ? EMPTY : ValueReplies.bulk(string.range(from, to + 1));
+    Span span = Span.of(start, end, string.length());
+    return span.length == 0 ? EMPTY : ValueReplies.bulk(string.range(span.from, span.from + span.length));
+  }
+
+  private record Span(long from, long length) {
+    /** Between two indexes of GETRANGE. */
+    static Span of(long start, long end, long size) {
+      if (start < 0 && end < 0 && start > end) return new Span(0, 0);
+      long from = start < 0 ? Math.max(0, size + start) : start;
+      long to = Math.min(end < 0 ? Math.max(0, size + end) : end, size - 1);
+      return from > to ? new Span(0, 0) : new Span(from, to - from + 1);
+    }
+  }
+
+  private static PagedRead.Page rangePage(Tx tx, Args args, PageBuilder page) {
+    return page(RedisString.of(tx, args.key(1)), args.integer(2), args.integer(3), page);
+  }
+
+  static PagedRead.Page page(RedisString string, long start, long end, PageBuilder page) {
+    Span span = Span.of(start, end, string.length());
+    long from = span.from + page.passed();
+    long count = Math.min(span.length - page.passed(), page.bytesLeft());
+    page.pass(count, count);
+    return new PagedRead.Page(ValueReplies.bulk(string.range(from, from + count)), span.length,
+        page.passed() < span.length ? page.next() : null);
   }
 }

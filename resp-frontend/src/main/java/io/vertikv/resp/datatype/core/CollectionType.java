@@ -38,7 +38,7 @@ abstract class CollectionType extends CoreType {
         byte[] row = rows.key();
         if (!part.takes(elementsIn(rows.value()), (long) row.length + rows.value().length))
           return new Part(part.value(), part.count(), Arrays.copyOfRange(row, all.start().length, row.length));
-        add(tx, RedisKeys.subOf(key, row), rows.value(), part);
+        add(RedisKeys.subOf(key, row), rows.value(), part);
       }
     }
     return new Part(part.value(), part.count(), null);
@@ -47,5 +47,5 @@ abstract class CollectionType extends CoreType {
   int elementsIn(byte[] record) { return 1; }
 
   /** Adds the elements of a row, which has this name within its value. */
-  abstract void add(Tx tx, byte[] name, byte[] record, PartBuilder part);
+  abstract void add(byte[] name, byte[] record, PartBuilder part);
 }

@@ -37,7 +37,7 @@ public final class HashType extends MemberType {
   }
 
   @Override
-  void add(Tx tx, byte[] name, byte[] record, PartBuilder part) {
+  void add(byte[] name, byte[] record, PartBuilder part) {
     part.field(name, FieldRecord.value(record).toByteArray(), FieldRecord.expireAtMillis(record));
   }
 

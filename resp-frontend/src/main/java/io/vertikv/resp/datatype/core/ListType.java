@@ -43,7 +43,7 @@ public final class ListType extends CollectionType {
   int elementsIn(byte[] record) { return ListBlock.decode(0, record).elements().count(); }
 
   @Override
-  void add(Tx tx, byte[] name, byte[] record, PartBuilder part) {
+  void add(byte[] name, byte[] record, PartBuilder part) {
     ListBlock.decode(0, record).elements().slices().forEach(element -> part.element(element.toByteArray()));
   }
 

@@ -31,7 +31,7 @@ public final class SetType extends MemberType {
   }
 
   @Override
-  void add(Tx tx, byte[] name, byte[] record, PartBuilder part) { part.element(name); }
+  void add(byte[] name, byte[] record, PartBuilder part) { part.element(name); }
 
   @Override
   public boolean owns(RdbValue value) { return value instanceof RdbValue.SetOf; }

@@ -49,7 +49,7 @@ public final class SortedSetType extends MemberType {
   }
 
   @Override
-  void add(Tx tx, byte[] name, byte[] record, PartBuilder part) { part.member(name, ElementsZset.decode(record)); }
+  void add(byte[] name, byte[] record, PartBuilder part) { part.member(name, ElementsZset.decode(record)); }
 
   @Override
   public boolean owns(RdbValue value) { return value instanceof RdbValue.SortedSet; }

@@ -58,7 +58,11 @@ public final class StringType extends CoreType {
 
   @Override
   public void create(Tx tx, Key key, RdbValue value) {
-    RedisString.of(tx, key).set(((RdbValue.Text) value).bytes(), 0);
+    byte[] bytes = ((RdbValue.Text) value).bytes();
+    RedisString string = RedisString.of(tx, key);
+    int step = RedisString.WHOLE_BYTES_MAX;
+    for (int at = 0; at == 0 || at < bytes.length; at += step)
+      string.append(bytes, at, Math.min(step, bytes.length - at));
   }
 
   @Override

@@ -62,4 +62,9 @@ public interface Connection {
 
   /** As {@code 127.0.0.1:6379}. */
   String localAddress();
+
+  /** True if its client takes a reply while it is written, so that a reply may be longer than the memory. */
+  default boolean takesStreams() {
+    return false;
+  }
 }

@@ -6,6 +6,7 @@ import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.command.Scope;
+import io.vertikv.resp.command.generic.DumpCommands;
 import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
@@ -21,6 +22,7 @@ import io.vertikv.resp.session.output.ReplyMemory;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Keyspace;
 import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.string.RedisString;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
@@ -30,6 +32,7 @@ import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A data command where it runs, and its outcome; for a session of this front end or of one on another node.
@@ -40,6 +43,8 @@ import java.util.function.UnaryOperator;
  * </pre>
  */
 final class CommandRun implements OperationRun, ReplyMeter {
+  private static final List<String> TOO_LONG = Stream.of(Errors.REPLY_TOO_LARGE, Errors.REPLY_EXCEEDS_MEMORY,
+      Errors.REPLIES_OVERLOAD, RedisString.PIECE_TOO_LONG, DumpCommands.TOO_LARGE).map(CommandError::text).toList();
   private static final int HINTED_BYTES_MAX = 256;
   private static final int EXPECTED_BYTES_MAX = 2 << 20;
 
@@ -167,7 +172,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
     return route.command.doc().group() == Group.SCRIPTING;
   }
 
-  /** It was run by several regions. */
+  /** It was run by several regions, or in pages. */
   void walked(RespReply together, long bytes, long nanos) {
     reply = together;
     replyBytes = failed() ? 0 : bytes;
@@ -261,6 +266,11 @@ final class CommandRun implements OperationRun, ReplyMeter {
   /** It was refused since other replies fill the memory, here or where it ran. */
   boolean foundNoRoom() {
     return reply instanceof RespReply.Failure(String text) && text.equals(Errors.REPLIES_OVERLOAD.text());
+  }
+
+  /** It was refused because of the length of its reply. */
+  boolean wasTooLong() {
+    return reply instanceof RespReply.Failure(String text) && TOO_LONG.contains(text);
   }
 
   long nanos() { return nanos; }

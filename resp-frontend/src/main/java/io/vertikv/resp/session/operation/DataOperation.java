@@ -4,6 +4,7 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.command.table.MultiBlock.Queued;
+import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.CachedReads;
 import io.vertikv.resp.session.PendingReply;
@@ -13,10 +14,13 @@ import io.vertikv.resp.session.SessionTracking;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.route.WalkingOperation;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -31,6 +35,10 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
   /** Nobody wants what comes of this submission; see {@link PostponedReads}. Read where it runs. */
   private volatile boolean postponed;
   private boolean back;
+  /** An earlier read of its slot is streamed, so this one holds the connection until it runs again; see {@link PipelineOrder}. */
+  private boolean tooEarly;
+  /** No region has it: it waits for earlier replies, or is streamed. */
+  private boolean parked;
   /** A flush that has found that it cannot go region by region. */
   private boolean atOnce;
 
@@ -47,8 +55,12 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
 
   @Override
   public boolean isRepeatable() {
-    return route.mode == Mode.READ && !answered() && transaction == null && tracked == null && !walks()
-        && !route.command.runsScript() && !session.frontEnd().events().tellsOfMisses();
+    return isPlainRead() && !parked && tracked == null && !session.frontEnd().events().tellsOfMisses();
+  }
+
+  /** It has no answer yet, and only reads the newest state of its keys. */
+  boolean isPlainRead() {
+    return route.mode == Mode.READ && !answered() && transaction == null && !walks() && !route.runsScript;
   }
 
   @Override
@@ -173,6 +185,53 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
       comeBack();
       return;
     }
+    if (tooEarly) repeatInTurn();
+    else if (!run.wasTooLong() || !streams()) finish();
+  }
+
+  private void cameTooEarly() {
+    if (tooEarly || parked) return;
+    tooEarly = true;
+    session.intake().hold();
+  }
+
+  private void repeatInTurn() {
+    park(() -> {
+      tooEarly = false;
+      parked = false;
+      session.frontLoop().submit(this);
+      session.intake().release();
+    });
+  }
+
+  /** False: its reply cannot be streamed, and the refusal stands. */
+  private boolean streams() {
+    if (route.command.pages() == null || transaction != null || silent() || !session.takesStreams()
+        || !session.frontEnd().supports(Feature.STREAMED_REPLIES))
+      return false;
+    if (session.delivery().isMuted() || !session.frontEnd().replyMemory().hasRoom()) return false;
+    Optional<List<DataOperation>> reads = PipelineOrder.readsToRepeat(this);
+    if (reads.isEmpty()) return false;
+    reads.get().forEach(DataOperation::cameTooEarly);
+    session.intake().hold();
+    park(new StreamedReply(this, run.args(), (reply, nanos) -> {
+      run.walked(reply, RespEncoder.lengthUpTo(reply, Long.MAX_VALUE), nanos);
+      finish();
+      session.intake().release();
+    })::start);
+    return true;
+  }
+
+  /** Drops its outcome. The task runs when the earlier replies have left. */
+  private void park(Runnable task) {
+    parked = true;
+    run.says(RespReply.NIL);
+    replies(0);
+    lightens();
+    session.delivery().whenNext(this, task);
+  }
+
+  private void finish() {
     // What has walked over regions was neither run nor recalled.
     replies(run.outcomeBytes());
     run.count(session);
@@ -186,6 +245,11 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
       comeBack();
       return;
     }
+    if (tooEarly) {
+      repeatInTurn();
+      return;
+    }
+    if (failure instanceof RegionFailure.TooLarge && streams()) return;
     RespReply reply = RespReply.error(Errors.text(failure));
     if (mode() == Mode.EXCLUSIVE) session.reloadDatabases();
     run.countFailure(session, reply);

@@ -36,6 +36,7 @@ import java.util.function.Function;
  *       11 monitored  kind u8 (1, 2, 9 or 10) | body: the outcome of each script ends with its calls ({@link ScriptTrail})
  *       12 traced   trace id 2 × u64 | span id u64 | an operation of another kind, from its version on
  *       13 share    from sized | as of ts u64 | command
+ *       14 page     see {@link PageRun}
  *       20 untouched  an operation of a client with NO-TOUCH, from its version on; inside 12
  * command: db varint | [0 | client sized | user sized] | count varint | argument sized*      with a {@link Caller}
  * watched: key | stored db varint | commit_ts u64 | flags u8: 1 existed, 2 had expired, 4 since varint follows
@@ -56,6 +57,7 @@ final class OperationCodec {
   static final int MONITORED = 11;
   static final int TRACED = 12;
   static final int PAST_SHARE = 13;
+  static final int PAGE = 14;
   static final int UNTOUCHED = 20;
 
   private static final int VERSION = 1;

@@ -17,7 +17,7 @@ import java.util.SortedMap;
  * in place costs what it touches. A segmented string never goes back: it only grows, and a new value starts anew.
  *
  * <p>A string may be as long as Redis allows, but what moves in one piece is bounded by what one replicated entry holds:
- * more than {@link #WHOLE_BYTES_MAX} is neither read nor written by one command.
+ * more than {@link #WHOLE_BYTES_MAX} is neither read nor written at once. GET and GETRANGE stream longer replies.
  */
 public final class RedisString {
   /** Where a header stops being a good place: every change copies it, every read of the key loads it. */
@@ -32,7 +32,7 @@ public final class RedisString {
   private static final byte[] NOTHING = new byte[0];
   private static final CommandError TOO_LONG = new CommandError(
       "ERR string exceeds maximum allowed size (proto-max-bulk-len)");
-  private static final CommandError PIECE_TOO_LONG = new CommandError(
+  public static final CommandError PIECE_TOO_LONG = new CommandError(
       "ERR more than " + WHOLE_BYTES_MAX
           + " bytes of a string in one command, use GETRANGE, SETRANGE or APPEND in parts");
 

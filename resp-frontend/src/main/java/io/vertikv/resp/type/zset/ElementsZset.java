@@ -128,6 +128,8 @@ public final class ElementsZset implements ZsetBody {
     return count;
   }
 
+  boolean isContiguous(ZsetRange range) { return ranks(range) != null; }
+
   /** The members from one rank on, up to another. */
   private record Ranks(long from, long to) {}
 

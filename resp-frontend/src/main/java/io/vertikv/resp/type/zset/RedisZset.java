@@ -132,6 +132,17 @@ public final class RedisZset implements ScoredMembers {
     return true;
   }
 
+  /** Shows the members of a range without the first {@code offset}, as long as the visitor says true. */
+  public void rangeWhile(ZsetRange range, Direction direction, long offset, ScoredMember.Filter visitor) {
+    ZsetWalk walk = body.walk(range, direction, offset);
+    while (walk.next()) if (!visitor.test(walk.member(), walk.score())) return;
+  }
+
+  /** False for a range by member in a large set whose scores differ: to find any of it, the set is read from its start. */
+  public boolean isContiguous(ZsetRange range) {
+    return range.isEmpty() || !(body instanceof ElementsZset large) || large.isContiguous(range);
+  }
+
   private void show(ZsetRange range, Direction direction, long offset, long limit, ScoredMember.Visitor visitor) {
     if (limit == 0) return;
     ZsetWalk walk = body.walk(range, direction, offset);

@@ -198,6 +198,20 @@ class SessionOperationReaderTest {
   }
 
   @Test
+  void aPageAndItsOutcomeHavePinnedBytes() {
+    ask("SETRANGE k 70000 x");
+    String request = "010e" + "0000000000000009" + "0105" + "02" + "64" + "0002" + "03474554" + "016b";
+    ByteReader in = new ByteReader(HexFormat.of().parseHex(request.substring(4)));
+    PageRun page = PageRun.readFrom(in, there.routes());
+    ByteWriter out = new ByteWriter();
+    page.writeTo(out);
+    assertEquals(request, HexFormat.of().formatHex(out.toByteArray()));
+    page.run(tx, there.databases(), there.events(), Long.MAX_VALUE);
+    assertEquals("01" + "00" + "01" + "f2a204" + "0107" + "04020000",
+        HexFormat.of().formatHex(OperationCodec.outcome(page::writeOutcome)));
+  }
+
+  @Test
   void aCommandIsWrittenLikeThis() {
     ask("SELECT 3", "GET ab");
     assertEquals("0101030203474554026162", HexFormat.of().formatHex(sent.getFirst()));

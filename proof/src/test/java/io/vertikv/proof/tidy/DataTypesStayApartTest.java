@@ -1,0 +1,36 @@
+package io.vertikv.proof.tidy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.resp.datatype.DataType;
+import io.vertikv.resp.datatype.all.DataTypes;
+import io.vertikv.resp.datatype.core.StringType;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** A new data type is one package (docs/internals.md, "A data type"). */
+class DataTypesStayApartTest {
+  private static final Set<String> LISTS = Set.of("DataTypes.java", "Category.java", "Feature.java");
+
+  @Test
+  void onlyThreeFilesOutsideOfItsPackageNameAType() throws IOException {
+    Sources main = Sources.ofTheProject().main();
+    for (DataType type : DataTypes.ALL) {
+      String home = type.getClass().getPackageName();
+      if (home.equals(StringType.class.getPackageName())) continue;
+      Stream<String> names = Stream.of(home + ".", "Feature." + type.feature(), '"' + type.name() + '"',
+          "ValueType.of(" + type.tag().code() + ")");
+      List<String> uses = main.except("/proof/", home.replace('.', '/') + "/")
+          .code(names.map(Pattern::quote).collect(Collectors.joining("|")));
+      assertTrue(uses.stream().anyMatch(use -> use.contains("/DataTypes.java:")), "the sources were read");
+      assertEquals(List.of(),
+          uses.stream().filter(use -> LISTS.stream().noneMatch(file -> use.contains("/" + file + ":"))).toList());
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package io.vertikv.resp.command;
+
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.type.KeyEntry;
+import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.Tx;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Where one page of a {@link PagedRead} begins, and its items. A position is {@code passed varint | mark}. */
+public final class PageBuilder {
+  /** What an element counts beside its bytes. */
+  public static final int OBJECT_BYTES = 32;
+
+  /** Returns false if the reply needs no further row. */
+  @FunctionalInterface
+  public interface RowVisitor {
+    boolean row(byte[] name, byte[] record);
+  }
+
+  private final List<RespReply> items = new ArrayList<>();
+  private final byte[] mark;
+  private long passed;
+  private long bytesLeft;
+
+  /** @param position empty: the first page. @param bytes the page ends with the element that reaches so many */
+  public PageBuilder(byte[] position, int bytes) {
+    ByteReader in = new ByteReader(position);
+    passed = position.length == 0 ? 0 : in.varint();
+    mark = in.rest();
+    bytesLeft = bytes;
+  }
+
+  /** How many elements, or bytes of a string, this page and the earlier ones have passed. */
+  public long passed() { return passed; }
+
+  /** What the previous page gave to {@link #next(byte[])}; empty in the first. */
+  public byte[] mark() { return mark; }
+
+  public long bytesLeft() { return bytesLeft; }
+
+  public boolean isFull() { return bytesLeft <= 0; }
+
+  public List<RespReply> items() { return items; }
+
+  /** So many elements were read, whether the reply has them or not. */
+  public void pass(long elements, long bytes) {
+    passed += elements;
+    bytesLeft -= bytes + elements * OBJECT_BYTES;
+  }
+
+  /** The position of the next page. */
+  public byte[] next(byte[] nextMark) { return new ByteWriter().varint(passed).raw(nextMark).toByteArray(); }
+
+  public byte[] next() { return next(new byte[0]); }
+
+  /** Shows the rows of a value until the visitor has filled the page with {@link #pass}. Returns {@link PagedRead.Page#next}. */
+  public byte[] rows(Tx tx, KeyEntry entry, RowVisitor visitor) {
+    KeyRange all = RedisKeys.elements(entry.key(), entry.header().generation());
+    try (Cursor rows = tx.scan(mark.length == 0 ? all : new KeyRange(mark, all.end()), Direction.FORWARD)) {
+      while (rows.next()) {
+        if (isFull()) return next(rows.key());
+        if (!visitor.row(RedisKeys.subOf(entry.key(), rows.key()), rows.value())) break;
+      }
+    }
+    return null;
+  }
+}
