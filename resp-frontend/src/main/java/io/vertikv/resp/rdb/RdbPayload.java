@@ -1,7 +1,6 @@
 package io.vertikv.resp.rdb;
 
 import io.vertikv.resp.rdb.BadPayload.Kind;
-import io.vertikv.resp.type.stream.StreamValue;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 
@@ -29,10 +28,19 @@ public final class RdbPayload {
   private RdbPayload() {}
 
   public static byte[] encode(RdbValue value) {
-    int version = value instanceof RdbValue.StreamOf(StreamValue stream)
-        ? stream.needsRedis88() ? VERSION_OF_8_8 : VERSION_OF_7_2
-        : value instanceof RdbValue.ExpiringHash ? VERSION_OF_FIELD_TIMES : VERSION_WRITTEN;
-    return framed(RdbEncoder.encode(value), version);
+    byte[] body = RdbEncoder.encode(value);
+    return framed(body, versionFor(body[0]));
+  }
+
+  /** The version in which a value of this type is written. */
+  static int versionFor(int type) {
+    return switch (type) {
+      case RdbDecoder.STREAM_3 -> VERSION_OF_7_2;
+      case RdbDecoder.STREAM_5 -> VERSION_OF_8_8;
+      case RdbDecoder.HASH_WITH_TIMES -> VERSION_OF_FIELD_TIMES;
+      case RdbDecoder.VALKEY_HASH_WITH_TIMES -> VERSION_OF_VALKEY_9;
+      default -> VERSION_WRITTEN;
+    };
   }
 
   /** By a payload's first byte: it holds a stream, or fields that expire. */
@@ -84,7 +92,7 @@ public final class RdbPayload {
     return RdbDecoder.decode(body(payload), version(payload) == VERSION_OF_VALKEY_9, bytesMax, weigh);
   }
 
-  static int version(byte[] payload) {
+  private static int version(byte[] payload) {
     return new LittleEndian(payload, payload.length - FOOTER, FOOTER).u16();
   }
 

@@ -7,7 +7,8 @@ import io.vertikv.resp.type.stream.StreamValue;
  * if the form of a part depends on the others.
  */
 public final class StreamedPayload {
-  private static final int PENDING_ENTRY_BYTES = 256;
+  /** What a group, a consumer, a pending entry or a remembered XADD takes beside its names. */
+  private static final int HELD_BYTES = 256;
 
   /** Writes only to count the bytes. */
   private final ValueJoiner counter;
@@ -16,7 +17,6 @@ public final class StreamedPayload {
   private boolean needsSecondPass;
   private long partBytes;
   private long heldBytes;
-  private int version;
   private boolean begun;
   private long checksum;
 
@@ -32,9 +32,8 @@ public final class StreamedPayload {
     if (!measured) {
       counter.measure(value);
       writer.measure(value);
-      version = Math.max(version, RdbPayload.version(part));
       needsSecondPass |= value instanceof RdbValue.ExpiringHash || value instanceof RdbValue.ModulePiece;
-      if (value instanceof RdbValue.StreamOf(StreamValue stream)) stream.groups().forEach(this::hold);
+      if (value instanceof RdbValue.StreamOf(StreamValue stream)) hold(stream);
       measured = last;
       if (needsSecondPass) {
         partBytes = 0;
@@ -45,11 +44,18 @@ public final class StreamedPayload {
     return last ? 1 + counter.begin().length + partBytes + counter.end().length + RdbPayload.FOOTER : -1;
   }
 
-  private void hold(StreamValue.Group group) {
-    heldBytes += (1L + group.pending().size() + group.consumers().size()) * PENDING_ENTRY_BYTES;
+  private void hold(StreamValue stream) {
+    stream.remembered().forEach(add -> hold(add.sizeBytes()));
+    for (StreamValue.Group group : stream.groups()) {
+      hold(group.name().length);
+      group.pending().forEach(entry -> hold(entry.consumer().length));
+      group.consumers().forEach(consumer -> hold(consumer.name().length));
+    }
   }
 
-  /** The groups of a stream stay in memory, because Redis' form lists their pending entries twice. */
+  private void hold(long nameBytes) { heldBytes += HELD_BYTES + nameBytes; }
+
+  /** The groups and producers of a stream stay in memory, because Redis' form lists pending entries twice. */
   public long heldBytes() { return heldBytes; }
 
   /** Is then shown each part once more, and returns the next bytes of the payload. */
@@ -63,8 +69,7 @@ public final class StreamedPayload {
     out.raw(writer.write(LargeValue.decode(part)));
     if (last) {
       out.raw(writer.end());
-      boolean ofValkey = writer.code() == RdbDecoder.VALKEY_HASH_WITH_TIMES;
-      out.littleEndian(ofValkey ? RdbPayload.VERSION_OF_VALKEY_9 : version, Short.BYTES);
+      out.littleEndian(RdbPayload.versionFor(writer.code()), Short.BYTES);
     }
     byte[] bytes = out.take();
     checksum = Crc64.next(checksum, bytes, 0, bytes.length);

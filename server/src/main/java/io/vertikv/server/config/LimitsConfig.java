@@ -43,7 +43,7 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
   static final Setting<Long> OUTPUT = Setting.of("limits.output-buffer",
       SettingType.autoSize(64 << 10, 1L << 30, machine -> Math.clamp(machine.heapBytes() / 8, 64L << 20, 1L << 30)),
       "auto",
-      "Maximum size of a reply, but at least 1MiB. While a client has over 1MiB unread, its next replies wait.",
+      "Maximum size of an unstreamed reply, at least 1MiB. While a client has over 1MiB unread, its next replies wait.",
       "auto: an eighth of the heap, at least 64MiB.");
   static final Setting<Long> PIPELINES_BYTES = Setting.of("limits.total-pipeline-bytes",
       SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.budget().pipelines()), "auto",

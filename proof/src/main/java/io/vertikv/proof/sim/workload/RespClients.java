@@ -112,7 +112,7 @@ public final class RespClients implements SimTraffic {
     if (drops && profile.users() && !cluster.programs().present())
       online.add(new OnlineClients(cluster, random, new LargeValueWorkload(violation, FaultProfile.WORK_BYTES_MAX / 3)));
     // Only with pipelines are replies limited to a few pages. The seeds of planted bugs are pinned without this workload.
-    if (profile.pipelines() && cluster.mutation() == Mutation.NONE && !cluster.programs().present())
+    if (drops && profile.pipelines() && !cluster.programs().present())
       online.add(new OnlineClients(cluster, random, new LongReadWorkload(violation,
           () -> cluster.trace().note(0, "has checked a streamed reply", 0, 0), FaultProfile.REPLY_BYTES_MAX)));
     if (profile.ranges())
