@@ -43,7 +43,8 @@ final class StreamsAndPlaces {
     client.ask("XGROUP", "CREATE", "s", "g", "0");
     measure(trial, client, "COPY of a stream of 400 MB", "COPY s t", 1);
     trial.measure("reads of a stream of 400 MB", () -> {
-      for (String command : List.of("DUMP s", "XREVRANGE s + -", "XINFO STREAM s FULL COUNT 0",
+      client.expect(1, "XREVRANGE s + -", 3 * 400, (at, text) -> at % 3 != 2 || text.equals(large));
+      for (String command : List.of("EVAL return(redis.call('DUMP','s')) 0", "XINFO STREAM s FULL COUNT 0",
           "XREADGROUP GROUP g c STREAMS s >")) {
         client.send(1, command);
         check(client.receive(text -> check(false, command)) == 1, command + " is refused");

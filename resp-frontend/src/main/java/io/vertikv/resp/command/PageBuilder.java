@@ -2,12 +2,9 @@ package io.vertikv.resp.command;
 
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.KeyEntry;
-import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.walk.ValueRows;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
-import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.txn.Cursor;
-import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,12 +13,6 @@ import java.util.List;
 public final class PageBuilder {
   /** What an element counts beside its bytes. */
   public static final int OBJECT_BYTES = 32;
-
-  /** Returns false if the reply needs no further row. */
-  @FunctionalInterface
-  public interface RowVisitor {
-    boolean row(byte[] name, byte[] record);
-  }
 
   private final List<RespReply> items = new ArrayList<>();
   private final byte[] mark;
@@ -60,14 +51,8 @@ public final class PageBuilder {
   public byte[] next() { return next(new byte[0]); }
 
   /** Shows the rows of a value until the visitor has filled the page with {@link #pass}. Returns {@link PagedRead.Page#next}. */
-  public byte[] rows(Tx tx, KeyEntry entry, RowVisitor visitor) {
-    KeyRange all = RedisKeys.elements(entry.key(), entry.header().generation());
-    try (Cursor rows = tx.scan(mark.length == 0 ? all : new KeyRange(mark, all.end()), Direction.FORWARD)) {
-      while (rows.next()) {
-        if (isFull()) return next(rows.key());
-        if (!visitor.row(RedisKeys.subOf(entry.key(), rows.key()), rows.value())) break;
-      }
-    }
-    return null;
+  public byte[] rows(Tx tx, KeyEntry entry, ValueRows.RowVisitor visitor) {
+    byte[] row = ValueRows.walk(tx, entry, mark, this::isFull, visitor);
+    return row == null ? null : next(row);
   }
 }
