@@ -57,6 +57,7 @@
     <logback.version>1.6.10</logback.version>
     <jctools.version>4.0.7</jctools.version>
     <hash4j.version>0.31.0</hash4j.version>
+    <re2j.version>1.8</re2j.version>
     <awssdk.version>2.59.7</awssdk.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <micrometer.version>1.18.1</micrometer.version>
@@ -161,6 +162,7 @@
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId><version>${jctools.version}</version></dependency>
       <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId><version>${hash4j.version}</version></dependency>
+      <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${awssdk.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><version>${awssdk.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId><version>${awssdk.version}</version></dependency>

@@ -23,6 +23,15 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
+    <!-- For JSON: the parser, and regular expressions in linear time. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.re2j</groupId>
+      <artifactId>re2j</artifactId>
+    </dependency>
     <!-- XXH3, for DIGEST. -->
     <dependency>
       <groupId>com.dynatrace.hash4j</groupId>

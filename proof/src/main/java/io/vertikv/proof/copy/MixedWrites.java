@@ -48,6 +48,7 @@ public final class MixedWrites {
 
   private List<?> words() {
     if (ours && random.nextInt(10) == 0) return filters(key("bloom"), key("cuckoo"));
+    if (ours && random.nextInt(10) == 0) return json(key("json"));
     return switch (random.nextInt(12)) {
       case 0, 1, 2 -> list(key("list"));
       case 3, 4, 5 -> stream(key("stream"), "g" + random.nextInt(2), "c" + random.nextInt(3));
@@ -136,6 +137,20 @@ public final class MixedWrites {
       case 5, 6, 7, 8 -> List.of(oneOf("CF.ADD", "CF.DEL"), cuckoo, element());
       case 9 -> List.of("BF.LOADCHUNK", bloom, random.nextInt(3, 9), "ab");
       default -> generic(oneOf(bloom, cuckoo));
+    };
+  }
+
+  private List<?> json(String key) {
+    String path = oneOf("$.a", "$.a", "$.a[0]", "$.a[-1]", "$.o.b", "$.o.*", "$..b", "$.a[?(@>5)]");
+    String value = oneOf("1", "12", "0.1", "[]", "[7]", "{\"b\":null,\"\\n\":3}", "\"" + element() + "\"");
+    return switch (random.nextInt(10)) {
+      case 0 -> List.of("JSON.SET", key, "$",
+          "{\"a\":[],\"pad\":\"" + "p".repeat(random.nextInt(50_000)) + "\",\"o\":{}}");
+      case 1, 2, 3 -> List.of("JSON.ARRAPPEND", key, path, value);
+      case 4, 5, 6 -> List.of(oneOf("JSON.SET", "JSON.MERGE", "JSON.NUMMULTBY", "JSON.STRAPPEND"), key, path, value);
+      case 7 -> List.of(oneOf("JSON.DEL", "JSON.ARRPOP", "JSON.CLEAR"), key, path);
+      case 8 -> List.of("JSON.MSET", key, "$.o.b", value, key("json"), path, value);
+      default -> generic(key);
     };
   }
 

@@ -59,6 +59,7 @@ record Transcript(List<Pipeline> pipelines, List<List<Value>> replies) {
         case "stream" -> newer
             ? TestCommand.of("XRANGE", key, "-", "+")
             : TestCommand.of("XINFO", "STREAM", key, "FULL", "COUNT", "0");
+        case "ReJSON-RL" -> TestCommand.of("JSON.GET", key);
         case "MBbloom--" -> TestCommand.of("BF.SCANDUMP", key, "1");
         case "MBbloomCF" -> TestCommand.of("CF.SCANDUMP", key, "1");
         default -> TestCommand.of("GET", key);

@@ -17,7 +17,7 @@ record LibraryProgram(String name, String source, List<String> interpreter, List
     List<String> installer) {
   static final List<LibraryProgram> OF_REDIS = List.of(node("bullmq", "bullmq.mjs"), sidekiq(),
       java("redisson", "Locks.java.txt"), node("rate-limiter-flexible", "rate-limiter.mjs"),
-      node("node-redis-filters", "filters.mjs"));
+      node("node-redis-filters", "filters.mjs"), node("node-redis-json", "json.mjs"));
   static final List<LibraryProgram> OF_SQL = List.of(
       new LibraryProgram("psql", "psql.sh", List.of("sh"), List.of(), List.of()),
       node("pg", "pg.mjs"), java("hibernate", "Shop.java.txt"));

@@ -22,7 +22,8 @@ public final class ProgramsCommand extends TrialCommand {
   private static final int REGIONS = 8;
 
   @Option(names = "--only", paramLabel = "NAME", split = ",",
-      description = "Some of: bullmq, sidekiq, redisson, rate-limiter-flexible, node-redis-filters, psql, pg, hibernate. Default: all.")
+      description = "Some of: bullmq, sidekiq, redisson, rate-limiter-flexible, node-redis-filters, node-redis-json, "
+          + "psql, pg, hibernate. Default: all.")
   private List<String> only;
 
   @Option(names = "--redis", paramLabel = "HOST:PORT",

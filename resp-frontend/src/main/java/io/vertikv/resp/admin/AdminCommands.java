@@ -4,7 +4,6 @@ import io.vertikv.resp.admin.cluster.ClusterHandlers;
 import io.vertikv.resp.admin.copy.CopyCommands;
 import io.vertikv.resp.admin.copy.ReplicationCommands;
 import io.vertikv.resp.admin.sentinel.SentinelCommands;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.SessionCommand;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,9 +27,9 @@ public final class AdminCommands {
     all.put("ROLE", sentinel.role(all.get("ROLE")));
     all.putAll(CopyCommands.code());
     all.put("DEBUG", DebugCommand::run);
-    all.put("MODULE|LIST", (session, args) -> RespReply.EMPTY_ARRAY);
+    all.put("MODULE|LIST", (session, args) -> BuiltInModules.list());
     all.put("MODULE|HELP", SessionCommand.help("MODULE <subcommand>. Subcommands are:", "LIST",
-        "    List the modules: there are none.", "HELP", "    Print this help."));
+        "    List the modules whose types are built in.", "HELP", "    Print this help."));
     return Map.copyOf(all);
   }
 }

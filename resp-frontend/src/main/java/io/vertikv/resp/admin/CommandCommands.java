@@ -128,7 +128,10 @@ final class CommandCommands {
 
   private Predicate<Named> filter(Args args) {
     if (args.count() != 5 || !args.is(2, "FILTERBY")) throw CommandError.SYNTAX;
-    if (args.is(3, "MODULE")) return named -> false;
+    if (args.is(3, "MODULE")) {
+      List<String> names = BuiltInModules.commands(args.text(4));
+      return named -> names.contains(named.command().name());
+    }
     if (args.is(3, "ACLCAT")) {
       String category = "@" + args.text(4).toLowerCase(Locale.ROOT);
       return named -> description.categories(named.command()).contains(category);

@@ -27,7 +27,7 @@ enum InfoSection {
   REPLICATION("Replication", InfoServer::replication),
   CPU("CPU",
       InfoServer::cpu),
-  MODULES("Modules", (findings, lines) -> {}),
+  MODULES("Modules", (findings, lines) -> BuiltInModules.info(lines)),
   COMMANDSTATS("Commandstats",
       InfoSection::commandStats),
   ERRORSTATS("Errorstats", InfoSection::errorStats),

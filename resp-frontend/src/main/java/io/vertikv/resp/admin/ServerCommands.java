@@ -131,7 +131,7 @@ public final class ServerCommands {
           .containing(List.of(open("HELP", 2).doc(SERVER, "5.0.0", "O(1)", "Lists the subcommands."),
               CommandSpec.session("LIST", 2).tips(Tip.UNORDERED).with(Flag.ADMIN, Flag.NOSCRIPT).doc(SERVER, "4.0.0",
                   "O(1)",
-                  "Always empty: there are no modules.")))
+                  "Lists the modules of Redis whose types are built in.")))
           .doc(SERVER, "4.0.0", "Depends on subcommand.", "Commands on modules."),
       CommandSpec.session("ROLE", 1).in(Category.ADMIN, Category.DANGEROUS)
           .with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST)

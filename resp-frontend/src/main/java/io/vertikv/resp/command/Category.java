@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum Category {
   KEYSPACE, READ, WRITE, SET, SORTEDSET, LIST, HASH, STRING, BITMAP, HYPERLOGLOG, GEO, STREAM, PUBSUB, ADMIN, FAST,
   SLOW,
-  BLOCKING, DANGEROUS, CONNECTION, TRANSACTION, SCRIPTING, BLOOM, CUCKOO;
+  BLOCKING, DANGEROUS, CONNECTION, TRANSACTION, SCRIPTING, BLOOM, CUCKOO, JSON;
 
   /** Without the {@code @}. */
   public String text() { return name().toLowerCase(Locale.ROOT); }

@@ -19,6 +19,9 @@ public interface ModuleType extends DataType, ModuleForm {
   /** @param next the position of the next part, not empty; null: this is the last */
   record Piece(byte[] bytes, byte[] next) {}
 
+  /** The name of the module that has this type in Redis, for MODULE LIST. */
+  String moduleName();
+
   /** @param position empty: the first part. It has passed through a client. */
   Piece readPiece(Tx tx, Key key, Header header, byte[] position);
 

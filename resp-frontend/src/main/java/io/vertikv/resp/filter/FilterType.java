@@ -54,6 +54,9 @@ abstract sealed class FilterType<S extends FilterShape> implements ModuleType pe
   final StoredFilter<S> find(Tx tx, Key key) { return StoredFilter.find(tx, KeyEntry.of(tx, key), this); }
 
   @Override
+  public String moduleName() { return "bf"; }
+
+  @Override
   public Feature feature() { return Feature.FILTERS; }
 
   @Override

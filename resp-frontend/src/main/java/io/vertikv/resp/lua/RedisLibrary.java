@@ -90,6 +90,7 @@ final class RedisLibrary {
       return call.result(refused.value());
     }
     RespReply reply = host.call(words.buffer, words.bounds);
+    if (reply instanceof RespReply.ByProtocol either) reply = either.in(resp);
     Object value = CallResults.of(call, reply, resp);
     if (raises && reply instanceof RespReply.Failure) throw new LuaError(value);
     return call.result(value);

@@ -26,9 +26,14 @@ public final class ModuleInput {
 
   /** Cuts the value of a payload into parts. */
   public static void cut(RdbValue.OfModule value, ModuleForm form, Consumer<byte[]> parts) {
+    readWhole(value, items -> form.cut(value.id().version(), items, parts));
+  }
+
+  /** @param reader must take all items of the payload's value */
+  public static void readWhole(RdbValue.OfModule value, Consumer<ModuleInput> reader) {
     LittleEndian body = LittleEndian.of(value.body());
     ModuleInput items = new ModuleInput(body);
-    form.cut(value.id().version(), items, parts);
+    reader.accept(items);
     items.expect(END);
     body.expectEnd();
   }

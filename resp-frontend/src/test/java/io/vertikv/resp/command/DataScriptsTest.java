@@ -18,7 +18,7 @@ public class DataScriptsTest {
   static Stream<Path> sessions() {
     return Stream
         .of("string", "bitmap", "generic", "sort", "hash", "set", "list", "zset", "dump", "raw", "stream", "geo",
-            "hyperloglog", "filter")
+            "hyperloglog", "filter", "json")
         .flatMap(DataScriptsTest::family);
   }
 

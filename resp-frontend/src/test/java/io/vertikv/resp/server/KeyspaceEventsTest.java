@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every command tells the events that Redis tells: written down, and compared with a real one that {@code -Dredis=host:port} names. */
 class KeyspaceEventsTest {
   private static final Path EVENTS = Path.of("src/test/resources/events.txt");
+  private static final Path OF_JSON = Path.of("src/test/resources/events-json.txt");
   private static final Path OF_SCRIPTS = Path.of("src/test/resources/events-script.txt");
 
   /** What ends the connection, changes who hears what, or is told when it is committed. */
@@ -43,6 +44,13 @@ class KeyspaceEventsTest {
       try (TestServer server = TestServer.start(seed); TcpTarget ours = new TcpTarget("127.0.0.1", server.port())) {
         assertEquals(List.of(), new EventScript(EVENTS).run(ours));
       }
+    }
+  }
+
+  @Test
+  void jsonCommandsSendAnEventForEachChange() throws IOException {
+    try (TestServer server = TestServer.start(); TcpTarget ours = new TcpTarget("127.0.0.1", server.port())) {
+      assertEquals(List.of(), new EventScript(OF_JSON).run(ours));
     }
   }
 

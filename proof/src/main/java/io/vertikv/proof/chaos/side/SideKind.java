@@ -4,6 +4,7 @@ import io.vertikv.proof.chaos.load.Endpoints;
 import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.check.online.CopyWorkload;
 import io.vertikv.proof.check.online.FilterWorkload;
+import io.vertikv.proof.check.online.JsonWorkload;
 import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
 import io.vertikv.proof.check.range.RangeWorkload;
@@ -18,6 +19,7 @@ public enum SideKind {
   STREAMS((nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new StreamWorkload(violation, plan.seed() % 2 == 0))),
   USERS((nodes, plan) -> OnlineLoad.start(nodes, plan, UserWorkload::new)),
   FILTERS((nodes, plan) -> OnlineLoad.start(nodes, plan, FilterWorkload::new)),
+  JSON((nodes, plan) -> OnlineLoad.start(nodes, plan, JsonWorkload::new)),
   COPY((nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new CopyWorkload(violation, true, true))),
   RANGES((nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new RangeWorkload(violation, _ -> {}, false)));
 

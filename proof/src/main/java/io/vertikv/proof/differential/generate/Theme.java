@@ -13,6 +13,7 @@ enum Theme {
   SKETCHES(line -> line.command().doc().group() == CommandSpec.Group.HYPERLOGLOG),
   USERS(line -> line.name().startsWith("ACL|")),
   FILTERS(line -> FilterWords.concerns(line.name()) || line.name().matches("RENAME|COPY|TYPE|DEL|EXPIREAT")),
+  JSON(line -> JsonWords.concerns(line.name()) || line.name().matches("RENAME|COPY|TYPE|DEL|EXPIREAT")),
   /** What Redis has learnt since 7.2, and the commands that meet it. */
   NEWER(line -> Rules.isNewer(line.command())
       || line.name().matches("SET|GET|TTL|BITOP|RENAME|COPY|X(ADD|TRIM|READGROUP|PENDING|LEN|GROUP.CREATE)")
@@ -26,5 +27,5 @@ enum Theme {
   boolean concerns(CommandLine line) { return concerns.test(line); }
 
   /** Redis 7.2 lacks most of its commands. */
-  boolean isNewer() { return this == NEWER || this == FILTERS; }
+  boolean isNewer() { return this == NEWER || this == FILTERS || this == JSON; }
 }

@@ -188,12 +188,16 @@ final class WordGenerator {
 
   static boolean knows(String command, Argument argument) {
     return NAMED.containsKey(argument.name()) || SPECIAL.containsKey(command + ' ' + argument.name())
-        || FilterWords.of(command, argument.name()) != null;
+        || ofModule(command, argument.name()) != null;
+  }
+
+  private static Function<WordGenerator, String> ofModule(String command, String argument) {
+    return JsonWords.concerns(command) ? JsonWords.of(argument) : FilterWords.of(command, argument);
   }
 
   private String word(String command, Argument argument) {
-    Function<WordGenerator, String> ofFilter = FilterWords.of(command, argument.name());
-    if (ofFilter != null) return ofFilter.apply(this);
+    Function<WordGenerator, String> ofModule = ofModule(command, argument.name());
+    if (ofModule != null) return ofModule.apply(this);
     return SPECIAL.getOrDefault(command + ' ' + argument.name(), NAMED.get(argument.name())).apply(this);
   }
 

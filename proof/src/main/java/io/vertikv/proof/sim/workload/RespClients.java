@@ -9,6 +9,7 @@ import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.check.online.ConfigWorkload;
 import io.vertikv.proof.check.online.CopyWorkload;
 import io.vertikv.proof.check.online.FilterWorkload;
+import io.vertikv.proof.check.online.JsonWorkload;
 import io.vertikv.proof.check.online.LargeValueWorkload;
 import io.vertikv.proof.check.online.LongReadWorkload;
 import io.vertikv.proof.check.online.SnapshotWorkload;
@@ -106,8 +107,9 @@ public final class RespClients implements SimTraffic {
     boolean survive = profile.snapshotsSurvive() && !cluster.programs().present();
     if (profile.snapshots()) online.add(new OnlineClients(cluster, random, new SnapshotWorkload(violation, survive)));
     if (profile.users()) online.add(new OnlineClients(cluster, random, new UserWorkload(violation)));
-    // Beside the observer of the change feed. No planted bug needs filters.
+    // Beside the observer of the change feed. No planted bug needs filters or JSON.
     if (drops && profile.users()) online.add(new OnlineClients(cluster, random, new FilterWorkload(violation)));
+    if (drops && profile.users()) online.add(new OnlineClients(cluster, random, new JsonWorkload(violation)));
     if (cluster.storesConfig()) online.add(new OnlineClients(cluster, random, new ConfigWorkload(violation)));
     if (drops && profile.users() && !cluster.programs().present())
       online.add(new OnlineClients(cluster, random, new LargeValueWorkload(violation, FaultProfile.WORK_BYTES_MAX / 3)));

@@ -10,6 +10,7 @@ import io.vertikv.resp.datatype.core.StreamType;
 import io.vertikv.resp.datatype.core.StringType;
 import io.vertikv.resp.filter.BloomType;
 import io.vertikv.resp.filter.CuckooType;
+import io.vertikv.resp.json.JsonType;
 import io.vertikv.resp.rdb.BadPayload;
 import io.vertikv.resp.rdb.ModuleForm;
 import io.vertikv.resp.rdb.RdbValue;
@@ -28,7 +29,8 @@ public final class DataTypes {
       new SortedSetType(),
       new StreamType(),
       new BloomType(),
-      new CuckooType());
+      new CuckooType(),
+      new JsonType());
 
   private static final DataType[] BY_CODE = byCode();
 

@@ -1,0 +1,42 @@
+package io.vertikv.resp.admin;
+
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.datatype.ModuleType;
+import io.vertikv.resp.datatype.all.DataTypes;
+import io.vertikv.resp.reply.RespReply;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Reports the types that are modules in Redis as loaded modules, because libraries look for them before they use their commands. */
+final class BuiltInModules {
+  /** Of the modules in Redis 8.8.0. */
+  private static final int VERSION = 80800;
+
+  private BuiltInModules() {}
+
+  /** The reply of MODULE LIST. */
+  static RespReply list() {
+    return RespReply.array(names().map(name -> RespReply.map(List.of(
+        RespReply.bulk("name"), RespReply.bulk(name),
+        RespReply.bulk("ver"), RespReply.integer(VERSION),
+        RespReply.bulk("path"), RespReply.bulk(""),
+        RespReply.bulk("args"), RespReply.EMPTY_ARRAY))).toList());
+  }
+
+  static void info(InfoSection.Lines lines) {
+    names().forEach(
+        name -> lines.put("module", "name=%s,ver=%d,api=1,filters=0,usedby=[],using=[],options=[]", name, VERSION));
+  }
+
+  /** The names of a module's commands; empty if there is no such module. */
+  static List<String> commands(String module) {
+    return types().filter(type -> type.moduleName().equalsIgnoreCase(module)).flatMap(type -> type.commands().stream())
+        .map(CommandSpec::name).toList();
+  }
+
+  private static Stream<String> names() { return types().map(ModuleType::moduleName).distinct(); }
+
+  private static Stream<ModuleType> types() {
+    return DataTypes.ALL.stream().filter(ModuleType.class::isInstance).map(ModuleType.class::cast);
+  }
+}

@@ -1,0 +1,106 @@
+package io.vertikv.resp.json;
+
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.datatype.ModuleType;
+import io.vertikv.resp.json.value.JsonInput;
+import io.vertikv.resp.json.value.JsonWork;
+import io.vertikv.resp.rdb.BadPayload;
+import io.vertikv.resp.rdb.ModuleInput;
+import io.vertikv.resp.rdb.RdbValue;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.type.Header;
+import io.vertikv.resp.type.Key;
+import io.vertikv.resp.type.KeyChange;
+import io.vertikv.resp.type.KeyEntry;
+import io.vertikv.resp.type.Slice;
+import io.vertikv.resp.type.ValueType;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.version.Feature;
+import io.vertikv.txn.Tx;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** JSON documents. A document travels as one part, so it is never half restored: {@code version u8 = 1 | canonical text}. */
+public final class JsonType implements ModuleType {
+  private static final int PART_VERSION = 1;
+
+  @Override
+  public ValueType tag() { return JsonDocument.TAG; }
+
+  @Override
+  public String name() { return "ReJSON-RL"; }
+
+  @Override
+  public String moduleName() { return "ReJSON"; }
+
+  @Override
+  public Feature feature() { return Feature.JSON; }
+
+  @Override
+  public List<CommandSpec> commands() { return JsonCommands.TABLE; }
+
+  @Override
+  public long rows(Header header) { return Math.ceilDiv(header.size(), JsonDocument.SEGMENT_BYTES); }
+
+  @Override
+  public void describe(KeyChange change) { JsonDiff.describe(change); }
+
+  @Override
+  public Piece readPiece(Tx tx, Key key, Header header, byte[] position) {
+    return new Piece(part(JsonDocument.read(tx, key, header, JsonWork.of(tx.execution()))), null);
+  }
+
+  @Override
+  public void writePiece(Tx tx, Key key, long index, byte[] bytes) {
+    if (index != 0) throw BadPayload.content("a JSON document has only one part");
+    store(tx, key, text(bytes));
+  }
+
+  /** Does not go through {@link #cut}, which would parse twice, and without counting the work. */
+  @Override
+  public void create(Tx tx, Key key, RdbValue value) {
+    if (value instanceof RdbValue.OfModule whole) {
+      JsonWork work = JsonWork.of(tx.execution());
+      ModuleInput.readWhole(whole, in -> store(tx, key, JsonRdb.read(whole.id().version(), in, work)));
+    } else {
+      ModuleType.super.create(tx, key, value);
+    }
+  }
+
+  private static void store(Tx tx, Key key, Slice text) {
+    JsonWork work = JsonWork.of(tx.execution());
+    JsonDocument document = new JsonDocument(tx, KeyEntry.of(tx, key), work);
+    try {
+      document.replace(JsonInput.parse(text, work));
+    } catch (CommandError refused) {
+      throw BadPayload.content(refused.text());
+    }
+    document.save();
+  }
+
+  @Override
+  public int rdbVersion() { return JsonRdb.TEXT_VERSION; }
+
+  @Override
+  public void cut(int rdbVersion, ModuleInput in, Consumer<byte[]> parts) {
+    Slice text;
+    try {
+      text = JsonInput.parse(JsonRdb.read(rdbVersion, in, JsonWork.unreported()), JsonWork.unreported()).text();
+    } catch (CommandError refused) {
+      throw BadPayload.unsupported("JSON that is refused (" + refused.text() + ")");
+    }
+    parts.accept(part(text));
+  }
+
+  @Override
+  public Joiner joiner() { return (part, out) -> out.string(text(part).toByteArray()); }
+
+  private static byte[] part(Slice text) {
+    return new ByteWriter(1 + text.length()).u8(PART_VERSION).raw(text.array(), text.offset(), text.length()).finish();
+  }
+
+  private static Slice text(byte[] part) {
+    if (part.length == 0 || part[0] != PART_VERSION) throw BadPayload.content("not a part of a JSON document");
+    return new Slice(part, 1, part.length - 1);
+  }
+}
