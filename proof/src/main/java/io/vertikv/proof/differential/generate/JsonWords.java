@@ -6,7 +6,7 @@ import java.util.function.Function;
 /** Arguments of JSON.*. Documents and paths use the same few names, so that most paths match. */
 final class JsonWords {
   private static final Map<String, Function<WordGenerator, String>> NAMED = Map.of(
-      "key", draw -> draw.chance(0.85) ? draw.oneOf("g1", "{a}g") : draw.anyKey(),
+      "key", draw -> draw.chance(0.75) ? draw.oneOf("j1", "j2") : draw.anyKey(),
       "path", JsonWords::path,
       "json", draw -> value(draw, 3),
       "number", draw -> draw.oneOf("1", "2", "-3", "0.1", "1e300", "9223372036854775807"),

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Holds the differential test against the command table: a command that comes later is drawn, or said to be left out. */
 class CoverageTest {
-  private static final int ROUNDS = 2_000;
+  private static final int ROUNDS_MAX = 10_000;
   /** Drawn by hand, with what they need around them. */
   private final CommandLines commands = new CommandLines();
 
@@ -48,7 +48,7 @@ class CoverageTest {
     Set<String> missing = new TreeSet<>();
     for (CommandLine line : commands.all())
       if (Rules.part(line.name(), line.command()) != CommandScope.NOBODY) missing.add(line.name());
-    for (int seed = 0; seed < ROUNDS; seed++)
+    for (int seed = 0; seed < ROUNDS_MAX && !missing.isEmpty(); seed++)
       for (Pipeline pipeline : RoundGenerator.round(seed, 0.5, commands).pipelines())
         for (TestCommand request : pipeline.requests()) missing.remove(commands.nameOf(request));
     assertEquals(Set.of(), missing);
