@@ -24,9 +24,9 @@ final class FilterWords {
   static Function<WordGenerator, String> of(String command, String argument) {
     if (!concerns(command)) return null;
     if (!argument.equals("key")) return NAMED.get(argument);
-    // Keys that generic commands name too.
-    String usual = command.startsWith("BF.") ? "p1" : "{a}p";
-    return draw -> draw.chance(0.7) ? usual : draw.anyKey();
+    String usual = command.startsWith("BF.") ? "b1" : "c1";
+    // Generic commands name only the other keys.
+    return draw -> draw.chance(0.6) ? usual : draw.anyKey();
   }
 
   /**

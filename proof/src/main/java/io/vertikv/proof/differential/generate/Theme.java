@@ -12,7 +12,7 @@ enum Theme {
   PLACES(line -> line.command().doc().group() == CommandSpec.Group.GEO),
   SKETCHES(line -> line.command().doc().group() == CommandSpec.Group.HYPERLOGLOG),
   USERS(line -> line.name().startsWith("ACL|")),
-  FILTERS(line -> FilterWords.concerns(line.name()) || line.name().matches("RENAME|COPY|TYPE|DEL|EXPIREAT")),
+  FILTERS(line -> FilterWords.concerns(line.name()) || line.name().matches("RENAME|MOVE|TYPE|DEL|EXPIREAT")),
   JSON(line -> JsonWords.concerns(line.name()) || line.name().matches("RENAME|COPY|TYPE|DEL|EXPIREAT")),
   /** What Redis has learnt since 7.2, and the commands that meet it. */
   NEWER(line -> Rules.isNewer(line.command())

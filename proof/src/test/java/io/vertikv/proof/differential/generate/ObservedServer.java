@@ -37,20 +37,22 @@ final class ObservedServer implements AutoCloseable {
   /** A commit keeps its record beside one of its keys, which it may only have read. See {@link RedisKeys}. */
   private static final byte COMMIT_RECORD = 5;
   private static final String SECRET = "secret-of-";
-  private static final Map<Character, List<String>> CONTENTS = Map.of(
-      's', List.of("SET KEY VALUE"),
-      'w', List.of("SET KEY VALUE"),
-      'h', List.of("HSET KEY f1 VALUE f2 VALUE 1 1 VALUE 2"),
-      'l', List.of("RPUSH KEY VALUE 1 2 3 VALUE"),
-      't', List.of("SADD KEY VALUE 1 2 3"),
-      'z', List.of("ZADD KEY 0 VALUE 1 1 2 2 3 3"),
-      'g', List.of("GEOADD KEY 13 38 VALUE 13.1 38 1 13 38.1 2"),
-      'p', List.of("PFADD KEY 1 2"),
-      'x', List.of("XADD KEY 1-1 f VALUE", "XADD KEY 2-1 f VALUE", "XGROUP CREATE KEY g1 0",
-          "XREADGROUP GROUP g1 c1 COUNT 1 STREAMS KEY >"));
+  private static final Map<Character, List<String>> CONTENTS = Map.ofEntries(
+      Map.entry('b', List.of("BF.RESERVE KEY 0.01 99", "BF.ADD KEY 1", "BF.LOADCHUNK KEY 50 VALUE")),
+      Map.entry('c', List.of("CF.INSERT KEY ITEMS 1 2 3", "CF.LOADCHUNK KEY 50 VALUE")),
+      Map.entry('s', List.of("SET KEY VALUE")),
+      Map.entry('w', List.of("SET KEY VALUE")),
+      Map.entry('h', List.of("HSET KEY f1 VALUE f2 VALUE 1 1 VALUE 2")),
+      Map.entry('l', List.of("RPUSH KEY VALUE 1 2 3 VALUE")),
+      Map.entry('t', List.of("SADD KEY VALUE 1 2 3")),
+      Map.entry('z', List.of("ZADD KEY 0 VALUE 1 1 2 2 3 3")),
+      Map.entry('g', List.of("GEOADD KEY 13 38 VALUE 13.1 38 1 13 38.1 2")),
+      Map.entry('p', List.of("PFADD KEY 1 2")),
+      Map.entry('x', List.of("XADD KEY 1-1 f VALUE", "XADD KEY 2-1 f VALUE", "XGROUP CREATE KEY g1 0",
+          "XREADGROUP GROUP g1 c1 COUNT 1 STREAMS KEY >")));
 
   private final TestServer server = TestServer.start();
-  private final List<String> keys = new ArrayList<>(List.of("w_1", "w_2", "w_3"));
+  private final List<String> keys = new ArrayList<>(List.of("w_1", "w_2", "w_3", "b1", "c1"));
   private final Map<String, Set<Touch>> touched = new HashMap<>();
   private final Runnable restore;
 
