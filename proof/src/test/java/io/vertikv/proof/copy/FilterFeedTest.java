@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,14 +18,14 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class FilterFeedTest {
   @Test
-  void aChangeOfAHugeFilterIsItsCommandAndACopyIsItsStoredRows() throws IOException {
+  void aChangeOfAHugeFilterIsItsCommand() throws IOException {
     try (RunningNode node = RunningNode.start(Map.of())) {
       LocalServer server = new LocalServer(node.port());
       server.run("BF.RESERVE b 0.01 1000000000");
       long ts = server.number("RETENTION", "CREATE", "feed", 600, "CHANGES");
       server.run("bf.add b x", "BF.ADD b x", "MULTI", "CF.RESERVE c 1000000000", "CF.ADD c x", "CF.ADD c y", "EXEC",
           "BEGIN", "CF.ADD c undone", "ROLLBACK", "BEGIN", "CF.DEL c x", "COMMIT", "PEXPIREAT b 4000000000000",
-          "COPY c d");
+          "CF.INSERT small ITEMS x", "COPY small d");
       List<String> feed = new ArrayList<>();
       for (RespReply commit : ReplyParts.items(ReplyParts.items(server.call("CHANGES", ts)).getLast())) {
         for (RespReply command : ReplyParts.items(ReplyParts.items(commit).getLast())) {
@@ -35,8 +36,22 @@ class FilterFeedTest {
         }
       }
       assertEquals(List.of("BF.ADD b x", "CF.RESERVE c 1000000000", "CF.ADD c x", "CF.ADD c y", "CF.DEL c x",
-          "PEXPIREAT b 4000000000000"), feed.subList(0, feed.size() - 2));
-      for (String each : feed.subList(6, 8)) assertTrue(each.startsWith("CF.LOADCHUNK d ") && each.length() < 300, each);
+          "PEXPIREAT b 4000000000000", "CF.INSERT small ITEMS x"), feed.subList(0, feed.size() - 2));
+      for (String each : feed.subList(7, 9)) assertTrue(each.startsWith("CF.LOADCHUNK d ") && each.length() < 300, each);
+    }
+  }
+
+  @Test
+  void aLargeFilterThatIsChangedAndRenamedInOneBlockReachesAReplica() throws IOException {
+    try (RunningNode one = RunningNode.start(Map.of()); RunningNode other = RunningNode.start(Map.of())) {
+      LocalServer master = new LocalServer(one.port());
+      LocalServer replica = new LocalServer(other.port());
+      master.call("BF.INSERT", "a", "CAPACITY", 100_000_000, "ITEMS", IntStream.range(0, 5_000).boxed().toList());
+      replica.follow(master);
+      master.run("MULTI", "BF.ADD a x", "RENAME a b", "BF.ADD b y", "RENAME b c", "BF.ADD c z", "EXEC");
+      MoveTrial.await(() -> replica.number("BF.CARD", "c") == 5_003);
+      for (String item : List.of("0", "x", "y", "z")) assertEquals(1, replica.number("BF.EXISTS", "c", item));
+      LocalServer.assertHas(master.text("INFO", "stats"), "sync_full:1\r");
     }
   }
 }

@@ -82,6 +82,9 @@ public interface DataType {
    */
   default boolean copy(Tx tx, KeyEntry source, KeyEntry target, LongConsumer weigh) { return false; }
 
+  /** Called after a copy in steps, for what this transaction has written for the source outside of its generation. */
+  default void afterStagedCopy(Tx tx, KeyEntry source, KeyEntry target) {}
+
   /** Emits the Redis commands for a commit that leaves a value of this type. */
   void describe(KeyChange change);
 }

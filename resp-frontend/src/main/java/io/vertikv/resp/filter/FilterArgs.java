@@ -17,9 +17,8 @@ final class FilterArgs {
 
   static Slice item(Args args, int at) { return new Slice(args.buffer(), args.offset(at), args.length(at)); }
 
-  /** A view of the arguments from a position on, of which there must be at least one. */
-  static List<Slice> items(Args args, int from) {
-    present(args, from);
+  /** A view of the arguments from a position on. */
+  static List<Slice> rest(Args args, int from) {
     return new AbstractList<>() {
       @Override
       public Slice get(int index) { return item(args, from + index); }

@@ -81,7 +81,7 @@ abstract sealed class FilterCommands<S extends FilterShape> permits BloomCommand
   }
 
   static List<Slice> items(Tx tx, Args args, int from) {
-    List<Slice> items = FilterArgs.items(args, from);
+    List<Slice> items = FilterArgs.rest(args, FilterArgs.present(args, from));
     tx.execution().spend(items.size());
     return items;
   }

@@ -3,12 +3,14 @@ package io.vertikv.resp.filter;
 import io.vertikv.resp.type.GarbageCollection;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.KeyChange;
+import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.lease.RetentionLease;
 import java.util.Collection;
@@ -21,10 +23,10 @@ import java.util.function.Supplier;
  *
  * <p>Other types derive their commands from the rows of a commit. A filter's rows do not reveal its items, and Redis has no command that
  * sets the counts of an existing filter. So each edit writes its commands into a row that is garbage from the start: only the commit needs it.
- * These rows lie under the complement of the filter's generation, so COPY and backups do not see them.
+ * These rows lie under generation 0, which no value has, so COPY and backups do not see them.
  *
  * <pre>
- * number of the edit  ->  version u8 = 1 | {@link WriteCommand}*
+ * the filter's generation u64 | number of the edit u64  ->  version u8 = 1 | {@link WriteCommand}*, without their key
  * </pre>
  */
 final class FilterJournal {
@@ -37,8 +39,20 @@ final class FilterJournal {
     if (tx.region().leader().isPresent() && !tx.region().leases().keep(RetentionLease.Kind.CHANGES)) return;
     ByteWriter out = new ByteWriter().u8(VERSION);
     for (WriteCommand command : commands.get()) command.writeTo(out);
-    KeyRange row = range(key, generation, edit, edit + 1);
-    tx.put(row.start(), out.finish());
+    put(tx, range(key, generation, edit, edit + 1), out.finish());
+  }
+
+  /** The feed describes a staged copy as a COPY of the committed source, so this transaction's edits of the source must follow it. */
+  static void carryOver(Tx tx, KeyEntry source, KeyEntry target) {
+    KeyRange all = range(source.key(), source.header().generation(), 0, Long.MAX_VALUE);
+    for (OverlayCursor.Entry row : tx.execution().writtenIn(all)) {
+      long edit = new ByteReader(row.key(), row.key().length - Long.BYTES, Long.BYTES).u64();
+      put(tx, range(target.key(), target.header().generation(), edit, edit + 1), row.value());
+    }
+  }
+
+  private static void put(Tx tx, KeyRange row, byte[] value) {
+    tx.put(row.start(), value);
     GarbageCollection.leave(tx, row);
   }
 
@@ -49,12 +63,18 @@ final class FilterJournal {
     for (byte[] row : rows) {
       ByteReader in = new ByteReader(row);
       if (in.u8() != VERSION) throw new MalformedBytes("a filter's journal of an unknown version");
-      while (in.remaining() > 0) change.emit(WriteCommand.readFrom(in).words());
+      while (in.remaining() > 0) emit(change, WriteCommand.readFrom(in));
     }
     return true;
   }
 
+  /** @param command without its key */
+  static void emit(KeyChange change, WriteCommand command) {
+    change.emit(command.name(), change.key().name(), command.words().subList(1, command.words().size()));
+  }
+
   private static KeyRange range(Key key, long generation, long from, long to) {
-    return new KeyRange(RedisKeys.numbered(key, ~generation, from), RedisKeys.numbered(key, ~generation, to));
+    byte[] prefix = RedisKeys.numbered(key, 0, generation);
+    return new KeyRange(new ByteWriter().raw(prefix).u64(from).finish(), new ByteWriter().raw(prefix).u64(to).finish());
   }
 }

@@ -74,23 +74,26 @@ abstract sealed class FilterType<S extends FilterShape> implements ModuleType pe
     change.emitExpiry();
   }
 
+  @Override
+  public void afterStagedCopy(Tx tx, KeyEntry source, KeyEntry target) { FilterJournal.carryOver(tx, source, target); }
+
   /** For a filter that has come from another key. */
   private void describeCopy(KeyChange change, StoredFilter<S> filter) {
     for (long number = 0; number < FilterPiece.count(filter.shape()); number++) {
-      for (WriteCommand each : loadCommands(change.key(), FilterPiece.decode(piece(filter, number), this)))
-        change.emit(each.words());
+      for (WriteCommand each : loadCommands(FilterPiece.decode(piece(filter, number), this)))
+        FilterJournal.emit(change, each);
     }
   }
 
-  private List<WriteCommand> loadCommands(Key key, FilterPiece<S> piece) {
+  private List<WriteCommand> loadCommands(FilterPiece<S> piece) {
     List<WriteCommand> commands = new ArrayList<>();
-    if (piece.number() == 0) commands.add(loadCommand(key, 0, dumpHeader(piece.shape())));
-    for (FilterPiece.Chunk chunk : piece.chunks()) commands.add(loadCommand(key, chunk.end(), chunk.bytes()));
+    if (piece.number() == 0) commands.add(loadCommand(0, dumpHeader(piece.shape())));
+    for (FilterPiece.Chunk chunk : piece.chunks()) commands.add(loadCommand(chunk.end(), chunk.bytes()));
     return commands;
   }
 
-  private WriteCommand loadCommand(Key key, long end, byte[] data) {
-    return WriteCommand.of(WriteCommand.NO_DATABASE, loadCommand, key.name(), FilterCommands.AFTER_HEADER + end, data);
+  private WriteCommand loadCommand(long end, byte[] data) {
+    return WriteCommand.of(WriteCommand.NO_DATABASE, loadCommand, FilterCommands.AFTER_HEADER + end, data);
   }
 
   /** Redis' form has the zeros too, which the pieces leave out. */
@@ -128,7 +131,7 @@ abstract sealed class FilterType<S extends FilterShape> implements ModuleType pe
     filter.bytes().prefetch(() -> piece.chunks().stream().mapToLong(FilterPiece.Chunk::offset));
     for (FilterPiece.Chunk chunk : piece.chunks()) filter.bytes().write(chunk.offset(), Slice.of(chunk.bytes()));
     filter.countPiece();
-    filter.save(() -> loadCommands(key, piece));
+    filter.save(() -> loadCommands(piece));
   }
 
   @Override

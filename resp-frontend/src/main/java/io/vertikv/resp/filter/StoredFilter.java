@@ -12,7 +12,6 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.Tx;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Supplier;
 
 /**
@@ -77,11 +76,10 @@ final class StoredFilter<S extends FilterShape> {
 
   /** Stores the changes that a client's command has made. */
   void save(Args args) {
-    save(() -> List.of(WriteCommand.of(WriteCommand.NO_DATABASE, args.text(0).toUpperCase(Locale.ROOT),
-        FilterArgs.items(args, 1))));
+    save(() -> List.of(WriteCommand.of(WriteCommand.NO_DATABASE, args.bytes(0), FilterArgs.rest(args, 2))));
   }
 
-  /** @param commands make the same changes to a copy */
+  /** @param commands make the same changes to a copy; without their key */
   void save(Supplier<List<WriteCommand>> commands) {
     bytes.flush();
     FilterJournal.record(tx, entry.key(), generation, edits++, commands);

@@ -63,6 +63,8 @@ public final class ReplicaConnection {
     acknowledgements = listener;
   }
 
+  public boolean isVertikv() { return announced == RdbDialect.REDIS88; }
+
   public long acknowledgedOffset() { return acknowledgedOffset; }
 
   /** It has asked for the data. */

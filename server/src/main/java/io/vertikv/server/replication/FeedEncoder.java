@@ -24,14 +24,23 @@ final class FeedEncoder {
   private static final Set<String> OF_REDIS_88 = Set.of("XNACK", "XIDMPRECORD", "XCFGSET");
   private static final Logger LOG = LoggerFactory.getLogger(FeedEncoder.class);
 
+  /** Redis refuses to COPY the values of some modules. The arguments are those of the feed's COPY: source target DB db REPLACE. */
+  private static final String COPY_OR_RESTORE = """
+      if type(redis.pcall('COPY', KEYS[1], KEYS[2], unpack(ARGV))) == 'number' then return end
+      local payload, deadline = redis.call('DUMP', KEYS[1]), redis.call('PEXPIRETIME', KEYS[1])
+      redis.call('SELECT', ARGV[2])
+      redis.call('RESTORE', KEYS[2], math.max(deadline, 0), payload, 'REPLACE', 'ABSTTL')""";
+
   private final RdbDialect dialect;
+  private final boolean copiesAllTypes;
   private final RdbWriter.DroppedTtls dropped;
   private ByteWriter out = new ByteWriter();
   private int db = WriteCommand.NO_DATABASE;
   private boolean warned;
 
-  FeedEncoder(RdbDialect dialect, RdbWriter.DroppedTtls dropped) {
+  FeedEncoder(RdbDialect dialect, boolean copiesAllTypes, RdbWriter.DroppedTtls dropped) {
     this.dialect = dialect;
+    this.copiesAllTypes = copiesAllTypes;
     this.dropped = dropped;
   }
 
@@ -42,6 +51,7 @@ final class FeedEncoder {
       String name = command.name();
       if (dialect == RdbDialect.REDIS72 && name.equals("HPEXPIREAT")) dropped.of(command.db(), command.words().get(1));
       else if (!dialect.hasStreamsOfRedis88() && OF_REDIS_88.contains(name)) forOlderReplica(command, known);
+      else if (!copiesAllTypes && name.equals("COPY")) known.add(asScript(command));
       else if (!name.startsWith("RAW.")) known.add(command);
     }
     if (known.size() > 1) command("MULTI");
@@ -50,6 +60,10 @@ final class FeedEncoder {
       RespLink.encode(command.words(), out);
     }
     if (known.size() > 1) command("EXEC");
+  }
+
+  private static WriteCommand asScript(WriteCommand copy) {
+    return WriteCommand.of(copy.db(), "EVAL", COPY_OR_RESTORE, 2, copy.words().subList(1, copy.words().size()));
   }
 
   private void forOlderReplica(WriteCommand command, List<WriteCommand> known) {

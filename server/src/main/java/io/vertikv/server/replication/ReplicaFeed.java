@@ -137,7 +137,7 @@ final class ReplicaFeed {
     online = false;
     problem = "";
     marker = 0;
-    out = new FeedEncoder(dialect, this::noteDroppedTtls);
+    out = new FeedEncoder(dialect, replica.isVertikv(), this::noteDroppedTtls);
     try (ReplicationOffsets.Position opened = offsets.open(() -> LockSupport.unpark(thread))) {
       position = opened;
       replica.onAcknowledged(position::acknowledge);

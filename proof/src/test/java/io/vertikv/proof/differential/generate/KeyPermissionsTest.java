@@ -66,9 +66,12 @@ class KeyPermissionsTest {
       "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster", "SENTINEL MASTER mymaster", "SENTINEL REPLICAS mymaster",
       "SENTINEL SENTINELS mymaster", "SENTINEL SLAVES mymaster");
   /** What has to come before a command; commas separate commands. */
-  private static final Map<String, String> BEFORE = Map.of("EXEC", "MULTI", "DISCARD", "MULTI", "LOCK", "BEGIN",
-      "COMMIT", "BEGIN", "ROLLBACK", "BEGIN,SAVEPOINT a", "SAVEPOINT", "BEGIN", "RELEASE", "BEGIN,SAVEPOINT a",
-      "RAW.LOCK", "BEGIN", "CLIENT|CACHING", "CLIENT TRACKING ON OPTIN");
+  private static final Map<String, String> BEFORE = Map.ofEntries(Map.entry("EXEC", "MULTI"),
+      Map.entry("DISCARD", "MULTI"), Map.entry("LOCK", "BEGIN"), Map.entry("COMMIT", "BEGIN"),
+      Map.entry("ROLLBACK", "BEGIN,SAVEPOINT a"), Map.entry("SAVEPOINT", "BEGIN"),
+      Map.entry("RELEASE", "BEGIN,SAVEPOINT a"), Map.entry("RAW.LOCK", "BEGIN"),
+      Map.entry("CLIENT|CACHING", "CLIENT TRACKING ON OPTIN"), Map.entry("BF.RESERVE", "SELECT 1"),
+      Map.entry("CF.RESERVE", "SELECT 1"));
 
   /** They send all data. Only a whole node can run them, so they have to be refused as soon as one key may not be read. */
   private static final List<String> SENDING_ALL = List.of("SYNC", "PSYNC ? -1", "CHANGES 1", "SNAPSHOT SCAN 1 0");

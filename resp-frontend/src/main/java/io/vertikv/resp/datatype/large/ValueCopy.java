@@ -65,6 +65,7 @@ public final class ValueCopy {
     }
     for (OverlayCursor.Entry row : ownWrites()) put(row.key(), row.value(), staged.id());
     target.write(header.under(staged.id()));
+    type.afterStagedCopy(tx, source, target);
   }
 
   private void limit(long bytes) {
