@@ -42,6 +42,14 @@ class FilterFeedTest {
   }
 
   @Test
+  void anAddThatRedisHasRefusedAndReplicatedIsNoLoss() throws IOException {
+    try (RunningNode node = RunningNode.start(Map.of())) {
+      assertEquals("[]", new LocalServer(node.port()).shown("BF.INSERT b CAPACITY 1 NONSCALING ITEMS x",
+          "REPLAY master  1 0 3 BF.ADD b y"));
+    }
+  }
+
+  @Test
   void aLargeFilterThatIsChangedAndRenamedInOneBlockReachesAReplica() throws IOException {
     try (RunningNode one = RunningNode.start(Map.of()); RunningNode other = RunningNode.start(Map.of())) {
       LocalServer master = new LocalServer(one.port());

@@ -28,7 +28,7 @@ final class BloomCommands extends FilterCommands<BloomShape> {
   private static final int FILTER_OVERHEAD_BYTES = 32;
   private static final int LAYER_OVERHEAD_BYTES = 64;
   private static final List<String> INFO_OPTIONS = List.of("CAPACITY", "SIZE", "FILTERS", "ITEMS", "EXPANSION");
-  private static final CommandError FULL = new CommandError("ERR non scaling filter is full");
+  private static final RespReply FULL = RespReply.error("ERR non scaling filter is full");
   private static final CommandError BAD_DATA = new CommandError("ERR received bad data");
 
   BloomCommands(BloomType type) { super(type, Category.BLOOM); }
@@ -38,7 +38,7 @@ final class BloomCommands extends FilterCommands<BloomShape> {
         writing("BF.RESERVE", -4, (tx, args) -> create(tx, args, BloomOptions.ofReserve(args)::shape)).denyOom()
             .syntax("key error-rate:double capacity:integer [EXPANSION expansion:integer] [NONSCALING]")
             .doc(MODULE, "1.0.0", CONSTANT, "Creates an empty Bloom filter."),
-        writing("BF.ADD", 3, (tx, args) -> add(tx, args, new BloomOptions()).getFirst()).denyOom().syntax("key item")
+        writing("BF.ADD", 3, this::addOne).denyOom().syntax("key item")
             .doc(MODULE, "1.0.0", PER_ITEM, "Adds an item to a Bloom filter."),
         writing("BF.MADD", -3, (tx, args) -> RespReply.array(add(tx, args, new BloomOptions()))).denyOom()
             .syntax("key item...").doc(MODULE, "1.0.0", PER_ITEM, "Adds items to a Bloom filter."),
@@ -62,6 +62,13 @@ final class BloomCommands extends FilterCommands<BloomShape> {
             .doc(MODULE, "1.0.0", PER_BYTE, "Stores a chunk from BF.SCANDUMP."));
   }
 
+  private RespReply addOne(Tx tx, Args args) {
+    RespReply reply = add(tx, args, new BloomOptions()).getFirst();
+    // Redis replicates a BF.ADD that a full filter has refused. When that is replayed, nothing is lost.
+    boolean replayed = tx.expiryMillis() == 0;
+    return replayed && reply.equals(FULL) ? new RespReply.Bool(false) : reply;
+  }
+
   /** The replies end at the first item that does not fit. */
   private List<RespReply> add(Tx tx, Args args, BloomOptions options) {
     List<Slice> items = items(tx, args, options.firstItem());
@@ -72,7 +79,7 @@ final class BloomCommands extends FilterCommands<BloomShape> {
     for (Slice item : items) {
       Insertion outcome = filter.add(item);
       if (outcome == Insertion.FULL) {
-        replies.add(RespReply.error(FULL.text()));
+        replies.add(FULL);
         break;
       }
       replies.add(new RespReply.Bool(outcome == Insertion.ADDED));
