@@ -10,11 +10,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the change feed says of filters. {@link ReplicationTest} checks that a replica ends with the same bytes. */
+/** Filters in the change feed, and when changes are replayed. {@link ReplicationTest} checks that a replica ends with the same bytes. */
 @Tag("slow")
 class FilterFeedTest {
   @Test
@@ -46,6 +47,23 @@ class FilterFeedTest {
     try (RunningNode node = RunningNode.start(Map.of())) {
       assertEquals("[]", new LocalServer(node.port()).shown("BF.INSERT b CAPACITY 1 NONSCALING ITEMS x",
           "REPLAY master  1 0 3 BF.ADD b y"));
+    }
+  }
+
+  /** Read in pages, these rows would exceed what a transaction may read of one key. */
+  @Test
+  void aReplayOverRegionsReadsOnlyTheRowsOfItsItems() throws IOException {
+    try (RunningNode node = RunningNode.start(Map.of())) {
+      LocalServer server = new LocalServer(node.port());
+      ReplicationTest.split(node, 4);
+      byte[] chunk = new byte[8 << 20];
+      for (int i = 0; i < chunk.length; i += 100) chunk[i] = 1;
+      server.run("BF.RESERVE large 0.01 37000000");
+      for (int i = 1; i <= 6; i++) server.call("BF.LOADCHUNK", "large", 1 + i * chunk.length, chunk);
+      String adds = IntStream.range(0, 1_000).mapToObj(i -> " 0 3 BF.ADD large " + i).collect(Collectors.joining());
+      assertEquals("[]", server.shown("REPLAY master  1 0 9 MSET a 1 b 2 c 3 d 4 0 3 CF.ADD new x 0 3 CF.ADD new y" + adds));
+      assertEquals(1_000, server.number("BF.CARD", "large"));
+      assertEquals(1, server.number("CF.EXISTS", "new", "y"));
     }
   }
 

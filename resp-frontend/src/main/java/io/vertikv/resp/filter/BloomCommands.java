@@ -20,7 +20,6 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Predicate;
 
 /** BF.*. */
 final class BloomCommands extends FilterCommands<BloomShape> {
@@ -73,10 +72,10 @@ final class BloomCommands extends FilterCommands<BloomShape> {
   private List<RespReply> add(Tx tx, Args args, BloomOptions options) {
     List<Slice> items = items(tx, args, options.firstItem());
     StoredFilter<BloomShape> stored = open(tx, args, options::shape);
-    BloomFilter filter = BloomFilter.of(stored, items);
+    BloomFilter filter = filter(stored);
     long before = stored.shape().items();
     List<RespReply> replies = new ArrayList<>();
-    for (Slice item : items) {
+    for (Slice item : filter.prefetching(items)) {
       Insertion outcome = filter.add(item);
       if (outcome == Insertion.FULL) {
         replies.add(FULL);
@@ -89,9 +88,7 @@ final class BloomCommands extends FilterCommands<BloomShape> {
   }
 
   @Override
-  Predicate<Slice> membership(StoredFilter<BloomShape> filter, List<Slice> items) {
-    return BloomFilter.of(filter, items)::contains;
-  }
+  BloomFilter filter(StoredFilter<BloomShape> stored) { return new BloomFilter(stored); }
 
   private RespReply card(Tx tx, Args args) {
     StoredFilter<BloomShape> filter = StoredFilter.find(tx, KeyEntry.of(tx, args.key(1), type.tag()), type);

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Sets and tests the bits of items. Their positions come from two hashes (Kirsch and Mitzenmacher, 2006). */
-record BloomFilter(BloomShape shape, FilterBytes bytes) {
+record BloomFilter(BloomShape shape, FilterBytes bytes) implements ItemFilter {
   private static final long SEED = 0xC6A4_A793_5BD1_E995L;
 
   private record Hashes(long first, long step) {
@@ -17,14 +17,16 @@ record BloomFilter(BloomShape shape, FilterBytes bytes) {
     }
   }
 
-  /** @param items those that the command is about to add or test */
-  static BloomFilter of(StoredFilter<BloomShape> stored, List<Slice> items) {
-    BloomFilter filter = new BloomFilter(stored.shape(), stored.bytes());
-    stored.bytes().prefetch(() -> items.stream().map(Hashes::of).flatMapToLong(filter::offsets));
-    return filter;
+  BloomFilter(StoredFilter<BloomShape> stored) { this(stored.shape(), stored.bytes()); }
+
+  @Override
+  public Iterable<Slice> prefetching(List<Slice> items) {
+    int rows = shape.layers() * shape.layer(shape.layers() - 1).hashes();
+    return bytes.prefetching(items, rows, item -> offsets(Hashes.of(item)));
   }
 
-  boolean contains(Slice item) { return contains(Hashes.of(item)); }
+  @Override
+  public boolean contains(Slice item) { return contains(Hashes.of(item)); }
 
   Insertion add(Slice item) {
     Hashes hashes = Hashes.of(item);

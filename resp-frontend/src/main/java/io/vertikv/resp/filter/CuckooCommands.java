@@ -15,7 +15,6 @@ import io.vertikv.resp.type.Slice;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** CF.*. */
 final class CuckooCommands extends FilterCommands<CuckooShape> {
@@ -88,9 +87,9 @@ final class CuckooCommands extends FilterCommands<CuckooShape> {
     List<Slice> items = items(tx, args, options.firstItem());
     StoredFilter<CuckooShape> stored = open(tx, args, options::shape);
     if (stored.shape().layers() >= EXPANSIONS_MAX) throw new CommandError("Maximum expansions reached");
-    CuckooFilter filter = CuckooFilter.of(stored, items);
+    CuckooFilter filter = filter(stored);
     List<Insertion> outcomes = new ArrayList<>();
-    for (Slice each : items) {
+    for (Slice each : filter.prefetching(items)) {
       Fingerprint item = Fingerprint.of(each);
       outcomes.add(onlyNew && filter.contains(item) ? Insertion.PRESENT : filter.add(item));
     }
@@ -99,22 +98,17 @@ final class CuckooCommands extends FilterCommands<CuckooShape> {
   }
 
   @Override
-  Predicate<Slice> membership(StoredFilter<CuckooShape> stored, List<Slice> items) {
-    CuckooFilter filter = CuckooFilter.of(stored, items);
-    return item -> filter.contains(Fingerprint.of(item));
-  }
+  CuckooFilter filter(StoredFilter<CuckooShape> stored) { return new CuckooFilter(stored); }
 
   private RespReply count(Tx tx, Args args) {
     StoredFilter<CuckooShape> stored = find(tx, args);
-    Slice item = FilterArgs.item(args, 2);
-    return integer(stored == null ? 0 : CuckooFilter.of(stored, List.of(item)).count(Fingerprint.of(item)));
+    return integer(stored == null ? 0 : filter(stored).count(FilterArgs.item(args, 2)));
   }
 
   private RespReply delete(Tx tx, Args args) {
     StoredFilter<CuckooShape> stored = find(tx, args);
     if (stored == null) throw new CommandError("Not found");
-    Slice item = FilterArgs.item(args, 2);
-    boolean deleted = CuckooFilter.of(stored, List.of(item)).delete(Fingerprint.of(item));
+    boolean deleted = filter(stored).delete(FilterArgs.item(args, 2));
     if (deleted) {
       CuckooCompaction.afterDelete(tx, stored);
       stored.save(args);

@@ -7,22 +7,31 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Places and finds fingerprints (Fan et al., 2014). Slots are tried in Redis' order, so the same commands give the same bytes. */
-record CuckooFilter(CuckooShape shape, FilterBytes bytes) {
+record CuckooFilter(CuckooShape shape, FilterBytes bytes) implements ItemFilter {
   private static final long NONE = -1;
 
   private record Eviction(long slot, int value) {}
 
-  /** @param items those that the command is about to use */
-  static CuckooFilter of(StoredFilter<CuckooShape> stored, List<Slice> items) {
-    CuckooFilter filter = new CuckooFilter(stored.shape(), stored.bytes());
-    stored.bytes().prefetch(() -> items.stream().map(Fingerprint::of).flatMapToLong(filter::buckets));
-    return filter;
+  CuckooFilter(StoredFilter<CuckooShape> stored) { this(stored.shape(), stored.bytes()); }
+
+  /** A bucket may reach into the next row. */
+  @Override
+  public Iterable<Slice> prefetching(List<Slice> items) {
+    return bytes.prefetching(items, 4 * shape.layers(),
+        item -> buckets(Fingerprint.of(item)).flatMap(start -> LongStream.of(start, start + shape.bucketSize() - 1)));
   }
+
+  /** For a command on one item. */
+  private Fingerprint prefetched(Slice item) { return Fingerprint.of(prefetching(List.of(item)).iterator().next()); }
+
+  @Override
+  public boolean contains(Slice item) { return contains(Fingerprint.of(item)); }
 
   boolean contains(Fingerprint item) { return find(item, item.value()) != NONE; }
 
   /** As in Redis, a slot counts twice if both buckets are the same. */
-  long count(Fingerprint item) {
+  long count(Slice name) {
+    Fingerprint item = prefetched(name);
     return buckets(item).flatMap(bucket -> LongStream.range(bucket, bucket + shape.bucketSize()))
         .filter(slot -> bytes.get(slot) == item.value()).count();
   }
@@ -40,7 +49,8 @@ record CuckooFilter(CuckooShape shape, FilterBytes bytes) {
     return Insertion.ADDED;
   }
 
-  boolean delete(Fingerprint item) {
+  boolean delete(Slice name) {
+    Fingerprint item = prefetched(name);
     long slot = find(item, item.value());
     if (slot == NONE) return false;
     bytes.set(slot, Fingerprint.FREE);

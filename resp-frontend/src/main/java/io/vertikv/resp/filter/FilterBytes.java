@@ -8,12 +8,14 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
+import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /** The bytes of a filter, for one command: numbered rows, of which those with only zeros are absent. Changes are stored by {@link #flush}. */
@@ -26,7 +28,7 @@ final class FilterBytes {
   private static final int STEPS_PER_ROW = 32;
   private static final CommandError TOO_MUCH_WORK = new CommandError(
       "ERR the command exceeds the work limit of a filter: send fewer items at once");
-  private static final int PREFETCHED_ROWS_MAX = 16_384;
+  private static final int PREFETCHED_ROWS_MAX = 4096;
   private static final byte[] ZEROS = new byte[ROW_BYTES];
 
   private record Change(byte[] stored, byte[] current) {}
@@ -34,20 +36,40 @@ final class FilterBytes {
   private final Tx tx;
   private final Key key;
   private final long generation;
+  private final boolean isNew;
   private final Map<Long, Change> changes = new LinkedHashMap<>();
   private long lastNumber = -1;
   private byte[] lastRow;
   private long steps;
 
-  FilterBytes(Tx tx, Key key, long generation) {
+  FilterBytes(Tx tx, Key key, long generation, boolean isNew) {
     this.tx = tx;
     this.key = key;
     this.generation = generation;
+    this.isNew = isNew;
   }
 
-  /** Announces offsets that will probably be read. They are computed only if the transaction asks for them. */
-  void prefetch(Supplier<LongStream> offsets) {
-    tx.prefetch(() -> offsets.get().limit(PREFETCHED_ROWS_MAX).mapToObj(at -> rowKey(at / ROW_BYTES)).iterator());
+  /**
+   * The items, whose rows are announced in batches as the iteration reaches them. In a transaction over several regions, each row would
+   * otherwise cost a round trip. Elsewhere the offsets are never computed.
+   */
+  <T> Iterable<T> prefetching(List<T> items, int rowsPerItem, Function<T, LongStream> offsets) {
+    // A new filter has another generation in each run of its command.
+    if (isNew) return items;
+    int batch = Math.max(1, PREFETCHED_ROWS_MAX / rowsPerItem);
+    return new AbstractList<>() {
+      @Override
+      public T get(int index) {
+        if (index % batch == 0) {
+          tx.prefetch(() -> items.subList(index, Math.min(size(), index + batch)).stream().flatMapToLong(offsets)
+              .limit(PREFETCHED_ROWS_MAX).mapToObj(at -> rowKey(at / ROW_BYTES)).iterator());
+        }
+        return items.get(index);
+      }
+
+      @Override
+      public int size() { return items.size(); }
+    };
   }
 
   int get(long offset) { return row(offset / ROW_BYTES)[(int) (offset % ROW_BYTES)] & 0xFF; }
@@ -68,7 +90,6 @@ final class FilterBytes {
 
   void write(long offset, Slice bytes) {
     tx.execution().spend(bytes.length() / ROW_BYTES);
-    prefetch(() -> LongStream.iterate(offset, at -> at < offset + bytes.length(), at -> at + ROW_BYTES));
     for (int done = 0; done < bytes.length();) {
       int from = (int) ((offset + done) % ROW_BYTES);
       int count = Math.min(ROW_BYTES - from, bytes.length() - done);

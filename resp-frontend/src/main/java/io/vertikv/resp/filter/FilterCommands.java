@@ -13,8 +13,8 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.Tx;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Collections;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** What the commands of both kinds of filter share. An iterator of SCANDUMP is 1 after the header, and then 1 more than the bytes returned. */
@@ -64,8 +64,7 @@ abstract sealed class FilterCommands<S extends FilterShape> permits BloomCommand
     return RespReply.OK;
   }
 
-  /** Whether the filter may contain each item. */
-  abstract Predicate<Slice> membership(StoredFilter<S> filter, List<Slice> items);
+  abstract ItemFilter filter(StoredFilter<S> stored);
 
   final RespReply exists(Tx tx, Args args) { return test(tx, args).getFirst(); }
 
@@ -73,10 +72,11 @@ abstract sealed class FilterCommands<S extends FilterShape> permits BloomCommand
 
   private List<RespReply> test(Tx tx, Args args) {
     List<Slice> items = items(tx, args, 2);
-    StoredFilter<S> filter = find(tx, args);
-    Predicate<Slice> contains = filter == null ? _ -> false : membership(filter, items);
+    StoredFilter<S> stored = find(tx, args);
+    if (stored == null) return Collections.nCopies(items.size(), new RespReply.Bool(false));
+    ItemFilter filter = filter(stored);
     List<RespReply> replies = args.replyItems();
-    for (Slice item : items) replies.add(new RespReply.Bool(contains.test(item)));
+    for (Slice item : filter.prefetching(items)) replies.add(new RespReply.Bool(filter.contains(item)));
     return replies;
   }
 

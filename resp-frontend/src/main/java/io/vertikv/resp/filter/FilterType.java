@@ -128,7 +128,6 @@ abstract sealed class FilterType<S extends FilterShape> implements ModuleType pe
     if (piece.number() != index || index > filter.pieces()) throw GAP;
     if (index < filter.pieces()) return;
     if (!Arrays.equals(dumpHeader(filter.shape()), dumpHeader(piece.shape()))) throw GAP;
-    filter.bytes().prefetch(() -> piece.chunks().stream().mapToLong(FilterPiece.Chunk::offset));
     for (FilterPiece.Chunk chunk : piece.chunks()) filter.bytes().write(chunk.offset(), Slice.of(chunk.bytes()));
     filter.countPiece();
     filter.save(() -> loadCommands(piece));

@@ -39,7 +39,7 @@ final class StoredFilter<S extends FilterShape> {
     this.tag = tag;
     this.generation = generation;
     this.shape = shape;
-    bytes = new FilterBytes(tx, entry.key(), generation);
+    bytes = new FilterBytes(tx, entry.key(), generation, !entry.exists());
     tx.execution().spend(shape.layers() - 1);
   }
 

@@ -15,14 +15,18 @@ import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Key;
+import io.vertikv.resp.type.KeyChange;
 import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.txn.change.CommittedWrite;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,6 +94,18 @@ class FiltersTest {
     assertEquals("01080100", hex(Arrays.copyOf(header.bytes(), 4)));
     assertEquals("010100" + "01020100021401", hex(header.own().rest()));
     assertEquals("01" + "01020100021401" + "00" + "0004" + "0000c400", hex(pieces(new CuckooType(), COPY).getFirst()));
+  }
+
+  @Test
+  void theBytesOfTheJournalStayAsTheyAre() {
+    run("BF.ADD k a");
+    byte[] prefix = RedisKeys.numbered(KEY, 0, KeyEntry.of(tx, KEY).header().generation());
+    NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
+    rows.put(Arrays.copyOf(prefix, prefix.length + 8), HexFormat.of().parseHex("010002" + "0662662e616464" + "0161"));
+    List<String> feed = new ArrayList<>();
+    bloom.describe(new KeyChange(KEY, 0, new CommittedWrite(1, 1, null, null, null, List.of(), rows, null),
+        new MemoryTx(), tx, command -> feed.add(command.text(0) + " " + command.text(1) + " " + command.text(2))));
+    assertEquals(List.of("BF.ADD k a"), feed);
   }
 
   @Test

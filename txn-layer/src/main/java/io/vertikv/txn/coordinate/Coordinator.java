@@ -126,7 +126,9 @@ public final class Coordinator implements CrossRegionExecutor {
 
   Loop loop() { return loop; }
 
-  boolean mayLeaveLoop(RegionOperation operation) { return workers != null && operation.mayRunLong(); }
+  boolean mayLeaveLoop(RegionOperation operation) {
+    return workers != null && (operation.mayRunLong() || operation.mayComputeMuch());
+  }
 
   BlockingWorkers workers() { return workers; }
 

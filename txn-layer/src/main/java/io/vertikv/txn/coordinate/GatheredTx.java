@@ -50,6 +50,8 @@ final class GatheredTx extends BufferedTx {
   private static final int LOOP_ROWS_MAX = 16_384;
   /** Each run repeats the work of the runs before it. */
   private static final int LOOP_RUNS_MAX = 8;
+  /** Of the single rows in one reading, roughly. */
+  private static final int PREFETCHED_KEY_BYTES_MAX = 1 << 20;
   /** Of values and rows, for an operation that may run long: beyond this it leaves the loop, and there it drops them and reads them again if needed. */
   static final long CACHED_BYTES_MAX = 8L << 20;
   private static final Cursor NOTHING = new Cursor() {
@@ -285,8 +287,21 @@ final class GatheredTx extends BufferedTx {
 
   @Override
   public void prefetch(Iterable<byte[]> keys) {
-    keys.forEach(this::want);
+    for (byte[] key : keys) {
+      want(key);
+      if (paged && (long) wanted.size() * key.length < PREFETCHED_KEY_BYTES_MAX) wantRow(key);
+    }
     if (!wanted.isEmpty()) miss();
+  }
+
+  private void wantRow(byte[] key) {
+    byte[] start = units.startOf(key);
+    if (Arrays.equals(start, key)) return;
+    Unit unit = known.get(Bytes.of(start));
+    // Rows under a new unique id have other keys in each run. Only a page covers those too.
+    if (unit != null && unit.written && uniqueIds > 0) return;
+    if (unit == null || unit.rows == null || Arrays.equals(unit.rows.knownUntil(key), key))
+      wanted.putIfAbsent(Bytes.of(key), UnitRows.single(start, key));
   }
 
   /** Off the loop this returns when some or all of what is wanted has been read. */

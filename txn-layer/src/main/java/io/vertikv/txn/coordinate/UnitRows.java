@@ -77,8 +77,13 @@ final class UnitRows {
     return new ReadUnits.Wanted(unit, end, missed, Math.clamp(wanted, PAGE_BYTES, PAGE_BYTES_MAX));
   }
 
+  /** For a row that the operation has announced. It does not count as a page, since many come in one round trip. */
+  static ReadUnits.Wanted single(byte[] unit, byte[] key) { return new ReadUnits.Wanted(unit, successor(key), key, 1); }
+
+  private static byte[] successor(byte[] key) { return Arrays.copyOf(key, key.length + 1); }
+
   void learn(KeyRange range, List<ReadUnits.Row> read) {
-    pages++;
+    if (!Arrays.equals(range.end(), successor(range.start()))) pages++;
     lastBytes = 0;
     for (ReadUnits.Row row : read) {
       int its = row.key().length + row.value().length;

@@ -1,8 +1,8 @@
 package io.vertikv.txn.region;
 
-import java.util.function.UnaryOperator;
 import io.vertikv.txn.Tx;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Stands for another operation at a region. What that one does is forwarded. Who sent it (request id, lane, origin) and
@@ -33,6 +33,9 @@ public abstract class ForwardingOperation implements RegionOperation {
 
   @Override
   public boolean mayRunLong() { return operation.mayRunLong(); }
+
+  @Override
+  public boolean mayComputeMuch() { return operation.mayComputeMuch(); }
 
   @Override
   public boolean isOfClient() { return operation.isOfClient(); }

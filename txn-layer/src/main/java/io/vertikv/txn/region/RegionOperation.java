@@ -1,8 +1,8 @@
 package io.vertikv.txn.region;
 
-import java.util.function.UnaryOperator;
 import io.vertikv.txn.Tx;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * One unit of work for a region: a command, or a whole MULTI block. Exactly one of {@link #completed} and
@@ -122,6 +122,11 @@ public interface RegionOperation {
    * True if it runs a user's program, which may take any time. Off the loop it gets threads of its own, and no timeout applies to its run.
    */
   default boolean mayRunLong() {
+    return false;
+  }
+
+  /** True if its work is limited, but may be too much for an event loop. A coordinator then continues it on a worker. */
+  default boolean mayComputeMuch() {
     return false;
   }
 

@@ -97,6 +97,8 @@ final class BlockRun implements OperationRun {
   @Override
   public boolean mayRunLong() { return commands.stream().anyMatch(CommandRun::mayRunLong); }
 
+  boolean mayComputeMuch() { return commands.stream().anyMatch(CommandRun::mayComputeMuch); }
+
   /** @param replyBytesMax of all replies together; a command whose reply has no room any more is refused, and leaves nothing */
   @Override
   public void run(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax) {

@@ -166,6 +166,8 @@ final class CommandRun implements OperationRun, ReplyMeter {
     return route.command.is(Trait.OVERWRITES) && (args.count() == 3 || route.command.keys().step() == 2);
   }
 
+  boolean mayComputeMuch() { return route.command.doc().group() == Group.MODULE; }
+
   /** Besides scripts and functions, FUNCTION LOAD and RESTORE compile and run Lua. */
   @Override
   public boolean mayRunLong() {

@@ -128,6 +128,9 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
   public boolean mayRunLong() { return run.mayRunLong(); }
 
   @Override
+  public boolean mayComputeMuch() { return run.mayComputeMuch(); }
+
+  @Override
   public int expectedRows() { return route.command.expectedRows(run.args()); }
 
   @Override

@@ -119,6 +119,9 @@ public final class ExecOperation extends DataReply {
   public boolean mayRunLong() { return run.mayRunLong(); }
 
   @Override
+  public boolean mayComputeMuch() { return run.mayComputeMuch(); }
+
+  @Override
   public void run(Tx tx) {
     began();
     run.run(tx, session.frontEnd().databases(), session.frontEnd().events(), replyBytesMax());
