@@ -46,6 +46,10 @@ final class EvictionPlanner {
   private long completeMillis;
   private long progressMillis;
   private long pauseMillis;
+  /** The smallest size since it has exceeded the margin. */
+  private long lowestBytes = Long.MAX_VALUE;
+  /** The mean of the last victims, which may be far below that of all keys. */
+  private long victimBytes = Long.MAX_VALUE;
 
   /** @param firstNumber of its rounds, which must differ from those of other planners */
   EvictionPlanner(SizeLimit limit, long firstNumber, long nowMillis) {
@@ -77,20 +81,25 @@ final class EvictionPlanner {
     }
     Map<Long, Integer> orders = new TreeMap<>();
     long orderedBytes = choose(regions, Math.min(provenBytes(answers) - limit.bytes(), request.wantedBytes()), samples, orders);
+    if (!orders.isEmpty()) victimBytes = orderedBytes / sum(orders.values(), Integer::longValue);
     long bytes = sum(regions, Measured::bytes);
     long excess = bytes - limit.bytes();
     long keys = limit.evicts() ? sum(regions, Measured::evictableKeys) : 0;
     long wantedBytes = keys == 0 ? 0 : Math.max(0, excess - orderedBytes);
-    double share = wantedBytes == 0
-        ? 0
-        : Math.clamp((double) samples * keys * wantedBytes / bytes, SAMPLE_KEYS_MIN, SAMPLE_KEYS_MAX) / keys;
+    double share = wantedBytes == 0 ? 0 : sampleKeys(wantedBytes, bytes / keys, samples) / keys;
     if (coverAll(regions)) completeMillis = nowMillis;
     boolean grants = coverAll(regions) || nowMillis - completeMillis > PATIENCE_MILLIS;
-    Grant grant = grant(answers.values(), bytes, keys > 0, nowMillis);
-    request = new RoundRequest(request.number() + 1, limit, grants ? grant : null, wantedBytes, Math.min(1, share), orders);
+    if (!grants) progressMillis = nowMillis;
+    Grant grant = grants ? grant(answers.values(), bytes, keys > 0, nowMillis) : null;
+    request = new RoundRequest(request.number() + 1, limit, grant, wantedBytes, Math.min(1, share), orders);
     long demand = sum(answers.values(), RoundAnswer::demandBytes) + (keys == 0 ? 0 : Math.max(0, excess));
-    boolean busy = !grant.full() && demand > Math.min(limit.percent(1) / 2, BUSY_BYTES);
+    boolean busy = (grant == null || !grant.full()) && demand > Math.min(limit.percent(1) / 2, BUSY_BYTES);
     pauseMillis = (busy ? BUSY_PAUSE_MILLIS : IDLE_PAUSE_MILLIS) + regions.size() / REGIONS_PER_PAUSE_MILLI;
+  }
+
+  private double sampleKeys(long wantedBytes, long meanBytes, int samples) {
+    double victims = (double) wantedBytes / Math.min(victimBytes, meanBytes);
+    return Math.clamp(samples * victims, SAMPLE_KEYS_MIN, SAMPLE_KEYS_MAX);
   }
 
   private long provenBytes(Map<Long, RoundAnswer> answers) {
@@ -127,8 +136,9 @@ final class EvictionPlanner {
     long evicted = sum(answers, RoundAnswer::evictedBytes);
     if (room > 0 || evicted > 0) progressMillis = nowMillis;
     boolean full = free < 0 && (!canEvict || nowMillis - progressMillis > PATIENCE_MILLIS);
-    // Far above the limit, as after it was lowered, writers get a part of what is evicted.
-    long credit = Math.max(room, Math.min(evicted / 2, limit.percent(1)));
+    // Far above the limit, as after it was lowered, writers get a part of what is evicted while the size falls.
+    long credit = Math.max(room, bytes < lowestBytes ? Math.min(evicted / 2, limit.percent(1)) : 0);
+    lowestBytes = room > 0 ? Long.MAX_VALUE : Math.min(lowestBytes, bytes);
     return new Grant(bytes, Math.ceilDiv(credit, answers.size()), full);
   }
 

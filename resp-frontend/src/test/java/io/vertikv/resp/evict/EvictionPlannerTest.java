@@ -67,6 +67,15 @@ class EvictionPlannerTest {
   }
 
   @Test
+  void farAboveTheLimitWritersGetCreditOnlyWhileTheSizeFalls() {
+    List<Long> credits = LongStream.of(200_000, 220_000, 210_000, 190_000).mapToObj(bytes -> {
+      planner.plan(Map.of(1L, new RoundAnswer(LIMIT, 0, 1_000, List.of(region(1, KeyRange.ALL, bytes, 0)))), 5, 0);
+      return planner.request().grant().creditBytes();
+    }).toList();
+    assertEquals(List.of(500L, 0L, 0L, 500L), credits);
+  }
+
+  @Test
   void theMessagesKeepTheirBytes() {
     RoundRequest request = new RoundRequest(7, LIMIT, new RoundRequest.Grant(2, 3, true), 4, 0.5, Map.of(5L, 6));
     assertEquals("18010000000000000007a08d060501020301043fe0000000000000010506", HexFormat.of().formatHex(request.encode()));

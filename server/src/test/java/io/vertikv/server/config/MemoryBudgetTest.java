@@ -31,7 +31,7 @@ class MemoryBudgetTest {
     long subscriptionsAndTracking = 2 * limits.subscribers().totalBytes();
     long heap = limits.connectionsMax() * MemoryBudget.CONNECTION_HEAP_BYTES + load.inputsBytesMax()
         + load.pipelinesBytesMax() + load.repliesBytesMax() + messages + subscriptionsAndTracking
-        + node.memory().scriptBytes() + ModuleConfigs.region(node).workBytesMax()
+        + node.memory().scriptBytes() + node.eviction().memoryBytes() + ModuleConfigs.region(node).workBytesMax()
         + ModuleConfigs.region(node).versionCacheBytesMax() + ModuleConfigs.writer(node).queueBytesMax()
         + node.region().pendingBytes() / 2;
     assertTrue(heap + IDLE_NODE_BYTES <= heapMib * MIB * 95 / 100, heap / MIB + " MiB of the heap");
