@@ -2,7 +2,7 @@ package io.vertikv.resp.command;
 
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.KeyEntry;
-import io.vertikv.resp.type.walk.ValueRows;
+import io.vertikv.resp.type.generic.ValueRows;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;

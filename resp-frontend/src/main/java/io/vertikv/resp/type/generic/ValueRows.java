@@ -1,4 +1,4 @@
-package io.vertikv.resp.type.walk;
+package io.vertikv.resp.type.generic;
 
 import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.RedisKeys;
