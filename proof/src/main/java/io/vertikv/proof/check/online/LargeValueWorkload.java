@@ -16,27 +16,28 @@ import java.util.stream.Stream;
  */
 public final class LargeValueWorkload implements OnlineWorkload {
   private static final List<String> NAMES = List.of("large:a", "large:b", "large:c");
-  private static final String BASE = "large:base";
-  private static final int LONG_MEMBERS = 12;
+  
+  private static final int LONG_MEMBERS = 4;
   /** Scripts begin with this. */
   private static final String FIND = "local at for i = 1, #KEYS do if redis.call('EXISTS', KEYS[i]) == 1 then "
       + "if at then return redis.error_reply('ERR two keys exist') end at = i end end "
       + "local key, other = KEYS[at or 1], KEYS[(at or 1) % #KEYS + 1] ";
   private static final String ADD = "redis.call('SADD', key, ARGV[1]) ";
-  private static final List<String> WRITES = List.of(ADD, ADD + "redis.call('RENAME', key, other)",
+  private static final List<String> MOVES = List.of(ADD + "redis.call('RENAME', key, other)",
       "redis.call('SUNIONSTORE', other, key) redis.call('DEL', key) key = other " + ADD);
   private static final String READ = "local names = redis.call('SMEMBERS', key) "
       + "if #names ~= redis.call('SCARD', key) then return redis.error_reply('ERR its size is wrong') end "
       + "for i = 1, #names do names[i] = names[i]:match('%w+') end return names";
 
   private final Consumer<String> violation;
-  private final String filler;
+  private final int memberBytes;
   private final Set<String> acknowledged = new HashSet<>();
   /** Sent, and not refused. */
   private final Set<String> possible = new HashSet<>();
-  private boolean created;
+  
   private int sent;
   private int writing;
+  private int tried;
   private int renamed;
   private boolean stopped;
   private boolean over;
@@ -44,7 +45,7 @@ public final class LargeValueWorkload implements OnlineWorkload {
   /** @param bytes of the set */
   public LargeValueWorkload(Consumer<String> violation, int bytes) {
     this.violation = violation;
-    filler = "-".repeat(bytes / LONG_MEMBERS);
+    memberBytes = bytes / LONG_MEMBERS;
   }
 
   @Override
@@ -52,21 +53,24 @@ public final class LargeValueWorkload implements OnlineWorkload {
 
   @Override
   public Question next(int client, int node, RandomGenerator random) {
-    if (!created) return client == 0 && !stopped ? create() : null;
+    if (acknowledged.size() < LONG_MEMBERS) return client == 0 ? create() : null;
+    // A run with many faults may not have come so far.
+    if (stopped && renamed == 0) return client == 0 ? rename() : null;
     if (stopped) return writing == 0 && !over ? read(true) : null;
     if (client == 0) return random.nextInt(4) == 0 ? read(false) : write(ADD);
-    if (random.nextInt(4) == 0) return write(WRITES.get(random.nextInt(WRITES.size())));
-    int from = random.nextInt(NAMES.size());
+    return random.nextBoolean() ? write(MOVES.get(random.nextInt(MOVES.size()))) : rename();
+  }
+
+  private Question rename() {
+    int from = tried++ % NAMES.size();
     return change(List.of("RENAME", NAMES.get(from), NAMES.get((from + 1) % NAMES.size())), () -> renamed++, () -> {});
   }
 
-  /** Each step may be done twice, or late. */
+  /** It may be done twice, or late. */
   private Question create() {
-    if (acknowledged.size() == LONG_MEMBERS)
-      return change(script("if not at then redis.call('COPY', ARGV[1], key) end", BASE), () -> created = true, () -> {});
     String member = "long" + acknowledged.size();
     possible.add(member);
-    return change(List.of("SADD", BASE, member + filler), () -> acknowledged.add(member), () -> {});
+    return change(script("redis.call('SADD', key, ARGV[1] .. string.rep('-', " + memberBytes + "))", member), () -> acknowledged.add(member), () -> {});
   }
 
   private Question write(String script) {
@@ -112,7 +116,7 @@ public final class LargeValueWorkload implements OnlineWorkload {
   public void stop() { stopped = true; }
 
   @Override
-  public boolean isOver() { return over || stopped && !created; }
+  public boolean isOver() { return over; }
 
   @Override
   public String summary() { return "large value: %,d renames, %,d members".formatted(renamed, acknowledged.size()); }

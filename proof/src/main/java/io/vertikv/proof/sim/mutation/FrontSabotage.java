@@ -65,6 +65,12 @@ final class FrontSabotage {
     return asScript(CommandSpec.write("EVAL", command.arity(), command.keys(), handler), command);
   }
 
+  static CommandSpec forgettingOwnWrites(CommandSpec command) {
+    if (!command.name().equals("EVAL")) return command;
+    CommandSpec.Handler handler = (tx, args) -> command.handler().run(InterceptedTx.of(tx, "writtenIn", _ -> List.of()), args);
+    return asScript(CommandSpec.write("EVAL", command.arity(), command.keys(), handler), command);
+  }
+
   /** Without the original's flags and group, the command would fail at once instead of running the planted bug. */
   private static CommandSpec asScript(CommandSpec mutated, CommandSpec original) {
     CommandSpec.Doc doc = original.doc();

@@ -287,6 +287,14 @@ public enum Mutation {
     @Override
     public CommandSpec command(CommandSpec command) { return FrontSabotage.runningTwice(command); }
   },
+  /** A large value is renamed as it was committed, without what the same script has added. */
+  OWN_WRITES_NOT_STAGED {
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
+
+    @Override
+    public CommandSpec command(CommandSpec command) { return FrontSabotage.forgettingOwnWrites(command); }
+  },
   /** What happens to keys is told as soon as it has been run. */
   EVENTS_BEFORE_COMMIT {
     @Override

@@ -152,6 +152,12 @@ public final class SimCluster implements MutatedReplica.Finder {
 
   public FaultProfile profile() { return profile; }
 
+  /** Some clients rename a large value. */
+  public boolean stagesValues() {
+    boolean drawn = mutation == Mutation.NONE && profile.ranges() && !profile.onlyRanges() && profile.regionsMax() % 4 == 0;
+    return (drawn || mutation == Mutation.OWN_WRITES_NOT_STAGED) && !programs().present();
+  }
+
   public Mutation mutation() { return mutation; }
 
   public SimNetwork network() { return network; }

@@ -111,13 +111,14 @@ public final class RespClients implements SimTraffic {
     if (drops && profile.users()) online.add(new OnlineClients(cluster, random, new FilterWorkload(violation)));
     if (drops && profile.users()) online.add(new OnlineClients(cluster, random, new JsonWorkload(violation)));
     if (cluster.storesConfig()) online.add(new OnlineClients(cluster, random, new ConfigWorkload(violation)));
-    if (drops && profile.users() && !cluster.programs().present())
+    // It takes many steps, so it runs in place of the transactions over ranges.
+    if (cluster.stagesValues())
       online.add(new OnlineClients(cluster, random, new LargeValueWorkload(violation, FaultProfile.WORK_BYTES_MAX / 3)));
     // Only with pipelines are replies limited to a few pages. The seeds of planted bugs are pinned without this workload.
     if (drops && profile.pipelines() && !cluster.programs().present())
       online.add(new OnlineClients(cluster, random, new LongReadWorkload(violation,
           () -> cluster.trace().note(0, "has checked a streamed reply", 0, 0), FaultProfile.REPLY_BYTES_MAX)));
-    if (profile.ranges())
+    if (profile.ranges() && !cluster.stagesValues())
       online.add(new OnlineClients(cluster, random,
           new RangeWorkload(violation, what -> cluster.trace().note(0, what.label(), 0, 0),
               cluster.programs().present())));
