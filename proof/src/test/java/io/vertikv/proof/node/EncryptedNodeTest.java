@@ -96,8 +96,11 @@ class EncryptedNodeTest {
     start("node", Map.of("tls.port", text(ports.get(0)), "tls.plain-port", "false", "sentinel.port", text(ports.get(1)),
         "sentinel.replica-port", text(ports.get(2))));
     for (int port : ports) {
-      assertTrue(serves(ours.context(ours), port));
-      assertTrue(!serves(new TestAuthority("ours").context(ours), port));
+      try (Socket friend = socket(ours.context(ours), port);
+          Socket stranger = socket(new TestAuthority("ours").context(ours), port)) {
+        assertEquals("+PONG", ask(friend, "PING"));
+        assertThrows(IOException.class, () -> ask(stranger, "PING"));
+      }
     }
   }
 

@@ -198,8 +198,9 @@ public final class ConfigCommands {
     // Rules from a Redis that forbid CONFIG SET cannot name this subcommand.
     if (!session.frontEnd().access().grants(session.login().user(), Access.Right.CHANGE))
       throw new CommandError("NOPERM CONFIG UNSET needs the permission to run 'config|set'");
+    Map<String, String> before = values.unstored();
     return change(session, stored -> stored.without(names), answer -> {
-      values.unset(names);
+      values.unset(names, before);
       spreadEvents(session, names, () -> answer.reply(RespReply.OK));
     });
   }

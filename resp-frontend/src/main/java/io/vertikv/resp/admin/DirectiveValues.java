@@ -58,10 +58,13 @@ final class DirectiveValues implements RecordContent<StoredConfig> {
     });
   }
 
-  /** Undoes CONFIG SET. */
-  synchronized void unset(Set<String> names) {
-    changed.removeAll(names);
-    names.forEach(this::apply);
+  /** Undoes CONFIG SET, unless it came later. @param before {@link #unstored} when the client asked */
+  synchronized void unset(Set<String> names, Map<String, String> before) {
+    for (String name : names) {
+      if (changed.contains(name) && !hasValue(name, before.get(name))) continue;
+      changed.remove(name);
+      apply(name);
+    }
   }
 
   @Override

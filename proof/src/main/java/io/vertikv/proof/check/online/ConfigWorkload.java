@@ -17,8 +17,8 @@ import java.util.random.RandomGenerator;
 public final class ConfigWorkload implements OnlineWorkload {
   private static final String NAME = "latency-monitor-threshold";
   private static final String DEFAULT = "0";
-  /** So many right values in a row, at any nodes, end it. */
-  private static final int READS_AT_END = 12;
+  /** Enough to ask most nodes. */
+  private static final int READS_AT_END = 40;
 
   private final Consumer<String> violation;
   private String acknowledged = DEFAULT;
@@ -26,10 +26,12 @@ public final class ConfigWorkload implements OnlineWorkload {
   private final Set<String> inDoubt = new HashSet<>();
   /** The value of a CONFIG SET that a node may still prefer to the stored one. */
   private final Map<Integer, Set<String>> unstored = new HashMap<>();
+  /** The nodes whose last reply had another value. */
+  private final Set<Integer> behind = new HashSet<>();
   /** What was just set over this connection; null: nothing. */
   private String toStore;
   private int values;
-  private int readsInARow;
+  private int reads;
   private boolean stopped;
 
   public ConfigWorkload(Consumer<String> violation) { this.violation = violation; }
@@ -52,7 +54,7 @@ public final class ConfigWorkload implements OnlineWorkload {
   private Question set(int node) {
     String value = Integer.toString(++values);
     unstored.computeIfAbsent(node, _ -> new HashSet<>()).add(value);
-    return new Question(List.of("CONFIG", "SET", NAME, value), _ -> toStore = value, _ -> {});
+    return new Question(List.of("CONFIG", "SET", NAME, value), _ -> toStore = value, _ -> inDoubt.add(value));
   }
 
   private Question change(int node, String value, String... command) {
@@ -76,7 +78,9 @@ public final class ConfigWorkload implements OnlineWorkload {
   private Question get(int node) {
     return new Question(List.of("CONFIG", "GET", NAME), reply -> {
       boolean right = mayBeStored(value(reply)) || unstored.getOrDefault(node, Set.of()).contains(value(reply));
-      readsInARow = right ? readsInARow + 1 : 0;
+      if (right) behind.remove(node);
+      else behind.add(node);
+      reads++;
     }, _ -> {});
   }
 
@@ -97,7 +101,7 @@ public final class ConfigWorkload implements OnlineWorkload {
   public void stop() { stopped = true; }
 
   @Override
-  public boolean isOver() { return readsInARow >= READS_AT_END; }
+  public boolean isOver() { return reads >= READS_AT_END && behind.isEmpty(); }
 
   @Override
   public String summary() { return "config: %,d values".formatted(values); }

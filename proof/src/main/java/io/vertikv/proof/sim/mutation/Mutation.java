@@ -807,6 +807,14 @@ public enum Mutation {
     @Override
     public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
   },
+  /** A node neither hears of stored directives nor reads them unasked. */
+  STORED_CONFIG_NOT_SHARED {
+    @Override
+    public FaultProfile.Need needs() { return FaultProfile.Need.USERS; }
+
+    @Override
+    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
+  },
   /** A restart forgets up to where requests were forgotten. */
   FLOORS_FORGOTTEN {
     @Override

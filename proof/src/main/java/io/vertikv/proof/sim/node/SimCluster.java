@@ -147,8 +147,10 @@ public final class SimCluster implements MutatedReplica.Finder {
 
   public SimTrace trace() { return trace; }
 
-  /** A client stores directives of CONFIG. Runs with a mutation go without, so that their pinned seeds stay the same. */
-  public boolean storesConfig() { return profile.users() && mutation == Mutation.NONE; }
+  /** A client stores directives of CONFIG. Runs with other mutations go without, so that their pinned seeds stay the same. */
+  public boolean storesConfig() {
+    return profile.users() && (mutation == Mutation.NONE || mutation == Mutation.STORED_CONFIG_NOT_SHARED);
+  }
 
   public FaultProfile profile() { return profile; }
 

@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.node;
 
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.ledger.ServiceOrder;
+import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.resp.acl.SharedUsers;
 import io.vertikv.resp.admin.ConfigCommands;
 import io.vertikv.resp.admin.ServerCommands;
@@ -69,7 +70,8 @@ public final class SimFront {
     if (cluster.profile().users()) store.loop().execute(() -> users.users().start(() -> {}));
     if (cluster.storesConfig()) {
       SharedRecord<StoredConfig> record = config.open();
-      store.loop().execute(() -> record.start(() -> {}));
+      if (cluster.mutation() == Mutation.STORED_CONFIG_NOT_SHARED) record.stop();
+      else store.loop().execute(() -> record.start(() -> {}));
     }
     loop.execute(frontLoop::start);
   }

@@ -96,6 +96,7 @@ final class SimProbe implements CoreProbe {
       return SimPrograms.strange(store.id());
     if (cluster.programs().earlier(store.id()) && kind == RequestKind.PLACEMENT)
       return SimPrograms.withoutNames(store.id(), handler);
+    if (kind == RequestKind.CONFIG && mutation == Mutation.STORED_CONFIG_NOT_SHARED) return (_, _, _) -> {};
     if (kind == RequestKind.HISTORY) return mutation.historyHandler(handler);
     return kind == RequestKind.TIMESTAMPS ? cluster.timestamps().watch(store.id(), handler) : handler;
   }
