@@ -24,6 +24,8 @@ public final class LongReadWorkload implements OnlineWorkload {
   private static final int FIELDS = 12;
   private static final int READERS = 2;
   private static final int TURNS_PER_WRITE = 4;
+  /** Under faults most long reads are refused or cut off, so some must succeed afterwards. */
+  private static final int READS_WHEN_WELL = 6;
 
   private final Consumer<String> violation;
   private final Runnable checked;
@@ -32,7 +34,7 @@ public final class LongReadWorkload implements OnlineWorkload {
   private long stamps;
   private long acknowledged;
   private long reads;
-  private boolean stopped;
+  private long readsWanted = Long.MAX_VALUE;
 
   /** @param checked hears of each long reply. @param replyBytesMax longer replies are streamed */
   public LongReadWorkload(Consumer<String> violation, Runnable checked, int replyBytesMax) {
@@ -46,7 +48,7 @@ public final class LongReadWorkload implements OnlineWorkload {
 
   @Override
   public Question next(int client, int node, RandomGenerator random) {
-    if (stopped) return null;
+    if (isOver()) return null;
     if (client == 0) return acknowledged == 0 || random.nextInt(TURNS_PER_WRITE) == 0 ? write() : null;
     long least = acknowledged;
     if (least == 0) return null;
@@ -94,10 +96,10 @@ public final class LongReadWorkload implements OnlineWorkload {
   }
 
   @Override
-  public void stop() { stopped = true; }
+  public void stop() { readsWanted = reads + READS_WHEN_WELL; }
 
   @Override
-  public boolean isOver() { return stopped; }
+  public boolean isOver() { return reads >= readsWanted; }
 
   @Override
   public String summary() { return "long reads: %,d replies checked".formatted(reads); }

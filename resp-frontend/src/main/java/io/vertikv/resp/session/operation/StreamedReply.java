@@ -215,7 +215,7 @@ final class StreamedReply {
     @Override
     public void failed(RegionFailure failure) {
       if (isOver()) return;
-      if (headSent && (RoutedGateway.bounces(failure) || failure instanceof RegionFailure.Busy)) retry();
+      if (RoutedGateway.bounces(failure) || failure instanceof RegionFailure.Busy) retry();
       else fail(Errors.text(failure));
     }
   }

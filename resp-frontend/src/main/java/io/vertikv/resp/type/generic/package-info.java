@@ -1,2 +1,2 @@
-/** What works on a value of any type: copying it, measuring it, and removing it when it has expired. */
+/** What works on a value of any type: walking its rows, and removing it when it has expired. */
 package io.vertikv.resp.type.generic;
