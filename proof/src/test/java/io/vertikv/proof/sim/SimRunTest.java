@@ -76,6 +76,12 @@ class SimRunTest {
     allHold(876_801_458, 1);
   }
 
+  /** A value is committed in its new region while its deletion in the old one is only prepared. */
+  @Test
+  void aValueThatMovesBetweenRegionsCausesNoEviction() throws InterruptedException {
+    allHold(1_464, 1);
+  }
+
   /** A leader commits an entry and is closed by a merge in the same step. */
   @Test
   void theLastCommitOfAMergedReplicaIsSeen() throws InterruptedException {

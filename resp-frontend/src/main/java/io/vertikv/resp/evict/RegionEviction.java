@@ -162,8 +162,8 @@ final class RegionEviction {
     private final RoundRequest request;
     private final Consumer<Measured> then;
     private final LiveSize measuring = size;
-    /** A key that a transaction moves between regions must not count in both. */
-    private final Deque<byte[]> prepared = journal.preparedUnits();
+    /** A key that a transaction moves between regions must not count in both. Null before the first run. */
+    private Deque<byte[]> prepared;
     private int stepsLeft = 1;
     private boolean committed;
     private boolean computed;
@@ -191,6 +191,7 @@ final class RegionEviction {
       if (size == null || stepsLeft > 1 || computed || request != null && !journal.isContinuous()) return;
       overflowed = request != null && written.hasOverflowed();
       if (overflowed) return;
+      if (prepared == null) prepared = journal.preparedUnits();
       if (wantsProof()) journal.await(prepared);
       suspended = VictimRemoval.isSuspended(tx);
       locked.removeIf(key -> !LeaderDuties.of(tx).isHeld(key.array()));

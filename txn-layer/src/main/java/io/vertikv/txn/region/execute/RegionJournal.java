@@ -39,7 +39,10 @@ public final class RegionJournal {
 
   public void recordUsageIn(KeyUsage usage) { tx.tally().recordUsageIn(usage); }
 
-  /** The units that prepared transactions are about to change. */
+  /**
+   * Within an operation: the units that prepared transactions are about to change. Between operations the lock table would leave out those of the
+   * transaction that acted last.
+   */
   public Deque<byte[]> preparedUnits() { return new ArrayDeque<>(tx.locks().unreadable().keySet()); }
 
   /** Within an operation: makes it wait until each unit has been free once, and removes those that were. */
