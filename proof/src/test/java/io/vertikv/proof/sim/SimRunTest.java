@@ -76,9 +76,9 @@ class SimRunTest {
     allHold(876_801_458, 1);
   }
 
-  /** A value is committed in its new region while its deletion in the old one is only prepared. */
+  /** Leaders change while the region's clock is ahead of the timestamps, and a key's old generation still has rows. */
   @Test
-  void aValueThatMovesBetweenRegionsCausesNoEviction() throws InterruptedException {
+  void aNewLeaderReusesNoGeneration() throws InterruptedException {
     allHold(1_464, 1);
   }
 

@@ -94,6 +94,8 @@ public final class OperationRunner implements MergeIntake {
   /** Tells what a worker brings back from an earlier reign. */
   private long reign;
   private long clockMillis;
+  /** The millisecond in which the unique ids lie, if they began at the region's clock; 0 if they began at a timestamp. */
+  private long uniqueIdMillis;
   /** When a direct read last took the wall clock. */
   private long clockReadNanos;
   private long inboxSinceNanos;
@@ -179,7 +181,9 @@ public final class OperationRunner implements MergeIntake {
     tx.restoreEnded(ended);
     tx.restoreSettings(state.settings);
     tx.restoreLeases(state.leases);
-    tx.raiseUniqueId(Math.max(batches.maxTs(), Timestamps.of(state.clockMillis + 1, 0)));
+    long byClock = Timestamps.of(state.clockMillis + 1, 0);
+    tx.raiseUniqueId(Math.max(batches.maxTs(), byClock));
+    uniqueIdMillis = byClock > batches.maxTs() ? state.clockMillis + 1 : 0;
     reign++;
     active = true;
   }
@@ -355,7 +359,7 @@ public final class OperationRunner implements MergeIntake {
   }
 
   private void runTurn() {
-    if (batches.blocked() && !batches.propose(clockMillis)) lost.run();
+    if (batches.blocked() && !batches.propose(loggedClockMillis())) lost.run();
     refuseBusy();
     runInbox();
     endRun();
@@ -422,8 +426,14 @@ public final class OperationRunner implements MergeIntake {
     else tx.deletes().forget(proposed.commitTs);
   }
 
+  /** A clock that was once set ahead stands still. Unless entries advance it, the next leader would give out the same unique ids. */
+  private long loggedClockMillis() {
+    if (Timestamps.millis(tx.lastUniqueId()) == uniqueIdMillis + 1) uniqueIdMillis++;
+    return Math.max(clockMillis, uniqueIdMillis);
+  }
+
   private void cut() {
-    if (!batches.cut(clockMillis)) lost.run();
+    if (!batches.cut(loggedClockMillis())) lost.run();
     else if (!batches.blocked()) table.endBatch();
   }
 

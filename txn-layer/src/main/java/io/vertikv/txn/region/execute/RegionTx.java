@@ -384,6 +384,8 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     return settledIn != null && !settledIn.committed;
   }
 
+  long lastUniqueId() { return lastUniqueId; }
+
   /** Unique ids given out from here on are greater. */
   void raiseUniqueId(long least) {
     lastUniqueId = Math.max(lastUniqueId, least);
