@@ -154,6 +154,9 @@ public final class SimCluster implements MutatedReplica.Finder {
 
   public FaultProfile profile() { return profile; }
 
+  /** Some clients write filters, beside the observer of the change feed. No planted bug needs them. */
+  public boolean writesFilters() { return profile.users() && mutation == Mutation.NONE; }
+
   /** Some clients rename a large value. */
   public boolean stagesValues() {
     boolean drawn = mutation == Mutation.NONE && profile.ranges() && !profile.onlyRanges() && profile.regionsMax() % 4 == 0;

@@ -79,7 +79,8 @@ final class SimProbe implements CoreProbe {
       case SCAN_FOR_GARBAGE -> mutation != Mutation.FORGOTTEN_VERSIONS_KEPT;
       case KEEP_HISTORY_IN_DOUBT -> mutation != Mutation.DEMANDS_LOST_IN_RESTART;
       // Other workloads leave no garbage.
-      case HOUSEKEEPING -> cluster.stagesValues() || cluster.profile().pipelines() || cluster.sizeLimit().bytes() > 0;
+      case HOUSEKEEPING -> cluster.writesFilters()
+          ||  cluster.stagesValues() || cluster.profile().pipelines() || cluster.sizeLimit().bytes() > 0;
     };
   }
 
