@@ -16,14 +16,14 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * A writer stamps all fields of a hash with its next number in one command, and readers ask for the whole hash, which is too long for one reply. Each reply
+ * A writer stamps the short fields of a hash with its next number in one command, and readers ask for the whole hash, which is too long for one reply. Each reply
  * must have every field once, with one stamp: that of a write which may have been the latest when the read was sent, or of a later one.
  */
 public final class LongReadWorkload implements OnlineWorkload {
   private static final String KEY = "long:hash";
   private static final int FIELDS = 12;
   private static final int READERS = 2;
-  private static final int TURNS_PER_WRITE = 4;
+  private static final int QUICK_WRITES_PER_READ = 3;
   /** Under faults most long reads are refused or cut off, so some must succeed afterwards. */
   private static final int READS_WHEN_WELL = 6;
 
@@ -34,13 +34,14 @@ public final class LongReadWorkload implements OnlineWorkload {
   private long stamps;
   private long acknowledged;
   private long reads;
+  private int quickWrites;
   private long readsWanted = Long.MAX_VALUE;
 
   /** @param checked hears of each long reply. @param replyBytesMax longer replies are streamed */
   public LongReadWorkload(Consumer<String> violation, Runnable checked, int replyBytesMax) {
     this.violation = violation;
     this.checked = checked;
-    filler = " " + "x".repeat(replyBytesMax / FIELDS);
+    filler = "x".repeat(replyBytesMax / FIELDS);
   }
 
   @Override
@@ -49,16 +50,23 @@ public final class LongReadWorkload implements OnlineWorkload {
   @Override
   public Question next(int client, int node, RandomGenerator random) {
     if (isOver()) return null;
-    if (client == 0) return acknowledged == 0 || random.nextInt(TURNS_PER_WRITE) == 0 ? write() : null;
+    if (client == 0) return write();
     long least = acknowledged;
     if (least == 0) return null;
+    quickWrites = QUICK_WRITES_PER_READ;
     return new Question(List.of(random.nextBoolean() ? "HGETALL" : "DUMP", KEY), reply -> check(reply, least), _ -> {});
   }
 
+  /** The writer hardly rests after a read was sent, so that writes fall between its pages. */
+  @Override
+  public boolean isInTransaction(int client) { return client == 0 && quickWrites > 0; }
+
   private Question write() {
+    quickWrites--;
     long stamp = ++stamps;
     List<String> command = new ArrayList<>(List.of("HSET", KEY));
-    for (int i = 0; i < FIELDS; i++) Collections.addAll(command, "f" + i, stamp + filler);
+    for (int i = 0; i < FIELDS; i++) Collections.addAll(command, "f" + i, "" + stamp);
+    for (int i = 0; i < FIELDS && acknowledged == 0; i++) Collections.addAll(command, "filler" + i, filler);
     return new Question(command, reply -> {
       if (reply instanceof WireReply.Number) acknowledged = stamp;
       else violation.accept("HSET was answered: " + reply);
@@ -77,9 +85,9 @@ public final class LongReadWorkload implements OnlineWorkload {
     SortedSet<Long> found = new TreeSet<>();
     for (int i = 0; i < flat.size(); i += 2) {
       names.add(flat.get(i));
-      found.add(Long.valueOf(flat.get(i + 1).replace(filler, "")));
+      if (!flat.get(i + 1).equals(filler)) found.add(Long.valueOf(flat.get(i + 1)));
     }
-    if (flat.size() != 2 * FIELDS || names.size() != FIELDS || found.size() != 1)
+    if (flat.size() != 4 * FIELDS || names.size() != 2 * FIELDS || found.size() != 1)
       violation.accept("a long reply has the fields " + names + " with the stamps " + found);
     else if (found.first() < least && !inDoubt.contains(found.first()))
       violation.accept("a long reply has the stamp " + found + ", though " + least + " was acknowledged before");
