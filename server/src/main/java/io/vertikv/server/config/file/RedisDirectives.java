@@ -27,7 +27,7 @@ final class RedisDirectives {
       entry("tls-replication", "replication.tls"));
   private static final Map<String, String> FILES = Map.of("aclfile", "acl.file", "tls-cert-file", "tls.cert-file",
       "tls-key-file", "tls.key-file", "tls-ca-cert-file", "tls.ca-cert-file", "tls-client-cert-file",
-      "replication.tls-cert", "tls-client-key-file", "replication.tls-key", "unixsocket", "unixsocket");
+      "replication.tls-cert", "tls-client-key-file", "replication.tls-key");
   private static final Map<String, String> LEVELS = Map.of("verbose", "info", "notice", "info", "warning", "warn",
       "nothing", "error");
 
@@ -67,6 +67,8 @@ final class RedisDirectives {
     String name = directive.name();
     switch (name) {
       case "bind" -> bind(directive);
+      // Redis may still listen there, and its folder is seldom ours to write: the node would not start.
+      case "unixsocket", "unixsocketperm" -> leaveOut(directive);
       case "port" -> {
         // Redis opens no port for 0, where this node would take any.
         boolean none = directive.value().matches("0+");

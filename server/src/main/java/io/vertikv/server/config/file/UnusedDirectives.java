@@ -13,7 +13,6 @@ final class UnusedDirectives {
   private static final Map<String, String> PROTECTING = Map.of(
       "rename-command", "forbid the command with an ACL rule, as in -flushall",
       "user", "move these lines to a file of their own, and name it with aclfile",
-      "unixsocketgroup", "give the socket's folder that group and the setgid bit",
       "tls-ca-cert-dir", "put the certificates into one file, and name it with tls-ca-cert-file",
       "tls-key-file-pass", "decrypt the key, and let only this user read it",
       "tls-client-key-file-pass", "decrypt the key, and let only this user read it",
@@ -40,6 +39,7 @@ final class UnusedDirectives {
       entry("cluster-enabled", new Difference("(?i)no", "--join forms a cluster")),
       entry("daemonize", new Difference("(?i)no", "the node stays in the foreground")),
       entry("logfile", new Difference("", "the log goes to standard output")),
+      entry("unixsocket", new Difference("", "--unixsocket opens a socket of this node")),
       entry("loadmodule", new Difference("", "modules cannot be loaded")),
       entry("proto-max-bulk-len", new Difference("", "limits.bulk-length limits an argument")),
       entry("client-query-buffer-limit", new Difference("", "limits.pipeline-bytes limits a client's requests")),
@@ -50,7 +50,7 @@ final class UnusedDirectives {
       "list-", "log-format", "log-timestamp-", "max-new-", "maxmemory-", "min-replicas-", "min-slaves-", "oom-score-",
       "rdb", "rdma-", "repl-", "replica-", "search-", "set-", "shutdown-", "slave-", "slot-migration-",
       "slowlog-entry-",
-      "stream-", "syslog-", "tls-session-", "ts-", "vset-", "zset-");
+      "stream-", "syslog-", "tls-session-", "ts-", "unixsocket", "vset-", "zset-");
   private static final Set<String> OTHERS = Set.of(
       """
           acllog-max-len always-show-logo availability-zone bgsave-cpulist bgsave_cpulist bind-source-addr bio-cpulist
