@@ -42,7 +42,9 @@ public final class AccessCounts {
   public void recordUsageIn(KeyUsage recorder) { usage = recorder; }
 
   /** Whether {@link #used} has an effect. A caller that turns it off turns it on again. */
-  public void touches(boolean on) { touches = on; }
+  public void touches(boolean on) {
+    touches = on;
+  }
 
   /** A client reads or writes this key, which exists. */
   public void used(byte[] key) {

@@ -24,5 +24,7 @@ public interface KeyUsage {
   default long idleMillis(byte[] key) { return 0; }
 
   /** Redis' logarithmic counter, 0 to 255; empty if frequencies are not counted. */
-  default OptionalInt frequency(byte[] key) { return OptionalInt.empty(); }
+  default OptionalInt frequency(byte[] key) {
+    return OptionalInt.empty();
+  }
 }

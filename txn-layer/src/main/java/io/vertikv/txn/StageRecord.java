@@ -26,7 +26,9 @@ public record StageRecord(long deadlineMillis, long token, long steps, byte[] re
     return new StageRecord(in.u64(), in.u64(), in.varint(), in.rest());
   }
 
-  public byte[] encode() { return new ByteWriter().u8(VERSION).u64(deadlineMillis).u64(token).varint(steps).raw(result).toByteArray(); }
+  public byte[] encode() {
+    return new ByteWriter().u8(VERSION).u64(deadlineMillis).u64(token).varint(steps).raw(result).toByteArray();
+  }
 
   public boolean hasRows() { return steps > 1; }
 

@@ -19,7 +19,8 @@ public final class EvenSplit {
   public static void into(int regions, int adminPort) throws IOException, InterruptedException {
     long untilNanos = System.nanoTime() + NANOS_MAX;
     try (AdminPort admin = new AdminPort(adminPort)) {
-      while (new JsonObject(admin.page("/placement/regions")).getJsonArray("regions", new JsonArray()).size() < regions) {
+      while (new JsonObject(admin.page("/placement/regions")).getJsonArray("regions", new JsonArray())
+          .size() < regions) {
         if (System.nanoTime() - untilNanos > 0) throw new ChaosFailed("there are no " + regions + " regions in time");
         admin.change("regions/split?even=" + regions);
         Thread.sleep(LOOK_MILLIS);

@@ -112,7 +112,8 @@ public final class MixedWrites {
       case 0, 1, 2 -> List.of("XNACK", key, group, oneOf("SILENT", "FAIL", "FATAL"), "IDS", 10,
           Stream.generate(old).limit(10).toList(), "FORCE");
       case 3, 4 -> List.of("XREADGROUP", "GROUP", group, consumer, "COUNT", 3, "CLAIM", 0, "STREAMS", key, ">");
-      case 5 -> List.of("XCFGSET", key("once"), "IDMP-DURATION", HOUR_MILLIS / 1_000, "IDMP-MAXSIZE", oneOf("3", "200"));
+      case 5 ->
+        List.of("XCFGSET", key("once"), "IDMP-DURATION", HOUR_MILLIS / 1_000, "IDMP-MAXSIZE", oneOf("3", "200"));
       // On keys of their own: no id of the other commands could follow one from the clock.
       default -> List.of("XADD", key("once"), "IDMP", consumer, element(), "MAXLEN", random.nextInt(30), "*", "f", "v");
     };

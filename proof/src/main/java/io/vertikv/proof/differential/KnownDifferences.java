@@ -144,7 +144,8 @@ enum KnownDifferences {
     @Override
     boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
       return command.equals("EXEC") && other.type() == Value.NULL && !redis.isError()
-          && sinceWatch(earlier).anyMatch(name -> name.matches("XGROUP|XREADGROUP|XACK(DEL)?|X(AUTO)?CLAIM|XSETID|XNACK|XCFGSET|XIDMPRECORD"));
+          && sinceWatch(earlier).anyMatch(
+              name -> name.matches("XGROUP|XREADGROUP|XACK(DEL)?|X(AUTO)?CLAIM|XSETID|XNACK|XCFGSET|XIDMPRECORD"));
     }
   },
   /** A key that was watched before it was made, and is gone with all others, has left no trace. */

@@ -89,7 +89,8 @@ public final class Rules {
         "CLIENT|STALE-READS");
     rule(rules, CommandScope.ALL, ReplyEquivalence.TIME_LEFT, "time goes by", "HTTL", "HPTTL", "HEXPIRETIME",
         "HPEXPIRETIME");
-    rule(rules, CommandScope.ALL, ReplyEquivalence.STREAM_STATE, "time goes by", "XPENDING", "XINFO|STREAM", "XREADGROUP",
+    rule(rules, CommandScope.ALL, ReplyEquivalence.STREAM_STATE, "time goes by", "XPENDING", "XINFO|STREAM",
+        "XREADGROUP",
         "XINFO|CONSUMERS");
     rule(rules, CommandScope.ALL, ReplyEquivalence.FORM, "the texts are the server's own", "XINFO|HELP", "XGROUP|HELP",
         "ACL|HELP", "MODULE|HELP");

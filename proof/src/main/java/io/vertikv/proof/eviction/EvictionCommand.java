@@ -46,7 +46,8 @@ public final class EvictionCommand extends TrialCommand {
   }
 
   private boolean onOneNode(EvictionTrial trial, Path folder) throws IOException, InterruptedException {
-    try (NodeProcess node = NodeProcess.launch(Main.class, folder.resolve("data"), folder.resolve("output"), List.of())) {
+    try (NodeProcess node = NodeProcess.launch(Main.class, folder.resolve("data"), folder.resolve("output"),
+        List.of())) {
       int port = node.awaitPort();
       EvenSplit.into(regions, node.adminPort());
       boolean passed = trial.run(port);

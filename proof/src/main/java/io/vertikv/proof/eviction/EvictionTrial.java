@@ -91,7 +91,8 @@ final class EvictionTrial {
       ours.client.askAll(2 * BATCH, key -> List.of("SET", name(first + key), VALUE));
       ours.sizes.accept(ours.client.number("DBSIZE"));
     }
-    out.printf(Locale.ROOT, "only new keys, %,.0f a second: size %s%n", keys / 2.0 * 1e9 / (System.nanoTime() - beganNanos),
+    out.printf(Locale.ROOT, "only new keys, %,.0f a second: size %s%n",
+        keys / 2.0 * 1e9 / (System.nanoTime() - beganNanos),
         ours.sizeRange());
     return ours.stayedNearLimit();
   }
@@ -140,7 +141,8 @@ final class EvictionTrial {
     boolean stayedNearLimit() { return sizes.getMin() >= 0.9 * fitting && sizes.getMax() <= 1.1 * fitting; }
 
     String sizeRange() {
-      return String.format(Locale.ROOT, "%.1f to %.1f %%", 100.0 * sizes.getMin() / fitting, 100.0 * sizes.getMax() / fitting);
+      return String.format(Locale.ROOT, "%.1f to %.1f %%", 100.0 * sizes.getMin() / fitting,
+          100.0 * sizes.getMax() / fitting);
     }
 
     @Override

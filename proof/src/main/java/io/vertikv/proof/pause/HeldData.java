@@ -14,9 +14,10 @@ final class HeldData {
   private static final int COLD_KEYS = 7_000;
   private static final int COLD_BYTES = 60_000;
   /** Each either needs no memory or is refused: none changes what the next one finds. */
-  private static final List<String> GATHERING = List.of("SUNION set set",  "SINTER set set",
-      "SINTERCARD 2 set set",  "SRANDMEMBER set 189", "SRANDMEMBER set -1000", "SPOP set 189",
-      "SORT set ALPHA LIMIT 0 1", "ZUNION 1 set", "ZINTERSTORE copy 1 set AGGREGATE COUNT", "ZRANDMEMBER zset 189", "ZPOPMAX zset 189",
+  private static final List<String> GATHERING = List.of("SUNION set set", "SINTER set set",
+      "SINTERCARD 2 set set", "SRANDMEMBER set 189", "SRANDMEMBER set -1000", "SPOP set 189",
+      "SORT set ALPHA LIMIT 0 1", "ZUNION 1 set", "ZINTERSTORE copy 1 set AGGREGATE COUNT", "ZRANDMEMBER zset 189",
+      "ZPOPMAX zset 189",
       "ZRANGESTORE copy zset 0 -1", "ZREMRANGEBYRANK zset 1 -1", "SORT list ALPHA LIMIT 0 1", "LRANGE list 1 -1",
       "GEOSEARCH zset FROMLONLAT -180 -85 BYRADIUS 50 km DESC COUNT 1", "GEORADIUS zset -180 -85 50 km STORE copy",
       "EVAL return(#redis.call('LRANGE','list',0,-1)) 0");
@@ -40,7 +41,8 @@ final class HeldData {
     });
     check(client.number("SCARD", "set") == LARGE_MEMBERS && client.number("ZCARD", "zset") == LARGE_MEMBERS
         && client.number("EXISTS", "copy") == 0, "what was refused has done nothing");
-    trial.measure("a stored union of 200 MB", () -> check(client.number("SUNIONSTORE", "copy", "set") == LARGE_MEMBERS, "SUNIONSTORE"));
+    trial.measure("a stored union of 200 MB",
+        () -> check(client.number("SUNIONSTORE", "copy", "set") == LARGE_MEMBERS, "SUNIONSTORE"));
   }
 
   static void cold(PauseTrial trial, HeavyClient client) throws IOException, InterruptedException {

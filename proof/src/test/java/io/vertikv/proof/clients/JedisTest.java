@@ -132,7 +132,8 @@ class JedisTest {
   @Test
   void aUnionCountsItsSets() {
     jedis.zadd("z", 7, "m");
-    assertEquals(2, jedis.zunionWithScores(new ZParams().aggregate(ZParams.Aggregate.COUNT), "z", "z").getFirst().getScore());
+    assertEquals(2,
+        jedis.zunionWithScores(new ZParams().aggregate(ZParams.Aggregate.COUNT), "z", "z").getFirst().getScore());
   }
 
   @Test

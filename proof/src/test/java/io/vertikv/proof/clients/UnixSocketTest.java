@@ -46,7 +46,8 @@ class UnixSocketTest {
       assertHas(" flags=U ", replies);
       assertHas("tcp_port:" + node.port(), replies);
       assertHas(" [0 unix:" + socket + "] ", monitor.read());
-      assertEquals("unixsocket " + socket + " unixsocketperm 700", once(node.port(), "AUTH secret", "CONFIG GET unix*"));
+      assertEquals("unixsocket " + socket + " unixsocketperm 700",
+          once(node.port(), "AUTH secret", "CONFIG GET unix*"));
       once(node.port(), "AUTH secret", "CONFIG SET maxclients 1");
       assertHas("max number of clients", exchange(socket, ""));
     }

@@ -38,7 +38,8 @@ class FilterFeedTest {
       }
       assertEquals(List.of("BF.ADD b x", "CF.RESERVE c 1000000000", "CF.ADD c x", "CF.ADD c y", "CF.DEL c x",
           "PEXPIREAT b 4000000000000", "CF.INSERT small ITEMS x"), feed.subList(0, feed.size() - 2));
-      for (String each : feed.subList(7, 9)) assertTrue(each.startsWith("CF.LOADCHUNK d ") && each.length() < 300, each);
+      for (String each : feed.subList(7, 9))
+        assertTrue(each.startsWith("CF.LOADCHUNK d ") && each.length() < 300, each);
     }
   }
 
@@ -61,7 +62,8 @@ class FilterFeedTest {
       server.run("BF.RESERVE large 0.01 37000000");
       for (int i = 1; i <= 6; i++) server.call("BF.LOADCHUNK", "large", 1 + i * chunk.length, chunk);
       String adds = IntStream.range(0, 1_000).mapToObj(i -> " 0 3 BF.ADD large " + i).collect(Collectors.joining());
-      assertEquals("[]", server.shown("REPLAY master  1 0 9 MSET a 1 b 2 c 3 d 4 0 3 CF.ADD new x 0 3 CF.ADD new y" + adds));
+      assertEquals("[]",
+          server.shown("REPLAY master  1 0 9 MSET a 1 b 2 c 3 d 4 0 3 CF.ADD new x 0 3 CF.ADD new y" + adds));
       assertEquals(1_000, server.number("BF.CARD", "large"));
       assertEquals(1, server.number("CF.EXISTS", "new", "y"));
     }

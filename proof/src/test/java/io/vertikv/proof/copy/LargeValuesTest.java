@@ -38,7 +38,8 @@ class LargeValuesTest {
   private static final String LATE = " 4000000000000";
   /** Each is one pipeline. */
   private static final List<String> PIPELINES = List.of(
-      "RENAME hash h2; HLEN h2; HSET hash new 1; PEXPIREAT h2" + LATE + "; COPY h2 hash; COPY h2 hash REPLACE; PEXPIRETIME hash",
+      "RENAME hash h2; HLEN h2; HSET hash new 1; PEXPIREAT h2" + LATE
+          + "; COPY h2 hash; COPY h2 hash REPLACE; PEXPIRETIME hash",
       "RENAMENX list l2; RPUSH l2 x; COPY text t2 DB 3; MOVE stream 3; COPY zset z2; ZRANK z2 7" + PADDING,
       "MULTI; HSET h2 own 1; HDEL h2 5" + PADDING + "; RENAME h2 h3; HSET h3 later 1; PERSIST h3; HLEN h3; EXEC",
       "MULTI; LPOP l2 300; RENAME l2 swap; RENAME z2 l2; RENAME swap z2; ZADD l2 1 x; LSET z2 9 x; EXEC",
@@ -83,8 +84,10 @@ class LargeValuesTest {
   @ValueSource(ints = {1, 5})
   void copiesAndUnionsEqualThoseOfRedisAndReachReplicas(int regions) throws Exception {
     Path program = Installed.orSkip(PeerProgram.REDIS_8);
-    try (RunningNode node = RunningNode.start(LITTLE_MEMORY); RunningNode follower = RunningNode.start(LITTLE_MEMORY);
-        RedisProcess peer = RedisProcess.start(program); RedisProcess replica = RedisProcess.start(program)) {
+    try (RunningNode node = RunningNode.start(LITTLE_MEMORY);
+        RunningNode follower = RunningNode.start(LITTLE_MEMORY);
+        RedisProcess peer = RedisProcess.start(program);
+        RedisProcess replica = RedisProcess.start(program)) {
       if (regions > 1) ReplicationTest.split(node, regions);
       LocalServer ours = new LocalServer(node.port());
       LocalServer redis = new LocalServer(peer.port());
@@ -105,10 +108,12 @@ class LargeValuesTest {
 
   @Test
   void aCopyHoldsOneMomentOfASourceThatIsBeingWritten() throws Exception {
-    try (RunningNode node = RunningNode.start(LITTLE_MEMORY); ExecutorService threads = Executors.newSingleThreadExecutor()) {
+    try (RunningNode node = RunningNode.start(LITTLE_MEMORY);
+        ExecutorService threads = Executors.newSingleThreadExecutor()) {
       LocalServer ours = new LocalServer(node.port());
       fill(ours);
-      Future<RespReply> copies = threads.submit(() -> ours.run("COPY hash copy0", "COPY hash copy1", "COPY hash copy2"));
+      Future<RespReply> copies = threads
+          .submit(() -> ours.run("COPY hash copy0", "COPY hash copy1", "COPY hash copy2"));
       List<String> fields = IntStream.range(0, 8).mapToObj(i -> "f" + i).toList();
       int writes = 0;
       try (RespLink link = ours.open()) {

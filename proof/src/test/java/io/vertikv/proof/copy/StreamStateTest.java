@@ -108,13 +108,15 @@ class StreamStateTest {
       LocalServer theirs = new LocalServer(redis.port());
       replicate(ours, theirs);
       // Only a server that has limits of its own shows that it lacks ours.
-      List<String> differences = KeyComparison.of(MoveTrial.local(ours.port()), MoveTrial.local(theirs.port())).differences();
+      List<String> differences = KeyComparison.of(MoveTrial.local(ours.port()), MoveTrial.local(theirs.port()))
+          .differences();
       assertEquals(dialect.equals("redis74") ? 3 : 0, differences.size(), differences::toString);
       differences.forEach(line -> assertHas(line, "idmp-maxsize is 600"));
       restore(ours, theirs);
       for (String key : List.of("early", "late", "twin", "restored")) {
         if (dialect.equals("redis88")) assertFilled(theirs, key);
-        else assertHas(theirs.shown("XAUTOCLAIM " + key + " g d 1000000 0 JUSTID"), "[" + AHEAD + "3, " + AHEAD + "5]");
+        else
+          assertHas(theirs.shown("XAUTOCLAIM " + key + " g d 1000000 0 JUSTID"), "[" + AHEAD + "3, " + AHEAD + "5]");
       }
     }
   }

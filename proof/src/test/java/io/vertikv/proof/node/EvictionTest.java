@@ -58,14 +58,17 @@ class EvictionTest {
 
   private Object ask(String command) {
     String[] words = command.split(" ");
-    return client.sendCommand(() -> words[0].getBytes(StandardCharsets.US_ASCII), Arrays.copyOfRange(words, 1, words.length));
+    return client.sendCommand(() -> words[0].getBytes(StandardCharsets.US_ASCII),
+        Arrays.copyOfRange(words, 1, words.length));
   }
 
   private void repeat(int times, String command) {
     for (int i = 0; i < times; i++) ask(command.replace("#", Integer.toString(i)).replace("$", VALUE));
   }
 
-  private long info(String name) { return Long.parseLong(client.info().split("\n" + name + ":", 2)[1].split("\r", 2)[0]); }
+  private long info(String name) {
+    return Long.parseLong(client.info().split("\n" + name + ":", 2)[1].split("\r", 2)[0]);
+  }
 
   private static void await(BooleanSupplier condition) {
     long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);

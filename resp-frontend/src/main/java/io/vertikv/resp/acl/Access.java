@@ -261,7 +261,8 @@ public final class Access {
   /** The line of CLIENT LIST for a client without a session here, such as one of the admin port. Client libraries expect every field. */
   private static String clientLine(String address, String user) {
     return "id=0 addr=" + address + " laddr= fd=0 name= age=0 idle=0 flags=N db=0 sub=0 psub=0 ssub=0 multi=-1 watch=0"
-        + " qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl=0 oll=0 omem=0 tot-mem=0 events= cmd=NULL user=" + user
+        + " qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0 obl=0 oll=0 omem=0 tot-mem=0 events= cmd=NULL user="
+        + user
         + " redir=-1 resp=2 lib-name= lib-ver= io-thread=0";
   }
 

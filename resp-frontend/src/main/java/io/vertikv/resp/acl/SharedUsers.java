@@ -31,7 +31,9 @@ public final class SharedUsers implements RecordContent<UserTable> {
   }
 
   /** The copy of a node that knows that no user was ever defined. */
-  public static byte[] none() { return UserTable.NONE.encode(); }
+  public static byte[] none() {
+    return UserTable.NONE.encode();
+  }
 
   @Override
   public byte[] key() { return RedisKeys.users(); }

@@ -71,7 +71,8 @@ final class DebugCommand {
     KeyEntry entry = KeyEntry.inspect(tx, new Key(db, name));
     if (!entry.exists()) throw CommandError.NO_SUCH_KEY;
     long bytes = MemoryUsage.bytes(tx, entry, SAMPLES);
-    return RespReply.simple("Value at:0x0 refcount:1 encoding:" + DataTypes.of(entry.header()).encodingName(entry.header())
-        + " serializedlength:" + bytes + " lru:0 lru_seconds_idle:0");
+    return RespReply
+        .simple("Value at:0x0 refcount:1 encoding:" + DataTypes.of(entry.header()).encodingName(entry.header())
+            + " serializedlength:" + bytes + " lru:0 lru_seconds_idle:0");
   }
 }

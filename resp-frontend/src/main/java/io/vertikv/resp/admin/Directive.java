@@ -61,12 +61,16 @@ final class Directive {
   }
 
   /** CONFIG SET stores it for all nodes before it replies. Its parser must accept the same values on every node. */
-  Directive alwaysStored() { return new Directive(names, value, storable, parser, Scope.CLUSTER); }
+  Directive alwaysStored() {
+    return new Directive(names, value, storable, parser, Scope.CLUSTER);
+  }
 
   Directive alias(String other) { return new Directive(List.of(name(), other), value, storable, parser, scope); }
 
   /** For a value of which only a part can be set on other nodes. */
-  Directive storedAs(Function<FrontEnd, String> part) { return new Directive(names, value, part, parser, scope); }
+  Directive storedAs(Function<FrontEnd, String> part) {
+    return new Directive(names, value, part, parser, scope);
+  }
 
   /** The name under which it is stored. */
   String name() { return names.getFirst(); }

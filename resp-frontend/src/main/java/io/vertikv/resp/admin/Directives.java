@@ -38,7 +38,8 @@ final class Directives {
 
   /** Those that need only a front end. */
   static List<Directive> ofFrontEnd() {
-    return Stream.of(settled(), network(), EvictionDirectives.all(), watching(), IgnoredDirectives.all()).flatMap(List::stream).toList();
+    return Stream.of(settled(), network(), EvictionDirectives.all(), watching(), IgnoredDirectives.all())
+        .flatMap(List::stream).toList();
   }
 
   static List<Directive> ofProcess(ServerFacts facts) {

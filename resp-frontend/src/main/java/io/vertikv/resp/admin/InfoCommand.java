@@ -34,7 +34,8 @@ final class InfoCommand implements SessionCommand {
   /** The port on which the question came. */
   record Port(String number, boolean forClusterClients, boolean forReplicaClients) {
     static Port of(Session session) {
-      if (session.unixSocket() != null) return new Port(Integer.toString(session.frontEnd().config().port()), false, false);
+      if (session.unixSocket() != null)
+        return new Port(Integer.toString(session.frontEnd().config().port()), false, false);
       String address = session.localAddress();
       return new Port(address.substring(address.lastIndexOf(':') + 1), session.isClusterClient(),
           session.isReplicaClient());

@@ -17,7 +17,9 @@ import java.util.List;
  * @param origin see {@link io.vertikv.resp.datatype.large.StagedValue}; its database, like the key's, is the number that clients used before the commit
  */
 record StagedChange(WriteCommand origin, int db, byte[] key) {
-  static StagedChange readFrom(ByteReader in) { return new StagedChange(WriteCommand.readFrom(in), (int) in.varint(), in.sized()); }
+  static StagedChange readFrom(ByteReader in) {
+    return new StagedChange(WriteCommand.readFrom(in), (int) in.varint(), in.sized());
+  }
 
   void writeTo(ByteWriter out) {
     origin.writeTo(out);

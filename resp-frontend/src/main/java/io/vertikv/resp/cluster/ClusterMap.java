@@ -42,7 +42,8 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
       long offset, int clusterClientOffset, long sinceMillis, SentinelPorts sentinel) {
     public Node(long store, String id, String host, int port, int tlsPort, int busPort, boolean reached, long offset,
         int clusterClientOffset, long sinceMillis) {
-      this(store, id, host, port, tlsPort, busPort, reached, offset, clusterClientOffset, sinceMillis, SentinelPorts.NONE);
+      this(store, id, host, port, tlsPort, busPort, reached, offset, clusterClientOffset, sinceMillis,
+          SentinelPorts.NONE);
     }
 
     /** Where it serves plain clients. */

@@ -91,7 +91,8 @@ public final class CommandSpec {
   public enum Group {
     GENERIC(Category.KEYSPACE), STRING(Category.STRING), LIST(Category.LIST), SET(Category.SET),
     SORTED_SET(Category.SORTEDSET), HASH(Category.HASH), STREAM(Category.STREAM), GEO(Category.GEO),
-    HYPERLOGLOG(Category.HYPERLOGLOG), BITMAP(Category.BITMAP), MODULE(null), RAW(null), TRANSACTIONS(Category.TRANSACTION),
+    HYPERLOGLOG(Category.HYPERLOGLOG), BITMAP(Category.BITMAP), MODULE(null), RAW(null),
+    TRANSACTIONS(Category.TRANSACTION),
     SCRIPTING(Category.SCRIPTING), PUBSUB(null), CONNECTION(Category.CONNECTION), SERVER(null), CLUSTER(null);
 
     private final Category category;

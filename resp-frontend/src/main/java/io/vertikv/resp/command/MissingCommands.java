@@ -26,8 +26,10 @@ public final class MissingCommands {
           "Redis 8.2 and 8.4. Placement measures and moves regions, not slots."),
       group("hotkeys hotkeys|get hotkeys|help hotkeys|reset hotkeys|start hotkeys|stop", "Redis 8.6. Not implemented."),
       group("increx", "Redis 8.8. Not implemented; a script can do the same."),
-      group("arcount ardel ardelrange arget argetrange argrep arinfo arinsert arlastitems arlen armget armset arnext arop "
-          + "arring arscan arseek arset", "Redis 8.8. There is no array type."));
+      group(
+          "arcount ardel ardelrange arget argetrange argrep arinfo arinsert arlastitems arlen armget armset arnext arop "
+              + "arring arscan arseek arset",
+          "Redis 8.8. There is no array type."));
 
   private MissingCommands() {}
 

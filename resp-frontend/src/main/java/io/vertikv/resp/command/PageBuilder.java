@@ -28,7 +28,9 @@ public final class PageBuilder {
   }
 
   /** How many elements, or bytes of a string, this page and the earlier ones have passed. */
-  public long passed() { return passed; }
+  public long passed() {
+    return passed;
+  }
 
   /** What the previous page gave to {@link #next(byte[])}; empty in the first. */
   public byte[] mark() { return mark; }
@@ -46,7 +48,9 @@ public final class PageBuilder {
   }
 
   /** The position of the next page. */
-  public byte[] next(byte[] nextMark) { return new ByteWriter().varint(passed).raw(nextMark).toByteArray(); }
+  public byte[] next(byte[] nextMark) {
+    return new ByteWriter().varint(passed).raw(nextMark).toByteArray();
+  }
 
   public byte[] next() { return next(new byte[0]); }
 

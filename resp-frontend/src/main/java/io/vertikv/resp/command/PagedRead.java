@@ -32,7 +32,9 @@ public interface PagedRead {
     }
 
     /** Is then shown each page once more, and returns what the client gets of it. */
-    public RespReply body(Page page) { return page.body(); }
+    public RespReply body(Page page) {
+      return page.body();
+    }
 
     /** The memory that it holds between pages. */
     public long heldBytes() { return 0; }

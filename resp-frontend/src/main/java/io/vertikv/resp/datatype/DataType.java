@@ -72,7 +72,9 @@ public interface DataType {
   void append(Tx tx, Key key, long offset, RdbValue part);
 
   /** When a row under the generation needs its reminder, in milliseconds since 1970; 0: it has none. */
-  default long dueMillis(byte[] row) { return 0; }
+  default long dueMillis(byte[] row) {
+    return 0;
+  }
 
   /**
    * Copies a value with parts and its TTL within one transaction, if the type has a better way than row by row.

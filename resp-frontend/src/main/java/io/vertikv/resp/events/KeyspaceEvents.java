@@ -59,7 +59,9 @@ public final class KeyspaceEvents {
   }
 
   /** True: {@link #spread} was called at some node, and this one has heard of it. */
-  public boolean wasSpread() { return shared != null && shared.isSet(); }
+  public boolean wasSpread() {
+    return shared != null && shared.isSet();
+  }
 
   /** What is told here is to be told everywhere. @param then runs on the loop, later, when the others have heard of it */
   public void spread(Loop loop, Runnable then) {

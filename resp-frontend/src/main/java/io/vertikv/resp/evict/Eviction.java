@@ -39,7 +39,8 @@ public final class Eviction {
     if (next.equals(limit)) return;
     LOG.info("{} replaces {}", next, limit);
     if (next.bytes() > 0 && next.bytes() < SizeLimit.EVICTING_BYTES_MIN)
-      LOG.warn("maxmemory is only {} bytes, so writes are refused and no key is evicted; is its unit missing?", next.bytes());
+      LOG.warn("maxmemory is only {} bytes, so writes are refused and no key is evicted; is its unit missing?",
+          next.bytes());
     if (next.equals(SizeLimit.NONE)) usage = null;
     else if (usage == null) usage = new UsageTable(halfMemoryBytes, this);
     limit = next;
@@ -81,7 +82,9 @@ public final class Eviction {
   public WriteCredit credit() { return credit; }
 
   /** The size of all keys of the cluster; 0 while no limit is enforced. */
-  public long storedBytes() { return storedBytes; }
+  public long storedBytes() {
+    return storedBytes;
+  }
 
   /** By the regions that this node has led. */
   public long evictedKeys() { return evictedKeys.sum(); }

@@ -80,7 +80,8 @@ final class EvictionPlanner {
       return;
     }
     Map<Long, Integer> orders = new TreeMap<>();
-    long orderedBytes = choose(regions, Math.min(provenBytes(answers) - limit.bytes(), request.wantedBytes()), samples, orders);
+    long orderedBytes = choose(regions, Math.min(provenBytes(answers) - limit.bytes(), request.wantedBytes()), samples,
+        orders);
     if (!orders.isEmpty()) victimBytes = orderedBytes / sum(orders.values(), Integer::longValue);
     long bytes = sum(regions, Measured::bytes);
     long excess = bytes - limit.bytes();

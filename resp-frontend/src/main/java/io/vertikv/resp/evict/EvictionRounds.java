@@ -45,7 +45,8 @@ final class EvictionRounds {
       return;
     }
     if (planner == null || !planner.request().limit().equals(limit))
-      planner = new EvictionPlanner(limit, UsageTable.mix(UsageTable.mix(ports.store()) + loop.nanoTime()), own.nowMillis());
+      planner = new EvictionPlanner(limit, UsageTable.mix(UsageTable.mix(ports.store()) + loop.nanoTime()),
+          own.nowMillis());
     List<Long> others = ports.others().get();
     answers.clear();
     awaited = 1 + others.size();

@@ -110,7 +110,8 @@ final class RegionEviction {
       return;
     }
     SweepBatch<Victim> batch = new SweepBatch<>(VictimRemoval.KEYS_MAX);
-    for (int i = 0; i < chosen.size() && !batch.isFull(); i++) batch.add(chosen.get(i), chosen.get(i).candidate().bytes());
+    for (int i = 0; i < chosen.size() && !batch.isFull(); i++)
+      batch.add(chosen.get(i), chosen.get(i).candidate().bytes());
     BooleanSupplier isStillOrdered = () -> size != null && journal.isContinuous() && isViewRecent()
         && limit.equals(store.eviction().limit());
     submit(new VictimRemoval(batch.items(), limit.policy(), store.expired(), isStillOrdered, outcome -> {

@@ -38,7 +38,9 @@ final class UsageTable {
   long bytes() { return (long) pages.length() * PAGE_ENTRIES * Long.BYTES; }
 
   /** A header's key begins with its database and two hashes of its name. */
-  static long hash(byte[] header) { return mix(new ByteReader(header, 1, Long.BYTES).u64()); }
+  static long hash(byte[] header) {
+    return mix(new ByteReader(header, 1, Long.BYTES).u64());
+  }
 
   /** The finalizer of SplitMix64. */
   static long mix(long value) {

@@ -43,7 +43,9 @@ final class VictimRemoval implements RegionOperation {
   }
 
   /** True while a Redis is followed, or commands are imported or restored: later commands of that source rely on its keys. */
-  static boolean isSuspended(Tx tx) { return tx.region().leases().keep(RetentionLease.Kind.EXPIRED); }
+  static boolean isSuspended(Tx tx) {
+    return tx.region().leases().keep(RetentionLease.Kind.EXPIRED);
+  }
 
   @Override
   public Mode mode() { return Mode.WRITE; }

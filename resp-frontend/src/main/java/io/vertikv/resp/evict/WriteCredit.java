@@ -19,7 +19,9 @@ public final class WriteCredit {
   public boolean isLimited() { return limited; }
 
   /** True: the limit is exceeded and nothing can be evicted, so commands that add data are refused. */
-  public boolean isFull() { return full; }
+  public boolean isFull() {
+    return full;
+  }
 
   /** How many commands have had to wait. */
   public synchronized long delays() { return delays; }
@@ -56,7 +58,9 @@ public final class WriteCredit {
   }
 
   /** What was spent since the last grant, or is waiting for the next one. */
-  synchronized long demandBytes() { return spentBytes + waiting.stream().mapToLong(Waiting::bytes).sum(); }
+  synchronized long demandBytes() {
+    return spentBytes + waiting.stream().mapToLong(Waiting::bytes).sum();
+  }
 
   synchronized void raiseTo(long bytes) {
     leftBytes = Math.max(leftBytes, bytes);

@@ -122,7 +122,8 @@ public final class BloomType extends FilterType<BloomShape> {
 
   @Override
   void writeBeforeLayer(BloomShape shape, int index, ModuleOutput out) {
-    if (index == 0) LongStream.of(shape.items(), shape.layers(), flags(shape), shape.expansion()).forEach(out::unsigned);
+    if (index == 0)
+      LongStream.of(shape.items(), shape.layers(), flags(shape), shape.expansion()).forEach(out::unsigned);
     BloomShape.Layer layer = shape.layer(index);
     out.unsigned(layer.capacity());
     out.float64(layer.errorRate());

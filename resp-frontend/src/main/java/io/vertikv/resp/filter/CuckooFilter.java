@@ -22,7 +22,9 @@ record CuckooFilter(CuckooShape shape, FilterBytes bytes) implements ItemFilter 
   }
 
   /** For a command on one item. */
-  private Fingerprint prefetched(Slice item) { return Fingerprint.of(prefetching(List.of(item)).iterator().next()); }
+  private Fingerprint prefetched(Slice item) {
+    return Fingerprint.of(prefetching(List.of(item)).iterator().next());
+  }
 
   @Override
   public boolean contains(Slice item) { return contains(Fingerprint.of(item)); }

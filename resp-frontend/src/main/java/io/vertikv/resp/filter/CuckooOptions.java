@@ -56,5 +56,7 @@ record CuckooOptions(long capacity, boolean creates, int firstItem) {
   }
 
   /** Rounds up; 0 stays. */
-  private static long powerOfTwo(long number) { return number == 0 ? 0 : Long.highestOneBit(2 * number - 1); }
+  private static long powerOfTwo(long number) {
+    return number == 0 ? 0 : Long.highestOneBit(2 * number - 1);
+  }
 }

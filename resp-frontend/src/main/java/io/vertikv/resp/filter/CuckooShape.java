@@ -44,7 +44,9 @@ final class CuckooShape extends FilterShape {
   }
 
   /** In the order of the stored form, which is also that of an RDB file. */
-  LongStream numbers() { return LongStream.of(layers(), buckets(0), items, deletes, bucketSize, iterations, expansion); }
+  LongStream numbers() {
+    return LongStream.of(layers(), buckets(0), items, deletes, bucketSize, iterations, expansion);
+  }
 
   @Override
   void writeTo(ByteWriter out) { numbers().forEach(out::varint); }
@@ -60,7 +62,9 @@ final class CuckooShape extends FilterShape {
   void resetDeletes() { deletes = 0; }
 
   /** The offset of the bucket for a hash. */
-  long bucket(int layer, long hash) { return start(layer) + (hash & (buckets(layer) - 1)) * bucketSize; }
+  long bucket(int layer, long hash) {
+    return start(layer) + (hash & (buckets(layer) - 1)) * bucketSize;
+  }
 
   long buckets(int layer) { return length(layer) / bucketSize; }
 

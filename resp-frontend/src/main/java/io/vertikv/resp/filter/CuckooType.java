@@ -33,7 +33,8 @@ public final class CuckooType extends FilterType<CuckooShape> {
   byte[] dumpHeader(CuckooShape shape) {
     return ByteBuffer.allocate(DUMP_HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN)
         .putLong(shape.items()).putLong(shape.buckets(0)).putLong(shape.deletes()).putLong(shape.layers())
-        .putChar((char) shape.bucketSize()).putChar((char) shape.iterations()).putChar((char) shape.expansion()).array();
+        .putChar((char) shape.bucketSize()).putChar((char) shape.iterations()).putChar((char) shape.expansion())
+        .array();
   }
 
   @Override

@@ -44,7 +44,9 @@ abstract sealed class FilterCommands<S extends FilterShape> permits BloomCommand
   }
 
   /** Null if the key is absent or of another type. */
-  final StoredFilter<S> find(Tx tx, Args args) { return type.find(tx, args.key(1)); }
+  final StoredFilter<S> find(Tx tx, Args args) {
+    return type.find(tx, args.key(1));
+  }
 
   final StoredFilter<S> existing(Tx tx, Args args) { return open(tx, args, () -> null); }
 

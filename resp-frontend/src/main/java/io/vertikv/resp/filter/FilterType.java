@@ -51,7 +51,9 @@ abstract sealed class FilterType<S extends FilterShape> implements ModuleType pe
   void writeAfterLayer(S shape, int layer, ModuleOutput out) {}
 
   /** Null if the key is absent or of another type. */
-  final StoredFilter<S> find(Tx tx, Key key) { return StoredFilter.find(tx, KeyEntry.of(tx, key), this); }
+  final StoredFilter<S> find(Tx tx, Key key) {
+    return StoredFilter.find(tx, KeyEntry.of(tx, key), this);
+  }
 
   @Override
   public String moduleName() { return "bf"; }

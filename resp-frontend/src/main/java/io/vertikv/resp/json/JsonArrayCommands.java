@@ -101,5 +101,7 @@ final class JsonArrayCommands {
   }
 
   /** The position that is nearest to an index; 0 in an empty array. */
-  private static int nearest(long index, int size) { return (int) Math.max(0, Parse.last(index, size)); }
+  private static int nearest(long index, int size) {
+    return (int) Math.max(0, Parse.last(index, size));
+  }
 }

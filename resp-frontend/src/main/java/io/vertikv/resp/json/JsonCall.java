@@ -42,7 +42,9 @@ record JsonCall(Tx tx, Args args, JsonWork work) {
   JsonDocument document(int at) { return new JsonDocument(tx, KeyEntry.of(tx, args.key(require(at))), work); }
 
   /** The root if the argument is missing. */
-  JsonPath path(int at) { return at < args.count() ? JsonPath.of(slice(at), work) : JsonPath.root(work); }
+  JsonPath path(int at) {
+    return at < args.count() ? JsonPath.of(slice(at), work) : JsonPath.root(work);
+  }
 
   JsonValue value(int at) { return JsonInput.parse(slice(at), work); }
 
@@ -56,7 +58,9 @@ record JsonCall(Tx tx, Args args, JsonWork work) {
   }
 
   /** At least one. */
-  List<JsonValue> valuesFrom(int at) { return IntStream.range(require(at), args.count()).mapToObj(this::value).toList(); }
+  List<JsonValue> valuesFrom(int at) {
+    return IntStream.range(require(at), args.count()).mapToObj(this::value).toList();
+  }
 
   long integer(int at) { return args.integer(at, NOT_AN_INTEGER); }
 

@@ -21,7 +21,8 @@ final class JsonCommands {
           .syntax("key path index:integer json...").denyOom(),
       read("ARRLEN", -2, KEY, JsonArrayCommands::length, "Returns the lengths of the arrays at a path.")
           .syntax("key [path]"),
-      write("ARRPOP", -2, KEY, JsonArrayCommands::pop, "1.0.0", "Removes and returns an element of the arrays at a path.")
+      write("ARRPOP", -2, KEY, JsonArrayCommands::pop, "1.0.0",
+          "Removes and returns an element of the arrays at a path.")
           .syntax("key [FORMAT <STRINGS | EXPAND1 | EXPAND>] [path [index:integer]]"),
       write("ARRTRIM", 5, KEY, JsonArrayCommands::trim, "1.0.0", "Keeps only a range of the arrays at a path.")
           .syntax("key path start:integer stop:integer"),
@@ -66,7 +67,8 @@ final class JsonCommands {
 
   private JsonCommands() {}
 
-  private static CommandSpec read(String name, int arity, Keys keys, Function<JsonCall, RespReply> run, String summary) {
+  private static CommandSpec read(String name, int arity, Keys keys, Function<JsonCall, RespReply> run,
+      String summary) {
     return described(CommandSpec.read("JSON." + name, arity, keys, handler(run)), "1.0.0", summary);
   }
 

@@ -95,6 +95,7 @@ final class JsonDiff {
   }
 
   private void emit(String command, String path, int start, int end) {
-    change.emit(command, change.key().name(), path.getBytes(StandardCharsets.UTF_8), new Slice(after, start, end - start));
+    change.emit(command, change.key().name(), path.getBytes(StandardCharsets.UTF_8),
+        new Slice(after, start, end - start));
   }
 }

@@ -38,7 +38,8 @@ record JsonReplies(JsonCall call, JsonLayout layout) {
   RespReply text(Slice canonical) {
     Slice text = layout.apply(canonical, call.work());
     // A reply may wait for its client, and must not hold much more memory than its length.
-    if (2L * text.length() >= text.array().length) return new RespReply.Bulk(text.array(), text.offset(), text.length());
+    if (2L * text.length() >= text.array().length)
+      return new RespReply.Bulk(text.array(), text.offset(), text.length());
     return bulk(text.toByteArray());
   }
 

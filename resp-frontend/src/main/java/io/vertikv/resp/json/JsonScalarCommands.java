@@ -28,7 +28,8 @@ final class JsonScalarCommands {
     JsonPath path = call.path(2);
     JsonDocument document = call.document(1);
     if (path.isLegacy() && !document.exists()) return RespReply.NIL;
-    return call.read(document, path, Kind.STRING, STRING_EXPECTED, string -> RespReply.integer(string.content().length));
+    return call.read(document, path, Kind.STRING, STRING_EXPECTED,
+        string -> RespReply.integer(string.content().length));
   }
 
   static RespReply append(JsonCall call) {
@@ -88,10 +89,12 @@ final class JsonScalarCommands {
       last = replies.text(match.text());
     }
     if (operand != null) call.save(document);
-    return new RespReply.ByProtocol(path.isLegacy() ? last : replies.text(text.put(']').text()), RespReply.array(numbers));
+    return new RespReply.ByProtocol(path.isLegacy() ? last : replies.text(text.put(']').text()),
+        RespReply.array(numbers));
   }
 
-  private static String result(JsonValue a, JsonValue b, BinaryOperator<BigInteger> exact, DoubleBinaryOperator rounded) {
+  private static String result(JsonValue a, JsonValue b, BinaryOperator<BigInteger> exact,
+      DoubleBinaryOperator rounded) {
     if (!b.is(Kind.NUMBER)) throw BAD_OPERAND;
     // Redis has unsigned arithmetic only for the elements of arrays.
     boolean isElement = a.parent() != null && a.name() == null;

@@ -26,7 +26,9 @@ public final class BadPayload extends RuntimeException {
   public static BadPayload content(String detail) { return new BadPayload(Kind.CONTENT, detail); }
 
   /** @param what the kind of value, to complete "RESTORE of ... is not supported" */
-  public static BadPayload unsupported(String what) { return new BadPayload(Kind.UNSUPPORTED, what); }
+  public static BadPayload unsupported(String what) {
+    return new BadPayload(Kind.UNSUPPORTED, what);
+  }
 
   public Kind kind() { return kind; }
 }

@@ -87,6 +87,7 @@ public final class PartBuilder {
 
   /** Of a stream whose position is known. */
   public RdbValue stream(StreamId lastId, StreamId maxDeletedId, long entriesAdded, Idempotency idempotency) {
-    return new RdbValue.StreamOf(new StreamValue(entries, lastId, maxDeletedId, entriesAdded, groups, idempotency, remembered));
+    return new RdbValue.StreamOf(
+        new StreamValue(entries, lastId, maxDeletedId, entriesAdded, groups, idempotency, remembered));
   }
 }

@@ -14,7 +14,9 @@ public enum RdbDialect {
   REDIS88, VALKEY9;
 
   /** With idempotent producers and released entries. */
-  public boolean hasStreamsOfRedis88() { return this == AUTO || this == REDIS88; }
+  public boolean hasStreamsOfRedis88() {
+    return this == AUTO || this == REDIS88;
+  }
 
   /** As in the settings. */
   public String label() { return name().toLowerCase(Locale.ROOT); }

@@ -24,7 +24,6 @@ import java.util.function.Consumer;
 final class RdbStreamDecoder {
   private static final int DELETED = 1;
   private static final int ID_BYTES = 16;
-  
 
   /** What each form has added. */
   private enum Form { FIRST, WITH_COUNTS, WITH_ACTIVITY, WITH_PRODUCERS, WITH_RELEASED }
@@ -34,7 +33,6 @@ final class RdbStreamDecoder {
   private final Form form;
   private long entries;
   private StreamId topId = StreamId.MIN;
-  
 
   RdbStreamDecoder(RdbDecoder rdb, RdbInput in, int type) {
     this.rdb = rdb;
@@ -49,8 +47,6 @@ final class RdbStreamDecoder {
   }
 
   private boolean has(Form since) { return form.compareTo(since) >= 0; }
-
-  
 
   /** Returns all but the entries. */
   StreamValue read(Consumer<StreamEntry> each) {

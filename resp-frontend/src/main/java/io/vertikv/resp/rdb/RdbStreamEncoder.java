@@ -74,7 +74,8 @@ final class RdbStreamEncoder {
 
   private void producers(Idempotency idempotency, List<IdempotentAdd> remembered) {
     Map<Slice, List<IdempotentAdd>> producers = new TreeMap<>();
-    for (IdempotentAdd add : remembered) producers.computeIfAbsent(Slice.of(add.producer()), _ -> new ArrayList<>()).add(add);
+    for (IdempotentAdd add : remembered)
+      producers.computeIfAbsent(Slice.of(add.producer()), _ -> new ArrayList<>()).add(add);
     out.length(idempotency.durationSeconds());
     out.length(idempotency.idsMax());
     out.length(producers.size());

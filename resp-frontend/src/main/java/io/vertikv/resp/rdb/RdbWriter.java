@@ -50,7 +50,8 @@ public final class RdbWriter implements Closeable {
   private LargeValue large;
 
   /** @param channel of an empty file. @param scratch a file for large values, which is made and deleted as needed */
-  public RdbWriter(FileChannel channel, RdbDialect dialect, ModuleForm.Lookup modules, DroppedTtls dropped, Path scratch,
+  public RdbWriter(FileChannel channel, RdbDialect dialect, ModuleForm.Lookup modules, DroppedTtls dropped,
+      Path scratch,
       Map<String, String> fields) throws IOException {
     this.channel = channel;
     this.dialect = dialect;

@@ -56,7 +56,9 @@ public final class StreamedPayload {
   private void hold(long nameBytes) { heldBytes += HELD_BYTES + nameBytes; }
 
   /** The groups and producers of a stream stay in memory, because Redis' form lists pending entries twice. */
-  public long heldBytes() { return heldBytes; }
+  public long heldBytes() {
+    return heldBytes;
+  }
 
   /** Is then shown each part once more, and returns the next bytes of the payload. */
   public byte[] write(byte[] part, boolean last) {

@@ -117,7 +117,9 @@ public final class FrontEnd {
   }
 
   /** False from the node's start until it has read and applied the directives that are stored for the cluster. */
-  public boolean hasStoredConfig() { return storedConfigRead.getAsBoolean(); }
+  public boolean hasStoredConfig() {
+    return storedConfigRead.getAsBoolean();
+  }
 
   /** Before the node starts. */
   public void awaitStoredConfig(BooleanSupplier read) { storedConfigRead = read; }

@@ -192,7 +192,9 @@ public final class ReplyWriter implements Subscriber {
   public void endPages() { output.endPages(); }
 
   /** True if replies are discarded, because the client has disconnected. */
-  public boolean isMuted() { return output.isMuted(); }
+  public boolean isMuted() {
+    return output.isMuted();
+  }
 
   /** The end of a long reply waits for the client. */
   boolean isUnfinished() { return output.isUnfinished(); }

@@ -544,7 +544,9 @@ public final class Session implements ReplicaConnection.Link {
   }
 
   /** See {@link Connection#isReplicaClient}. */
-  public boolean isReplicaClient() { return connection.isReplicaClient(); }
+  public boolean isReplicaClient() {
+    return connection.isReplicaClient();
+  }
 
   /** See {@link Connection#unixSocket}. */
   public String unixSocket() { return connection.unixSocket(); }

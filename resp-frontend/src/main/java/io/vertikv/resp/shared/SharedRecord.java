@@ -81,7 +81,9 @@ public final class SharedRecord<T> implements RequestDispatcher.RequestHandler {
   public boolean isKnown() { return content.current() != null; }
 
   /** True once the content in force is at least as new as the stored one was at the start. Any thread. */
-  public boolean wasRead() { return wasRead; }
+  public boolean wasRead() {
+    return wasRead;
+  }
 
   /** Once regions may serve. @param tried runs when the record was read, or could not be */
   public void start(Runnable tried) {

@@ -45,7 +45,8 @@ public record StoredConfig(long number, SortedMap<String, String> values) {
   public byte[] encode() {
     ByteWriter out = new ByteWriter().u8(VERSION).varint(number).varint(values.size());
     values.forEach(
-        (name, value) -> out.sized(name.getBytes(StandardCharsets.UTF_8)).sized(value.getBytes(StandardCharsets.UTF_8)));
+        (name, value) -> out.sized(name.getBytes(StandardCharsets.UTF_8))
+            .sized(value.getBytes(StandardCharsets.UTF_8)));
     return out.toByteArray();
   }
 

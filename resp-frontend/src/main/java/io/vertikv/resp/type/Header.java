@@ -126,7 +126,9 @@ public final class Header {
   }
 
   /** The same value with its parts under another generation. */
-  public Header under(long generation) { return ofParts(this, generation, size(), own().rest()); }
+  public Header under(long generation) {
+    return ofParts(this, generation, size(), own().rest());
+  }
 
   /** The same value with another time to die; 0: never. */
   public Header expiringAt(long expireAtMillis) {

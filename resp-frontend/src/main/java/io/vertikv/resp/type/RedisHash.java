@@ -62,7 +62,9 @@ public final class RedisHash {
   public long size() { return elements != null ? elements.size() : packed.count() / PAIR; }
 
   /** Of a large hash, as far as its {@link FieldDeadlines} tell. */
-  public static boolean hasFieldTtls(Header header) { return FieldDeadlines.of(header).count() > 0; }
+  public static boolean hasFieldTtls(Header header) {
+    return FieldDeadlines.of(header).count() > 0;
+  }
 
   /** Null when there is no such field. */
   public Slice get(byte[] field) {

@@ -159,10 +159,14 @@ public final class RedisKeys {
   }
 
   /** The header and all rows of a key. */
-  public static KeyRange all(Key key) { return new KeyRange(key.header(), after(key.header())); }
+  public static KeyRange all(Key key) {
+    return new KeyRange(key.header(), after(key.header()));
+  }
 
   /** Of a {@link io.vertikv.txn.StageRecord}. */
-  public static byte[] stage(Key key, long generation) { return part(key, STAGE, generation).start(); }
+  public static byte[] stage(Key key, long generation) {
+    return part(key, STAGE, generation).start();
+  }
 
   static boolean isStage(byte[] bytes) { return bytes[0] == DATA && bytes[OrderedBytes.endOf(bytes, FIXED)] == STAGE; }
 

@@ -36,7 +36,9 @@ public record Reminder(byte[] key, long dueMillis) {
   public boolean isOfStage() { return RedisKeys.isStage(key); }
 
   /** Also true of a stage record. */
-  public boolean isOfField() { return !RawKeys.isRaw(key) && !RedisKeys.isHeader(key); }
+  public boolean isOfField() {
+    return !RawKeys.isRaw(key) && !RedisKeys.isHeader(key);
+  }
 
   /** Of the Redis key or raw key that it belongs to. */
   public byte[] header() {

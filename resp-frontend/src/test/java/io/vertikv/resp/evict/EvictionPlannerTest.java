@@ -54,7 +54,8 @@ class EvictionPlannerTest {
   @Test
   void regionsThatOverlapAreNotAddedUp() {
     for (int i = 0; i < 3; i++)
-      assertEquals(Map.of(), round(region(1, KeyRange.ALL, 90_000, 90_000, 1), region(2, RIGHT, 50_000, 50_000, 1)).orders());
+      assertEquals(Map.of(),
+          round(region(1, KeyRange.ALL, 90_000, 90_000, 1), region(2, RIGHT, 50_000, 50_000, 1)).orders());
   }
 
   @Test
@@ -78,7 +79,8 @@ class EvictionPlannerTest {
   @Test
   void theMessagesKeepTheirBytes() {
     RoundRequest request = new RoundRequest(7, LIMIT, new RoundRequest.Grant(2, 3, true), 4, 0.5, Map.of(5L, 6));
-    assertEquals("18010000000000000007a08d060501020301043fe0000000000000010506", HexFormat.of().formatHex(request.encode()));
+    assertEquals("18010000000000000007a08d060501020301043fe0000000000000010506",
+        HexFormat.of().formatHex(request.encode()));
     assertEquals(request, RoundRequest.decode(request.encode()));
     RoundAnswer answer = new RoundAnswer(LIMIT, 1, 2, List.of(region(3, LEFT, 5, 4, 6)));
     assertEquals("01a08d06050102010300010905043232010000000000000006e807", HexFormat.of().formatHex(answer.encode()));

@@ -89,7 +89,8 @@ class FiltersTest {
     assertEquals("01070100", hex(Arrays.copyOf(header.bytes(), 4)));
     assertEquals("010100" + "03" + "3fc0000000000000" + "020101", hex(header.own().rest()));
     assertEquals("0004000800100020" + "00".repeat(248), hex(tx.get(RedisKeys.numbered(KEY, header.generation(), 0))));
-    assertEquals("01" + "033fc0000000000000020101" + "00" + "0008" + "0004000800100020", hex(pieces(bloom, KEY).getFirst()));
+    assertEquals("01" + "033fc0000000000000020101" + "00" + "0008" + "0004000800100020",
+        hex(pieces(bloom, KEY).getFirst()));
     header = KeyEntry.of(tx, COPY).header();
     assertEquals("01080100", hex(Arrays.copyOf(header.bytes(), 4)));
     assertEquals("010100" + "01020100021401", hex(header.own().rest()));

@@ -33,7 +33,8 @@ class JsonFormatTest {
   void aSmallDocumentIsItsTextInTheHeaderInAPartAndInAPayload() {
     store.run("JSON.SET", "k", "$", "[ 1 ]");
     assertEquals("01060200" + "5b315d", HEX.formatHex(header().bytes()));
-    assertEquals("01" + "5b315d", HEX.formatHex(new JsonType().readPiece(store.tx, KEY, header(), new byte[0]).bytes()));
+    assertEquals("01" + "5b315d",
+        HEX.formatHex(new JsonType().readPiece(store.tx, KEY, header(), new byte[0]).bytes()));
     assertEquals("07" + "8145e25238df912c03" + "05035b315d" + "00", HEX.formatHex(store.bytes("DUMP", "k"), 0, 16));
   }
 
@@ -75,7 +76,8 @@ class JsonFormatTest {
   @Test
   void cborAndItsTypedArraysAreRead() {
     assertEquals("{\"a\":[false,true,null,1000,-100,18446744073709551615,1.5,100000.0,1.1,\"ü\\n\"]}",
-        restoreCbor("a1 6161 8a f4 f5 f6 1903e8 3863 1bffffffffffffffff f93e00 fa47c35000 fb3ff199999999999a 63c3bc0a"));
+        restoreCbor(
+            "a1 6161 8a f4 f5 f6 1903e8 3863 1bffffffffffffffff f93e00 fa47c35000 fb3ff199999999999a 63c3bc0a"));
     assertEquals("[[1,255],[65534],[4294967294],[18446744073709551614]]",
         restoreCbor("84 d8404201ff d84542feff d84644feffffff d84748feffffffffffffff"));
     assertEquals("[[-2],[-2],[-2],[-2]]", restoreCbor("84 d84841fe d84d42feff d84e44feffffff d84f48feffffffffffffff"));

@@ -103,7 +103,7 @@ class JsonSyntaxTest {
         $.p[?(@.n =~ "\\\\d")].n                => ["Pad7"]
         $.p[?(@.n =~ "(")].n                    => []
         """, path -> store.text("JSON.GET", "k", path));
-    for (String path : List.of("", "$.", "$..", "$[", "$[1", "$['a", "$['\\n']", "$[::0]", "$[01]", "$[?(@ =)]", 
+    for (String path : List.of("", "$.", "$..", "$[", "$[1", "$['a", "$['\\n']", "$[::0]", "$[01]", "$[?(@ =)]",
         "$.é", "$[?@ in [1]]"))
       assertTrue(store.refusal("JSON.GET", "k", path).startsWith("Error occurred at position"), path);
   }

@@ -60,8 +60,10 @@ class RdbReaderTest implements RdbReader.Listener {
   void arraysAreNamedAndReleasedEntriesStayPending() throws IOException {
     read(HexFormat.of().parseHex(START + "1c0161" + NUMBERS + "1c0162" + TEXTS + "1b0173" + STREAM + END));
     assertEquals(List.of("\"a\" of database 0: an array", "\"b\" of database 0: an array"), lost);
-    assertEquals(List.of("released", "c"), ((RdbValue.StreamOf) onlyValue()).stream().groups().getFirst().pending().stream()
-        .map(entry -> entry.isReleased() ? "released" : new String(entry.consumer(), StandardCharsets.UTF_8)).toList());
+    assertEquals(List.of("released", "c"),
+        ((RdbValue.StreamOf) onlyValue()).stream().groups().getFirst().pending().stream()
+            .map(entry -> entry.isReleased() ? "released" : new String(entry.consumer(), StandardCharsets.UTF_8))
+            .toList());
   }
 
   @Test

@@ -119,7 +119,9 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
   public long bytesAtOnceMax() { return Long.MAX_VALUE; }
 
   @Override
-  public List<OverlayCursor.Entry> writtenIn(KeyRange range) { throw new UnsupportedOperationException("no value is large here"); }
+  public List<OverlayCursor.Entry> writtenIn(KeyRange range) {
+    throw new UnsupportedOperationException("no value is large here");
+  }
 
   @Override
   public StagedWrite.Done stage(StagedWrite write) { return null; }

@@ -14,12 +14,14 @@ public record EvictionConfig(SizeLimit limit, int samples, int logFactor, int de
       "Limit on the size of all keys of the whole cluster, counted once and uncompressed. It does not limit RAM. 0: none.");
   static final Setting<EvictionPolicy> POLICY = Setting.of("eviction.policy", SettingType.choice(EvictionPolicy.class),
       "noeviction", "Which keys are deleted above the limit. noeviction deletes none, and refuses new data.");
-  static final Setting<Integer> SAMPLES = Setting.of("eviction.samples", SettingType.integer(1, Eviction.SAMPLES_MAX), "5",
+  static final Setting<Integer> SAMPLES = Setting.of("eviction.samples", SettingType.integer(1, Eviction.SAMPLES_MAX),
+      "5",
       "How many keys are compared for each one that is evicted.");
   static final Setting<Integer> LOG_FACTOR = Setting.of("eviction.lfu-log-factor",
       SettingType.integer(0, Integer.MAX_VALUE), "10", "A higher factor makes a key's LFU counter rise more slowly.");
   static final Setting<Integer> DECAY_TIME = Setting.of("eviction.lfu-decay-time",
-      SettingType.integer(0, Integer.MAX_VALUE), "1", "Minutes after which a key's LFU counter falls by one. 0: never.");
+      SettingType.integer(0, Integer.MAX_VALUE), "1",
+      "Minutes after which a key's LFU counter falls by one. 0: never.");
   static final Setting<Long> MEMORY = Setting.of("eviction.bookkeeping",
       SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.budget().eviction()), "auto",
       "Heap for access times and recent writes; allow 32 bytes for each key that this node leads. auto: about 2% of the heap.");

@@ -72,7 +72,8 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
       throw new IllegalArgumentException(
           "sql-port = " + sql.port() + ": must differ from port, admin-port, node-port and tls.port");
     if (cluster.clustered()) checkReachable(listen, cluster);
-    if (sentinel.ports().tls() && tls.port() == 0) throw new IllegalArgumentException("sentinel.tls = true: needs tls.port");
+    if (sentinel.ports().tls() && tls.port() == 0)
+      throw new IllegalArgumentException("sentinel.tls = true: needs tls.port");
     Set<Integer> taken = new HashSet<>(
         List.of(tls.plainPort() ? listen.port() : 0, listen.adminPort(), listen.nodePort(), tls.port(), sql.port()));
     if (cluster.clustered()) taken.addAll(List.of(discoveryPort(listen, cluster), busPort(listen, cluster)));
@@ -137,7 +138,8 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
   }
 
   private static List<Setting<?>> topLevel() {
-    return Stream.of(ListenConfig.SETTINGS, UnixSocketConfig.SETTINGS, SqlConfig.TOP, StorageConfig.TOP, ClusterConfig.SETTINGS)
+    return Stream
+        .of(ListenConfig.SETTINGS, UnixSocketConfig.SETTINGS, SqlConfig.TOP, StorageConfig.TOP, ClusterConfig.SETTINGS)
         .<Setting<?>>flatMap(List::stream)
         .toList();
   }

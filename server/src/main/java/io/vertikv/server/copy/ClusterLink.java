@@ -131,7 +131,8 @@ public final class ClusterLink implements Closeable {
       } catch (IOException failure) {
         boolean stays = failure instanceof Refusal refusal && !refusal.isPassing()
             || failure instanceof ProtocolException;
-        if (failure instanceof Refusal && failure.getMessage().startsWith("LOCKTIMEOUT") && System.nanoTime() - lockDeadlineNanos < 0)
+        if (failure instanceof Refusal && failure.getMessage().startsWith("LOCKTIMEOUT")
+            && System.nanoTime() - lockDeadlineNanos < 0)
           deadlineNanos = System.nanoTime() + patience.toNanos();
         if (stays || System.nanoTime() - deadlineNanos > 0) throw failure;
       }

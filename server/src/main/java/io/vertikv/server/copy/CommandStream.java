@@ -112,8 +112,9 @@ public final class CommandStream {
     byte[] idempotentId = add.text(idempotentAt).equalsIgnoreCase("IDMP")
         ? add.words().get(idempotentAt + 2)
         : IdempotentAdd.idOf(words.subList(at + 1, words.size()).stream().map(Slice::of).toList());
-    return List.of(WriteCommand.of(add.db(), words.stream().filter(Objects::nonNull).toList()), WriteCommand.of(add.db(),
-        "XIDMPRECORD", words.get(1), add.words().get(idempotentAt + 1), idempotentId, words.get(at)));
+    return List.of(WriteCommand.of(add.db(), words.stream().filter(Objects::nonNull).toList()),
+        WriteCommand.of(add.db(),
+            "XIDMPRECORD", words.get(1), add.words().get(idempotentAt + 1), idempotentId, words.get(at)));
   }
 
   private WriteCommand withText(String name, WriteCommand command) {

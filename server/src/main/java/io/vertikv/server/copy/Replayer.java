@@ -217,7 +217,8 @@ public final class Replayer implements Closeable {
     }
     for (int i = errors.firstKey(); i < batch.size(); i++) {
       if (!errors.containsKey(i)) observer.admits(batch.get(i));
-      else if (isIdOnly(batch.get(i), errors.get(i))) observer.lost(BulkLoader.shown(batch.get(i)) + ": " + errors.get(i));
+      else if (isIdOnly(batch.get(i), errors.get(i)))
+        observer.lost(BulkLoader.shown(batch.get(i)) + ": " + errors.get(i));
       else observer.failed(batch.get(i), errors.get(i));
     }
   }

@@ -50,7 +50,8 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
     routing.serve(loop -> probe.reader(new SessionOperationReader(frontEnd, loop)));
     StoreLinks links = ports.links();
     eviction = new StoreEviction(new StoreEviction.Ports(ports.store(), links.home(), links.transport(links.home()),
-        routing::others, ports.storage().workers(), () -> frontEnd.supports(Feature.EVICTION) && frontEnd.hasStoredConfig(),
+        routing::others, ports.storage().workers(),
+        () -> frontEnd.supports(Feature.EVICTION) && frontEnd.hasStoredConfig(),
         frontEnd.eviction(), frontEnd.expired()));
     store.handle(RequestKind.EVICTION, eviction);
     FeatureHost host = new FeatureHost(ports.member().identity(), ports.member().isAlone(), ports.version(),

@@ -77,7 +77,9 @@ public final class UnixSocketFile {
   }
 
   /** Where the server has to listen before {@link #publish}. */
-  public ClientListener listener() { return ClientListener.onUnixSocket(bound, path); }
+  public ClientListener listener() {
+    return ClientListener.onUnixSocket(bound, path);
+  }
 
   /** @throws StartRefused if the path was taken meanwhile, or its file system has no hard links */
   public void publish() {
@@ -114,6 +116,7 @@ public final class UnixSocketFile {
   }
 
   private StartRefused refused(String why, IOException cause) {
-    return new StartRefused("unixsocket = " + path + " " + why + ": name another with --unixsocket, or \"\" for none", cause);
+    return new StartRefused("unixsocket = " + path + " " + why + ": name another with --unixsocket, or \"\" for none",
+        cause);
   }
 }

@@ -117,7 +117,8 @@ class ClusterFileTest {
         "{\"host\":\"a\",\"port\":6379,\"tls-port\":0,\"cluster-client-offset\":5000,\"since\":\"00000000000000ff\"}",
         json.getJsonObject("clients").encode());
     json.put("clients", new JsonObject("{\"host\":\"a\",\"port\":6379,\"tls-port\":0}"));
-    assertEquals(Optional.of(new ClientAddress("a", 6379, 0).with(0, 0)), ((Announcement) MessageJson.read(json)).clients());
+    assertEquals(Optional.of(new ClientAddress("a", 6379, 0).with(0, 0)),
+        ((Announcement) MessageJson.read(json)).clients());
   }
 
   @Test

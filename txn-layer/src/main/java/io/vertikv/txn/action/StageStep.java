@@ -49,7 +49,9 @@ public final class StageStep extends Action {
   }
 
   /** The {@link StageRecord#token}; 0: the rows were flushed, or given up as abandoned. */
-  public long foundToken() { return foundToken; }
+  public long foundToken() {
+    return foundToken;
+  }
 
   @Override
   public boolean writes() { return true; }
@@ -61,7 +63,9 @@ public final class StageStep extends Action {
   public void run(Tx tx) {
     LeaderDuties.of(tx).actFor(locker.name());
     StageRecord before = StageRecord.decode(tx.get(key));
-    boolean fits = before == null ? number == 1 : number <= 1 || token == before.token() && number <= before.steps() + 1;
+    boolean fits = before == null
+        ? number == 1
+        : number <= 1 || token == before.token() && number <= before.steps() + 1;
     foundToken = !fits ? 0 : before == null ? tx.uniqueId() : before.token();
     if (!fits || before != null && number != DISCARD && number <= before.steps()) return;
     StageRecord next = number == DISCARD

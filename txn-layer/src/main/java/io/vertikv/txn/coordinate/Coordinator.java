@@ -102,7 +102,9 @@ public final class Coordinator implements CrossRegionExecutor {
   }
 
   /** Before the first operation. @param lacking says why this node's disk is full, or null; no large value is staged while it is */
-  public void watchDisk(Supplier<String> lacking) { roomLacking = lacking; }
+  public void watchDisk(Supplier<String> lacking) {
+    roomLacking = lacking;
+  }
 
   @Override
   public void run(RegionOperation operation, Consumer<RegionFailure> end) {

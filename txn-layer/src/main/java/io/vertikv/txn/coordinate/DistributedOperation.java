@@ -239,7 +239,8 @@ final class DistributedOperation {
 
   private void endAttempt() {
     letGo();
-    List<byte[]> needed = Stream.concat(tx.touched().stream().map(unit -> home.units().startOf(unit.start)), awaited.stream()).toList();
+    List<byte[]> needed = Stream
+        .concat(tx.touched().stream().map(unit -> home.units().startOf(unit.start)), awaited.stream()).toList();
     if (!needed.isEmpty()) rests = needed;
     awaited = List.of();
   }

@@ -78,7 +78,9 @@ final class UnitRows {
   }
 
   /** For a row that the operation has announced. It does not count as a page, since many come in one round trip. */
-  static ReadUnits.Wanted single(byte[] unit, byte[] key) { return new ReadUnits.Wanted(unit, successor(key), key, 1); }
+  static ReadUnits.Wanted single(byte[] unit, byte[] key) {
+    return new ReadUnits.Wanted(unit, successor(key), key, 1);
+  }
 
   private static byte[] successor(byte[] key) { return Arrays.copyOf(key, key.length + 1); }
 

@@ -25,12 +25,15 @@ public record StageHost(Loop loop, KeyUnits units, RandomGenerator random, Trans
   private static final long RETRY_MILLIS = 20;
 
   /** Repeats the step through failovers, splits and merges. Its failure is never {@link RegionFailure.Unknown}: no client can see what it wrote. */
-  void ask(Action step, Consumer<RegionFailure> then) { ask(step, loop.nanoTime(), then); }
+  void ask(Action step, Consumer<RegionFailure> then) {
+    ask(step, loop.nanoTime(), then);
+  }
 
   private void ask(Action step, long sinceNanos, Consumer<RegionFailure> then) {
     steps.accept(step, failure -> {
       if (!isTemporary(failure)) then.accept(failure);
-      else if (loop.nanoTime() - sinceNanos < PATIENCE_NANOS) loop.schedule(RETRY_MILLIS, () -> ask(step, sinceNanos, then));
+      else if (loop.nanoTime() - sinceNanos < PATIENCE_NANOS)
+        loop.schedule(RETRY_MILLIS, () -> ask(step, sinceNanos, then));
       else then.accept(new RegionFailure.Unavailable("no leader was reached in time"));
     });
   }

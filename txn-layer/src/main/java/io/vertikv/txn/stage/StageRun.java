@@ -80,7 +80,8 @@ final class StageRun implements StagedWrite.Rows {
     } else if (builds(this::build)) {
       eachRound.run();
       if (!opened && !isMade()) for (int i = 0; i < READS_PER_ROUND && !drained.isEmpty(); i++) drained.remove().read();
-      if (underWay == 0 || writeBytes >= host.stepBytes() / 2 || host.loop().nanoTime() - writtenNanos > Stages.RENEWAL_NANOS)
+      if (underWay == 0 || writeBytes >= host.stepBytes() / 2
+          || host.loop().nanoTime() - writtenNanos > Stages.RENEWAL_NANOS)
         write();
     }
   }

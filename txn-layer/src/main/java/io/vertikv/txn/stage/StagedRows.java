@@ -51,7 +51,8 @@ final class StagedRows {
     ReadUnits reading = new ReadUnits(host.locker(), List.of(wanted));
     host.ask(reading, failure -> {
       if (failure != null || reading.tooLarge()) {
-        then.accept(failure != null ? failure : new RegionFailure.TooLarge(ReadUnits.BYTES_MAX + 1, ReadUnits.BYTES_MAX));
+        then.accept(
+            failure != null ? failure : new RegionFailure.TooLarge(ReadUnits.BYTES_MAX + 1, ReadUnits.BYTES_MAX));
         return;
       }
       ReadUnits.Seen seen = reading.seen().getFirst();

@@ -37,7 +37,9 @@ public final class Stages {
   public boolean hasWanted() { return !wanted.isEmpty(); }
 
   /** Only the first one that a run misses counts: what follows ran without its effects. */
-  public void want(StagedWrite write) { if (wanted.isEmpty()) wanted.add(write); }
+  public void want(StagedWrite write) {
+    if (wanted.isEmpty()) wanted.add(write);
+  }
 
   /** The first keys of the units to lock before {@link #prepare}. */
   public List<byte[]> sources() {
@@ -120,5 +122,7 @@ public final class Stages {
   }
 
   /** The operation has ended. Rows that it has not taken over are deleted. */
-  public void close() { for (StagedRows stage : complete) stage.discard(host); }
+  public void close() {
+    for (StagedRows stage : complete) stage.discard(host);
+  }
 }

@@ -57,7 +57,9 @@ public final class ChaosCluster implements AutoCloseable {
   }
 
   /** Gives each node a SQL port, and returns these in the order of the nodes. Before {@link #start}. */
-  public List<Integer> serveSql() throws IOException { return givePorts("--sql-port"); }
+  public List<Integer> serveSql() throws IOException {
+    return givePorts("--sql-port");
+  }
 
   /** The same for any flag that names a port. */
   public List<Integer> givePorts(String flag) throws IOException {

@@ -83,7 +83,9 @@ public final class ChaosNode implements AutoCloseable {
   }
 
   /** From its next start on, instead of the usual limits of memory. */
-  public void useJavaFlags(List<String> flags) { javaFlags = flags; }
+  public void useJavaFlags(List<String> flags) {
+    javaFlags = flags;
+  }
 
   public void start() throws IOException {
     process = launcher.launch(program, javaFlags, ports, proxy.port(), data, output);

@@ -39,7 +39,8 @@ record NodeLauncher(String join, int founders, List<String> settings) {
     return flag < 0 ? "" : settings.get(flag + 1);
   }
 
-  NodeProcess launch(Program program, List<String> javaFlags, ChaosPorts ports, int proxyPort, Path data, Path output) throws IOException {
+  NodeProcess launch(Program program, List<String> javaFlags, ChaosPorts ports, int proxyPort, Path data, Path output)
+      throws IOException {
     List<String> all = new ArrayList<>();
     if (!settings.contains("--cluster")) all.addAll(List.of("--cluster", CLUSTER));
     all.addAll(List.of("--join", join, "--founders", text(founders), "--advertise",

@@ -85,7 +85,8 @@ final class RenameTrial {
       }
       long millis = millisSince(beganNanos);
       if (victim != null) others.awaitCheck();
-      out.printf(Locale.ROOT, "%s: %s after %.1f s; other clients' longest write %,d ms, %d failed; largest node %,d MiB%n", what,
+      out.printf(Locale.ROOT,
+          "%s: %s after %.1f s; other clients' longest write %,d ms, %d failed; largest node %,d MiB%n", what,
           reply.join(), millis / 1000.0, others.takeLongestMillis(), others.failed() - failedBefore, peakMegabytes());
       out.flush();
       expect(victim == null || !victim.isUp(), "it ended before the kill");
@@ -124,8 +125,10 @@ final class RenameTrial {
         seen.set(field);
       }
     } while (!cursor.equals("0"));
-    expect(seen.cardinality() == fields && wire.ask("HLEN", whole).equals(new WireReply.Number(fields)), "fields are missing");
-    out.printf(Locale.ROOT, "  all %,d fields are under the %s name, and the other is absent%n", fields, renamed ? "new" : "old");
+    expect(seen.cardinality() == fields && wire.ask("HLEN", whole).equals(new WireReply.Number(fields)),
+        "fields are missing");
+    out.printf(Locale.ROOT, "  all %,d fields are under the %s name, and the other is absent%n", fields,
+        renamed ? "new" : "old");
     out.flush();
     new PlacementRequests(cluster).awaitHealthy();
   }
@@ -155,7 +158,9 @@ final class RenameTrial {
 
   private ChaosNode after(ChaosNode node) { return cluster.node((node.index() + 1) % cluster.nodes().size()); }
 
-  private static RespWire connect(ChaosNode node) throws IOException { return RespWire.connect(node.redisPort(), ANSWER_MILLIS); }
+  private static RespWire connect(ChaosNode node) throws IOException {
+    return RespWire.connect(node.redisPort(), ANSWER_MILLIS);
+  }
 
   private static long millisSince(long nanos) { return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos); }
 

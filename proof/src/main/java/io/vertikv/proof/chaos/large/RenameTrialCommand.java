@@ -15,16 +15,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv trial rename}. */
-@Command(name = "rename", header = "Rename a large hash between regions, on three nodes with 1.5 GB each, and kill leaders meanwhile.",
+@Command(name = "rename",
+    header = "Rename a large hash between regions, on three nodes with 1.5 GB each, and kill leaders meanwhile.",
     description = "Fails unless the hash is always whole under one name and absent under the other. Prints how long other clients wait.")
 public final class RenameTrialCommand extends TrialCommand {
   private static final int NODES = 3;
   private static final int HEAP_MEGABYTES = 384;
 
-  @Option(names = "--megabytes", paramLabel = "N", defaultValue = "1024", description = "The size of the hash. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--megabytes", paramLabel = "N", defaultValue = "1024",
+      description = "The size of the hash. Default: ${DEFAULT-VALUE}.")
   private int megabytes;
 
-  @Option(names = "--value-bytes", paramLabel = "N", defaultValue = "1024", description = "The size of each field's value. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--value-bytes", paramLabel = "N", defaultValue = "1024",
+      description = "The size of each field's value. Default: ${DEFAULT-VALUE}.")
   private int valueBytes;
 
   @Option(names = "--folder", paramLabel = "FOLDER",

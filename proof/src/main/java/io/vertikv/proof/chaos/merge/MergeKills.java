@@ -117,8 +117,6 @@ final class MergeKills {
         + stores.get(node.index()));
   }
 
-  
-
   /** A merge that is given up before that step is requested again. */
   private void awaitStep(MergeStep step, long[] offsets) throws IOException, InterruptedException {
     long beganNanos = System.nanoTime();

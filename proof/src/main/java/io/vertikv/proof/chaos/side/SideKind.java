@@ -16,7 +16,8 @@ import java.util.function.BiFunction;
 public enum SideKind {
   QUEUES(QueueLoad::start),
   CACHES(CacheLoad::start),
-  STREAMS((nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new StreamWorkload(violation, plan.seed() % 2 == 0))),
+  STREAMS(
+      (nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new StreamWorkload(violation, plan.seed() % 2 == 0))),
   USERS((nodes, plan) -> OnlineLoad.start(nodes, plan, UserWorkload::new)),
   FILTERS((nodes, plan) -> OnlineLoad.start(nodes, plan, FilterWorkload::new)),
   JSON((nodes, plan) -> OnlineLoad.start(nodes, plan, JsonWorkload::new)),

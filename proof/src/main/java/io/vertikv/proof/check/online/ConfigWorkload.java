@@ -60,7 +60,8 @@ public final class ConfigWorkload implements OnlineWorkload {
   private Question change(int node, String value, String... command) {
     toStore = null;
     return new Question(List.of(command), reply -> {
-      if (reply instanceof WireReply.Failure(String message)) violation.accept(command[1] + " was answered: " + message);
+      if (reply instanceof WireReply.Failure(String message))
+        violation.accept(command[1] + " was answered: " + message);
       acknowledged = value;
       unstored.remove(node);
     }, mayHappen -> {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 public final class LargeValueWorkload implements OnlineWorkload {
   private static final List<String> NAMES = List.of("large:a", "large:b", "large:c");
-  
+
   private static final int LONG_MEMBERS = 4;
   /** Scripts begin with this. */
   private static final String FIND = "local at for i = 1, #KEYS do if redis.call('EXISTS', KEYS[i]) == 1 then "
@@ -34,7 +34,7 @@ public final class LargeValueWorkload implements OnlineWorkload {
   private final Set<String> acknowledged = new HashSet<>();
   /** Sent, and not refused. */
   private final Set<String> possible = new HashSet<>();
-  
+
   private int sent;
   private int writing;
   private int tried;
@@ -70,7 +70,8 @@ public final class LargeValueWorkload implements OnlineWorkload {
   private Question create() {
     String member = "long" + acknowledged.size();
     possible.add(member);
-    return change(script("redis.call('SADD', key, ARGV[1] .. string.rep('-', " + memberBytes + "))", member), () -> acknowledged.add(member), () -> {});
+    return change(script("redis.call('SADD', key, ARGV[1] .. string.rep('-', " + memberBytes + "))", member),
+        () -> acknowledged.add(member), () -> {});
   }
 
   private Question write(String script) {
@@ -84,7 +85,8 @@ public final class LargeValueWorkload implements OnlineWorkload {
     return new Question(command, reply -> {
       writing--;
       if (!(reply instanceof WireReply.Failure(String message))) done.run();
-      else if (!message.equals("ERR no such key")) violation.accept("large value: " + command.getFirst() + " was answered: " + message);
+      else if (!message.equals("ERR no such key"))
+        violation.accept("large value: " + command.getFirst() + " was answered: " + message);
     }, mayHappen -> {
       writing--;
       if (!mayHappen) refused.run();
@@ -109,7 +111,8 @@ public final class LargeValueWorkload implements OnlineWorkload {
   }
 
   private static List<String> script(String text, String argument) {
-    return Stream.of(List.of("EVAL", FIND + text, "" + NAMES.size()), NAMES, List.of(argument)).flatMap(List::stream).toList();
+    return Stream.of(List.of("EVAL", FIND + text, "" + NAMES.size()), NAMES, List.of(argument)).flatMap(List::stream)
+        .toList();
   }
 
   @Override

@@ -79,7 +79,8 @@ public final class StreamWorkload implements OnlineWorkload {
     if (!stream.hasGroup) return createGroup(stream);
     if (stopped) return drain(stream);
     if (redis8 && !stream.hasLimits)
-      return ask(_ -> stream.hasLimits = true, "XCFGSET", stream.name, "IDMP-DURATION", "86400", "IDMP-MAXSIZE", "10000");
+      return ask(_ -> stream.hasLimits = true, "XCFGSET", stream.name, "IDMP-DURATION", "86400", "IDMP-MAXSIZE",
+          "10000");
     if (repeats.containsKey(client) && random.nextInt(3) == 0) {
       adding++;
       return repeats.get(client);

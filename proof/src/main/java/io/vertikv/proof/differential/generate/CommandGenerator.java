@@ -98,7 +98,8 @@ final class CommandGenerator {
   private void one(Argument argument, List<String> into) {
     if (!newer && isNewer(argument)) return;
     // Without the * it is only an error: see StreamWords.idempotent.
-    if (name.equals("XADD") && argument.optional() && firstToken(argument).startsWith("IDMP") && words.chance(0.9)) return;
+    if (name.equals("XADD") && argument.optional() && firstToken(argument).startsWith("IDMP") && words.chance(0.9))
+      return;
     int times = argument.multiple() ? times(argument) : 1;
     for (int i = 0; i < times; i++) {
       if (!argument.token().isEmpty() && (i == 0 || argument.repeatsToken())) into.add(cased(argument.token()));

@@ -19,7 +19,9 @@ final class JsonWords {
   static boolean concerns(String command) { return command.startsWith("JSON."); }
 
   /** Null if the argument is not special to JSON commands. */
-  static Function<WordGenerator, String> of(String argument) { return NAMED.get(argument); }
+  static Function<WordGenerator, String> of(String argument) {
+    return NAMED.get(argument);
+  }
 
   private static String path(WordGenerator draw) {
     StringBuilder path = new StringBuilder(draw.oneOf("$", "$", ""));

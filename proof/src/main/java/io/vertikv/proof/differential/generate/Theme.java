@@ -27,5 +27,7 @@ enum Theme {
   boolean concerns(CommandLine line) { return concerns.test(line); }
 
   /** Redis 7.2 lacks most of its commands. */
-  boolean isNewer() { return this == NEWER || this == FILTERS || this == JSON; }
+  boolean isNewer() {
+    return this == NEWER || this == FILTERS || this == JSON;
+  }
 }

@@ -67,7 +67,8 @@ final class FrontSabotage {
 
   static CommandSpec forgettingOwnWrites(CommandSpec command) {
     if (!command.name().equals("EVAL")) return command;
-    CommandSpec.Handler handler = (tx, args) -> command.handler().run(InterceptedTx.of(tx, "writtenIn", _ -> List.of()), args);
+    CommandSpec.Handler handler = (tx, args) -> command.handler().run(InterceptedTx.of(tx, "writtenIn", _ -> List.of()),
+        args);
     return asScript(CommandSpec.write("EVAL", command.arity(), command.keys(), handler), command);
   }
 

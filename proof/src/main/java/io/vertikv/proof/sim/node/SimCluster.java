@@ -143,7 +143,9 @@ public final class SimCluster implements MutatedReplica.Finder {
   public SimScheduler time() { return time; }
 
   /** A run with a limit has clients of its own, since the others expect their keys to stay. */
-  public SizeLimit sizeLimit() { return sizeLimit; }
+  public SizeLimit sizeLimit() {
+    return sizeLimit;
+  }
 
   public SimTrace trace() { return trace; }
 
@@ -155,11 +157,14 @@ public final class SimCluster implements MutatedReplica.Finder {
   public FaultProfile profile() { return profile; }
 
   /** Some clients write filters, beside the observer of the change feed. No planted bug needs them. */
-  public boolean writesFilters() { return profile.users() && mutation == Mutation.NONE; }
+  public boolean writesFilters() {
+    return profile.users() && mutation == Mutation.NONE;
+  }
 
   /** Some clients rename a large value. */
   public boolean stagesValues() {
-    boolean drawn = mutation == Mutation.NONE && profile.ranges() && !profile.onlyRanges() && profile.regionsMax() % 4 == 0;
+    boolean drawn = mutation == Mutation.NONE && profile.ranges() && !profile.onlyRanges()
+        && profile.regionsMax() % 4 == 0;
     return (drawn || mutation == Mutation.OWN_WRITES_NOT_STAGED) && !programs().present();
   }
 

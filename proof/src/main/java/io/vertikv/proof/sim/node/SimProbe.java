@@ -80,7 +80,7 @@ final class SimProbe implements CoreProbe {
       case KEEP_HISTORY_IN_DOUBT -> mutation != Mutation.DEMANDS_LOST_IN_RESTART;
       // Other workloads leave no garbage.
       case HOUSEKEEPING -> cluster.writesFilters()
-          ||  cluster.stagesValues() || cluster.profile().pipelines() || cluster.sizeLimit().bytes() > 0;
+          || cluster.stagesValues() || cluster.profile().pipelines() || cluster.sizeLimit().bytes() > 0;
     };
   }
 

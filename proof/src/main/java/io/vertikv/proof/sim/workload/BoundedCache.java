@@ -74,7 +74,8 @@ public final class BoundedCache implements SimTraffic {
       String policy = limit.policy().label();
       SimViolation.check(policy.startsWith("allkeys") || expires && policy.startsWith("volatile"),
           "%s was evicted with %s", name, limit);
-      SimViolation.check(grows && bytes > limit.bytes() - KEY_BYTES_MAX, "%s was evicted, and %s bytes are left with %s",
+      SimViolation.check(grows && bytes > limit.bytes() - KEY_BYTES_MAX,
+          "%s was evicted, and %s bytes are left with %s",
           name, bytes, limit);
     });
   }
@@ -144,7 +145,8 @@ public final class BoundedCache implements SimTraffic {
   @Override
   public boolean idle() {
     return asking == 0 && (bytes <= limit.bytes() || limit.policy() == EvictionPolicy.NOEVICTION)
-        && cluster.living().stream().allMatch(node -> node.up() && node.store().front().eviction().storedBytes() == bytes);
+        && cluster.living().stream()
+            .allMatch(node -> node.up() && node.store().front().eviction().storedBytes() == bytes);
   }
 
   /** {@link #check} and {@link #idle} have judged everything. */

@@ -91,8 +91,9 @@ final class PipelineModel {
   /** A few members at a time: of many commands at once most would be refused. */
   private List<List<String>> onLargeSet() {
     builds = !hasLargeSet();
-    if (!builds) return List.of(List.of("ZUNION", "1", key("s")), List.of("SUNIONSTORE", key("s"), key("s")),
-        List.of("SADD", key("s"), text(8)), List.of("SCARD", key("s")), List.of("DEL", key("s")));
+    if (!builds)
+      return List.of(List.of("ZUNION", "1", key("s")), List.of("SUNIONSTORE", key("s"), key("s")),
+          List.of("SADD", key("s"), text(8)), List.of("SCARD", key("s")), List.of("DEL", key("s")));
     return Stream.generate(() -> List.of("SADD", key("s"), text(LARGE_SET_MEMBER_BYTES))).limit(LARGE_SET_STEP)
         .toList();
   }
@@ -165,7 +166,8 @@ final class PipelineModel {
   boolean hears(List<String> command, WireReply reply, List<List<String>> behind) {
     // SUNIONSTORE is refused only below cluster version 12.
     if (reply instanceof WireReply.Failure(String why) && why.startsWith(TOO_LARGE)) {
-      SimViolation.check(command.getFirst().matches("ZUNION|SUNIONSTORE") && copyBytes() > FaultProfile.WORK_BYTES_MAX / 2,
+      SimViolation.check(
+          command.getFirst().matches("ZUNION|SUNIONSTORE") && copyBytes() > FaultProfile.WORK_BYTES_MAX / 2,
           "%.300s was answered: %s", command, why);
       return true;
     }

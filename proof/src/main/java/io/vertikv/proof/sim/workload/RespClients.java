@@ -113,7 +113,8 @@ public final class RespClients implements SimTraffic {
     if (cluster.storesConfig()) online.add(new OnlineClients(cluster, random, new ConfigWorkload(violation)));
     // It takes many steps, so it runs in place of the transactions over ranges.
     if (cluster.stagesValues())
-      online.add(new OnlineClients(cluster, random, new LargeValueWorkload(violation, FaultProfile.WORK_BYTES_MAX / 3)));
+      online
+          .add(new OnlineClients(cluster, random, new LargeValueWorkload(violation, FaultProfile.WORK_BYTES_MAX / 3)));
     // Only with pipelines are replies limited to a few pages. The seeds of planted bugs are pinned without this workload.
     if (drops && profile.pipelines() && !cluster.programs().present())
       online.add(new OnlineClients(cluster, random, new LongReadWorkload(violation,

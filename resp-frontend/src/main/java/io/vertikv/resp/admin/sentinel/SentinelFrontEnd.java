@@ -76,7 +76,8 @@ public final class SentinelFrontEnd {
     return new RespConfig.Limits(ofRedisPort.connectionsMax(), REQUEST_BYTES_MAX, ARGUMENTS_MAX, REQUEST_BYTES_MAX,
         REQUEST_BYTES_MAX, REQUEST_BYTES_MAX, OUTSTANDING_MAX, REQUEST_BYTES_MAX, REQUEST_BYTES_MAX, REPLY_BYTES_MAX,
         ofRedisPort.stranger(),
-        new RespConfig.Load(REPLY_BYTES_MAX, ACCOUNT_BYTES_MAX, ACCOUNT_BYTES_MAX, ACCOUNT_BYTES_MAX, ACCOUNT_BYTES_MAX),
+        new RespConfig.Load(REPLY_BYTES_MAX, ACCOUNT_BYTES_MAX, ACCOUNT_BYTES_MAX, ACCOUNT_BYTES_MAX,
+            ACCOUNT_BYTES_MAX),
         new RespConfig.Subscribers(REPLY_BYTES_MAX, 0, 0, ACCOUNT_BYTES_MAX));
   }
 

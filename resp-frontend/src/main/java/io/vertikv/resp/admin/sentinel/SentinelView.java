@@ -21,7 +21,8 @@ record SentinelView(ClusterMap map, boolean overTls) {
 
   RespReply master(String name) {
     int others = map.nodes().size() - 1;
-    return describe(map.senior(), port(map.senior()), name, map.reachesMajority() ? "master" : "s_down,master", "role-reported", "master",
+    return describe(map.senior(), port(map.senior()), name, map.reachesMajority() ? "master" : "s_down,master",
+        "role-reported", "master",
         "config-epoch", map.epoch(), "num-slaves", others, "num-other-sentinels", others, "quorum",
         map.nodes().size() / 2 + 1);
   }

@@ -132,7 +132,9 @@ final class GeoSearchArgs {
     return 1 + 2 * (int) size;
   }
 
-  static boolean hasPolygon(Args args) { return IntStream.range(2, args.count()).anyMatch(i -> args.is(i, "BYPOLYGON")); }
+  static boolean hasPolygon(Args args) {
+    return IntStream.range(2, args.count()).anyMatch(i -> args.is(i, "BYPOLYGON"));
+  }
 
   /** Returns how many words behind the position belong to it. */
   private int option(int at, Form form, boolean mayStore) {
@@ -175,5 +177,7 @@ final class GeoSearchArgs {
   boolean hasDetails() { return withDistance || withHash || withCoordinates; }
 
   /** Only where there are places. */
-  GeoArea area() { return polygon != null ? polygon : new CircleOrBox(center, round, reachEast, reachNorth); }
+  GeoArea area() {
+    return polygon != null ? polygon : new CircleOrBox(center, round, reachEast, reachNorth);
+  }
 }

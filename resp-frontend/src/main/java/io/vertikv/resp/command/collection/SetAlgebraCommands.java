@@ -83,7 +83,9 @@ public final class SetAlgebraCommands {
     return store(tx, args, StoredCombination.Kind.INTER, INTERSECTION, "sinterstore");
   }
 
-  private static RespReply sunionstore(Tx tx, Args args) { return store(tx, args, StoredCombination.Kind.UNION, SetAlgebra::union, "sunionstore"); }
+  private static RespReply sunionstore(Tx tx, Args args) {
+    return store(tx, args, StoredCombination.Kind.UNION, SetAlgebra::union, "sunionstore");
+  }
 
   private static RespReply sintercard(Tx tx, Args args) {
     long keys = args.integer(1, NO_KEYS);
@@ -120,7 +122,8 @@ public final class SetAlgebraCommands {
 
   private static RespReply store(Tx tx, Args args, StoredCombination.Kind kind, Combination combination, String event) {
     List<RedisSet> sets = from(tx, args, 2);
-    List<StoredCombination.Term> terms = IntStream.range(2, args.count()).mapToObj(i -> new StoredCombination.Term(args.key(i), 1)).toList();
+    List<StoredCombination.Term> terms = IntStream.range(2, args.count())
+        .mapToObj(i -> new StoredCombination.Term(args.key(i), 1)).toList();
     OptionalLong stored = new StoredCombination(kind, terms, null, args.key(1)).storeIfLarge(tx);
     if (stored.isPresent()) return RespReply.integer(stored.getAsLong());
     List<Slice> members = new ArrayList<>();

@@ -41,7 +41,9 @@ public final class RestoredValue {
   }
 
   /** See {@link DataType#create}. */
-  public static void create(Tx tx, Key key, RdbValue value) { store(tx, value, type -> type.create(tx, key, value)); }
+  public static void create(Tx tx, Key key, RdbValue value) {
+    store(tx, value, type -> type.create(tx, key, value));
+  }
 
   /** See {@link DataType#append}. */
   public static void append(Tx tx, Key key, long offset, RdbValue part) {

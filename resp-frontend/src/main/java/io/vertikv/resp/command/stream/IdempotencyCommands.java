@@ -54,7 +54,8 @@ final class IdempotencyCommands {
       else throw CommandError.SYNTAX;
     }
     Idempotency old = stream.producers().idempotency();
-    stream.producers().set(old.withLimits(seconds == 0 ? old.durationSeconds() : seconds, ids == 0 ? old.idsMax() : ids));
+    stream.producers()
+        .set(old.withLimits(seconds == 0 ? old.durationSeconds() : seconds, ids == 0 ? old.idsMax() : ids));
     stream.save();
     return RespReply.OK;
   }

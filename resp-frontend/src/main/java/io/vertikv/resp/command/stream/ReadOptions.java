@@ -15,7 +15,8 @@ import java.util.function.IntConsumer;
  * @param groupAt       the position of the group's name, with the consumer's behind it; 0: there is none
  * @param keysAt        the position of the first key; as many ids follow the keys
  */
-record ReadOptions(long count, long timeoutMillis, long claimMillis, int groupAt, boolean acknowledged, int keysAt, int streams) {
+record ReadOptions(long count, long timeoutMillis, long claimMillis, int groupAt, boolean acknowledged, int keysAt,
+    int streams) {
   private static final CommandError NO_GROUP = new CommandError("ERR Missing GROUP option for XREADGROUP");
   private static final CommandError NO_IDLE = new CommandError("ERR min-idle-time is not an integer or out of range");
   private static final CommandError NEGATIVE_IDLE = new CommandError("ERR min-idle-time must be a positive integer");
@@ -93,7 +94,9 @@ record ReadOptions(long count, long timeoutMillis, long claimMillis, int groupAt
 
   boolean claims() { return claimMillis >= 0; }
 
-  ReadOptions withoutClaim() { return new ReadOptions(count, timeoutMillis, -1, groupAt, acknowledged, keysAt, streams); }
+  ReadOptions withoutClaim() {
+    return new ReadOptions(count, timeoutMillis, -1, groupAt, acknowledged, keysAt, streams);
+  }
 
   /** The position of the id that belongs to the key at this one. */
   int idAt(int keyAt) { return keyAt + streams; }

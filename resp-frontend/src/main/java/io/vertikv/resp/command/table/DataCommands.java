@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class DataCommands {
   public static final List<CommandSpec> TABLE = Stream
       .of(GenericCommands.TABLE, ExpireCommands.TABLE, KeyMoveCommands.TABLE,
-          KeyspaceCommands.TABLE, ObjectCommand.TABLE, DumpCommands.TABLE, SortCommands.TABLE, 
+          KeyspaceCommands.TABLE, ObjectCommand.TABLE, DumpCommands.TABLE, SortCommands.TABLE,
           DataTypes.commands(), RawCommands.TABLE,
           RawRangeCommands.TABLE)
       .flatMap(List::stream)

@@ -72,7 +72,8 @@ public final class DataTypes {
 
   /** The commands of all types. Each needs the feature of its type. */
   public static List<CommandSpec> commands() {
-    return ALL.stream().flatMap(type -> type.commands().stream().map(command -> gated(command, type.feature()))).toList();
+    return ALL.stream().flatMap(type -> type.commands().stream().map(command -> gated(command, type.feature())))
+        .toList();
   }
 
   private static CommandSpec gated(CommandSpec command, Feature feature) {

@@ -47,7 +47,8 @@ final class MemberMerge implements StagedWrite.Builder {
     this.generation = generation;
     this.rows = rows;
     sorted = wanted.aggregate() == null ? null : new ZsetBuilder(wanted.target(), generation, rows);
-    for (Header header : headers) taken.add(header.encoding().hasParts() ? large(taken.size(), header) : small(taken.size(), header));
+    for (Header header : headers)
+      taken.add(header.encoding().hasParts() ? large(taken.size(), header) : small(taken.size(), header));
   }
 
   private Source large(int index, Header header) {
@@ -64,7 +65,8 @@ final class MemberMerge implements StagedWrite.Builder {
   private Source small(int index, Header header) {
     PriorityQueue<Member> members = new PriorityQueue<>(BY_ROW);
     ScoredMembers.eachInHeader(header,
-        (name, score) -> members.add(new Member(RedisKeys.element(wanted.target(), generation, name.toByteArray()), score)));
+        (name, score) -> members
+            .add(new Member(RedisKeys.element(wanted.target(), generation, name.toByteArray()), score)));
     return new Source(index, members.size(), members::poll);
   }
 

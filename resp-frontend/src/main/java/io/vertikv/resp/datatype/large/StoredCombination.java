@@ -24,7 +24,8 @@ import java.util.OptionalLong;
  *
  * @param aggregate null: the result is a set
  */
-public record StoredCombination(Kind kind, List<Term> terms, ZsetAlgebra.Aggregate aggregate, Key target) implements DerivedValue {
+public record StoredCombination(Kind kind, List<Term> terms, ZsetAlgebra.Aggregate aggregate,
+    Key target) implements DerivedValue {
   /** By the middle of the commands' names. */
   public enum Kind { UNION, INTER, DIFF }
 
@@ -42,7 +43,8 @@ public record StoredCombination(Kind kind, List<Term> terms, ZsetAlgebra.Aggrega
     // Twice the size of a copy, because results are often smaller than their bound, and intersections are faster by look-ups.
     if (bytesAtMost(tx) / 2 <= tx.execution().bytesAtOnceMax()) return OptionalLong.empty();
     List<Term> present = terms.stream().filter(term -> header(tx, term) != null).toList();
-    for (Term term : present) if (!tx.execution().writtenIn(RedisKeys.all(term.key)).isEmpty()) return OptionalLong.empty();
+    for (Term term : present)
+      if (!tx.execution().writtenIn(RedisKeys.all(term.key)).isEmpty()) return OptionalLong.empty();
     StagedWrite.Done staged = tx.execution().stage(new StoredCombination(kind, present, aggregate, target));
     if (staged == null) return OptionalLong.empty();
     Header header = StagedValue.decode(staged.result()).header();
@@ -77,7 +79,8 @@ public record StoredCombination(Kind kind, List<Term> terms, ZsetAlgebra.Aggrega
   private long bytes(Tx tx, Term term) {
     Header header = header(tx, term);
     if (rows(header) == 0) return 0;
-    long stored = RowSample.bytes(tx, RedisKeys.elements(term.key, header.generation()), ValueCopy.SAMPLES, header.size());
+    long stored = RowSample.bytes(tx, RedisKeys.elements(term.key, header.generation()), ValueCopy.SAMPLES,
+        header.size());
     return (aggregate == null ? 1 : 2) * stored + ROW_BYTES * header.size();
   }
 
@@ -100,7 +103,8 @@ public record StoredCombination(Kind kind, List<Term> terms, ZsetAlgebra.Aggrega
   @Override
   public Builder begin(long id, List<byte[]> values, Rows rows) {
     List<Header> headers = values.stream().map(Header::decode).toList();
-    boolean readable = headers.stream().allMatch(header -> header.type() == ValueType.SET || header.type() == ValueType.ZSET);
+    boolean readable = headers.stream()
+        .allMatch(header -> header.type() == ValueType.SET || header.type() == ValueType.ZSET);
     return readable ? new MemberMerge(this, headers, id, rows) : null;
   }
 }

@@ -23,7 +23,8 @@ import java.util.function.LongConsumer;
 public final class ValueCopy {
   /** So many rows are read to estimate a value's size. */
   static final int SAMPLES = 16;
-  private static final CommandError TOO_LARGE = new CommandError("ERR a value of more than " + RedisString.WHOLE_BYTES_MAX
+  private static final CommandError TOO_LARGE = new CommandError("ERR a value of more than "
+      + RedisString.WHOLE_BYTES_MAX
       + " bytes cannot be copied after BEGIN, after a flush in the same transaction, or while nodes run an older version");
 
   private final Tx tx;
@@ -76,7 +77,8 @@ public final class ValueCopy {
   /** Whether its committed rows are. The estimate spares most large values the scan. */
   private boolean isLarge() {
     long bytesMax = tx.execution().bytesAtOnceMax();
-    boolean seemsLarge = type.rowBytes(tx, source.key(), header, SAMPLES) + StagedWrite.ROW_BYTES * type.rows(header) > bytesMax;
+    boolean seemsLarge = type.rowBytes(tx, source.key(), header, SAMPLES)
+        + StagedWrite.ROW_BYTES * type.rows(header) > bytesMax;
     if (!seemsLarge && !exceeds(bytesMax)) return false;
     long ownBytes = ownWrites().stream().mapToLong(row -> bytes(row.key(), row.value())).sum();
     return tx.execution().writtenIn(RedisKeys.all(source.key())).isEmpty() || exceeds(bytesMax + ownBytes);
@@ -93,7 +95,9 @@ public final class ValueCopy {
     return false;
   }
 
-  private static long bytes(byte[] key, byte[] value) { return value == null ? 0 : StagedWrite.ROW_BYTES + key.length + value.length; }
+  private static long bytes(byte[] key, byte[] value) {
+    return value == null ? 0 : StagedWrite.ROW_BYTES + key.length + value.length;
+  }
 
   private List<OverlayCursor.Entry> ownWrites() {
     return parts.stream().flatMap(range -> tx.execution().writtenIn(range).stream()).toList();

@@ -44,12 +44,16 @@ public final class JsonPath {
   }
 
   /** The default of commands: the root, in the legacy syntax. */
-  public static JsonPath root(JsonWork work) { return new JsonPath(".", work); }
+  public static JsonPath root(JsonWork work) {
+    return new JsonPath(".", work);
+  }
 
   public String text() { return text; }
 
   /** Commands reply with one result for a legacy path, and otherwise with one for each match. */
-  public boolean isLegacy() { return !(text.equals("$") || text.startsWith("$.") || text.startsWith("$[")); }
+  public boolean isLegacy() {
+    return !(text.equals("$") || text.startsWith("$.") || text.startsWith("$["));
+  }
 
   public boolean isRoot() { return text.equals("$") || text.equals("."); }
 

@@ -145,7 +145,9 @@ final class PathParser {
   }
 
   /** One that is beyond the range of an int becomes the nearest int. */
-  private int index() throws Malformed { return (int) Double.parseDouble(text.substring(skipInteger(), at)); }
+  private int index() throws Malformed {
+    return (int) Double.parseDouble(text.substring(skipInteger(), at));
+  }
 
   /** Returns where it starts. */
   private int skipInteger() throws Malformed {

@@ -60,7 +60,9 @@ public final class JsonOutput {
   }
 
   /** Before each element or member: writes a comma unless it is the first. */
-  public JsonOutput next() { return CanonicalText.opens(bytes[length - 1]) ? this : put(','); }
+  public JsonOutput next() {
+    return CanonicalText.opens(bytes[length - 1]) ? this : put(',');
+  }
 
   public JsonOutput quoted(String content) { return quoted(content.getBytes(StandardCharsets.UTF_8)); }
 

@@ -90,7 +90,9 @@ public final class JsonValue {
   public boolean isLong() { return text.isLong(); }
 
   /** Also true beyond the range of a long. */
-  public boolean isInteger() { return is(Kind.NUMBER) && text.toString().chars().noneMatch(c -> c == '.' || c == 'e'); }
+  public boolean isInteger() {
+    return is(Kind.NUMBER) && text.toString().chars().noneMatch(c -> c == '.' || c == 'e');
+  }
 
   public long asLong() { return text.toLong(); }
 
@@ -159,7 +161,9 @@ public final class JsonValue {
   }
 
   /** Empty unless it is an array. */
-  public List<JsonValue> elements() { return is(Kind.ARRAY) ? children() : List.of(); }
+  public List<JsonValue> elements() {
+    return is(Kind.ARRAY) ? children() : List.of();
+  }
 
   /** Null if it has no such member, or is not an object. */
   public JsonValue member(String wanted) {

@@ -33,7 +33,9 @@ public final class JsonWork {
   public static JsonWork of(Execution execution) { return new JsonWork(execution::spend, execution::keep); }
 
   /** For work outside of a transaction. The limits still apply. */
-  public static JsonWork unreported() { return new JsonWork(_ -> {}, _ -> {}); }
+  public static JsonWork unreported() {
+    return new JsonWork(_ -> {}, _ -> {});
+  }
 
   public void step(long count) {
     long rows = (steps + count) / STEPS_PER_ROW - steps / STEPS_PER_ROW;

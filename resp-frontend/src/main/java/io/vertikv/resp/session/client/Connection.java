@@ -47,10 +47,14 @@ public interface Connection {
   default boolean isClusterClient() { return false; }
 
   /** True: it came to the port that SENTINEL REPLICAS names, and expects the role of a replica. */
-  default boolean isReplicaClient() { return false; }
+  default boolean isReplicaClient() {
+    return false;
+  }
 
   /** The path of the Unix socket that it came to; null: it came another way. */
-  default String unixSocket() { return null; }
+  default String unixSocket() {
+    return null;
+  }
 
   default boolean usesTls() { return false; }
 

@@ -33,7 +33,8 @@ public final class FrontEnds {
   }
 
   /** A front end without data. @param sessionCommands the code of all commands of the table */
-  public static FrontEnd withoutData(RespConfig config, CommandTable table, Map<String, SessionCommand> sessionCommands) {
+  public static FrontEnd withoutData(RespConfig config, CommandTable table,
+      Map<String, SessionCommand> sessionCommands) {
     FrontPorts ports = FrontPorts.of(_ -> true, DiskRoom.ENOUGH, RouteCache::new);
     return new FrontEnd(config, table, sessionCommands, Dispatcher::new, new Databases(), ports);
   }

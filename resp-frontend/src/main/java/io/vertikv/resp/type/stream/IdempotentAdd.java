@@ -37,7 +37,9 @@ public record IdempotentAdd(byte[] producer, byte[] idempotentId, StreamId entry
     return new IdempotentAdd(in.sized(), in.sized(), new StreamId(place.millis(), in.varint()));
   }
 
-  byte[] encode() { return new ByteWriter().sized(producer).sized(idempotentId).varint(entry.sequence()).toByteArray(); }
+  byte[] encode() {
+    return new ByteWriter().sized(producer).sized(idempotentId).varint(entry.sequence()).toByteArray();
+  }
 
   public long sizeBytes() { return (long) producer.length + idempotentId.length; }
 }

@@ -45,5 +45,7 @@ public record PendingEntry(StreamId id, byte[] consumer, long deliveredMillis, l
   public long idleMillis(long nowMillis) { return Math.max(0, nowMillis - deliveredMillis); }
 
   /** The count after one more delivery. The greatest one marks a fatal failure, and stays. */
-  public long nextDeliveries() { return deliveries == Long.MAX_VALUE ? deliveries : deliveries + 1; }
+  public long nextDeliveries() {
+    return deliveries == Long.MAX_VALUE ? deliveries : deliveries + 1;
+  }
 }

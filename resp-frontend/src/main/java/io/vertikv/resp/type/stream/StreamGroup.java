@@ -212,7 +212,8 @@ public final class StreamGroup {
   /** Returns the previous owner; null: there was none. */
   private StreamConsumer put(StreamId id, byte[] consumer, long deliveredMillis, long deliveries) {
     PendingEntry before = pending(id);
-    PendingEntry entry = new PendingEntry(id, consumer, deliveredMillis, deliveries, queue == null ? 0 : queue.nextTurn());
+    PendingEntry entry = new PendingEntry(id, consumer, deliveredMillis, deliveries,
+        queue == null ? 0 : queue.nextTurn());
     pending.put(id, entry.encode());
     if (queue != null) {
       if (before != null) queue.remove(before);

@@ -34,7 +34,8 @@ public record StreamValue(List<StreamEntry> entries, StreamId lastId, StreamId m
       List<Reader> all = new ArrayList<>(consumers);
       if (all.stream().allMatch(reader -> reader.name.length > 0)) all.add(new Reader(new byte[0], 0, 0));
       return new Group(name, lastId, entriesRead, pending.stream()
-          .map(each -> new PendingEntry(each.id(), each.consumerOrEmpty(), each.deliveredMillis(), each.deliveries(), 0))
+          .map(
+              each -> new PendingEntry(each.id(), each.consumerOrEmpty(), each.deliveredMillis(), each.deliveries(), 0))
           .toList(), all);
     }
   }

@@ -80,7 +80,9 @@ public final class ElementsZset implements ZsetBody {
     return score;
   }
 
-  static byte[] encode(double score) { return new ByteWriter(Long.BYTES).u64(Double.doubleToRawLongBits(score)).finish(); }
+  static byte[] encode(double score) {
+    return new ByteWriter(Long.BYTES).u64(Double.doubleToRawLongBits(score)).finish();
+  }
 
   @Override
   public void put(byte[] member, double old, double score) {

@@ -38,7 +38,9 @@ public final class ZsetBuilder {
     temporary = KeyRange.prefix(temporaryKey(LOWEST));
   }
 
-  private byte[] temporaryKey(byte[] place) { return RedisKeys.rankNode(key, generation, TEMPORARY_LEVEL, false, place); }
+  private byte[] temporaryKey(byte[] place) {
+    return RedisKeys.rankNode(key, generation, TEMPORARY_LEVEL, false, place);
+  }
 
   /** @param element the {@link RedisKeys#element} of a new member */
   public void add(byte[] element, double score) {
@@ -56,7 +58,8 @@ public final class ZsetBuilder {
     OverlayCursor.Entry row = byScore.next();
     if (row == null) return finish();
     rows.put(row.key(), null);
-    block.add(Arrays.copyOfRange(row.key(), temporary.start().length, row.key().length), ElementsZset.decode(row.value()));
+    block.add(Arrays.copyOfRange(row.key(), temporary.start().length, row.key().length),
+        ElementsZset.decode(row.value()));
     if (block.full()) {
       ScoreBlock right = block.halve();
       writeBlock();
@@ -89,6 +92,7 @@ public final class ZsetBuilder {
     writeBlock();
     for (int level = 1; level < levels.size(); level++) append(level + 1, writeNode(level));
     RankNode root = writeNode(levels.size());
-    return Header.ofParts(ValueType.ZSET, Encoding.ELEMENTS, 0, generation, root.total(), new byte[]{(byte) root.level()});
+    return Header.ofParts(ValueType.ZSET, Encoding.ELEMENTS, 0, generation, root.total(),
+        new byte[]{(byte) root.level()});
   }
 }

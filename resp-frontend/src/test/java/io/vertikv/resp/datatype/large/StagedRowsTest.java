@@ -86,10 +86,14 @@ class StagedRowsTest {
     HexFormat hex = HexFormat.of();
     assertTrue(hex.formatHex(RECORD).endsWith("06fffffffffffffffe"));
     byte[] result = new StagedValue(HEADER, WriteCommand.of(0, "COPY", "s")).encode();
-    assertEquals("01" + "0000000000000007" + "0000000000000008" + "09" + "0d01040400fffffffffffffffe02" + "010204434f50590173",
+    assertEquals(
+        "01" + "0000000000000007" + "0000000000000008" + "09" + "0d01040400fffffffffffffffe02" + "010204434f50590173",
         hex.formatHex(new StageRecord(7, 8, 9, result).encode()));
-    List<WriteCommand> changes = RedisChanges.decode(1, List.of(hex.parseHex("01" + "01020344454c0173"), hex.parseHex("0201" + "010204434f50590173" + "03016b")));
+    List<WriteCommand> changes = RedisChanges.decode(1,
+        List.of(hex.parseHex("01" + "01020344454c0173"), hex.parseHex("0201" + "010204434f50590173" + "03016b")));
     assertEquals(List.of("COPY s k DB 3 REPLACE", "DEL s"), changes.stream()
-        .map(command -> IntStream.range(0, command.words().size()).mapToObj(command::text).collect(Collectors.joining(" "))).toList());
+        .map(command -> IntStream.range(0, command.words().size()).mapToObj(command::text)
+            .collect(Collectors.joining(" ")))
+        .toList());
   }
 }

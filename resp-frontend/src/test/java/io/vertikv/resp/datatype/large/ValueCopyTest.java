@@ -75,6 +75,7 @@ class ValueCopyTest {
     for (long at = 0; at <= RedisString.WHOLE_BYTES_MAX; at += 1 << 20) {
       RedisString.of(tx, from).setRange(at, new byte[1 << 20], 0, 1 << 20);
     }
-    assertThrows(CommandError.class, () -> ValueCopy.run(tx, DataTypes.of(KeyEntry.of(tx, from).header()), KeyEntry.of(tx, from), KeyEntry.of(tx, to)));
+    assertThrows(CommandError.class, () -> ValueCopy.run(tx, DataTypes.of(KeyEntry.of(tx, from).header()),
+        KeyEntry.of(tx, from), KeyEntry.of(tx, to)));
   }
 }

@@ -88,7 +88,8 @@ class StreamFormatTest {
 
   @ParameterizedTest
   @CsvSource({"XADD s IDMP p i * f v, 12", "XADD s * IDMP v, 4", "XREADGROUP GROUP g c CLAIM 0 STREAMS s >, 12",
-      "XREADGROUP GROUP g CLAIM STREAMS s >, 4", "XNACK s g FAIL IDS 1 1, 12", "XCFGSET s, 12", "XIDMPRECORD s p i 1, 12",
+      "XREADGROUP GROUP g CLAIM STREAMS s >, 4", "XNACK s g FAIL IDS 1 1, 12", "XCFGSET s, 12",
+      "XIDMPRECORD s p i 1, 12",
       "ZUNION 1 z AGGREGATE COUNT, 12", "GEOSEARCH g BYPOLYGON 3 0 0 1 0 0 1, 12"})
   void anOptionWaitsForItsClusterVersion(String command, int since) {
     Args args = Args.of(0,

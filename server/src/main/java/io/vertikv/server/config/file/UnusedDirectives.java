@@ -34,7 +34,7 @@ final class UnusedDirectives {
       entry("dir", new Difference("", "Redis' files are neither read nor written. --data names this node's folder, and "
           + "vertikv import loads Redis' data")),
       entry("appendfsync", new Difference("(?i)always", "--sync decides, and by default every write is fsynced")),
-      entry("maxmemory", new Difference("0", 
+      entry("maxmemory", new Difference("0",
           "data is stored on disk, and no key is evicted unless eviction.maxmemory and eviction.policy are set")),
       entry("cluster-enabled", new Difference("(?i)no", "--join forms a cluster")),
       entry("daemonize", new Difference("(?i)no", "the node stays in the foreground")),

@@ -61,8 +61,9 @@ public record MemoryBudget(Machine machine) {
 
   public long cache() {
     if (machine.gateway()) return MIB;
-    return wholeMib(shared() - input() - pipelines() - 5 * pendingWrites() / 2 - 3 * subscribers() - scripts() - eviction()
-        - connections() * CONNECTION_HEAP_BYTES);
+    return wholeMib(
+        shared() - input() - pipelines() - 5 * pendingWrites() / 2 - 3 * subscribers() - scripts() - eviction()
+            - connections() * CONNECTION_HEAP_BYTES);
   }
 
   /** Kept back: what an idle node holds, and room for the garbage collector. */

@@ -64,7 +64,9 @@ public final class RegionJournal {
   }
 
   /** False if more than single rows have changed since the last view: by a split, a merge, a deleted range or a change of leader. */
-  public boolean isContinuous() { return written != null; }
+  public boolean isContinuous() {
+    return written != null;
+  }
 
   public void stop() { written = null; }
 

@@ -16,7 +16,9 @@ public final class WorkBudget {
   long bytesMax() { return bytesMax; }
 
   /** See {@link io.vertikv.txn.Execution#bytesAtOnceMax}. */
-  public long bytesAtOnceMax() { return Math.min(AT_ONCE_BYTES_MAX, bytesMax / AT_ONCE_SHARE); }
+  public long bytesAtOnceMax() {
+    return Math.min(AT_ONCE_BYTES_MAX, bytesMax / AT_ONCE_SHARE);
+  }
 
   public long usedBytes() { return used.get(); }
 

@@ -44,7 +44,9 @@ public final class WrittenRows implements AutoCloseable {
   public boolean isEmpty() { return !overflowed && shortest.isEmpty(); }
 
   /** For each row, the length of the shortest value that was written. */
-  public NavigableMap<Bytes, Integer> sorted() { return new TreeMap<>(shortest); }
+  public NavigableMap<Bytes, Integer> sorted() {
+    return new TreeMap<>(shortest);
+  }
 
   @Override
   public void close() {

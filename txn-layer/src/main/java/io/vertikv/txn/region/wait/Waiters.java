@@ -109,7 +109,8 @@ public final class Waiters implements Waiter.Owner {
     for (Bytes key : waiter.keys) {
       Line line = lines.computeIfAbsent(key, Line::new);
       line.add(waiter);
-      if (waiter.againMillis != Long.MAX_VALUE) runAgain(line, Math.min(waiter.againMillis, TIMER_MILLIS_MAX), nowNanos);
+      if (waiter.againMillis != Long.MAX_VALUE)
+        runAgain(line, Math.min(waiter.againMillis, TIMER_MILLIS_MAX), nowNanos);
     }
     return true;
   }
