@@ -108,7 +108,7 @@ public final class RespClients implements SimTraffic {
     if (profile.snapshots()) online.add(new OnlineClients(cluster, random, new SnapshotWorkload(violation, survive)));
     if (profile.users()) online.add(new OnlineClients(cluster, random, new UserWorkload(violation)));
     // Beside the observer of the change feed. No planted bug needs filters or JSON.
-    if (drops && profile.users()) online.add(new OnlineClients(cluster, random, new FilterWorkload(violation)));
+    if (cluster.writesFilters()) online.add(new OnlineClients(cluster, random, new FilterWorkload(violation)));
     if (drops && profile.users()) online.add(new OnlineClients(cluster, random, new JsonWorkload(violation)));
     if (cluster.storesConfig()) online.add(new OnlineClients(cluster, random, new ConfigWorkload(violation)));
     // It takes many steps, so it runs in place of the transactions over ranges.
