@@ -12,7 +12,6 @@ import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.resp.type.zset.ZsetAlgebra;
 import io.vertikv.txn.StagedWrite;
 import io.vertikv.txn.Tx;
-import io.vertikv.txn.region.Rows;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
