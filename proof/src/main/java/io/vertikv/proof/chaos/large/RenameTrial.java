@@ -61,9 +61,9 @@ final class RenameTrial {
       others.awaitCheck();
       long millis = rename("undisturbed", cluster.node(0), null, 0, others);
       ChaosNode leader = leaders().of(destination);
-      rename("the destination's leader killed", after(leader), leader, millis / 3, others);
+      rename("the destination's leader killed", after(leader), leader, millis / 4, others);
       leader = leaders().of(source);
-      rename("the source's leader and coordinator killed", leader, leader, millis / 3, others);
+      rename("the source's leader and coordinator killed", leader, leader, millis / 4, others);
       others.awaitCheck();
       expect(others.problems().isEmpty(), others.problems().toString());
     }
