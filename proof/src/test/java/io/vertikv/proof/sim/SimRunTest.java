@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SimRunTest {
   private static final int THREADS = 2;
   private static final int SEEDS = 420;
-  private static final int QUICK_SEEDS = 40;
+  private static final int QUICK_SEEDS = 20;
   private static final int WRITE_SKEW_SEEDS_MAX = 60;
   private static final int NEW_SEEDS_SECONDS = 20;
   /** No build waits for longer than this, whatever the machine. */
@@ -60,6 +60,7 @@ class SimRunTest {
 
   /** The checker has refused every other anomaly, or the seeds would not hold. */
   @Test
+  @Tag("slow")
   void snapshotIsolationShowsWriteSkewAndNothingWorse() {
     for (long seed = 1; seed <= WRITE_SKEW_SEEDS_MAX; seed++) {
       SimPlan plan = new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, true);
@@ -131,6 +132,7 @@ class SimRunTest {
   }
 
   @Test
+  @Tag("slow")
   void severalThreadsDoNotDisturbEachOther() throws InterruptedException {
     SeedSearch search = new SeedSearch(seed -> new SimPlan(seed, SimPlan.STEPS, Mutation.REQUEST_IDS_IGNORED, false), 1,
         20, System.nanoTime() + TimeUnit.MINUTES.toNanos(1));

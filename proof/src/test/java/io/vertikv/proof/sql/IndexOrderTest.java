@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** An index finds and orders the same rows as a scan, for each type, direction and kind of bound. */
 @Timeout(120)
+@Tag("slow")
 class IndexOrderTest {
   /** A type; its values; further constants to compare with. */
   private static final String TYPES = """

@@ -37,6 +37,7 @@ import org.postgresql.copy.CopyManager;
 
 /** Two SQL servers on one store: the node's own, and one that reaches it over TCP. */
 @Timeout(120)
+@Tag("slow")
 class SqlConcurrencyTest {
   private static final int WRITERS = 4;
 
@@ -99,7 +100,6 @@ class SqlConcurrencyTest {
   }
 
   @Test
-  @Tag("slow")
   void anIdleTransactionLastsUnlessItHoldsLocks() throws SQLException {
     Connection holder = node.connect();
     run(holder, "begin", "update t set v = 1 where id = 1");

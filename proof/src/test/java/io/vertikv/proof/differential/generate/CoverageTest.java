@@ -14,9 +14,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Holds the differential test against the command table: a command that comes later is drawn, or said to be left out. */
+@Tag("slow")
 class CoverageTest {
   private static final int ROUNDS_MAX = 10_000;
   /** Drawn by hand, with what they need around them. */
