@@ -34,6 +34,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,8 @@ import java.util.random.RandomGenerator;
  */
 public final class SimRun {
   private static final long HEALING_NANOS = 20_000 * SimScheduler.MILLI;
+  /** A rule has two boundaries, and a region with many inherited request ids waits before each split. */
+  private static final long RULE_SPLITS_NANOS = 2 * RequestLimits.DEFAULT.keptMillis() * SimScheduler.MILLI;
   private static final int FRAMES_MAX = 12;
 
   private final SimPlan plan;
@@ -171,7 +174,8 @@ public final class SimRun {
     while (!clients.idle() || !broadcasts.allHeard() || !broadcasts.allCounted() || !replicas.restored()
         || keepsHistory() || !same() || !cluster.programs().risen()
         || !tidied() || !StoreLives.unfinished(cluster).isEmpty()) {
-      if (time.nowNanos() >= until) throw new SimViolation("not well again: " + complaint());
+      if (time.nowNanos() >= until && (cluster.rule().isEmpty() || time.nowNanos() >= until + RULE_SPLITS_NANOS))
+        throw new SimViolation("not well again: " + complaint());
       step();
     }
   }

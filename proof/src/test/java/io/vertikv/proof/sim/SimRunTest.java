@@ -97,6 +97,11 @@ class SimRunTest {
   @Test
   void anAggregateGoesOnThroughAMerge() { holdsWithRanges(325_979_618); }
 
+  /** After each restart and split, the region waits ten seconds before the next split. */
+  @Test
+  @Tag("slow")
+  void aRuleIsFollowedAfterSplitsThatHadToWait() throws InterruptedException { allHold(108_508_938, 1); }
+
   private static void holdsWithRanges(long seed) {
     SimResult result = SimRun.run(new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, true));
     assertTrue(result.held(), result::violation);

@@ -235,7 +235,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   }
 
   /** What an operator sets once there are enough stores. */
-  Optional<PlacementRule> rule() {
+  public Optional<PlacementRule> rule() {
     return rule;
   }
 
