@@ -8,7 +8,9 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongPredicate;
 
@@ -35,6 +37,7 @@ public final class LeaderHandOver {
   private final Map<Long, Integer> given = new HashMap<>();
   /** By group. */
   private Map<Long, Attempt> underWay = Map.of();
+  private OptionalLong beganNanos = OptionalLong.empty();
 
   /** @param reaches whether the loop has a connection to a store */
   public LeaderHandOver(LongPredicate reaches) {
@@ -57,7 +60,18 @@ public final class LeaderHandOver {
       next.put(each.group.id(), begin(each, new Attempt(each.group.term(), peer, nowNanos, false)));
     }
     underWay = next;
-    return !next.isEmpty();
+    if (beganNanos.isEmpty()) beganNanos = OptionalLong.of(nowNanos);
+    return !next.isEmpty()
+        || nowNanos - beganNanos.getAsLong() < ATTEMPT_NANOS
+            && led.stream().anyMatch(each -> awaitsFirstAnswer(each.group));
+  }
+
+  /** A leader that was just elected does not know yet which peers keep up. */
+  private boolean awaitsFirstAnswer(RaftGroup group) {
+    List<RaftStatus.PeerStatus> others = group.status().peers().stream().filter(peer -> peer.peer() != group.peer())
+        .toList();
+    return others.stream().allMatch(peer -> peer.matched() == 0)
+        && others.stream().anyMatch(peer -> reaches.test(group.addresses().storeOf(peer.peer())));
   }
 
   private boolean mayStillSucceed(RaftGroup group, Attempt attempt, long nowNanos) {

@@ -102,6 +102,10 @@ class SimRunTest {
   @Tag("slow")
   void aRuleIsFollowedAfterSplitsThatHadToWait() throws InterruptedException { allHold(108_508_938, 1); }
 
+  @Test
+  @Tag("slow")
+  void aLeaderThatWasJustElectedHandsOverWhenItStops() throws InterruptedException { allHold(108_509_160, 1); }
+
   private static void holdsWithRanges(long seed) {
     SimResult result = SimRun.run(new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, true));
     assertTrue(result.held(), result::violation);
