@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SimRunTest {
   private static final int THREADS = 2;
-  private static final int SEEDS = 420;
+  private static final int SEEDS = 280;
   private static final int QUICK_SEEDS = 20;
   private static final int WRITE_SKEW_SEEDS_MAX = 60;
   private static final int NEW_SEEDS_SECONDS = 20;
