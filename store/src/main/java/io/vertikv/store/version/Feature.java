@@ -96,7 +96,27 @@ public enum Feature {
   /** Leaders give a long reply in parts. */
   STREAMED_REPLIES(12),
   /** A large value is written in steps, before a header names it. */
-  STAGED_VALUES(12);
+  STAGED_VALUES(12),
+  /** Leaders give the changes of a large commit in pages. */
+  CHANGE_PAGES(13),
+
+  /** A command removes any number of elements from a collection. */
+  LARGE_REMOVALS(13),
+
+  /** An array of a JSON document grows without being read. */
+  JSON_APPENDS(13),
+
+  /** Placement follows the number of stores, and waits before it removes replicas. */
+  REPLICA_COUNT_CHANGES(13),
+
+  /** Leaders take restored keys above {@code maxmemory}. */
+  RESTORES(13),
+
+  /** A region's history floor does not follow a clock that is ahead. */
+  CLOCK_FREE_FLOORS(13),
+
+  /** Changes of raw keys reach clients that cache them. */
+  TRACKED_RAW_KEYS(13);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;
