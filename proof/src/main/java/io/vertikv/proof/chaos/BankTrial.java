@@ -5,6 +5,7 @@ import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -42,10 +43,10 @@ public final class BankTrial {
   /** True when everybody had a share and the total is exact. */
   public static boolean run(Class<?> mainClass, Path folder, int clients, int seconds, PrintWriter out)
       throws IOException, InterruptedException {
-    try (ChaosCluster cluster = ChaosCluster.of(NODES, mainClass, folder, List.of("--sync", "always"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, mainClass, folder, List.of("--sync", "always"))) {
       cluster.start();
       try {
-        EvenSplit.into(REGIONS, cluster, NODES);
+        cluster.split(REGIONS);
         return new BankTrial(cluster, out).run(clients, seconds);
       } catch (ChaosFailed failed) {
         out.println("FAILED: " + failed.getMessage());

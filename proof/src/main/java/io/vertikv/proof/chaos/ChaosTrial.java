@@ -54,7 +54,7 @@ public final class ChaosTrial {
         List<FaultKind> faults = possible(stage);
         stage.open();
         if (regions > 1) {
-          EvenSplit.into(regions, stage.cluster(), plan.nodes());
+          stage.cluster().split(regions);
           stage.say("the key space lies in %d regions", regions);
         }
         stage.add(sides);

@@ -6,6 +6,7 @@ import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.resp.type.KeyHash;
 import io.vertikv.tools.bench.ProcessUsage;
@@ -55,7 +56,7 @@ public final class ManyTrial {
   /** True when every write was taken in the end. */
   public static boolean run(Class<?> mainClass, Path folder, int regions, PrintWriter out)
       throws IOException, InterruptedException {
-    try (ChaosCluster cluster = ChaosCluster.of(NODES, mainClass, folder, List.of("--sync", "always"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, mainClass, folder, List.of("--sync", "always"))) {
       cluster.start();
       try {
         new ManyTrial(cluster, regions, out).run();

@@ -53,7 +53,7 @@ final class MonitoringTrial {
             Executables.output(List.of(program.toString(), "--version")).lines().findFirst().orElseThrow(),
             PrometheusProcess.INTERVAL_SECONDS, plan.folder());
         stage.open();
-        EvenSplit.into(REGIONS, stage.cluster(), plan.nodes());
+        stage.cluster().split(REGIONS);
         stage.say("promtool test rules, %d alerts: %s", files.alerts().size(),
             files.testRules(promtool, plan.folder().resolve("rule-tests")).lines().toList().getLast().strip());
         prometheus.awaitReady();

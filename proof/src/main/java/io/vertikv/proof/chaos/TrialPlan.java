@@ -4,6 +4,7 @@ import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.run.Login;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ public record TrialPlan(int nodes, Class<?> mainClass, List<String> settings, Lo
   /** Nodes ask for it, and clients give it. */
   TrialPlan withPassword(String password) {
     return new TrialPlan(nodes, mainClass, settings, load,
-        RespSession.within(ClusterTrialCommand.ANSWER_MILLIS, password),
+        RespSession.within(ClusterTrialCommand.ANSWER_MILLIS, new Login("default", password)),
         folder, again)
         .with(List.of(ChaosCluster.PASSWORD_FLAG, password));
   }

@@ -9,6 +9,7 @@ import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.Meter;
 import io.vertikv.proof.chaos.side.SideKind;
 import io.vertikv.proof.chaos.side.SideLoad;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -43,7 +44,7 @@ final class TrialRun implements AutoCloseable {
   TrialRun(TrialPlan plan, int spares, PrintWriter out) throws IOException {
     this.plan = plan;
     this.out = out;
-    this.cluster = ChaosCluster.of(plan.nodes(), spares, plan.mainClass(), plan.folder(), plan.settings());
+    this.cluster = ChaosCluster.of(Shape.BARE, plan.nodes(), spares, plan.mainClass(), plan.folder(), plan.settings());
   }
 
   /** Starts the nodes that found the cluster, then the clients. */

@@ -151,7 +151,7 @@ final class UpgradeTrial {
   }
 
   private void split() throws InterruptedException {
-    EvenSplit.into(regions, stage.cluster(), REPLICAS);
+    stage.cluster().split(regions);
     stage.say("there are %d regions; %s", regions, failures());
     regions += 2;
   }

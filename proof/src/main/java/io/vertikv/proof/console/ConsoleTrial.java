@@ -1,10 +1,11 @@
 package io.vertikv.proof.console;
 
-import io.vertikv.proof.chaos.EvenSplit;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Login;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.RespWire;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.tools.Main;
 import java.io.IOException;
@@ -104,7 +105,7 @@ record ConsoleTrial(Browser browser, Path folder, Path pictures, PrintWriter out
   /** A user who was created in the cluster must be able to log in at the last node, also after that node's restart. */
   private void loseQuorum(ChaosCluster cluster) throws IOException, InterruptedException {
     ChaosNode asked = cluster.node(0);
-    try (RespWire wire = RespWire.connect(asked.redisPort(), ANSWER_MILLIS, PASSWORD)) {
+    try (RespWire wire = new Login("default", PASSWORD).connect(asked.redisPort(), ANSWER_MILLIS)) {
       wire.ask("ACL", "SETUSER", "oncall", "on", ">" + PASSWORD, "~*", "+@all");
     }
     cluster.node(1).kill();
@@ -140,11 +141,11 @@ record ConsoleTrial(Browser browser, Path folder, Path pictures, PrintWriter out
   }
 
   private ChaosCluster start(String name, int regions) throws IOException, InterruptedException {
-    ChaosCluster cluster = ChaosCluster.of(NODES, Main.class, Files.createDirectory(folder.resolve(name)),
+    ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, Main.class, Files.createDirectory(folder.resolve(name)),
         List.of("--cluster", "shop", ChaosCluster.PASSWORD_FLAG, PASSWORD));
     try {
       cluster.start();
-      EvenSplit.into(regions, cluster, NODES);
+      cluster.split(regions);
       return cluster;
     } catch (IOException | InterruptedException | RuntimeException failed) {
       cluster.close();

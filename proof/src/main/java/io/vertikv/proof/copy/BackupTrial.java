@@ -4,6 +4,7 @@ import io.vertikv.placement.time.Timestamps;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.run.NodeProcess;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
@@ -98,7 +99,7 @@ public final class BackupTrial {
   private String storage() { return folder.resolve("backups").toString(); }
 
   private ChaosCluster start(int size, String name) throws IOException, InterruptedException {
-    ChaosCluster cluster = ChaosCluster.of(size, Main.class, Files.createDirectories(folder.resolve(name)), FAST);
+    ChaosCluster cluster = ChaosCluster.of(Shape.BARE, size, Main.class, Files.createDirectories(folder.resolve(name)), FAST);
     cluster.start();
     cluster.awaitLeader();
     for (ChaosNode node : cluster.nodes()) {

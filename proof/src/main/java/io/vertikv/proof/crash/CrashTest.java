@@ -1,5 +1,7 @@
 package io.vertikv.proof.crash;
 
+import io.vertikv.proof.run.EvenSplit;
+import io.vertikv.proof.run.Login;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.TrialFailed;
@@ -114,7 +116,7 @@ public final class CrashTest {
         CrashLoad load = new CrashLoad(random, round.number(), connection);
         journals.add(clients.submit(new LoadConnection(port, load, random, gauge)));
       }
-      try (Splits _ = new Splits(node.adminPort(), round.regions())) {
+      try (EvenSplit _ = new EvenSplit(round.regions(), node.adminPort(), Login.NONE)) {
         gauge.await();
         if (node.endsWithin(round.delayMicros())) throw new TrialFailed("the node ended by itself, see " + output);
         gauge.end();

@@ -1,10 +1,12 @@
 package io.vertikv.proof.eviction;
 
-import io.vertikv.proof.chaos.EvenSplit;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
+import io.vertikv.proof.run.EvenSplit;
+import io.vertikv.proof.run.Login;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.ScratchFolder;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.tools.Main;
 import java.io.IOException;
@@ -49,16 +51,16 @@ public final class EvictionCommand extends TrialCommand {
     try (NodeProcess node = NodeProcess.launch(Main.class, folder.resolve("data"), folder.resolve("output"),
         List.of())) {
       int port = node.awaitPort();
-      EvenSplit.into(regions, node.adminPort());
+      EvenSplit.into(regions, node.adminPort(), Login.NONE);
       boolean passed = trial.run(port);
       return node.terminate() == 0 && passed;
     }
   }
 
   private boolean onCluster(EvictionTrial trial, Path folder) throws IOException, InterruptedException {
-    try (ChaosCluster cluster = ChaosCluster.of(nodes, Main.class, folder, List.of())) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, nodes, Main.class, folder, List.of())) {
       cluster.start();
-      EvenSplit.into(regions, cluster, nodes);
+      cluster.split(regions);
       return trial.run(cluster.node(0).redisPort());
     }
   }

@@ -1,7 +1,8 @@
 package io.vertikv.proof.pause;
 
-import io.vertikv.proof.crash.Splits;
+import io.vertikv.proof.run.EvenSplit;
 import io.vertikv.proof.run.HeavyClient;
+import io.vertikv.proof.run.Login;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.RespWire;
 import java.io.IOException;
@@ -88,9 +89,7 @@ final class PauseTrial {
   }
 
   void split(int regions) throws InterruptedException {
-    try (Splits splits = new Splits(node.adminPort(), regions)) {
-      HeavyClient.check(splits.await(PATIENCE), "the data is not split in time");
-    }
+    EvenSplit.into(regions, node.adminPort(), Login.NONE);
   }
 
   void measure(String title, Step step) throws IOException, InterruptedException {

@@ -1,9 +1,9 @@
 package io.vertikv.proof.programs;
 
-import io.vertikv.proof.chaos.EvenSplit;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.run.ScratchFolder;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.tools.Main;
 import java.io.IOException;
@@ -44,10 +44,10 @@ public final class ProgramsCommand extends TrialCommand {
       throws IOException, InterruptedException {
     ProgramsTrial trial = new ProgramsTrial(cache(), folder, out);
     if (redis != null) return trial.run(programs, List.of(redis), List.of());
-    try (ChaosCluster cluster = ChaosCluster.of(NODES, Main.class, folder, List.of("--sync", "always"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, Main.class, folder, List.of("--sync", "always"))) {
       List<String> sql = cluster.serveSql().stream().map(port -> "127.0.0.1:" + port).toList();
       cluster.start();
-      EvenSplit.into(REGIONS, cluster, NODES);
+      cluster.split(REGIONS);
       out.println(NODES + " nodes serve " + REGIONS + " regions");
       out.flush();
       return trial.run(programs, cluster.nodes().stream().map(node -> "127.0.0.1:" + node.redisPort()).toList(), sql);

@@ -4,6 +4,7 @@ import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.ScratchFolder;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.run.WireReply;
@@ -51,7 +52,7 @@ public final class SentinelTrialCommand extends TrialCommand {
     return ScratchFolder.use("vertikv-sentinel", out, folder -> {
       ProgramsTrial trial = new ProgramsTrial(ProgramsCommand.cache(), folder, out);
       for (LibraryProgram program : LibraryProgram.OF_SENTINEL) trial.install(program);
-      try (ChaosCluster cluster = ChaosCluster.of(NODES, Main.class, folder, List.of("--sync", "always"));
+      try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, Main.class, folder, List.of("--sync", "always"));
           ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
         List<Integer> ports = redisPorts
             ? cluster.nodes().stream().map(ChaosNode::redisPort).toList()

@@ -1,5 +1,6 @@
 package io.vertikv.proof.run;
 
+import io.vertikv.tools.Main;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,6 +37,21 @@ public final class NodeProcess implements AutoCloseable {
   private volatile int adminPort;
 
   private NodeProcess(Process process) { this.process = process; }
+
+  /** Starts a node on free ports, and blocks until it serves in this shape. The flags are for Java, the settings for the node. */
+  public static NodeProcess start(Shape shape, List<String> javaFlags, Path data, Path output, List<String> settings)
+      throws IOException, InterruptedException {
+    NodeProcess node = launch(Main.class, javaFlags, data, output, shape.flags(settings));
+    boolean ready = false;
+    try {
+      int port = node.awaitPort();
+      shape.establish(List.of(port), node.adminPort());
+      ready = true;
+      return node;
+    } finally {
+      if (!ready) node.close();
+    }
+  }
 
   /** Launches {@code mainClass start} with free ports; the settings are further flags. */
   public static NodeProcess launch(Class<?> mainClass, Path data, Path output, List<String> settings)

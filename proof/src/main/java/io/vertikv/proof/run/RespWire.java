@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 /** A connection to a server on this machine: blocking, pipelined by whoever sends before reading. RESP3's pushes and maps are {@link WireReply.Items}. */
 public final class RespWire implements AutoCloseable {
   private static final int BUFFER_BYTES = 64 << 10;
-  private static final int TIMEOUT_MILLIS = 60_000;
+  static final int TIMEOUT_MILLIS = 60_000;
 
   private final Socket socket;
   private final InputStream in;
@@ -43,19 +43,6 @@ public final class RespWire implements AutoCloseable {
       return wire;
     } finally {
       if (!connected) socket.close();
-    }
-  }
-
-  /** The same, logged in as the default user. @param password empty: none is sent */
-  public static RespWire connect(int port, int timeoutMillis, String password) throws IOException {
-    RespWire wire = connect(port, timeoutMillis);
-    try {
-      if (!password.isEmpty() && wire.ask("AUTH", password) instanceof WireReply.Failure refused)
-        throw new IOException("AUTH was refused: " + refused);
-      return wire;
-    } catch (IOException failed) {
-      wire.close();
-      throw failed;
     }
   }
 

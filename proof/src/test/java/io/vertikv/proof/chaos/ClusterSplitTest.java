@@ -7,6 +7,7 @@ import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.ctl.CtlCommand;
@@ -44,7 +45,7 @@ class ClusterSplitTest {
   @Test
   @Timeout(240)
   void regionsAreSplitUnderWritesAndHoldEverythingAlsoAfterARestart() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder, List.of("--sync", "always"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "always"))) {
       cluster.start();
       ChaosNode first = cluster.node(0);
       for (int i = 0; i < KEYS; i++) expect(first, new WireReply.Text("OK"), "SET", "key:" + i, PADDING + i);

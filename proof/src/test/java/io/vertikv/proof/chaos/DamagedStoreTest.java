@@ -9,6 +9,7 @@ import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.server.repair.StoreReset;
 import io.vertikv.tools.Main;
@@ -40,7 +41,7 @@ class DamagedStoreTest {
   @Test
   @Timeout(240)
   void aStoreWithADamagedLogRefusesToStartAndANewOneTakesItsPlace() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder, List.of("--sync", "always"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "always"))) {
       cluster.start();
       int leader = cluster.awaitLeader();
       ChaosNode healthy = cluster.node(leader);

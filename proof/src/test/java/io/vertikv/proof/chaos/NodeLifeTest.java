@@ -1,8 +1,5 @@
 package io.vertikv.proof.chaos;
 
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Order;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -11,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.ctl.CtlCommand;
 import io.vertx.core.json.JsonObject;
@@ -27,8 +25,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +51,7 @@ class NodeLifeTest {
 
   @BeforeAll
   static void found() throws Exception {
-    cluster = ChaosCluster.of(3, 1, Main.class, folder, List.of("--sync", "never", "--store-rejoin", "true"));
+    cluster = ChaosCluster.of(Shape.BARE, 3, 1, Main.class, folder, List.of("--sync", "never", "--store-rejoin", "true"));
     for (ChaosNode node : cluster.nodes()) node.configure("--store-name", "kv-" + node.index());
     cluster.startFounders();
     for (ChaosNode node : cluster.nodes().subList(0, 3)) awaitReady(node);

@@ -10,6 +10,7 @@ import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.cluster.SmallDisk;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.ctl.CtlCommand;
@@ -38,7 +39,7 @@ class OperatorsTest {
   @Test
   @Timeout(240)
   void commandsAreSafeTwiceAndAtTheWrongMomentAndARemovedStoreIsBuried() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder, List.of("--sync", "always"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "always"))) {
       cluster.start();
       int place = cluster.awaitLeader();
       ChaosNode leader = cluster.node(place);
@@ -74,7 +75,7 @@ class OperatorsTest {
   @Timeout(240)
   void aLeaderWithAFullDiskHandsOverAndWritesGoOn() throws Exception {
     assumeTrue(SmallDisk.possible(folder), "this user may not mount");
-    try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder, List.of("--sync", "always"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "always"))) {
       cluster.giveSmallDisk(2);
       cluster.start();
       ChaosNode small = cluster.node(2);

@@ -11,6 +11,7 @@ import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
 import io.vertikv.proof.run.NodeLogs;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.ctl.CtlCommand;
@@ -44,7 +45,7 @@ class PlacementTest {
   @Test
   @Timeout(240)
   void storesAndRegionsAreShownAndAStoreThatDiesIsDisconnectedAndComesBack() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder,
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder,
         List.of("--sync", "always", "--gc-retention", "1m"))) {
       cluster.start();
       int place = cluster.awaitLeader();
@@ -92,7 +93,7 @@ class PlacementTest {
   @Test
   @Timeout(240)
   void theReplicaOfADeadStoreIsReplacedByASpareOneWhichCanLeadAndTheOtherWayRound() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(3, 1, Main.class, folder, List.of("--sync", "always"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, 1, Main.class, folder, List.of("--sync", "always"))) {
       cluster.start();
       int place = cluster.awaitLeader();
       ChaosNode asked = cluster.node(place);
@@ -138,7 +139,7 @@ class PlacementTest {
   @Test
   @Timeout(170)
   void aGatewayServesWithoutReplicasAndRulesPlaceTheirKeys() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(2, 1, Main.class, folder, List.of())) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 2, 1, Main.class, folder, List.of())) {
       ChaosNode first = cluster.node(0);
       ChaosNode gateway = cluster.node(2);
       first.configure("--store-labels", "zone=a");

@@ -12,6 +12,7 @@ import io.lettuce.core.support.caching.ClientSideCaching;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.script.TcpTarget;
 import io.vertikv.resp.tracking.ClusterTracking;
 import io.vertikv.tools.Main;
@@ -48,7 +49,7 @@ class CachingClusterTest {
   @Test
   @Timeout(240)
   void whatIsCachedAtOneNodeIsInvalidWhenItChangesAtAnother() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder, List.of("--sync", "never"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"))) {
       cluster.start();
       cluster.awaitLeader();
       split(cluster.node(2));

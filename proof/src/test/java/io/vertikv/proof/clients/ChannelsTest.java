@@ -10,6 +10,7 @@ import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.tools.Main;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -117,7 +118,7 @@ class ChannelsTest {
   @Test
   @Timeout(240)
   void whatIsPublishedAtAnyNodeIsHeardAtAllInItsOrder() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder,
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder,
         List.of("--sync", "never", "--server-cluster-mode", "true"))) {
       cluster.start();
       cluster.awaitLeader();

@@ -19,6 +19,7 @@ import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.copy.MoveTrial;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.server.cluster.ClusterClientPorts;
 import io.vertikv.server.copy.RedisServer;
 import io.vertikv.tools.Main;
@@ -62,7 +63,7 @@ class ClusterClientViewTest {
   @BeforeAll
   @Timeout(240)
   void start(@TempDir Path folder) throws Exception {
-    cluster = ChaosCluster.of(3, Main.class, folder, List.of("--sync", "never"));
+    cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"));
     cluster.start();
     YoungCluster.awaitVersion(cluster);
     awaitSameSenior();

@@ -14,6 +14,7 @@ import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.run.RespWire;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.tools.Main;
 import java.io.IOException;
@@ -51,7 +52,7 @@ class ClusterClientsTest {
   @Timeout(240)
   @Tag("slow")
   void clientsGoStraightToTheLeaderAndFindTheNextOne() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder,
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder,
         List.of("--sync", "never", "--server-cluster-mode", "true", "--server-cluster-client-offset", "0"))) {
       cluster.start();
       ChaosNode leader = cluster.node(cluster.awaitLeader());

@@ -9,6 +9,7 @@ import io.vertikv.embedded.Vertikv;
 import io.vertikv.embedded.VertikvOptions;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ class ConfigRewriteTest {
 
   @Test
   void allNodesUseWhatOneHasStoredAlsoALaterOne() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(3, 1, Main.class, folder, List.of("--sync", "never"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, 1, Main.class, folder, List.of("--sync", "never"))) {
       cluster.startFounders();
       int first = cluster.node(0).redisPort();
       int second = cluster.node(1).redisPort();

@@ -18,6 +18,7 @@ import io.vertikv.client.VertikvClient;
 import io.vertikv.client.VertikvException;
 import io.vertikv.example.ClusterBus;
 import io.vertikv.example.Shop;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.server.NodeAssembly;
 import io.vertikv.server.config.ConfigReader;
 import io.vertikv.server.config.ConfigSources;
@@ -76,7 +77,7 @@ class EventBusTest {
           "127.0.0.1:" + wire.getLocalPort(), "discovery.port", "" + find.getLocalPort(), "discovery.bus-port",
           "" + bus.getLocalPort(), "server.event-bus", "true", "gc.retention", "60s");
     }
-    node = RunningNode.start(settings);
+    node = RunningNode.start(Shape.BARE, settings);
     vertx = await(ClusterBus.join("shop", "127.0.0.1", List.of(discovery)));
     client = VertikvClient.create(vertx);
     await(served());

@@ -3,6 +3,7 @@ package io.vertikv.proof.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.script.TcpTarget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,7 +39,7 @@ class LocksTest {
 
   @Test
   void oneOfTwoThatWaitForEachOtherIsToldSoAndTheOtherGoesOn() throws IOException {
-    try (RunningNode node = RunningNode.start(Map.of()); TcpTarget server = new TcpTarget(node.host(), node.port())) {
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of()); TcpTarget server = new TcpTarget(node.host(), node.port())) {
       for (int client = 1; client <= 2; client++) say(server, client, Map.entry("BEGIN PESSIMISTIC", "OK"));
       say(server, 1, Map.entry("INCR a", "(integer) 1"));
       say(server, 2, Map.entry("INCR b", "(integer) 1"));
@@ -56,7 +57,7 @@ class LocksTest {
 
   @Test
   void whoeverWritesALockedKeyWaitsAndNotForEver() throws IOException {
-    try (RunningNode node = RunningNode.start(Map.of("region.leader-wait", "100ms"));
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of("region.leader-wait", "100ms"));
         TcpTarget server = new TcpTarget(node.host(), node.port())) {
       say(server, 1, Map.entry("BEGIN PESSIMISTIC", "OK"));
       say(server, 1, Map.entry("LOCK a b", "OK"));
@@ -73,7 +74,7 @@ class LocksTest {
 
   @Test
   void locksOfAClientThatIsGoneAreFree() throws IOException {
-    try (RunningNode node = RunningNode.start(Map.of()); TcpTarget server = new TcpTarget(node.host(), node.port())) {
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of()); TcpTarget server = new TcpTarget(node.host(), node.port())) {
       try (TcpTarget gone = new TcpTarget(node.host(), node.port())) {
         say(gone, 1, Map.entry("BEGIN PESSIMISTIC", "OK"));
         say(gone, 1, Map.entry("SET a 1", "OK"));

@@ -1,5 +1,6 @@
 package io.vertikv.proof.clients;
 
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.script.TcpTarget;
 import java.io.IOException;
 import java.util.Map;
@@ -20,7 +21,7 @@ public final class NodeExtension extends SharedServer<RunningNode> {
   /** Closed by JUnit with the root, at the end of the run. */
   static RunningNode node(ExtensionContext context) {
     return context.getRoot().getStore(NAMESPACE).computeIfAbsent(Thread.currentThread(),
-        _ -> RunningNode.start(Map.of("server.event-loops", "1")),
+        _ -> RunningNode.start(Shape.BARE, Map.of("server.event-loops", "1")),
         RunningNode.class);
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.script.EventScript;
 import io.vertikv.resp.script.TcpTarget;
 import io.vertikv.tools.Main;
@@ -47,7 +48,7 @@ class NotifyingClusterTest {
   @Test
   @Timeout(240)
   void whatAnyNodeDoesIsHeardAtAnyOther() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder, List.of("--sync", "never"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"))) {
       cluster.start();
       cluster.awaitLeader();
       YoungCluster.awaitVersion(cluster);

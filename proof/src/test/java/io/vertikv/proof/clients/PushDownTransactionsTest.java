@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.run.RespWire;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.resp.script.TcpTarget;
 import java.io.IOException;
@@ -29,7 +30,7 @@ class PushDownTransactionsTest {
   private static final String LARGE = "RAW.SCAN a z KEYSONLY WHERE NUMBER GE INT 10";
 
   /** Not the shared node, because snapshots make a node keep history. */
-  private final RunningNode node = RunningNode.start(Map.of());
+  private final RunningNode node = RunningNode.start(Shape.BARE, Map.of());
   private TcpTarget server;
 
   @AfterAll

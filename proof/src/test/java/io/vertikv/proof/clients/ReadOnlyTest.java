@@ -3,6 +3,7 @@ package io.vertikv.proof.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.script.TcpTarget;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +34,7 @@ class ReadOnlyTest {
 
   @Test
   void whatItReadsIsOfOneMoment() throws IOException {
-    try (RunningNode node = RunningNode.start(Map.of("gc.retention", "60s"));
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of("gc.retention", "60s"));
         TcpTarget server = new TcpTarget(node.host(), node.port())) {
       say(server, 1, "MSET a 1 b 1", "OK");
       say(server, 1, "RPUSH list x y", "(integer) 2");
@@ -55,7 +56,7 @@ class ReadOnlyTest {
 
   @Test
   void itNeedsNoSetting() throws IOException {
-    try (RunningNode node = RunningNode.start(Map.of()); TcpTarget server = new TcpTarget(node.host(), node.port())) {
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of()); TcpTarget server = new TcpTarget(node.host(), node.port())) {
       say(server, 1, "SET a 1", "OK");
       begin(server, 2, "BEGIN READONLY");
       say(server, 1, "MSET a 2 b 2", "OK");
@@ -65,7 +66,7 @@ class ReadOnlyTest {
 
   @Test
   void aMomentThatNobodyKeptIsGoneAfterAWrite() throws IOException {
-    try (RunningNode node = RunningNode.start(Map.of()); TcpTarget server = new TcpTarget(node.host(), node.port())) {
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of()); TcpTarget server = new TcpTarget(node.host(), node.port())) {
       say(server, 1, "SET a 1", "OK");
       begin(server, 2, "BEGIN READONLY AT -5000");
       say(server, 2, "GET c", TOO_OLD);

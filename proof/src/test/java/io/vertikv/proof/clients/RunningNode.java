@@ -2,25 +2,60 @@ package io.vertikv.proof.clients;
 
 import io.vertikv.embedded.Vertikv;
 import io.vertikv.embedded.VertikvOptions;
+import io.vertikv.proof.run.Login;
+import io.vertikv.proof.run.RespWire;
+import io.vertikv.proof.run.Shape;
+import io.vertikv.resp.script.TcpTarget;
+import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 
-/** An embedded node that does not fsync, started from a map of settings. */
+/** An embedded node that does not fsync, in a {@link Shape}. */
 public final class RunningNode implements AutoCloseable {
   private final Vertikv node;
+  private final Shape shape;
 
-  private RunningNode(Vertikv node) { this.node = node; }
+  private RunningNode(Vertikv node, Shape shape) {
+    this.node = node;
+    this.shape = shape;
+  }
 
-  /** The settings are by name as in the configuration file. */
-  public static RunningNode start(Map<String, String> settings) {
-    return new RunningNode(Vertikv.start(VertikvOptions.defaults().with("sync", "never").with(settings)));
+  /** In the production shape. The settings are by name as in the configuration file. */
+  public static RunningNode start(Map<String, String> settings) { return start(Shape.PRODUCTION, settings); }
+
+  public static RunningNode start(Shape shape, Map<String, String> settings) {
+    Vertikv node = Vertikv.start(VertikvOptions.defaults().with("sync", "never").with(shape.settings(settings)));
+    boolean ready = false;
+    try {
+      shape.establish(List.of(node.port()), node.adminPort());
+      ready = true;
+      return new RunningNode(node, shape);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while the node was set up", interrupted);
+    } finally {
+      if (!ready) node.close();
+    }
   }
 
   public String host() { return node.host(); }
-
   /** The Redis port. */
   public int port() { return node.port(); }
-
   public int adminPort() { return node.adminPort(); }
+  public Login login() { return shape.login(); }
+  /** With the credentials, for client libraries and tools. */
+  public String url() { return login().url(port()); }
+
+  /** A new connection that is logged in. */
+  public RespWire connect() throws IOException { return login().connect(port()); }
+
+  /** Numbered connections that are logged in, with replies as redis-cli prints them. */
+  public TcpTarget target() throws IOException { return target(login(), port()); }
+
+  /** The same for any node on this machine. */
+  public static TcpTarget target(Login login, int port) throws IOException {
+    return new TcpTarget("127.0.0.1", port, login.isNeeded() ? login.auth() : List.of());
+  }
 
   @Override
   public void close() { node.close(); }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.tools.Main;
 import java.io.IOException;
@@ -42,7 +43,7 @@ class ScriptsClusterTest {
   @Test
   @Timeout(600)
   void whatIsLoadedAtOneNodeIsCalledAtAll() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder, List.of("--sync", "never"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"))) {
       cluster.start();
       cluster.awaitLeader();
       YoungCluster.awaitVersion(cluster);

@@ -1,8 +1,8 @@
 package io.vertikv.proof.clients;
 
-import io.vertikv.proof.chaos.EvenSplit;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TestFolders;
 import io.vertikv.resp.script.TcpTarget;
 import io.vertikv.tools.Main;
@@ -45,13 +45,13 @@ final class SharedCluster extends SharedServer<ChaosCluster> {
   private static Running start() {
     try {
       Running running = new Running(
-          ChaosCluster.of(NODES, Main.class, TestFolders.create("SharedCluster"),
+          ChaosCluster.of(Shape.BARE, NODES, Main.class, TestFolders.create("SharedCluster"),
               List.of("--sync", "never", "--server-event-loops", "3")));
       boolean ready = false;
       try {
         running.cluster().start();
         YoungCluster.awaitVersion(running.cluster());
-        EvenSplit.into(REGIONS, running.cluster(), NODES);
+        running.cluster().split(REGIONS);
         ready = true;
         return running;
       } finally {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ class SwapDatabasesTest {
   @Test
   @Timeout(240)
   void everyNodeSeesASwapInAllRegionsAtOnce() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder, List.of("--sync", "never"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"))) {
       cluster.start();
       cluster.awaitLeader();
       write(cluster.node(0));

@@ -13,6 +13,7 @@ import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Status;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TestFolders;
 import io.vertikv.proof.run.TraceCollector;
 import io.vertikv.tools.Main;
@@ -97,7 +98,7 @@ class TracingTest {
   @Test
   void aCommandHasASpanForEachStageAndShowsNoData() throws Exception {
     try (TraceCollector collector = new TraceCollector(this::receive);
-        RunningNode node = RunningNode.start(Map.of("tracing.endpoint", collector.endpoint(), "tracing.one-in", "1",
+        RunningNode node = RunningNode.start(Shape.BARE, Map.of("tracing.endpoint", collector.endpoint(), "tracing.one-in", "1",
             "tracing.headers", "x-api-key=a=b"));
         Jedis client = new Jedis(node.host(), node.port())) {
       long before = epochNanos();
@@ -131,7 +132,7 @@ class TracingTest {
   @Test
   void aShareOfTheCommandsIsTracedAndAStopSendsTheRest() throws Exception {
     try (TraceCollector collector = new TraceCollector(this::receive);
-        RunningNode node = RunningNode.start(Map.of("tracing.endpoint", collector.endpoint()));
+        RunningNode node = RunningNode.start(Shape.BARE, Map.of("tracing.endpoint", collector.endpoint()));
         Jedis client = new Jedis(node.host(), node.port())) {
       read(client, 40_000);
     }
@@ -152,7 +153,7 @@ class TracingTest {
       return 503;
     };
     try (TraceCollector collector = new TraceCollector(hanging);
-        RunningNode node = RunningNode.start(Map.of("tracing.endpoint", collector.endpoint(), "tracing.one-in", "1"));
+        RunningNode node = RunningNode.start(Shape.BARE, Map.of("tracing.endpoint", collector.endpoint(), "tracing.one-in", "1"));
         Jedis client = new Jedis(node.host(), node.port())) {
       try {
         read(client, 40_000);
@@ -180,7 +181,7 @@ class TracingTest {
   @Tag("slow")
   void aForwardedCommandGoesOnAtItsLeader() throws Exception {
     try (TraceCollector collector = new TraceCollector(this::receive);
-        ChaosCluster cluster = ChaosCluster.of(3, Main.class, TestFolders.create("TracingTest"),
+        ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, TestFolders.create("TracingTest"),
             List.of("--sync", "never", "--tracing-endpoint", collector.endpoint(), "--tracing-one-in", "1"))) {
       cluster.start();
       YoungCluster.awaitVersion(cluster);

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.session.Login;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.ctl.CtlCommand;
@@ -57,7 +58,7 @@ class UsersTest {
   @Test
   void aFileAsAnEditorSavesItIsLoadedAndSaved() throws IOException {
     Path file = Files.writeString(folder.resolve("users.acl"), "\ufeff# shop\r\n\r\nuser ann on >secret ~a* +get\r\n");
-    try (RunningNode node = RunningNode.start(Map.of("acl.file", file.toString()));
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of("acl.file", file.toString()));
         Jedis operator = client(node.port());
         Jedis ann = client(node.port())) {
       ann.auth("ann", "secret");
@@ -79,7 +80,7 @@ class UsersTest {
   @Test
   void theAuditLogTellsLoginsRefusalsAndChangesWithoutPasswords() throws IOException {
     Path log = folder.resolve("audit.jsonl");
-    try (RunningNode node = RunningNode.start(Map.of("acl.audit-log", log.toString()));
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of("acl.audit-log", log.toString()));
         Jedis client = client(node.port())) {
       client.aclSetUser("ann", "on", ">secret", "+get");
       refused("WRONGPASS", () -> client.auth("ann", "not the secret"));
@@ -95,7 +96,7 @@ class UsersTest {
 
   @Test
   void theAdminPortKnowsTheSameUsers() throws Exception {
-    try (RunningNode node = RunningNode.start(Map.of());
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of());
         Jedis operator = client(node.port());
         HttpClient http = HttpClient.newHttpClient()) {
       operator.aclSetUser("viewer", "on", ">v", "+config|get");
@@ -113,7 +114,7 @@ class UsersTest {
 
   @Test
   void ctlSaysWhoItIs() throws Exception {
-    try (RunningNode node = RunningNode.start(Map.of()); Jedis operator = client(node.port())) {
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of()); Jedis operator = client(node.port())) {
       operator.aclSetUser("viewer", "on", "nopass", "+config|get");
       operator.aclSetUser("default", "off");
       String admin = "127.0.0.1:" + node.adminPort();
@@ -128,7 +129,7 @@ class UsersTest {
   @Test
   void whoDoesNotComeOverTheLoopbackIsTurnedAwayUntilThereIsAPassword() throws IOException {
     String outer = outerAddress();
-    try (RunningNode node = RunningNode.start(Map.of("bind", "0.0.0.0")); Jedis operator = client(node.port())) {
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of("bind", "0.0.0.0")); Jedis operator = client(node.port())) {
       try (Socket stranger = new Socket(outer, node.port())) {
         stranger.setSoTimeout(ANSWER_MILLIS);
         assertEquals("-" + Login.PROTECTED + "\r\n",
@@ -164,7 +165,7 @@ class UsersTest {
   @Timeout(300)
   @Tag("slow")
   void aChangeHoldsAtAllNodesWhenItIsAnsweredAndAtOneThatStartsAlone() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder, List.of("--sync", "never"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"))) {
       cluster.start();
       cluster.awaitLeader();
       YoungCluster.awaitVersion(cluster);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -94,7 +95,7 @@ class WaitForReplicasTest {
 
   @Test
   void itWaitsUntilSoManyOthersHaveWhatWasWritten() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder, SETTINGS)) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, SETTINGS)) {
       cluster.start();
       YoungCluster.awaitVersion(cluster);
       for (ChaosNode node : cluster.nodes()) writeAllAndWait(node);

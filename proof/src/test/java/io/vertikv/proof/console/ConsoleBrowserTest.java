@@ -10,18 +10,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.proof.run.Shape;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.XAddParams;
@@ -45,7 +46,7 @@ class ConsoleBrowserTest {
   @BeforeAll
   void start(@TempDir Path profile) throws IOException {
     assumeTrue(Browser.installed().isPresent(), Browser.MISSING);
-    node = RunningNode.start(Map.of("server.requirepass", PASSWORD));
+    node = RunningNode.start(Shape.BARE, Map.of("server.requirepass", PASSWORD));
     proxy = new SubPathProxy(node.adminPort());
     redis = new Jedis(node.host(), node.port(), 30_000);
     redis.auth(PASSWORD);

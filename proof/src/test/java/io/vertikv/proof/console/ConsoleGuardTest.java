@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.proof.run.Shape;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.Socket;
@@ -172,7 +173,7 @@ class ConsoleGuardTest {
 
   @Test
   void aConsoleThatIsTurnedOffServesNothing() throws IOException {
-    try (RunningNode other = RunningNode.start(Map.of("console.enabled", "false"))) {
+    try (RunningNode other = RunningNode.start(Shape.BARE, Map.of("console.enabled", "false"))) {
       for (String request : List.of("GET /console/", SESSION, COMMAND))
         assertEquals(404, send(other, request, PING, CONSOLE).status, request);
       assertEquals(403, send(other, RESUME, "", CONSOLE, "Sec-Fetch-Site: same-origin").status);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.clients.NodeExtension;
 import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.rdb.KeyPart;
 import io.vertikv.resp.rdb.RdbPayload;
 import io.vertikv.resp.rdb.RdbValue;
@@ -67,7 +68,7 @@ class BulkLoaderTest {
   @Test
   @Tag("slow")
   void batchesAreSortedAndEndAtTheBordersOfRegions() throws IOException {
-    try (RunningNode split = RunningNode.start(Map.of())) {
+    try (RunningNode split = RunningNode.start(Shape.BARE, Map.of())) {
       ToolRun.of(new CtlCommand(), "split", "--even", 8, "--admin", "127.0.0.1:" + split.adminPort()).expect(0);
       LocalServer server = new LocalServer(split.port());
       load(server, BulkLoader.SMALL_BUFFER_BYTES, strings());
@@ -81,7 +82,7 @@ class BulkLoaderTest {
   @Test
   void aClusterOfAnOlderVersionGetsOneCommandForEachKey(@TempDir Path data) throws IOException {
     Files.writeString(data.resolve(DataFolder.VERSION), "vertikv data 8\n");
-    try (RunningNode older = RunningNode.start(Map.of("cluster-version-max", "8", "data", data.toString()))) {
+    try (RunningNode older = RunningNode.start(Shape.BARE, Map.of("cluster-version-max", "8", "data", data.toString()))) {
       LocalServer server = new LocalServer(older.port());
       try (BulkLoader loader = new BulkLoader(server, 3, 16 << 10, lost::add)) {
         for (int i = 0; i < KEYS; i++)

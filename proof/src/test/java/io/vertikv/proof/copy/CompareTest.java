@@ -8,6 +8,7 @@ import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Installed;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
@@ -44,8 +45,8 @@ class CompareTest {
 
   @BeforeAll
   void start() {
-    one = RunningNode.start(Map.of());
-    other = RunningNode.start(Map.of("server.databases", "4"));
+    one = RunningNode.start(Shape.BARE, Map.of());
+    other = RunningNode.start(Shape.BARE, Map.of("server.databases", "4"));
     source = new ClusterLink(MoveTrial.local(one.port()));
     target = new ClusterLink(MoveTrial.local(other.port()));
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.RespLink;
@@ -75,8 +76,8 @@ class CopyToolsTest {
   @Test
   void whatSaveWritesIsImportedWholeOrByDatabasePatternAndType() throws IOException {
     Path file = folder.resolve("dump.rdb");
-    try (RunningNode one = RunningNode.start(Map.of("replication.rdb-file", file.toString()));
-        RunningNode other = RunningNode.start(Map.of());
+    try (RunningNode one = RunningNode.start(Shape.BARE, Map.of("replication.rdb-file", file.toString()));
+        RunningNode other = RunningNode.start(Shape.BARE, Map.of());
         Jedis source = client(one);
         Jedis target = client(other)) {
       fillLargeValues(one);
@@ -113,7 +114,7 @@ class CopyToolsTest {
         commands("PERSIST session", "SELECT 2", "XADD s MAXLEN = 5 idmp p 1 1-1 IDMP v", "XADD s IDMPAUTO p 2-1 f v",
             "XADD s IDMPAUTO p * f v", "XADD s 3-1 IDMP a b c", "MULTI", "RPUSH list b",
             "TS.ADD j 1 1", "EXEC", "MULTI", "RPUSH list c"));
-    try (RunningNode node = RunningNode.start(Map.of()); Jedis target = client(node)) {
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of()); Jedis target = client(node)) {
       Ran ran = run(new ImportCommand(), "-p", node.port(), folder);
       expect(ExitCode.INCOMPLETE, "left out: \"TS.ADD\" \"j\"", ran);
       expect(ExitCode.INCOMPLETE, "an unfinished command or block", ran);
@@ -130,8 +131,8 @@ class CopyToolsTest {
   @Test
   void backupsAreRestoredCheckedAndPruned() throws IOException {
     MixedWrites writes = new MixedWrites(3, true);
-    try (RunningNode one = RunningNode.start(Map.of());
-        RunningNode other = RunningNode.start(Map.of());
+    try (RunningNode one = RunningNode.start(Shape.BARE, Map.of());
+        RunningNode other = RunningNode.start(Shape.BARE, Map.of());
         Jedis source = client(one);
         Jedis target = client(other);
         ClusterLink raw = new ClusterLink(MoveTrial.local(one.port()))) {

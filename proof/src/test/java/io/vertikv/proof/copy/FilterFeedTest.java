@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.server.copy.ReplyParts;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class FilterFeedTest {
   @Test
   void aChangeOfAHugeFilterIsItsCommand() throws IOException {
-    try (RunningNode node = RunningNode.start(Map.of())) {
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of())) {
       LocalServer server = new LocalServer(node.port());
       server.run("BF.RESERVE b 0.01 1000000000");
       long ts = server.number("RETENTION", "CREATE", "feed", 600, "CHANGES");
@@ -45,7 +46,7 @@ class FilterFeedTest {
 
   @Test
   void anAddThatRedisHasRefusedAndReplicatedIsNoLoss() throws IOException {
-    try (RunningNode node = RunningNode.start(Map.of())) {
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of())) {
       assertEquals("[]", new LocalServer(node.port()).shown("BF.INSERT b CAPACITY 1 NONSCALING ITEMS x",
           "REPLAY master  1 0 3 BF.ADD b y"));
     }
@@ -54,7 +55,7 @@ class FilterFeedTest {
   /** Read in pages, these rows would exceed what a transaction may read of one key. */
   @Test
   void aReplayOverRegionsReadsOnlyTheRowsOfItsItems() throws IOException {
-    try (RunningNode node = RunningNode.start(Map.of())) {
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of())) {
       LocalServer server = new LocalServer(node.port());
       ReplicationTest.split(node, 4);
       byte[] chunk = new byte[8 << 20];
@@ -71,7 +72,7 @@ class FilterFeedTest {
 
   @Test
   void aLargeFilterThatIsChangedAndRenamedInOneBlockReachesAReplica() throws IOException {
-    try (RunningNode one = RunningNode.start(Map.of()); RunningNode other = RunningNode.start(Map.of())) {
+    try (RunningNode one = RunningNode.start(Shape.BARE, Map.of()); RunningNode other = RunningNode.start(Shape.BARE, Map.of())) {
       LocalServer master = new LocalServer(one.port());
       LocalServer replica = new LocalServer(other.port());
       master.call("BF.INSERT", "a", "CAPACITY", 100_000_000, "ITEMS", IntStream.range(0, 5_000).boxed().toList());

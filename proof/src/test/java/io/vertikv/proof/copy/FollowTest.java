@@ -10,6 +10,7 @@ import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Installed;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.server.copy.RespLink;
@@ -40,7 +41,7 @@ class FollowTest {
   private RunningNode started;
 
   private LocalServer node(Map<String, String> settings) {
-    running.add(started = RunningNode.start(settings));
+    running.add(started = RunningNode.start(Shape.BARE, settings));
     return new LocalServer(started.port());
   }
 

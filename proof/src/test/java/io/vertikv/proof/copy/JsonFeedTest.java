@@ -3,6 +3,7 @@ package io.vertikv.proof.copy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ReplyParts;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class JsonFeedTest {
   @Test
   void aChangeOfALargeDocumentIsSentAsTheChangedValue() throws IOException {
-    try (RunningNode node = RunningNode.start(Map.of())) {
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of())) {
       LocalServer server = new LocalServer(node.port());
       server.call("JSON.SET", "j", "$", "{\"a\":[1,[]],\"o\":{\"\\n\":1},\"pad\":\"" + "x".repeat(50_000) + "\"}");
       long ts = server.number("RETENTION", "CREATE", "feed", 600, "CHANGES");

@@ -8,6 +8,7 @@ import io.vertikv.proof.run.Installed;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
 import io.vertikv.proof.run.RespWire;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.WriteCommand;
@@ -84,8 +85,8 @@ class LargeValuesTest {
   @ValueSource(ints = {1, 5})
   void copiesAndUnionsEqualThoseOfRedisAndReachReplicas(int regions) throws Exception {
     Path program = Installed.orSkip(PeerProgram.REDIS_8);
-    try (RunningNode node = RunningNode.start(LITTLE_MEMORY);
-        RunningNode follower = RunningNode.start(LITTLE_MEMORY);
+    try (RunningNode node = RunningNode.start(Shape.BARE, LITTLE_MEMORY);
+        RunningNode follower = RunningNode.start(Shape.BARE, LITTLE_MEMORY);
         RedisProcess peer = RedisProcess.start(program);
         RedisProcess replica = RedisProcess.start(program)) {
       if (regions > 1) ReplicationTest.split(node, regions);
@@ -108,7 +109,7 @@ class LargeValuesTest {
 
   @Test
   void aCopyHoldsOneMomentOfASourceThatIsBeingWritten() throws Exception {
-    try (RunningNode node = RunningNode.start(LITTLE_MEMORY);
+    try (RunningNode node = RunningNode.start(Shape.BARE, LITTLE_MEMORY);
         ExecutorService threads = Executors.newSingleThreadExecutor()) {
       LocalServer ours = new LocalServer(node.port());
       fill(ours);

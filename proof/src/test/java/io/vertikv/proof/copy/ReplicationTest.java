@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
@@ -68,8 +69,8 @@ class ReplicationTest {
   void aReplicaEndsWithTheSameDataOverSplitsFlushesSwapsAndABrokenConnection() throws IOException {
     long seed = Long.getLong("copy.seed", 1);
     MixedWrites writes = new MixedWrites(seed, true);
-    try (RunningNode one = RunningNode.start(Map.of());
-        RunningNode other = RunningNode.start(Map.of());
+    try (RunningNode one = RunningNode.start(Shape.BARE, Map.of());
+        RunningNode other = RunningNode.start(Shape.BARE, Map.of());
         Jedis master = client(one);
         Jedis replica = client(other)) {
       split(other, 3);
@@ -116,8 +117,8 @@ class ReplicationTest {
 
   @Test
   void aMasterThatRefusesTheLoginCostsNoData() throws IOException {
-    try (RunningNode one = RunningNode.start(Map.of("server.requirepass", "secret"));
-        RunningNode other = RunningNode.start(Map.of());
+    try (RunningNode one = RunningNode.start(Shape.BARE, Map.of("server.requirepass", "secret"));
+        RunningNode other = RunningNode.start(Shape.BARE, Map.of());
         Jedis replica = client(other)) {
       replica.set("mine", "stays");
       replica.replicaof(one.host(), one.port());
@@ -133,8 +134,8 @@ class ReplicationTest {
 
   @Test
   void leavingAMasterThatIsGoneDoesNotPretendThatAllIsHere() throws IOException {
-    try (RunningNode other = RunningNode.start(Map.of()); Jedis replica = client(other)) {
-      try (RunningNode one = RunningNode.start(Map.of()); Jedis master = client(one)) {
+    try (RunningNode other = RunningNode.start(Shape.BARE, Map.of()); Jedis replica = client(other)) {
+      try (RunningNode one = RunningNode.start(Shape.BARE, Map.of()); Jedis master = client(one)) {
         master.set("k", "v");
         follow(replica, one);
         master.clientKill(ClientKillParams.clientKillParams().type(redis.clients.jedis.args.ClientType.REPLICA));
@@ -148,7 +149,7 @@ class ReplicationTest {
 
   @Test
   void aKeyWhoseTimeIsOverWaitsForWhatIsReplayedAndEachReplayRunsOnce() throws IOException {
-    try (RunningNode node = RunningNode.start(Map.of("expiry.interval", "10ms"));
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of("expiry.interval", "10ms"));
         ClusterLink link = new ClusterLink(MoveTrial.local(node.port()))) {
       link.call("RETENTION", "CREATE", "replay", 60, "EXPIRED");
       link.call("REPLAY", "r", "", "1", 0, 5, "SET", "session", 1, "PXAT", 1_000);
@@ -163,7 +164,7 @@ class ReplicationTest {
 
   @Test
   void changesAreKeptFromWhereALeaseSaysAndNoLonger() throws IOException {
-    try (RunningNode node = RunningNode.start(Map.of());
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of());
         ClusterLink link = new ClusterLink(MoveTrial.local(node.port()))) {
       split(node, 4);
       long start = ReplyParts.integer(link.call("RETENTION", "CREATE", "feed", 60, "CHANGES"));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +38,7 @@ class S3FaultsTest {
   @BeforeAll
   static void startNode() {
     FakeS3.useTestCredentials();
-    node = RunningNode.start(Map.of());
+    node = RunningNode.start(Shape.BARE, Map.of());
   }
 
   @AfterAll

@@ -3,6 +3,7 @@ package io.vertikv.proof.copy;
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.Installed;
 import io.vertikv.proof.run.PeerProgram;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.server.copy.ClusterLink;
 import java.net.URI;
 import java.nio.file.Path;
@@ -39,8 +40,8 @@ class S3ServerTest {
 
   private static void outlastAnOutage(SeaweedProcess s3) throws Exception {
     MixedWrites writes = new MixedWrites(4, true);
-    try (RunningNode source = RunningNode.start(Map.of());
-        RunningNode target = RunningNode.start(Map.of());
+    try (RunningNode source = RunningNode.start(Shape.BARE, Map.of());
+        RunningNode target = RunningNode.start(Shape.BARE, Map.of());
         Jedis client = new Jedis(source.host(), source.port(), 60_000)) {
       s3.start();
       try (S3Client admin = S3Client.builder().endpointOverride(URI.create(s3.endpoint())).forcePathStyle(true)

@@ -9,6 +9,7 @@ import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.run.Installed;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
@@ -41,7 +42,7 @@ class SentinelMoveTest {
   @Timeout(600)
   void nothingIsLostThoughSentinelFailsOverBeforeAndAfterTheSwitch() throws Exception {
     Path program = Installed.orSkip(PeerProgram.REDIS_7_2);
-    try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder, List.of("--sync", "never"));
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"));
         RedisProcess first = RedisProcess.start(program, QUICK);
         RedisProcess second = RedisProcess.start(program, QUICK);
         RedisProcess watching = RedisProcess.sentinel(program)) {

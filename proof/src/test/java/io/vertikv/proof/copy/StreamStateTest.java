@@ -7,6 +7,7 @@ import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.Installed;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.tools.compare.KeyComparison;
@@ -36,7 +37,7 @@ class StreamStateTest {
 
   @BeforeEach
   void start() {
-    node = RunningNode.start(Map.of("replication.rdb-file", folder.resolve("dump.rdb").toString()));
+    node = RunningNode.start(Shape.BARE, Map.of("replication.rdb-file", folder.resolve("dump.rdb").toString()));
     ours = new LocalServer(node.port());
   }
 
@@ -123,7 +124,7 @@ class StreamStateTest {
 
   @Test
   void anotherClusterGetsAllOfIt() throws IOException {
-    try (RunningNode other = RunningNode.start(Map.of())) {
+    try (RunningNode other = RunningNode.start(Shape.BARE, Map.of())) {
       replicate(ours, new LocalServer(other.port()));
       assertFilled(new LocalServer(other.port()), "early", "late", "twin");
     }

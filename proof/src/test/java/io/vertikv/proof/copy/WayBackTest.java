@@ -9,6 +9,7 @@ import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.Installed;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
@@ -45,7 +46,7 @@ class WayBackTest {
 
   @BeforeEach
   void start() {
-    node = RunningNode.start(Map.of("replication.rdb-file", folder.resolve("dump.rdb").toString()));
+    node = RunningNode.start(Shape.BARE, Map.of("replication.rdb-file", folder.resolve("dump.rdb").toString()));
     ours = link(node.port());
   }
 

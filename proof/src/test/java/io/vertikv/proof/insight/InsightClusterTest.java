@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.server.admin.NodeQuestions;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.ctl.CtlCommand;
@@ -34,7 +35,7 @@ class InsightClusterTest {
   @Test
   @Timeout(300)
   void oneNodeShowsAllOfThemAlsoWithoutAQuorum(@TempDir Path folder) throws Exception {
-    try (ChaosCluster started = ChaosCluster.of(3, Main.class, folder, List.of("--sync", "never"));
+    try (ChaosCluster started = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"));
         HttpClient http = HttpClient.newHttpClient()) {
       cluster = started;
       cluster.start();

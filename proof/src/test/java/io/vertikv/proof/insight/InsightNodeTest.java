@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.proof.run.Shape;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpClient;
@@ -28,7 +29,7 @@ import redis.clients.jedis.Pipeline;
 class InsightNodeTest {
   private static final String LONG_KEY = "shop:" + "x".repeat(200) + ":secret";
 
-  private final RunningNode node = RunningNode.start(Map.of("server.requirepass", "secret"));
+  private final RunningNode node = RunningNode.start(Shape.BARE, Map.of("server.requirepass", "secret"));
   private final Jedis redis = new Jedis(node.host(), node.port(), 30_000);
   private final HttpClient http = HttpClient.newHttpClient();
   private final ConsoleData data = new ConsoleData(http, "127.0.0.1:" + node.adminPort(), "default");

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.run.RespWire;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.server.store.StoreVolume;
 import io.vertikv.tools.Main;
@@ -196,7 +197,7 @@ class EvictionTest {
 
   @Test
   void aClusterEvictsOnlyWhenItsNodesAgreeAndCountsUsesThroughAnyNode() throws IOException, InterruptedException {
-    try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, data, List.of("--eviction-policy", "allkeys-lfu"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, data, List.of("--eviction-policy", "allkeys-lfu"))) {
       for (ChaosNode each : cluster.nodes()) each.configure("--eviction-maxmemory", 100 + each.index() + "KiB");
       cluster.start();
       client = new Jedis("127.0.0.1", cluster.node(0).redisPort(), 60_000);

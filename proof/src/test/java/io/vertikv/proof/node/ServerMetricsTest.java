@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.monitoring.MonitoringFiles;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.session.stats.Stage;
 import io.vertikv.store.rpc.net.TestAuthority;
 import io.vertikv.store.rpc.net.TlsFiles;
@@ -54,7 +55,7 @@ class ServerMetricsTest {
   @Timeout(120)
   static void work(@TempDir Path certificates) throws IOException, InterruptedException {
     TlsFiles files = new TestAuthority("ours").writeTo(certificates, true);
-    node = RunningNode.start(Map.of("sync", "always", "tls.cluster", "true", "tls.cert-file",
+    node = RunningNode.start(Shape.BARE, Map.of("sync", "always", "tls.cluster", "true", "tls.cert-file",
         files.certificate().toString(), "tls.key-file", files.key().toString(), "tls.ca-cert-file",
         files.authority().orElseThrow().toString()));
     try (Jedis one = new Jedis(node.host(), node.port()); Jedis two = new Jedis(node.host(), node.port())) {

@@ -9,6 +9,7 @@ import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Installed;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
+import io.vertikv.proof.run.Shape;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ class RecipesTest {
 
   /** An empty one, for all later lines. */
   private void startNode() {
-    RunningNode node = closeLater(RunningNode.start(Map.of()));
+    RunningNode node = closeLater(RunningNode.start(Shape.BARE, Map.of()));
     terminal.use(node.port(), node.adminPort());
     name("node1", node.port());
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.server.admin.ClusterAdmin;
 import io.vertikv.tools.ctl.CtlCommand;
 import java.io.IOException;
@@ -35,7 +36,7 @@ class AdminPasswordTest {
   private static final int ANSWER_MILLIS = 30_000;
   private static final List<String> OPEN = List.of("/healthz", "/readyz", "/metrics");
 
-  private final RunningNode guarded = RunningNode.start(Map.of("server.requirepass", "se:cr\u00e9t"));
+  private final RunningNode guarded = RunningNode.start(Shape.BARE, Map.of("server.requirepass", "se:cr\u00e9t"));
   private final HttpClient http = HttpClient.newHttpClient();
 
   @AfterAll
@@ -76,7 +77,7 @@ class AdminPasswordTest {
 
   @Test
   void aPasswordThatIsSetLaterGuardsItToo() throws Exception {
-    try (RunningNode node = RunningNode.start(Map.of());
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of());
         Jedis operator = new Jedis(node.host(), node.port(), ANSWER_MILLIS)) {
       assertEquals(200, send(node, "GET", "/follow").statusCode());
       assertEquals(403, send(node, "POST", "/placement/schedulers/pause?name=split", "origin", "null").statusCode());

@@ -10,6 +10,7 @@ import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.backup.BackupCommand;
 import io.vertikv.tools.backup.RestoreCommand;
@@ -68,7 +69,7 @@ class SqlBankTest {
   @Test
   void theSumIsExactAndIndexesEqualTheirTables() throws Exception {
     int rounds = Integer.getInteger("sql.bank.rounds", 1);
-    try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder, List.of("--sync", "always"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "always"))) {
       ports.addAll(cluster.serveSql());
       cluster.start();
       ports.add(SqlNode.freePort());

@@ -20,11 +20,16 @@ public final class TcpTarget implements ScriptTarget {
 
   private final String host;
   private final int port;
+  private final List<byte[]> auth;
   private final Map<Integer, Connection> connections = new HashMap<>();
   private boolean ours;
   private int redisVersion;
 
-  public TcpTarget(String host, int port) throws IOException {
+  public TcpTarget(String host, int port) throws IOException { this(host, port, List.of()); }
+
+  /** @param auth the command with which each connection logs in; empty: none */
+  public TcpTarget(String host, int port, List<String> auth) throws IOException {
+    this.auth = auth.stream().map(TcpTarget::utf8).toList();
     this.host = host;
     this.port = port;
     String info = String.join("\n", send(0, List.of(utf8("INFO"), utf8("server"))));
@@ -64,6 +69,7 @@ public final class TcpTarget implements ScriptTarget {
       socket.setSoTimeout(TIMEOUT_MILLIS);
       connection = new Connection(socket, new BufferedInputStream(socket.getInputStream()));
       connections.put(client, connection);
+      if (!auth.isEmpty() && !send(client, auth).equals(List.of("OK"))) throw new IOException("AUTH was refused");
     }
     ByteArrayOutputStream request = new ByteArrayOutputStream();
     request.writeBytes(utf8("*" + arguments.size() + "\r\n"));

@@ -1,6 +1,5 @@
 package io.vertikv.proof.chaos.busy;
 
-import io.vertikv.proof.chaos.EvenSplit;
 import io.vertikv.proof.chaos.KeyLeaders;
 import io.vertikv.proof.chaos.busy.BusyLoad.Group;
 import io.vertikv.proof.chaos.cluster.AdminPort;
@@ -9,6 +8,7 @@ import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -64,7 +64,7 @@ public final class BusyTrial {
   static boolean run(Class<?> mainClass, Path folder, Plan plan, PrintWriter out)
       throws IOException, InterruptedException {
     List<String> settings = List.of("--sync", "always", "--server-busy-reply-threshold", plan.thresholdMillis + "ms");
-    try (ChaosCluster cluster = ChaosCluster.of(NODES, mainClass, folder, settings)) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, mainClass, folder, settings)) {
       cluster.start();
       try {
         return new BusyTrial(cluster, plan, out).run();
@@ -76,7 +76,7 @@ public final class BusyTrial {
   }
 
   private boolean run() throws IOException, InterruptedException {
-    EvenSplit.into(REGIONS, cluster, NODES);
+    cluster.split(REGIONS);
     for (int i = 0; i < TRIES_MAX; i++) {
       schedulers("resume");
       awaitSpread();

@@ -1,9 +1,7 @@
 package io.vertikv.proof.chaos.cluster;
 
-import java.util.Base64;
-import java.nio.charset.StandardCharsets;
+import io.vertikv.proof.run.Login;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -18,18 +16,17 @@ public final class AdminPort implements AutoCloseable {
   private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
 
-  private final String address;
-  private final String password;
+  private final int port;
+  private final Login login;
   /** Few requests share a connection, so an upgrade to HTTP/2 gains nothing. */
   private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(PATIENCE)
       .build();
 
-  public AdminPort(int port) { this(port, ""); }
+  public AdminPort(int port) { this(port, Login.NONE); }
 
-  /** @param password of the default user; empty: none */
-  public AdminPort(int port, String password) {
-    this.address = "http://127.0.0.1:" + port;
-    this.password = password;
+  public AdminPort(int port, Login login) {
+    this.port = port;
+    this.login = login;
   }
 
   /** A figure of /metrics by its name with labels; 0 when there is none of that name. */
@@ -81,13 +78,7 @@ public final class AdminPort implements AutoCloseable {
     return ask(request("/placement/" + page).POST(HttpRequest.BodyPublishers.noBody()));
   }
 
-  private HttpRequest.Builder request(String path) {
-    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path));
-    byte[] credentials = ("default:" + password).getBytes(StandardCharsets.UTF_8);
-    return password.isEmpty()
-        ? request
-        : request.header("authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
-  }
+  private HttpRequest.Builder request(String path) { return login.request(port, path); }
 
   private String ask(HttpRequest.Builder request) throws IOException, InterruptedException {
     return http.send(request.timeout(PATIENCE).build(), HttpResponse.BodyHandlers.ofString()).body();

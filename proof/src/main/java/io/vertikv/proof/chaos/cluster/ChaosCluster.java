@@ -4,7 +4,11 @@ import io.vertikv.proof.chaos.load.Endpoints;
 import io.vertikv.proof.chaos.net.FaultProxy;
 import io.vertikv.proof.chaos.net.Links;
 import io.vertikv.proof.run.ChaosPorts;
+import io.vertikv.proof.run.EvenSplit;
+import io.vertikv.proof.run.Login;
 import io.vertikv.proof.run.Program;
+import io.vertikv.proof.run.Shape;
+import io.vertikv.store.version.Feature;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,37 +17,45 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
-/** Three or five nodes, each reached by the others through its proxy. */
+/** Three or five node processes in a {@link Shape}, each reached by the others through its proxy. */
 public final class ChaosCluster implements AutoCloseable {
   /** Where the settings have it, the cluster's own requests to its nodes carry the password. */
   public static final String PASSWORD_FLAG = "--server-requirepass";
   private static final long LEADER_SECONDS = 60;
   private static final int LOOK_MILLIS = 20;
 
+  private final Shape shape;
   private final Links links;
   private final Endpoints endpoints;
   private final List<ChaosNode> nodes = new ArrayList<>();
 
   private final int founders;
 
-  private ChaosCluster(int founders, int count) {
+  private ChaosCluster(Shape shape, int founders, int count) {
+    this.shape = shape;
     this.founders = founders;
     links = new Links(count);
+    links.usualDelay(shape.delayMillis());
     endpoints = new Endpoints(count);
   }
 
-  /** The main class is the one that understands {@code start}. Nothing runs yet. */
+  /** In the production shape. The main class is the one that understands {@code start}. Nothing runs yet. */
   public static ChaosCluster of(int count, Class<?> mainClass, Path folder, List<String> settings) throws IOException {
-    return of(count, 0, mainClass, folder, settings);
+    return of(Shape.PRODUCTION, count, mainClass, folder, settings);
+  }
+
+  public static ChaosCluster of(Shape shape, int count, Class<?> mainClass, Path folder, List<String> settings)
+      throws IOException {
+    return of(shape, count, 0, mainClass, folder, settings);
   }
 
   /** @param spares start after the cluster was founded, and hold nothing until placement or an operator gives it to them */
-  public static ChaosCluster of(int founders, int spares, Class<?> mainClass, Path folder, List<String> settings)
-      throws IOException {
+  public static ChaosCluster of(Shape shape, int founders, int spares, Class<?> mainClass, Path folder,
+      List<String> settings) throws IOException {
     int count = founders + spares;
-    ChaosCluster cluster = new ChaosCluster(founders, count);
+    ChaosCluster cluster = new ChaosCluster(shape, founders, count);
     List<ChaosPorts> ports = ChaosPorts.free(count);
-    NodeLauncher launcher = NodeLauncher.of(ports.subList(0, founders), settings);
+    NodeLauncher launcher = NodeLauncher.of(shape, ports.subList(0, founders), settings);
     for (int i = 0; i < count; i++) {
       FaultProxy proxy = FaultProxy.open(i, ports.get(i).node(), cluster.links);
       cluster.nodes.add(new ChaosNode(i, ports.get(i), folder, proxy, launcher, Program.own(mainClass)));
@@ -74,10 +86,20 @@ public final class ChaosCluster implements AutoCloseable {
     startSpares();
   }
 
-  /** Until they serve and have a leader. */
-  public void startFounders() throws IOException, InterruptedException {
-    start(nodes.subList(0, founders));
+  /** Until they serve, have a leader, and have their shape. */
+  public void startFounders() throws IOException, InterruptedException { startFounders(Feature.NEWEST); }
+
+  /** The same for nodes that reach only this cluster version. */
+  public void startFounders(int clusterVersion) throws IOException, InterruptedException {
+    List<ChaosNode> first = nodes.subList(0, founders);
+    start(first);
     awaitLeader();
+    shape.establish(first.stream().map(ChaosNode::redisPort).toList(), node(0).adminPort(), clusterVersion);
+  }
+
+  /** Splits into so many regions of equal numbers of slots, and waits for them. The first node must be up. */
+  public void split(int regions) throws InterruptedException {
+    EvenSplit.into(regions, node(0).adminPort(), node(0).defaultLogin());
   }
 
   /** Until they serve. */
@@ -93,6 +115,8 @@ public final class ChaosCluster implements AutoCloseable {
     }
   }
 
+  public Shape shape() { return shape; }
+  public Login login() { return shape.login(); }
   public List<ChaosNode> nodes() { return nodes; }
 
   public ChaosNode node(int index) { return nodes.get(index); }

@@ -2,8 +2,10 @@ package io.vertikv.proof.chaos.cluster;
 
 import io.vertikv.proof.chaos.net.FaultProxy;
 import io.vertikv.proof.run.ChaosPorts;
+import io.vertikv.proof.run.Login;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
+import io.vertikv.proof.run.RespWire;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,13 +54,18 @@ public final class ChaosNode implements AutoCloseable {
 
   /** What it says of itself; empty when it is not up or does not answer. */
   public Optional<NodeState> state() {
-    return isUp() ? NodeState.of(ports.redis(), launcher.password()) : Optional.empty();
+    return isUp() ? NodeState.of(ports.redis(), launcher.defaultLogin()) : Optional.empty();
   }
 
+  /** A new connection, logged in as the cluster's {@link Shape} says. */
+  public RespWire connect() throws IOException { return launcher.shape().login().connect(ports.redis()); }
+
+  Login defaultLogin() { return launcher.defaultLogin(); }
+  public int adminPort() { return ports.admin(); }
   public String adminAddress() { return "127.0.0.1:" + ports.admin(); }
 
   /** For operators; close it. */
-  public AdminPort admin() { return new AdminPort(ports.admin(), launcher.password()); }
+  public AdminPort admin() { return new AdminPort(ports.admin(), launcher.defaultLogin()); }
 
   public FaultProxy proxy() { return proxy; }
 

@@ -1,8 +1,10 @@
 package io.vertikv.proof.chaos.cluster;
 
 import io.vertikv.proof.run.ChaosPorts;
+import io.vertikv.proof.run.Login;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
+import io.vertikv.proof.run.Shape;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param settings further settings of every node
  */
-record NodeLauncher(String join, int founders, List<String> settings) {
+record NodeLauncher(Shape shape, String join, int founders, List<String> settings) {
   private static final String HOST = "127.0.0.1:";
   private static final String CLUSTER = "chaos";
   /** Several nodes share this machine: none may take it for its own. */
@@ -24,19 +26,19 @@ record NodeLauncher(String join, int founders, List<String> settings) {
       "-Dvertikv.memory.bytes=" + (1L << 30));
 
   /** @param ports of the founders */
-  static NodeLauncher of(List<ChaosPorts> ports, List<String> settings) {
+  static NodeLauncher of(Shape shape, List<ChaosPorts> ports, List<String> settings) {
     List<String> listed = ports.stream().limit(ports.size() - 1).map(each -> HOST + each.node()).toList();
-    return new NodeLauncher(String.join(",", listed), ports.size(), List.copyOf(settings));
+    return new NodeLauncher(shape, String.join(",", listed), ports.size(), List.copyOf(settings));
   }
 
   NodeLauncher with(List<String> more) {
-    return new NodeLauncher(join, founders, Stream.concat(settings.stream(), more.stream()).toList());
+    return new NodeLauncher(shape, join, founders, Stream.concat(settings.stream(), more.stream()).toList());
   }
 
-  /** Empty: none. */
-  String password() {
+  /** The default user, with the password of the settings. */
+  Login defaultLogin() {
     int flag = settings.indexOf(ChaosCluster.PASSWORD_FLAG);
-    return flag < 0 ? "" : settings.get(flag + 1);
+    return flag < 0 ? shape.defaultLogin() : new Login("default", settings.get(flag + 1));
   }
 
   NodeProcess launch(Program program, List<String> javaFlags, ChaosPorts ports, int proxyPort, Path data, Path output)
@@ -47,7 +49,7 @@ record NodeLauncher(String join, int founders, List<String> settings) {
         HOST + proxyPort));
     all.addAll(List.of("--port", text(ports.redis()), "--node-port", text(ports.node()), "--admin-port",
         text(ports.admin()), "--data", data.toString()));
-    all.addAll(settings);
+    all.addAll(shape.flags(settings));
     return NodeProcess.launch(program, javaFlags, all, output);
   }
 

@@ -1,7 +1,6 @@
 package io.vertikv.proof.chaos.large;
 
 import io.vertikv.placement.cluster.SchedulerName;
-import io.vertikv.proof.chaos.EvenSplit;
 import io.vertikv.proof.chaos.KeyLeaders;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
@@ -49,7 +48,7 @@ final class RenameTrial {
 
   /** @throws ChaosFailed with what is wrong */
   void run() throws IOException, InterruptedException {
-    EvenSplit.into(REGIONS, cluster, cluster.nodes().size());
+    cluster.split(REGIONS);
     new PlacementRequests(cluster).change("schedulers/pause?name=" + SchedulerName.MERGE.label());
     List<String> keys = List.copyOf(leaders().byKey().keySet());
     source = keys.getFirst();

@@ -4,6 +4,7 @@ import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.run.NodeProcess;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.folder.Folders;
@@ -39,7 +40,7 @@ public final class RenameTrialCommand extends TrialCommand {
     checkRange("--megabytes", megabytes, 64, 16_384);
     checkRange("--value-bytes", valueBytes, 16, 8_192);
     Path place = newFolder(folder, "vertikv-rename");
-    try (ChaosCluster cluster = ChaosCluster.of(NODES, Main.class, place, List.of())) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, Main.class, place, List.of())) {
       for (ChaosNode node : cluster.nodes()) node.useJavaFlags(NodeProcess.memoryFlags(HEAP_MEGABYTES, place));
       cluster.start();
       new RenameTrial(cluster, (int) (((long) megabytes << 20) / valueBytes), valueBytes, out).run();

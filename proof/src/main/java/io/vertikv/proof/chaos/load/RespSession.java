@@ -1,5 +1,6 @@
 package io.vertikv.proof.chaos.load;
 
+import io.vertikv.proof.run.Login;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
@@ -13,13 +14,10 @@ public final class RespSession implements LoadSession {
   private RespSession(RespWire wire) { this.wire = wire; }
 
   /** Waits so long for an answer: longer than a server may think about a command. */
-  public static Opener within(int timeoutMillis) {
-    return within(timeoutMillis, "");
-  }
+  public static Opener within(int timeoutMillis) { return within(timeoutMillis, Login.NONE); }
 
-  /** @param password empty: none */
-  public static Opener within(int timeoutMillis, String password) {
-    return port -> new RespSession(RespWire.connect(port, timeoutMillis, password));
+  public static Opener within(int timeoutMillis, Login login) {
+    return port -> new RespSession(login.connect(port, timeoutMillis));
   }
 
   @Override

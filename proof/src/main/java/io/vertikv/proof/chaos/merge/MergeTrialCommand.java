@@ -2,6 +2,7 @@ package io.vertikv.proof.chaos.merge;
 
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.folder.Folders;
@@ -83,7 +84,7 @@ public final class MergeTrialCommand extends TrialCommand {
   private List<String> onCluster(Path place, List<String> settings, Part part)
       throws IOException, InterruptedException {
     List<String> all = Stream.concat(Stream.of("--sync", sync), settings.stream()).toList();
-    try (ChaosCluster cluster = ChaosCluster.of(NODES, Main.class, Files.createDirectories(place), all)) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, Main.class, Files.createDirectories(place), all)) {
       cluster.start();
       return part.run(cluster);
     } catch (ChaosFailed failed) {

@@ -22,6 +22,7 @@ public final class Links {
   private final boolean[][] cut;
   private final int[][] delayMillis;
   private final Map<Long, Integer> nodeOfStore = new HashMap<>();
+  private int usualDelayMillis;
   private boolean closed;
 
   public Links(int nodes) {
@@ -34,7 +35,10 @@ public final class Links {
 
   public void delay(int from, int to, int millis) { change(() -> delayMillis[from][to] = millis); }
 
-  /** Everything passes again, at once. */
+  /** The delay of all links between nodes while they have no fault. */
+  public void usualDelay(int millis) { change(() -> usualDelayMillis = millis); }
+
+  /** Everything passes again, with the usual delay. */
   public void heal() {
     change(() -> {
       for (int from = 0; from < nodes; from++) {
@@ -81,7 +85,9 @@ public final class Links {
     return true;
   }
 
-  private int delay(int from, int to) { return from == STRANGER || to == STRANGER ? 0 : delayMillis[from][to]; }
+  private int delay(int from, int to) {
+    return from == STRANGER || to == STRANGER ? 0 : usualDelayMillis + delayMillis[from][to];
+  }
 
   private void change(Runnable how) {
     lock.lock();

@@ -3,6 +3,7 @@ package io.vertikv.proof.chaos.oracle;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Shape;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ public final class OracleTrial {
   /** True when all timestamps were right. */
   public static boolean run(Plan plan, PrintWriter out) throws IOException, InterruptedException {
     List<String> settings = List.of("--sync", "always");
-    try (ChaosCluster cluster = ChaosCluster.of(NODES, plan.mainClass(), plan.folder(), settings)) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, plan.mainClass(), plan.folder(), settings)) {
       cluster.start();
       return new OracleTrial(plan, out, cluster).run();
     }

@@ -1,0 +1,66 @@
+package io.vertikv.proof.run;
+
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+
+/** Splits the key space into regions of equal numbers of slots, as {@code vertikv ctl split --even} does. */
+public final class EvenSplit implements AutoCloseable {
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+  private static final int POLL_MILLIS = 50;
+
+  private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
+      .connectTimeout(REQUEST_TIMEOUT).build();
+  private final HttpRequest request;
+  private final Thread asking;
+  private volatile String lastAnswer = "none";
+
+  /** Repeats the request in the background until the regions exist, or until it is closed. The node may end meanwhile. */
+  public EvenSplit(int regions, int adminPort, Login login) {
+    request = login.request(adminPort, "/placement/regions/split?even=" + regions).timeout(REQUEST_TIMEOUT)
+        .POST(HttpRequest.BodyPublishers.noBody()).build();
+    asking = Thread.ofVirtual().start(this::ask);
+  }
+
+  /** Blocks until the regions exist. @throws TrialFailed if that takes minutes */
+  public static void into(int regions, int adminPort, Login login) throws InterruptedException {
+    try (EvenSplit split = new EvenSplit(regions, adminPort, login)) {
+      split.await();
+    }
+  }
+
+  /** @throws TrialFailed if the regions do not exist within minutes */
+  public void await() throws InterruptedException {
+    if (!asking.join(TIMEOUT)) throw new TrialFailed("the regions were not split; the last answer: " + lastAnswer);
+  }
+
+  private void ask() {
+    try {
+      while (!isDone()) Thread.sleep(POLL_MILLIS);
+    } catch (InterruptedException closed) {
+      lastAnswer = "none, because the request was cancelled";
+    }
+  }
+
+  /** A node that has just started does not know its regions yet, and one that was killed does not answer. */
+  private boolean isDone() throws InterruptedException {
+    try {
+      lastAnswer = http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+      return new JsonObject(lastAnswer).getBoolean("done", false);
+    } catch (IOException | DecodeException failed) {
+      lastAnswer = failed.toString();
+      return false;
+    }
+  }
+
+  @Override
+  public void close() {
+    asking.interrupt();
+    http.shutdownNow();
+  }
+}
