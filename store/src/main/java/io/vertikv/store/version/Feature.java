@@ -112,9 +112,6 @@ public enum Feature {
   /** Leaders take restored keys above {@code maxmemory}. */
   RESTORES(13),
 
-  /** A region's history floor does not follow a clock that is ahead. */
-  CLOCK_FREE_FLOORS(13),
-
   /** Changes of raw keys reach clients that cache them. */
   TRACKED_RAW_KEYS(13);
 

@@ -30,7 +30,6 @@ public final class LongReadWorkload implements OnlineWorkload {
   private final Consumer<String> violation;
   private final Runnable checked;
   private final String filler;
-  private final boolean mayStayTooOld;
   private final Set<Long> inDoubt = new HashSet<>();
   private long stamps;
   private long acknowledged;
@@ -38,13 +37,8 @@ public final class LongReadWorkload implements OnlineWorkload {
   private int quickWrites;
   private long readsWanted = Long.MAX_VALUE;
 
-  /**
-   * @param checked       hears of each long reply
-   * @param replyBytesMax longer replies are streamed
-   * @param mayStayTooOld snapshots may be refused even when the nodes are well
-   */
-  public LongReadWorkload(Consumer<String> violation, Runnable checked, int replyBytesMax, boolean mayStayTooOld) {
-    this.mayStayTooOld = mayStayTooOld;
+  /** @param checked hears of each long reply. @param replyBytesMax longer replies are streamed */
+  public LongReadWorkload(Consumer<String> violation, Runnable checked, int replyBytesMax) {
     this.violation = violation;
     this.checked = checked;
     filler = "x".repeat(replyBytesMax / FIELDS);
@@ -84,7 +78,6 @@ public final class LongReadWorkload implements OnlineWorkload {
   private void check(WireReply reply, long least) {
     if (reply instanceof WireReply.Failure(String message)) {
       if (!message.startsWith("TOOOLD")) violation.accept("a long read was answered: " + message);
-      if (mayStayTooOld) readsWanted--;
       return;
     }
     List<String> flat = flat(reply);

@@ -118,9 +118,7 @@ public final class RespClients implements SimTraffic {
     // Only with pipelines are replies limited to a few pages. The seeds of planted bugs are pinned without this workload.
     if (drops && profile.pipelines() && !cluster.programs().present())
       online.add(new OnlineClients(cluster, random, new LongReadWorkload(violation,
-          () -> cluster.trace().note(0, "has checked a streamed reply", 0, 0), FaultProfile.REPLY_BYTES_MAX,
-          // A retention goes by the clock, which may have been minutes ahead.
-          profile.region().retentionMillis() > 0)));
+          () -> cluster.trace().note(0, "has checked a streamed reply", 0, 0), FaultProfile.REPLY_BYTES_MAX)));
     if (profile.ranges() && !cluster.stagesValues())
       online.add(new OnlineClients(cluster, random,
           new RangeWorkload(violation, what -> cluster.trace().note(0, what.label(), 0, 0),

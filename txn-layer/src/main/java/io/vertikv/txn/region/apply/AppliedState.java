@@ -113,6 +113,9 @@ public final class AppliedState {
       state.lastChangeTs = in.u64();
     }
     state.rawHistoryFloor = version >= RAW_HISTORY ? in.u64() : state.historyFloor;
+    // Earlier releases let a clock that was ahead raise the floors. No version was replaced after the last commit.
+    state.historyFloor = Math.min(state.historyFloor, state.commitTs);
+    state.rawHistoryFloor = Math.min(state.rawHistoryFloor, state.commitTs);
     long count = in.varint();
     if (count < 0 || count * 8 != in.remaining()) throw new MalformedBytes(count + " counters");
     state.counters = new long[(int) count];

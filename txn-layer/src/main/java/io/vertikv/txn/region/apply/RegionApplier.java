@@ -160,10 +160,13 @@ public final class RegionApplier implements RegionWrite.Visitor {
     return safePoint(now.leases, now.commitTs, nowTs);
   }
 
-  /** Without a retention the clock is not asked: it may be ahead of the timestamp of a lease that has yet to be applied. */
+  /**
+   * Never after the last commit, by which every version in the history was replaced: the clock may be ahead of the
+   * timestamps of snapshots and leases that are yet to begin.
+   */
   private long safePoint(RetentionLeases leases, long commitTs, long nowTs) {
     long leased = leases.at(Timestamps.millis(nowTs)).keptFrom(RetentionLease.Kind.SNAPSHOT);
-    return Math.min(leased, safePoint.at(safePoint.retains() ? nowTs : commitTs));
+    return Math.min(commitTs, Math.min(leased, safePoint.at(nowTs)));
   }
 
   public void apply(List<LogEntry> entries, EngineBatch batch) {
@@ -184,6 +187,8 @@ public final class RegionApplier implements RegionWrite.Visitor {
     if (keptBytes > 0) safePoint.kept(keptBytes, state.commitTs);
     keptBytes = 0;
     boolean dropped = collectGarbage(batch);
+    // A clock that was ahead must not end the leases of later entries.
+    if (entries.isEmpty()) clockTs = 0;
     if (dropped || !entries.isEmpty()) batch.put(Family.META, stateKey, state.encode());
     publish();
     out = null;
@@ -349,7 +354,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     batch.append(found.drops()).put(Family.META, stateKey, state.encode());
   }
 
-  /** Any thread: the time goes on even when nothing is written. */
+  /** Any thread: the time for the next {@link #apply} without entries, so that garbage goes when nothing is written. */
   public void clock(long ts) { clockTs = ts; }
 
   @Override

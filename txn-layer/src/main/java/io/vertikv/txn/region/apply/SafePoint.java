@@ -69,7 +69,7 @@ public final class SafePoint {
     keptFrom = ts;
   }
 
-  boolean retains() { return retentionMillis > 0; }
+  private boolean retains() { return retentionMillis > 0; }
 
   /** @param nowTs the timestamp of now, or an earlier one */
   public long at(long nowTs) {

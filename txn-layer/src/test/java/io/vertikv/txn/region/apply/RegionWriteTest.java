@@ -102,6 +102,7 @@ class RegionWriteTest {
     String zero = "0000000000000000 ";
     assertEquals(plain("04 " + zero.repeat(4) + "0000000000000009 00 00 00 " + zero.repeat(2) + "0000000000000007 00"),
         HexFormat.of().formatHex(state.encode()));
+    state.commitTs = 9;
     assertEquals(7, AppliedState.decode(state.encode()).ofChild().rawHistoryFloor);
     state.rawHistoryFloor = 9;
     assertEquals(9, AppliedState.decode(state.encode()).rawHistoryFloor);

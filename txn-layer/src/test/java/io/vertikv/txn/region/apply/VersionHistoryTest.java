@@ -100,6 +100,7 @@ class VersionHistoryTest {
     assertTrue(state.historyFloor <= wanted);
 
     safePoint.keepFrom(Long.MAX_VALUE);
+    applier.clock(Timestamps.of(millis + RETENTION_MILLIS + 1, 0));
     write(applier, List.of(), batch);
     assertEquals(0, historyEntries());
     assertTrue(state.historyFloor > wanted);
