@@ -40,6 +40,11 @@ public final class CommandSpec {
     default boolean mayWrite(Args args) {
       return true;
     }
+
+    /** Whether this call of a script is expected to publish. */
+    default boolean mayPublish(Args args) {
+      return false;
+    }
   }
 
   /** Redis' own command flags, as COMMAND INFO names them in lower case. */

@@ -59,6 +59,12 @@ final class Functions implements CommandSpec.BeforeSend {
     return found == null || !found.function().is(ScriptFlag.NO_WRITES);
   }
 
+  @Override
+  public boolean mayPublish(Args args) {
+    Libraries.Found found = known().function(args.text(1));
+    return found == null || found.library().namesPublish() || PublishingScripts.isPassedBy(args);
+  }
+
   Libraries at(Tx tx) { return stored.at(tx); }
 
   /** Without asking anybody: as they were met last. */

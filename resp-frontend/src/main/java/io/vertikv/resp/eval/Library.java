@@ -14,7 +14,7 @@ import java.util.Locale;
  * @param hash of the text
  * @param text as it was sent, with its first line
  */
-record Library(String name, String hash, byte[] text, List<LibraryFunction> functions) {
+record Library(String name, String hash, byte[] text, List<LibraryFunction> functions, boolean namesPublish) {
   static final CommandError BAD_NAME = new CommandError(
       "ERR Library names can only contain letters, numbers, or underscores(_) and must be at least one character long");
   private static final CommandError NO_METADATA = new CommandError("ERR Missing library metadata");
@@ -23,6 +23,10 @@ record Library(String name, String hash, byte[] text, List<LibraryFunction> func
   private static final CommandError TWO_NAMES = new CommandError(
       "ERR Invalid metadata value, name argument was given multiple times");
   private static final String NAME = "name=";
+
+  Library(String name, String hash, byte[] text, List<LibraryFunction> functions) {
+    this(name, hash, text, functions, PublishingScripts.isNamedIn(text));
+  }
 
   /** The name that the first line gives it, {@code #!lua name=NAME}. @throws CommandError it is none of a library, in Redis' words */
   static String nameIn(byte[] text) {

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
  * @param text  as it was sent
  * @param flags bits of {@link ScriptFlag} in its first line; {@link #UNFLAGGED}: it has no such line
  */
-record Script(String hash, byte[] text, int flags) {
+record Script(String hash, byte[] text, int flags, boolean namesPublish) {
   static final int UNFLAGGED = 0;
   /** It has such a line, which may name no flag. */
   private static final int FLAGGED = 1 << 7;
@@ -19,7 +19,7 @@ record Script(String hash, byte[] text, int flags) {
 
   /** @throws CommandError its first line names another language, or a flag that there is not */
   static Script of(byte[] text) {
-    return new Script(hash(text), text, flagsIn(text));
+    return new Script(hash(text), text, flagsIn(text), PublishingScripts.isNamedIn(text));
   }
 
   /** Null: its first line is not understood here, and whoever runs it is told so. */

@@ -242,6 +242,15 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport {
     return script == null || !script.readOnly();
   }
 
+  @Override
+  public boolean mayPublish(Args args) {
+    if (PublishingScripts.isPassedBy(args)) return true;
+    if (args.is(0, "EVAL") || args.is(0, "EVAL_RO"))
+      return PublishingScripts.isNamedIn(args.buffer(), args.offset(1), args.length(1));
+    Script script = known(args);
+    return script == null || script.namesPublish();
+  }
+
   /** The text in place of its hash, which that node may not know; and this one will know what it was sent. */
   @Override
   public Args forAnotherNode(Args args) {

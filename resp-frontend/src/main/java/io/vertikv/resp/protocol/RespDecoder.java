@@ -75,7 +75,12 @@ public final class RespDecoder {
     return end - start + aheadBytes;
   }
 
-  /** Bytes held for them, and for the positions of their arguments. */
+  /** The same without the commands that were decoded ahead. */
+  public int undecodedBytes() {
+    return end - start;
+  }
+
+  /** Bytes held for the pending ones, and for the positions of their arguments. */
   public int heldBytes() {
     return buffer.length + (bounds == null ? 0 : Integer.BYTES * bounds.length);
   }

@@ -5,10 +5,12 @@ import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.Transport.ReplyTarget;
 import io.vertikv.store.rpc.Transport.RequestFailure;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -86,6 +88,8 @@ public final class ClusterChannels implements RequestDispatcher.RequestHandler {
     private final Loop loop;
     private final Transport transport;
     private final int loopNumber;
+    /** Their bytes count as under way, which bounds them. */
+    private final Queue<Runnable> held = new ArrayDeque<>();
     private long number;
 
     StoreQueue(long store, Loop loop, Transport transport, int loopNumber) {
@@ -96,8 +100,26 @@ public final class ClusterChannels implements RequestDispatcher.RequestHandler {
       this.loopNumber = loopNumber;
     }
 
+    /** Messages follow this store's earlier subscriptions, so that an answer that is published there finds its subscriber. */
     @Override
     void send(List<Publication> publications, long bytes) {
+      if (held.isEmpty() && !own.hasUnconfirmed()) {
+        sendNow(publications, bytes);
+        return;
+      }
+      held.add(() -> sendNow(publications, bytes));
+      if (held.size() == 1) sendHeldWhenKnown();
+    }
+
+    private void sendHeldWhenKnown() {
+      int batches = held.size();
+      own.whenKnownAt(other -> other == store, loop, () -> {
+        for (int i = 0; i < batches; i++) held.remove().run();
+        if (!held.isEmpty()) sendHeldWhenKnown();
+      });
+    }
+
+    private void sendNow(List<Publication> publications, long bytes) {
       Requests requests = new Requests(bytes);
       int from = 0;
       int weight = 0;

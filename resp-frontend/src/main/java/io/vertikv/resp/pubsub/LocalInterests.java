@@ -14,8 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 
 /**
  * What this store wants to hear of, for how many subscribers, and how far the others know it. Each is told one thing after the other: all there is when a
@@ -40,6 +42,7 @@ final class LocalInterests {
   private final Set<ChannelInterest> changed = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean tells = new AtomicBoolean();
 
+  private final AtomicInteger unconfirmed = new AtomicInteger();
   private final Map<Long, Listener> listeners = new HashMap<>();
   private boolean everything;
   /** Whether all stores understand subscriber counts. */
@@ -64,10 +67,22 @@ final class LocalInterests {
 
   /** Runs the task on the loop once every reachable store knows all that was set before this call. */
   void whenKnown(Loop loop, Runnable then) {
+    unconfirmed.incrementAndGet();
+    whenKnownAt(_ -> true, loop, () -> {
+      unconfirmed.decrementAndGet();
+      then.run();
+    });
+  }
+
+  /** Whether a call of {@link #whenKnown} still waits. Any thread. */
+  boolean hasUnconfirmed() { return unconfirmed.get() > 0; }
+
+  /** As {@link #whenKnown}, for some of the stores. */
+  void whenKnownAt(LongPredicate stores, Loop loop, Runnable then) {
     home.execute(() -> {
       collect();
       Latch latch = new Latch(loop, then);
-      for (Listener each : listeners.values()) each.holdUp(latch);
+      for (Listener each : listeners.values()) if (stores.test(each.store)) each.holdUp(latch);
       tellNews();
       latch.heard();
     });

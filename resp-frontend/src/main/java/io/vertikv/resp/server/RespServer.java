@@ -1,6 +1,7 @@
 package io.vertikv.resp.server;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
 import io.vertikv.resp.node.RegionFacts;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
@@ -12,6 +13,7 @@ import io.vertikv.txn.region.RegionGateway;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
@@ -78,11 +80,18 @@ public final class RespServer extends VerticleBase {
   public Future<?> start() {
     loop = VertxLoop.of(context);
     frontLoop = new FrontLoop(frontEnd, loop, gateways.apply(loop), regions);
+    frontLoop.barrier().acceptWith(this::afterAccepting);
     frontLoop.start();
     List<ClientListener> all = ports(0, ClientListener.Audience.PLAIN);
     if (clusterClientOffset != 0) all.addAll(ports(clusterClientOffset, ClientListener.Audience.CLUSTER_CLIENTS));
     all.addAll(others);
     return Future.all(all.stream().map(this::listen).toList());
+  }
+
+  /** Vert.x accepts on one thread of its own. Netty polls between a task and the timer that it sets. */
+  private void afterAccepting(Runnable task) {
+    EventLoop acceptor = ((VertxInternal) vertx).acceptorEventLoopGroup().next();
+    acceptor.execute(() -> acceptor.schedule(task, 0, TimeUnit.NANOSECONDS));
   }
 
   private List<ClientListener> ports(int offset, ClientListener.Audience audience) {

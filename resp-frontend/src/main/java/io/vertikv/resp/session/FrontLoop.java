@@ -6,6 +6,7 @@ import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.node.RegionFacts;
 import io.vertikv.resp.pubsub.LoopChannels;
+import io.vertikv.resp.pubsub.ReadBarrier;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.client.CloseLog;
 import io.vertikv.resp.session.client.CloseReason;
@@ -53,6 +54,7 @@ public final class FrontLoop {
   private final CloseLog closeLog;
   private final Monitors monitors = new Monitors(this);
   private final LoopChannels channels;
+  private final ReadBarrier barrier;
   private final TrackingLoop tracking;
   private final Map<Long, Session> sessions = new TreeMap<>();
   private List<Session> paused = new ArrayList<>();
@@ -82,6 +84,7 @@ public final class FrontLoop {
     backlog = new SubscriberBacklog(frontEnd);
     closeLog = new CloseLog(loop);
     channels = new LoopChannels(frontEnd.channels(), loop, turn::leaving);
+    barrier = new ReadBarrier(loop, () -> frontEnd.clients().loops().stream().map(FrontLoop::loop).toList());
     tracking = new TrackingLoop(frontEnd.tracking(), loop);
   }
 
@@ -98,6 +101,7 @@ public final class FrontLoop {
   public void drain(IntConsumer done) {
     drained = done;
     sweep.cancel();
+    barrier.stop();
     drainEnd = loop.schedule(frontEnd.config().drainMillis(), this::cutOff);
     for (Session session : List.copyOf(sessions.values())) session.drain();
     endDrainWhenEmpty();
@@ -169,6 +173,8 @@ public final class FrontLoop {
   public CloseLog closeLog() { return closeLog; }
 
   public Monitors monitors() { return monitors; }
+
+  public ReadBarrier barrier() { return barrier; }
 
   /** The subscribers of this loop. */
   public LoopChannels channels() {

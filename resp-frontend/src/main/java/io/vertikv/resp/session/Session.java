@@ -54,6 +54,8 @@ public final class Session implements ReplicaConnection.Link {
   private BlockedCommand blocking;
   /** Null until it subscribes on a cluster. */
   private Confirmations confirmations;
+  /** Null until it publishes. */
+  private PublishWait publishWait;
 
   Session(long id, FrontLoop frontLoop, Connection connection) {
     this.id = id;
@@ -73,11 +75,12 @@ public final class Session implements ReplicaConnection.Link {
   public void received(ByteBuf bytes) {
     if (closing || closed) return;
     long nowNanos = frontLoop.loop().nanoTime();
+    int length = bytes.readableBytes();
     if (!intake.append(bytes, nowNanos)) {
       overloaded();
       return;
     }
-    client.active(nowNanos, bytes.readableBytes());
+    client.active(nowNanos, length);
     receiving = true;
     try {
       intake.proceed();
@@ -311,6 +314,12 @@ public final class Session implements ReplicaConnection.Link {
     return confirmations != null && confirmations.defers(route, args);
   }
 
+  /** See {@link PublishWait#defers}. */
+  public boolean defersPublishing(Args args) {
+    if (publishWait == null) publishWait = new PublishWait(this);
+    return publishWait.defers(args);
+  }
+
   public void forgetEmptySubscriptions() {
     if (state.subscriptions() == null || !state.subscriptions().isEmpty()) return;
     state.subscriptions(null);
@@ -465,7 +474,8 @@ public final class Session implements ReplicaConnection.Link {
     stopListening();
     delivery.mute();
     boolean ranAll = pausedArgs == null && intake.decoder().pendingBytes() == 0
-        && (confirmations == null || !confirmations.hasDeferred());
+        && (confirmations == null || !confirmations.hasDeferred())
+        && (publishWait == null || !publishWait.isWaiting());
     if (closing || ranAll || isBlocked()) end();
     else drain();
   }

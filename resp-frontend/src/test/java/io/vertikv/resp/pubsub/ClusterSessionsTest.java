@@ -26,6 +26,7 @@ import io.vertikv.resp.session.TestPorts;
 import io.vertikv.resp.session.client.Connection;
 import io.vertikv.resp.session.dispatch.FrontEnds;
 import io.vertikv.resp.type.EventKind;
+import io.vertikv.store.bytes.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -186,6 +187,28 @@ class ClusterSessionsTest {
     stores.resume();
     assertEquals("subscribe a :1", second.heard());
     assertEquals("a :2", plain(3).ask("PUBSUB NUMSUB a"));
+  }
+
+  @Test
+  void aMessageReachesAnotherNodeAfterTheSubscriptionsThatWereSentBeforeIt() {
+    List<Long> receiversOfReply = new ArrayList<>();
+    stores.store(2).loop.subscribe(ChannelKind.CHANNEL, Bytes.utf8("request"), new Subscriber() {
+      @Override
+      public void hear(Message message) {
+        receiversOfReply.add(stores.store(2).publish(ChannelKind.CHANNEL, "reply", "pong"));
+      }
+
+      @Override
+      public void hearOwn(Message message) { hear(message); }
+    });
+    stores.run();
+    stores.paused.addAll(List.of(2L, 3L));
+    // Node 1 tells the next subscription only when this one is confirmed.
+    plain(1).ask("SUBSCRIBE earlier");
+    plain(1).ask("SUBSCRIBE reply");
+    assertEquals(":1", plain(1).ask("PUBLISH request ping"));
+    stores.resume();
+    assertEquals(List.of(1L), receiversOfReply);
   }
 
   private void subscribeEverywhere() {

@@ -33,6 +33,8 @@ public final class BoundCommand {
   public final boolean whileListening;
   public final boolean isExec;
   public final boolean runsScript;
+  /** Publishes, or runs commands that may. */
+  public final boolean mayPublish;
   /** Its reply may be as long as data are. */
   public final boolean repliesWithData;
   public final boolean wholeKeyspace;
@@ -76,6 +78,7 @@ public final class BoundCommand {
     whileListening = command.is(Trait.WHILE_SUBSCRIBED);
     isExec = command.is(Trait.EXECUTES_BLOCK);
     runsScript = command.runsScript();
+    mayPublish = isExec || runsScript || command.is(Flag.PUBSUB) && command.is(Flag.MAY_REPLICATE);
     repliesWithData = isExec || handler != null && (mode == Mode.READ || runsScript);
     wholeKeyspace = command.scope() == Scope.KEYSPACE;
     onElement = command.is(Flag.FAST)
@@ -110,6 +113,11 @@ public final class BoundCommand {
   /** The same of one command. */
   public boolean mayWrite(Args args) {
     return mayWrite() && (departure == null || departure.mayWrite(args));
+  }
+
+  /** Whether the command is expected to publish with these arguments. Not for EXEC. */
+  public boolean mayPublish(Args args) {
+    return mayPublish && (departure == null || departure.mayPublish(args));
   }
 
   /** The subcommand that argument 1 names, or null. */

@@ -46,6 +46,11 @@ public final class MultiBlock {
 
   public boolean mayGrowKeys() { return commands.stream().anyMatch(queued -> queued.route().growsKeys); }
 
+  public boolean mayPublish() {
+    for (Queued queued : commands) if (queued.route().mayPublish(queued.args())) return true;
+    return false;
+  }
+
   public boolean mayWrite() {
     for (Queued queued : commands)
       if (queued.route().handler != null && queued.route().mayWrite(queued.args())) return true;

@@ -31,7 +31,7 @@ public final class Client {
 
   public long commands() { return commands; }
 
-  long inputBytes() { return inputBytes; }
+  public long inputBytes() { return inputBytes; }
 
   long outputBytes() { return outputBytes; }
 

@@ -87,9 +87,15 @@ final class Dispatcher implements Dispatch {
       refuse(session, route, Errors.ONLY_MONITORS);
     } else if (frontEnd.clients().pause() != null && mustWait(session, route, args)) {
       session.pause(args, route);
-    } else {
+    } else if (!route.mayPublish || !publishesNow(session, route, args) || !session.defersPublishing(args)) {
       admitted(session, route, args);
     }
+  }
+
+  /** A command that MULTI queues publishes at EXEC. */
+  private static boolean publishesNow(Session session, BoundCommand route, Args args) {
+    MultiBlock block = session.state().block();
+    return route.isExec ? block != null && block.mayPublish() : block == null && route.mayPublish(args);
   }
 
   /** Null: the connection's user may. */
