@@ -54,7 +54,7 @@ final class AdminFeature implements NodeFeature {
 
   @Override
   public void attach(FrontEnd frontEnd, FeatureHost host) {
-    switches = new MasterSwitches(facts.sentinelMasters(), frontEnd.channels());
+    switches = new MasterSwitches(facts.sentinelMasters(), frontEnd.channels(), false);
   }
 
   @Override

@@ -44,7 +44,7 @@ final class SentinelService implements Service {
         context.config().sentinel().password());
     frontEnd.configure(config -> config.withDrainMillis(Math.min(config.drainMillis(), DRAIN_MILLIS)));
     frontEnd.access().auditTo(this::audit);
-    switches = new MasterSwitches(facts.sentinelMasters(), frontEnd.channels());
+    switches = new MasterSwitches(facts.sentinelMasters(), frontEnd.channels(), true);
   }
 
   private void audit(AuditLog.Event event) {

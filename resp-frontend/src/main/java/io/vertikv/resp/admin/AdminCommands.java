@@ -20,7 +20,9 @@ public final class AdminCommands {
     all.putAll(SlowLogCommands.all());
     all.putAll(LatencyCommands.all());
     all.putAll(MemoryCommands.all(facts));
-    all.putAll(ClusterHandlers.all(facts::cluster));
+    all.putAll(facts.answersCluster()
+        ? ClusterHandlers.all(facts::cluster, facts.clustered())
+        : ClusterHandlers.disabled(facts::cluster));
     SentinelCommands sentinel = new SentinelCommands(facts::cluster, facts.sentinelMasters(), false);
     all.putAll(sentinel.handlers());
     all.putAll(ReplicationCommands.code());

@@ -35,6 +35,9 @@ public interface ServerFacts {
   /** Whether tools are to be told that this node is one of a cluster. Never changes. */
   boolean clustered();
 
+  /** False: CLUSTER is refused, as by a standalone Redis. Never changes. */
+  boolean answersCluster();
+
   /** The lowest level that the node logs. */
   Level logLevel();
 

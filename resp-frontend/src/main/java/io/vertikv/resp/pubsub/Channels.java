@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
 
 /** What the clients of this node have subscribed to, on how many connections of which loop. Any thread. */
 public final class Channels {
@@ -62,7 +61,7 @@ public final class Channels {
   }
 
   /** Publishes to some subscribers of this node. Nothing slows the caller down, so it is only for rare events. */
-  public void publishHere(Bytes channel, byte[] text, Predicate<Subscriber> audience) {
+  public void publishHere(Bytes channel, byte[] text, Audience audience) {
     if (count() == 0) return;
     Publication publication = new Publication(ChannelKind.CHANNEL, channel, new RespReply.Bulk(text, 0, text.length));
     publication.onlyFor(audience);

@@ -24,6 +24,7 @@ public final class LoopChannels {
   private static final Subscriber[] NOBODY = {};
 
   private static final class Listeners {
+    final Bytes name;
     /** Null for a channel. */
     final Glob pattern;
     final byte[] head;
@@ -31,9 +32,10 @@ public final class LoopChannels {
     /** Of {@link #all}, for going through them while some leave; null: it has changed since. */
     Subscriber[] array;
 
-    Listeners(ChannelKind kind, byte[] name) {
-      pattern = kind == ChannelKind.PATTERN ? Glob.of(name) : null;
-      head = Message.head(kind, name);
+    Listeners(ChannelKind kind, Bytes name) {
+      this.name = name;
+      pattern = kind == ChannelKind.PATTERN ? Glob.of(name.array()) : null;
+      head = Message.head(kind, name.array());
     }
 
     Subscriber[] array() {
@@ -76,7 +78,7 @@ public final class LoopChannels {
 
   /** Once for each name that he has not subscribed to. */
   public void subscribe(ChannelKind kind, Bytes name, Subscriber subscriber) {
-    Listeners listeners = byKind.get(kind.ordinal()).computeIfAbsent(name, key -> new Listeners(kind, key.array()));
+    Listeners listeners = byKind.get(kind.ordinal()).computeIfAbsent(name, key -> new Listeners(kind, key));
     listeners.all.add(subscriber);
     listeners.array = null;
     channels.subscribed(kind, name, number);
@@ -134,7 +136,7 @@ public final class LoopChannels {
     Message message = new Message(listeners.head, body);
     for (Subscriber each : listeners.array()) {
       if (each == publisher) each.hearOwn(message);
-      else if (publication.isFor(each)) each.hear(message);
+      else if (publication.isFor(each, listeners.name)) each.hear(message);
     }
     return body;
   }

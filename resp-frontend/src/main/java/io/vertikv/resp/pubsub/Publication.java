@@ -7,7 +7,6 @@ import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.bytes.Bytes;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
  * What was published. Encoded once for all who hear it, as soon as somebody wants to: the channel and the text, each as a bulk
@@ -27,7 +26,7 @@ public final class Publication {
   private final int textLength;
   private byte[] encoded;
   /** Null: all subscribers. */
-  private Predicate<Subscriber> audience;
+  private Audience audience;
 
   /** @param kind {@link ChannelKind#CHANNEL} or {@link ChannelKind#SHARD} */
   public Publication(ChannelKind kind, Bytes channel, RespReply.Bulk text) {
@@ -41,12 +40,12 @@ public final class Publication {
   static Publication remote(ChannelKind kind, Bytes channel, byte[] text) {
     Publication publication = new Publication(kind, channel, new RespReply.Bulk(text, 0, text.length));
     if (kind == ChannelKind.CHANNEL && isNotification(channel))
-      publication.onlyFor(Subscriber::hearsRemoteNotifications);
+      publication.onlyFor((subscriber, _) -> subscriber.hearsRemoteNotifications());
     return publication;
   }
 
   /** Before another loop sees it. */
-  void onlyFor(Predicate<Subscriber> some) { audience = some; }
+  void onlyFor(Audience some) { audience = some; }
 
   private static boolean isNotification(Bytes channel) {
     for (Bytes prefix : NOTIFICATION_PREFIXES) {
@@ -57,7 +56,9 @@ public final class Publication {
     return false;
   }
 
-  boolean isFor(Subscriber subscriber) { return audience == null || audience.test(subscriber); }
+  boolean isFor(Subscriber subscriber, Bytes subscription) {
+    return audience == null || audience.includes(subscriber, subscription);
+  }
 
   /** Before another loop sees it. */
   void encode() {

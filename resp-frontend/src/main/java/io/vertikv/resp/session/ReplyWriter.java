@@ -5,6 +5,7 @@ import io.vertikv.resp.pubsub.Message;
 import io.vertikv.resp.pubsub.Subscriber;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.output.ReplyMode;
+import io.vertikv.store.bytes.Bytes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -138,6 +139,9 @@ public final class ReplyWriter implements Subscriber {
 
   @Override
   public boolean usesTls() { return session.usesTls(); }
+
+  @Override
+  public boolean expectsSentinelEvents(Bytes pattern) { return session.client().expectsSentinelEvents(pattern); }
 
   private void hearOwn() {
     List<Message> published = own;

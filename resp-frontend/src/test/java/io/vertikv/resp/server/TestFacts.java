@@ -53,6 +53,9 @@ public record TestFacts(CompletableFuture<Void> asked, ClusterMap cluster) imple
   public boolean clustered() { return cluster.nodes().size() > 1; }
 
   @Override
+  public boolean answersCluster() { return true; }
+
+  @Override
   public Level logLevel() { return Level.INFO; }
 
   @Override

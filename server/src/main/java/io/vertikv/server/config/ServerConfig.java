@@ -59,7 +59,8 @@ public record ServerConfig(String requirepass, int databases, int eventLoops, Tr
           + "auto: a node of a cluster reports cluster_enabled:1, which",
       "some cluster clients need, and redis_mode:standalone. true: every "
           + "node reports a cluster in both fields. false: in neither.",
-      "In every mode CLUSTER works, any node accepts any key, and "
+      "disabled: as false, and CLUSTER does not describe the nodes, so cluster clients cannot connect.",
+      "In every mode any node accepts any key, and "
           + "SELECT is allowed. Only with cluster_enabled:1 may a client",
       "repeat FUNCTION LOAD and DELETE on each node, as cluster clients do.");
   static final Setting<List<String>> SENTINEL_MASTERS = Setting.of("server.sentinel-masters",

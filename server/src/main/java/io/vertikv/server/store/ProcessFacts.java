@@ -4,6 +4,7 @@ import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocatorMetric;
 import io.vertikv.resp.admin.ServerFacts;
 import io.vertikv.resp.cluster.ClusterMap;
+import io.vertikv.server.config.choice.ClusterMode;
 import io.vertikv.server.node.LogLevels;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.ProductVersion;
@@ -127,6 +128,9 @@ public final class ProcessFacts implements ServerFacts {
 
   @Override
   public boolean clustered() { return clustered; }
+
+  @Override
+  public boolean answersCluster() { return context.config().server().clusterMode() != ClusterMode.DISABLED; }
 
   @Override
   public Level logLevel() {

@@ -17,7 +17,6 @@ import io.vertikv.server.admin.PlacementPages;
 import io.vertikv.server.cluster.ClientAddress;
 import io.vertikv.server.config.ListenConfig;
 import io.vertikv.server.config.NodeConfig;
-import io.vertikv.server.config.choice.ClusterMode;
 import io.vertikv.server.core.CoreConfig;
 import io.vertikv.server.core.CoreProbe;
 import io.vertikv.server.core.NodeCore;
@@ -232,7 +231,7 @@ public final class StoreService implements Service {
   /** For INFO and similar commands. */
   public ServerFacts facts() {
     return new ProcessFacts(context, disk::engineBytes, disk::logBytes, gauges::replication, slots::map,
-        !member.isAlone() && context.config().server().clusterMode() != ClusterMode.FALSE, version::number);
+        !member.isAlone() && context.config().server().clusterMode().reportsCluster(), version::number);
   }
 
   /** Tells the other nodes where this one serves clients. */

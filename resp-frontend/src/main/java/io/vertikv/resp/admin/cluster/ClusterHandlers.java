@@ -10,17 +10,34 @@ import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.type.KeyHash;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
 /** ASKING, CLUSTER and those of its subcommands that are not about data. */
 public final class ClusterHandlers {
+  private static final CommandError DISABLED = new CommandError("ERR This instance has cluster support disabled");
+
   private final Supplier<ClusterMap> map;
 
   private ClusterHandlers(Supplier<ClusterMap> map) { this.map = map; }
 
-  /** By the names of the table. {@code current}: as of now; asked for with each command, on any thread. */
-  public static Map<String, SessionCommand> all(Supplier<ClusterMap> current) {
+  /** The same commands as {@link #all}, with the reply of a standalone Redis. */
+  public static Map<String, SessionCommand> disabled(Supplier<ClusterMap> current) {
+    Map<String, SessionCommand> all = new HashMap<>(all(current, false));
+    all.replaceAll((_, _) -> ofNode((_, _) -> {
+      throw DISABLED;
+    }));
+    return all;
+  }
+
+  /**
+   * By the names of the table.
+   *
+   * @param current as of now; asked for with each command, on any thread
+   * @param clustered whether the node reports that it is one of a cluster
+   */
+  public static Map<String, SessionCommand> all(Supplier<ClusterMap> current, boolean clustered) {
     Supplier<ClusterMap> map = () -> current.get().shown();
     ClusterHandlers handlers = new ClusterHandlers(map);
     return Map.ofEntries(
@@ -35,7 +52,7 @@ public final class ClusterHandlers {
         Map.entry("CLUSTER|LINKS", ofNode((frontEnd, args) -> RespReply.EMPTY_ARRAY)),
         Map.entry("CLUSTER|MYID", ofNode((frontEnd, args) -> RespReply.bulk(map.get().own().id()))),
         Map.entry("CLUSTER|MYSHARDID", ofNode((frontEnd, args) -> RespReply.bulk(ownShard(map.get()).id()))),
-        Map.entry("CLUSTER|NODES", handlers.forReader(ClusterHandlers::nodes)),
+        Map.entry("CLUSTER|NODES", handlers.nodesCommand(clustered)),
         Map.entry("CLUSTER|REPLICAS", handlers.forReader(ClusterHandlers::replicas)),
         Map.entry("CLUSTER|SHARDS", ofNode((frontEnd, args) -> ShardReplies.shards(map.get()))),
         Map.entry("CLUSTER|SLAVES", handlers.forReader(ClusterHandlers::replicas)),
@@ -56,6 +73,16 @@ public final class ClusterHandlers {
       ClusterMap shown = map.get();
       return description.of(shown, session.usesTls(), ClientView.of(session), args);
     }, (frontEnd, tx, args) -> description.of(map.get(), false, ClientView.ANYBODY, args));
+  }
+
+  /** StackExchange.Redis takes a server that answers for a cluster, unless its user may ask CONFIG for the databases. */
+  private SessionCommand nodesCommand(boolean clustered) {
+    SessionCommand nodes = forReader(ClusterHandlers::nodes);
+    return SessionCommand.of((session, args) -> {
+      if (!clustered && !session.frontEnd().config().clusterMode() && session.client().isStackExchange())
+        throw DISABLED;
+      return nodes.run(session, args);
+    }, (_, _, args) -> nodes(map.get(), false, ClientView.ANYBODY, args));
   }
 
   private static RespReply nodes(ClusterMap shown, boolean overTls, ClientView view, Args args) {

@@ -3,6 +3,7 @@ package io.vertikv.resp.admin.sentinel;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.pubsub.Channels;
+import io.vertikv.resp.pubsub.Subscriber;
 import io.vertikv.store.bytes.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -14,10 +15,12 @@ public final class MasterSwitches {
 
   private final List<String> names;
   private final Channels channels;
+  private final boolean onSentinelPort;
   /** The last one with a majority; null before the first. */
   private ClusterMap known;
 
-  public MasterSwitches(List<String> names, Channels channels) {
+  public MasterSwitches(List<String> names, Channels channels, boolean onSentinelPort) {
+    this.onSentinelPort = onSentinelPort;
     this.names = names;
     this.channels = channels;
   }
@@ -44,9 +47,16 @@ public final class MasterSwitches {
       for (boolean overTls : List.of(false, true)) {
         byte[] text = String.join(" ", name, address(old, overTls), address(now.senior(), overTls))
             .getBytes(StandardCharsets.UTF_8);
-        channels.publishHere(CHANNEL, text, subscriber -> subscriber.usesTls() == overTls);
+        channels.publishHere(CHANNEL, text,
+            (subscriber, subscription) -> subscriber.usesTls() == overTls && isWanted(subscriber, subscription));
       }
     }
+  }
+
+  /** On a Redis port, a program that subscribes to a wide pattern expects only what programs publish. */
+  private boolean isWanted(Subscriber subscriber, Bytes subscription) {
+    return onSentinelPort || subscriber.expectsSentinelEvents(subscription)
+        || new String(subscription.array(), StandardCharsets.ISO_8859_1).contains("switch-master");
   }
 
   private static String address(Node node, boolean overTls) { return node.host() + " " + node.port(overTls); }

@@ -10,6 +10,7 @@ import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -29,6 +30,7 @@ public final class SentinelCommands {
       .doc(SERVER, "2.8.4", "Depends on subcommand.", "Commands for clients of Redis Sentinel.");
 
   private static final CommandError UNKNOWN_MASTER = new CommandError("ERR No such master with that name");
+  private static final CommandError NO_SENTINEL = new CommandError("ERR This instance is not a Sentinel");
   private static final SessionCommand HELP = SessionCommand.help(
       "SENTINEL <subcommand> [<master-name>]. Subcommands are:",
       "GET-MASTER-ADDR-BY-NAME <master-name>", "    Return the address of the node that clients should use.",
@@ -60,13 +62,22 @@ public final class SentinelCommands {
 
   /** By the names of the table. */
   public Map<String, SessionCommand> handlers() {
-    SessionCommand replicas = (session, args) -> viewOfKnown(session, args).replicas();
-    return Map.of("SENTINEL|HELP", HELP, "SENTINEL|REPLICAS", replicas, "SENTINEL|SLAVES", replicas,
+    Map<String, SessionCommand> all = new HashMap<>(Map.of("SENTINEL|HELP", HELP));
+    questions().forEach((name, question) -> all.put(name, (session, args) -> {
+      RespReply reply = question.run(session, args);
+      session.client().askedSentinel();
+      return reply;
+    }));
+    return all;
+  }
+
+  private Map<String, SessionCommand> questions() {
+    return Map.of("SENTINEL|REPLICAS", this::replicas, "SENTINEL|SLAVES", this::replicas,
         "SENTINEL|CKQUORUM", (session, args) -> viewOfKnown(session, args).quorum(),
         "SENTINEL|GET-MASTER-ADDR-BY-NAME",
         (session, args) -> names.contains(args.text(2)) ? view(session).address() : RespReply.NIL_ARRAY,
         "SENTINEL|MASTER", (session, args) -> viewOfKnown(session, args).master(args.text(2)),
-        "SENTINEL|MASTERS", (session, _) -> RespReply.array(names.stream().map(view(session)::master).toList()),
+        "SENTINEL|MASTERS", this::masters,
         "SENTINEL|MYID", (_, _) -> RespReply.bulk(map.get().own().id()),
         "SENTINEL|SENTINELS", this::sentinels);
   }
@@ -74,6 +85,25 @@ public final class SentinelCommands {
   /** ROLE: a client of the replica port is told that this node is a replica. */
   public SessionCommand role(SessionCommand otherwise) {
     return (session, args) -> session.isReplicaClient() ? view(session).replicaRole() : otherwise.run(session, args);
+  }
+
+  /** StackExchange.Redis takes a server that answers for a Sentinel. It does not name itself when it does want one. */
+  private RespReply masters(Session session, Args args) {
+    if (!onSentinelPort && session.client().isStackExchange()) throw NO_SENTINEL;
+    return RespReply.array(names.stream().map(view(session)::master).toList());
+  }
+
+  /** Predis reads from any listed replica, and fails unless ROLE confirms it. With none listed, it reads from the master. */
+  private RespReply replicas(Session session, Args args) {
+    SentinelView view = viewOfKnown(session, args);
+    return isPredis(session, args) ? view.replicaPorts() : view.replicas();
+  }
+
+  /** Before its version 3 it gives no name, and only its spelling of the command tells it from most other libraries. */
+  private static boolean isPredis(Session session, Args args) {
+    String library = session.libraryName();
+    return library.startsWith("predis")
+        || library.isEmpty() && args.text(0).equals("SENTINEL") && args.text(1).equals("slaves");
   }
 
   private RespReply sentinels(Session session, Args args) {

@@ -2,7 +2,6 @@ package io.vertikv.resp.admin.sentinel;
 
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
-import io.vertikv.resp.cluster.SentinelPorts;
 import io.vertikv.resp.reply.RespReply;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -27,14 +26,20 @@ record SentinelView(ClusterMap map, boolean overTls) {
         map.nodes().size() / 2 + 1);
   }
 
-  RespReply replicas() {
+  RespReply replicas() { return allBut(map.senior(), this::replica); }
+
+  /** Only the replicas that ROLE calls so. */
+  RespReply replicaPorts() {
+    long master = map.senior().store();
+    return RespReply.array(map.nodes().stream().filter(node -> node.store() != master && hasReplicaPort(node))
+        .map(this::replica).toList());
+  }
+
+  private RespReply replica(Node node) {
     Node master = map.senior();
-    return allBut(master,
-        node -> describe(node, replicaPort(node), node.host() + ":" + replicaPort(node), flags(node, "slave"),
-            "role-reported", "slave",
-            "master-link-status", node.reached() ? "ok" : "err", "master-host", master.host(), "master-port",
-            port(master),
-            "slave-repl-offset", node.offset()));
+    return describe(node, replicaPort(node), node.host() + ":" + replicaPort(node), flags(node, "slave"),
+        "role-reported", "slave", "master-link-status", node.reached() ? "ok" : "err", "master-host", master.host(),
+        "master-port", port(master), "slave-repl-offset", node.offset());
   }
 
   RespReply sentinels() {
@@ -80,8 +85,11 @@ record SentinelView(ClusterMap map, boolean overTls) {
   private String port(Node node) { return Integer.toString(node.port(overTls)); }
 
   private String replicaPort(Node node) {
-    SentinelPorts ports = node.sentinel();
-    return ports.replicaPort() != 0 && ports.tls() == overTls ? Integer.toString(ports.replicaPort()) : port(node);
+    return hasReplicaPort(node) ? Integer.toString(node.sentinel().replicaPort()) : port(node);
+  }
+
+  private boolean hasReplicaPort(Node node) {
+    return node.sentinel().replicaPort() != 0 && node.sentinel().tls() == overTls;
   }
 
   /** @param more names and values by turns */

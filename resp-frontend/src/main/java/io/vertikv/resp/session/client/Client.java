@@ -1,7 +1,11 @@
 package io.vertikv.resp.session.client;
 
+import io.vertikv.store.bytes.Bytes;
+
 /** What is known of a session's client for CLIENT LIST: its names, its switches, its traffic. */
 public final class Client {
+  private static final Bytes ALL_CHANNELS = Bytes.utf8("*");
+
   private final long connectedNanos;
   private long activeNanos;
   private long commands;
@@ -13,6 +17,7 @@ public final class Client {
   private String lastCommand = "NULL";
   private boolean noEvict;
   private boolean noTouch;
+  private boolean askedSentinel;
 
   public Client(long nowNanos) { connectedNanos = activeNanos = nowNanos; }
 
@@ -60,10 +65,22 @@ public final class Client {
 
   public void noTouch(boolean noTouch) { this.noTouch = noTouch; }
 
+  /** It has sent a SENTINEL command. */
+  public void askedSentinel() { askedSentinel = true; }
+
+  /** Lettuce's {@code MasterReplica} asks on one connection, and subscribes to {@code *} at every Sentinel on another. */
+  public boolean expectsSentinelEvents(Bytes pattern) {
+    return askedSentinel || libraryName.startsWith("Lettuce") && pattern.equals(ALL_CHANNELS);
+  }
+
+  /** StackExchange.Redis guesses the kind of a server from the commands that it answers. */
+  public boolean isStackExchange() { return libraryName.startsWith("SE.Redis"); }
+
   /** RESET: what the client said of itself is forgotten; which library it is stays true. */
   public void reset() {
     name = "";
     noEvict = false;
     noTouch = false;
+    askedSentinel = false;
   }
 }

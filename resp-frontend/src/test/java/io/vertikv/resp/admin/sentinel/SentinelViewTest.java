@@ -107,7 +107,7 @@ class SentinelViewTest {
     List<String> heard = new ArrayList<>();
     new LoopChannels(channels, new TaskLoop(tasks, () -> 0, () -> 0), tasks::add)
         .subscribe(ChannelKind.CHANNEL, Bytes.utf8("+switch-master"), new PortSubscriber(port, heard));
-    MasterSwitches switches = new MasterSwitches(List.of("shop"), channels);
+    MasterSwitches switches = new MasterSwitches(List.of("shop"), channels, false);
     Stream.of(reaching(1, 2, 3), reaching(1, 3), reaching(1, 3), reaching(3), reaching(1, 2, 3), reaching(2, 3))
         .forEach(switches::update);
     tasks.forEach(Runnable::run);
