@@ -2,10 +2,13 @@ package io.vertikv.client;
 
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The feed of changes. A named lease makes the cluster keep them; any program can read them from any moment that is kept. Holds nothing. */
 public final class ChangeClient {
   private static final String BLOCK_MILLIS = "1000";
+  private static final String NO_CURSOR = "0";
 
   private final Line line;
 
@@ -23,7 +26,23 @@ public final class ChangeClient {
 
   /** Waits up to a second where there is nothing. Fails with {@link FailureCode#TOO_OLD} where some are not kept any more. */
   public Future<ChangePage> read(long afterTimestamp) {
-    return ask("CHANGES", Long.toString(afterTimestamp), "BLOCK", BLOCK_MILLIS).map(ChangePage::of);
+    return ask("CHANGES", Long.toString(afterTimestamp), "BLOCK", BLOCK_MILLIS).map(ChangePage::of)
+        .recover(failure -> String.valueOf(failure.getMessage()).startsWith("LARGECOMMIT ")
+            ? readInPages(afterTimestamp, NO_CURSOR, new ArrayList<>())
+            : Future.failedFuture(failure));
+  }
+
+  /** The event bus cannot stream a large commit. @param changes of its earlier pages */
+  private Future<ChangePage> readInPages(long afterTimestamp, String cursor, List<ChangePage.Change> changes) {
+    return ask("CHANGES", Long.toString(afterTimestamp), "COUNT", "1", "CURSOR", cursor).compose(reply -> {
+      ChangePage page = ChangePage.of(reply);
+      ChangePage.Commit commit = page.commits().get(0);
+      changes.addAll(commit.changes());
+      String next = reply.items().get(2).bytes().toString();
+      if (!next.equals(NO_CURSOR)) return readInPages(page.untilTimestamp(), next, changes);
+      return Future.succeededFuture(
+          new ChangePage(page.untilTimestamp(), List.of(new ChangePage.Commit(commit.timestamp(), changes))));
+    });
   }
 
   /** Renews the lease, and lets go of the changes up to the timestamp. It writes in every region: every few seconds is enough. */

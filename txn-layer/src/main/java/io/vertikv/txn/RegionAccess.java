@@ -51,10 +51,10 @@ public interface RegionAccess {
    * What the region has committed after this timestamp, up to the operation's {@link io.vertikv.txn.region.RegionOperation#asOf}; see
    * {@link io.vertikv.txn.change.ChangeLog#read}. If a part of it is no longer retained this throws: let it pass.
    *
-   * @param from logs that lie before this key are left out: the reader has had them from a region that was merged since
+   * @param from what lies before it is left out: the reader has it from an earlier page, or from a region that was merged since
    * @throws IllegalStateException if the operation does not read at a timestamp
    */
-  Cursor changes(byte[] from, long afterTs);
+  Cursor changes(ChangePosition from, long afterTs);
 
   /** Empty in a transaction over several regions or at a past timestamp. */
   Optional<LeaderDuties> leader();

@@ -75,7 +75,8 @@ class EventBusTest {
       discovery = "127.0.0.1:" + find.getLocalPort();
       settings = Map.of("cluster", "shop", "node-port", "" + wire.getLocalPort(), "join",
           "127.0.0.1:" + wire.getLocalPort(), "discovery.port", "" + find.getLocalPort(), "discovery.bus-port",
-          "" + bus.getLocalPort(), "server.event-bus", "true", "gc.retention", "60s");
+          "" + bus.getLocalPort(), "server.event-bus", "true", "gc.retention", "60s", "limits.output-buffer",
+          "4MiB");
     }
     node = RunningNode.start(Shape.BARE, settings);
     vertx = await(ClusterBus.join("shop", "127.0.0.1", List.of(discovery)));
@@ -199,6 +200,16 @@ class EventBusTest {
     await(client.changes().acknowledge("index", page.untilTimestamp()));
     assertEquals(FailureCode.TOO_OLD, ((VertikvException) failure(client.changes().read(start))).code());
     await(client.changes().drop("index"));
+  }
+
+  @Test
+  void aCommitAboveTheLimitOfRepliesIsReadWhole() throws Exception {
+    long start = await(client.changes().create("large", Duration.ofMinutes(1)));
+    await(client.command("EVAL", "for i = 1, 30 do redis.call('SET', 'large' .. i, string.rep('x', 200000)) end", "0"));
+    ChangePage page = await(client.changes().read(start));
+    assertEquals(List.of(30), page.commits().stream().map(commit -> commit.changes().size()).toList());
+    assertEquals(page.commits().getFirst().timestamp(), page.untilTimestamp());
+    await(client.changes().drop("large"));
   }
 
   @Test

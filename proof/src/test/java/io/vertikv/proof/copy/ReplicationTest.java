@@ -173,16 +173,16 @@ class ReplicationTest {
       link.call("MSET", "a", 1, "b", 2, "c", 3);
       link.call("FLUSHALL");
       link.call("RAW.SET", "k", "v");
-      PastReader.Changes changes = PastReader.changes(link, start, 0);
+      PastReader.Changes changes = PastReader.changes(link, start, "0");
       assertEquals(List.of(List.of("SET", "SET", "SET"), List.of("FLUSHALL"), List.of("RAW.SET")),
           changes.commits().stream().map(commit -> commit.commands().stream().map(WriteCommand::name).toList())
               .toList());
       long first = changes.commits().getFirst().ts();
       link.call("RETENTION", "RENEW", "feed", first);
-      assertEquals(2, PastReader.changes(link, first, 0).commits().size());
-      assertTrue(assertThrows(Refusal.class, () -> PastReader.changes(link, start, 0)).is("TOOOLD"));
+      assertEquals(2, PastReader.changes(link, first, "0").commits().size());
+      assertTrue(assertThrows(Refusal.class, () -> PastReader.changes(link, start, "0")).is("TOOOLD"));
       assertEquals(RespReply.integer(1), link.call("RETENTION", "DROP", "feed"));
-      assertTrue(assertThrows(Refusal.class, () -> PastReader.changes(link, changes.untilTs(), 0)).is("TOOOLD"));
+      assertTrue(assertThrows(Refusal.class, () -> PastReader.changes(link, changes.untilTs(), "0")).is("TOOOLD"));
     }
   }
 }

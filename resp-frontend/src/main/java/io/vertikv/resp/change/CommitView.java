@@ -5,11 +5,11 @@ import io.vertikv.resp.type.Key;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
+import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.SharedSettings;
-import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.change.CommittedWrite;
 import io.vertikv.txn.lease.RetentionLeases;
@@ -23,22 +23,29 @@ import java.util.random.RandomGenerator;
 final class CommitView extends BufferedTx {
   private final CommittedWrite write;
   private final NavigableMap<byte[], byte[]> rows;
+  private final long keptBytesMax;
+  private long keptBytes;
 
-  private CommitView(CommittedWrite write, NavigableMap<byte[], byte[]> rows) {
+  private CommitView(CommittedWrite write, NavigableMap<byte[], byte[]> rows, long keptBytesMax) {
     this.write = write;
     this.rows = rows;
+    this.keptBytesMax = keptBytesMax;
   }
 
-  static Tx before(CommittedWrite write) { return new CommitView(write, new TreeMap<>(Arrays::compareUnsigned)); }
+  static CommitView before(CommittedWrite write, long keptBytesMax) {
+    return new CommitView(write, new TreeMap<>(Arrays::compareUnsigned), keptBytesMax);
+  }
 
   /** As if the key had had this header already. */
-  static Tx before(CommittedWrite write, Key key, Header header) {
-    NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
-    rows.put(key.header(), header.bytes());
-    return new CommitView(write, rows);
+  static CommitView before(CommittedWrite write, long keptBytesMax, Key key, Header header) {
+    CommitView view = before(write, keptBytesMax);
+    view.rows.put(key.header(), header.bytes());
+    return view;
   }
 
-  static Tx behind(CommittedWrite write) { return new CommitView(write, write.rows()); }
+  static CommitView behind(CommittedWrite write, long keptBytesMax) {
+    return new CommitView(write, write.rows(), keptBytesMax);
+  }
 
   @Override
   protected byte[] stored(byte[] key) { return rows.containsKey(key) ? rows.get(key) : write.before().get(key); }
@@ -121,12 +128,15 @@ final class CommitView extends BufferedTx {
   public void resetCounter(int counter) { throw onlyKeys(); }
 
   @Override
-  public Cursor changes(byte[] from, long afterTs) { throw onlyKeys(); }
-
-  /** The change feed is not a client's command, so its memory is not limited here. */
-  @Override
-  public void keep(long bytes) {}
+  public Cursor changes(ChangePosition from, long afterTs) { throw onlyKeys(); }
 
   @Override
-  public void dropKept() {}
+  public void keep(long bytes) {
+    keptBytes += bytes;
+    if (keptBytes > keptBytesMax)
+      throw new IllegalStateException("the changes of one key need more than memory.work, " + keptBytesMax + " bytes");
+  }
+
+  @Override
+  public void dropKept() { keptBytes = 0; }
 }

@@ -14,59 +14,64 @@ import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.StageRecord;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.change.CommittedWrite;
+import io.vertikv.txn.region.RegionConfig;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
  * What the log of changes says of a commit: the commands that do the same to a copy. They are made from the rows, not from what clients have sent, so
  * scripts, expiry and transactions over regions need nothing of their own.
  *
- * <pre>
- * version u8 = 1 | {@link WriteCommand}*
- * version u8 = 2 | count varint | {@link StagedChange}* | {@link WriteCommand}*
- * </pre>
- *
- * What all regions do together is told by the first one that it concerns; so the commands of one timestamp are right in the order of their regions.
+ * <p>What all regions do together is emitted by the first one that it concerns, so the commands of one timestamp are
+ * right in the order of their regions.
  */
 public final class RedisChanges {
-  public static final ChangeFormat FORMAT = write -> new RedisChanges(write).describe();
+  /**
+   * All in bytes.
+   *
+   * @param record a {@link ChangeRecord} ends with the command that reaches this size
+   * @param staged the rows of a commit's staged values that are emitted as elements; other values come as a command
+   * @param work   the memory for the description of one key; above it the changes are not recorded
+   */
+  public record Limits(int record, long staged, long work) {
+    /** A copy or union that is small enough for an ordinary transaction comes as elements, even if it was staged. */
+    public static Limits of(RegionConfig config) {
+      return new Limits(RECORD_BYTES, Math.min(config.entryBytesMax(), config.workBytesMax()), config.workBytesMax());
+    }
+  }
 
-  private static final int VERSION = 1;
-  private static final int WITH_STAGED = 2;
+  private static final int RECORD_BYTES = 256 << 10;
   private static final byte[] LIBRARIES = RedisKeys.libraries();
   private static final byte[] NOTHING = new byte[0];
 
   private final CommittedWrite write;
+  private final Limits limits;
+  private final Consumer<byte[]> records;
   private final int[] stored;
-  private final ByteWriter out = new ByteWriter().u8(VERSION);
   private final List<StagedChange> staged = new ArrayList<>(0);
+  /** Null: no command waits. */
+  private ByteWriter out;
+  private long stagedBytes;
 
-  private RedisChanges(CommittedWrite write) {
+  private RedisChanges(CommittedWrite write, Limits limits, Consumer<byte[]> records) {
     this.write = write;
+    this.limits = limits;
+    this.records = records;
     stored = storedDatabases(write.settings());
   }
 
-  /** The commands of one commit. @param records in the order of their regions */
-  public static List<WriteCommand> decode(long ts, List<byte[]> records) {
-    List<StagedChange> staged = new ArrayList<>(0);
-    List<WriteCommand> commands = new ArrayList<>();
-    for (byte[] record : records) {
-      ByteReader in = new ByteReader(record);
-      int version = in.u8();
-      if (version != VERSION && version != WITH_STAGED) throw new MalformedBytes("changes of an unknown version");
-      for (long left = version == VERSION ? 0 : in.varint(); left > 0; left--) staged.add(StagedChange.readFrom(in));
-      while (in.remaining() > 0) commands.add(WriteCommand.readFrom(in));
-    }
-    commands.addAll(0, StagedChange.commands(ts, staged));
-    return commands;
+  public static ChangeFormat format(Limits limits) {
+    return (write, records) -> new RedisChanges(write, limits, records).describe();
   }
 
   /** By the numbers that clients use; those behind its end stand for themselves. */
@@ -79,23 +84,33 @@ public final class RedisChanges {
     return database;
   }
 
-  private byte[] describe() {
+  private void describe() {
     if (write.region().start().length == 0 && !write.settings().equals(write.settingsBefore())) swaps();
     write.deletedRanges().forEach(this::deleted);
-    Tx was = CommitView.before(write);
-    Tx is = CommitView.behind(write);
+    CommitView was = CommitView.before(write, limits.work);
+    CommitView is = CommitView.behind(write, limits.work);
     write.rows().forEach((key, value) -> {
       if (RedisKeys.isOfKey(key)) changed(RedisKeys.keyOf(key), was, is);
       else if (RawKeys.isRaw(key) && RawKeys.isValue(key)) emit(raw(key, value));
       else if (Arrays.equals(key, LIBRARIES)) emit(LibraryRecord.command(value));
+      was.dropKept();
+      is.dropKept();
     });
-    if (staged.isEmpty()) return out.length() == 1 ? NOTHING : out.toByteArray();
-    ByteWriter record = new ByteWriter().u8(WITH_STAGED).varint(staged.size());
-    for (StagedChange change : staged) change.writeTo(record);
-    return record.raw(out.toByteArray(), 1, out.length() - 1).toByteArray();
+    if (out != null) endRecord();
+    if (!staged.isEmpty()) records.accept(ChangeRecord.of(staged));
   }
 
-  private void emit(WriteCommand command) { command.writeTo(out); }
+  private void emit(WriteCommand command) {
+    if (out == null) out = new ByteWriter().u8(ChangeRecord.PLAIN);
+    command.writeTo(out);
+    if (out.length() >= limits.record) endRecord();
+  }
+
+  private void endRecord() {
+    byte[] record = out.finish();
+    out = null;
+    records.accept(record);
+  }
 
   private void swaps() {
     int[] before = storedDatabases(write.settingsBefore());
@@ -132,24 +147,39 @@ public final class RedisChanges {
         header.expires() ? List.of("PXAT", header.expireAtMillis()) : List.of());
   }
 
-  /** The state from which the commit's rows lead to the key's new value: the staged value, if the commit has taken one over. */
-  private Tx base(Key key, Tx was) {
+  private void changed(Key key, Tx was, Tx is) {
+    StagedValue made = stagedValue(key, was);
+    boolean whole = made != null && fitsAsElements(key, made.header(), was);
+    Tx base = made == null || whole ? was : asCommand(key, made);
+    KeyChange change = new KeyChange(key, numberOf(key.db(), stored), write, base, is, this::emit);
+    if (whole) change.replaceByStagedValue();
+    if (change.after() == null) change.remove();
+    else DataTypes.of(change.after()).describe(change);
+  }
+
+  /** What the commit has put under the key; null: it has taken over no staged rows. */
+  private StagedValue stagedValue(Key key, Tx was) {
     byte[] value = write.rows().get(key.header());
     Header after = value == null ? null : Header.decode(value);
-    if (after == null || !after.encoding().hasParts() || after.generation() > 0) return was;
+    if (after == null || !after.encoding().hasParts() || after.generation() > 0) return null;
     byte[] stageKey = RedisKeys.stage(key, after.generation());
     StageRecord stage = write.rows().containsKey(stageKey) ? StageRecord.decode(was.get(stageKey)) : null;
-    if (stage == null || !stage.hasRows()) return was;
-    StagedValue made = StagedValue.decode(stage.result());
+    return stage == null || !stage.hasRows() ? null : StagedValue.decode(stage.result());
+  }
+
+  /** Emitting gigabytes would hold up all regions of the apply thread. */
+  private boolean fitsAsElements(Key key, Header header, Tx was) {
+    try (Cursor rows = was.scan(RedisKeys.elements(key, header.generation()), Direction.FORWARD)) {
+      while (stagedBytes <= limits.staged && rows.next()) stagedBytes += rows.key().length + rows.value().length;
+    }
+    return stagedBytes <= limits.staged;
+  }
+
+  /** Returns the state from which the commit's rows lead to the key's new value. */
+  private Tx asCommand(Key key, StagedValue made) {
     int[] before = storedDatabases(write.settingsBefore());
     staged.add(new StagedChange(new WriteCommand(numberOf(made.origin().db(), before), made.origin().words()),
         numberOf(key.db(), before), key.name()));
-    return CommitView.before(write, key, made.header());
-  }
-
-  private void changed(Key key, Tx was, Tx is) {
-    KeyChange change = new KeyChange(key, numberOf(key.db(), stored), write, base(key, was), is, this::emit);
-    if (change.after() == null) change.remove();
-    else DataTypes.of(change.after()).describe(change);
+    return CommitView.before(write, limits.work, key, made.header());
   }
 }

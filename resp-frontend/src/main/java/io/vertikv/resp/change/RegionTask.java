@@ -6,12 +6,14 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
@@ -27,10 +29,13 @@ import java.util.Locale;
  * 5 changes  after ts u64 | commits varint | bytes varint
  * 6 scan     {@link SnapshotCursor}
  * 7 count    databases u16 ({@link KeyCounts})
+ * 8 changes  as 5, but a large commit is left out
+ * 9 measure  ts u64 ({@link CommitTask})
+ * 10 page    {@link CommitCursor} | bytes varint
  * </pre>
  */
 public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, RegionTask.Drop, RegionTask.ListLeases,
-    RegionTask.ReadChanges, RegionTask.Scan, KeyCounts {
+    RegionTask.ReadChanges, RegionTask.Scan, KeyCounts, CommitTask {
   int LEASES_MAX = 64;
   CommandError NO_LEASE = new CommandError(
       "NOLEASE there is no such lease: it was dropped, has lapsed, or exceeded disk.lease-max");
@@ -57,9 +62,11 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
       case 2 -> new Renew(Bytes.of(in.sized()), in.u64());
       case 3 -> new Drop(Bytes.of(in.sized()));
       case 4 -> new ListLeases();
-      case 5 -> new ReadChanges(in.u64(), in.varint(), in.varint());
+      case 5, 8 -> new ReadChanges(in.u64(), in.varint(), in.varint(), kind == 8);
       case 6 -> new Scan(SnapshotCursor.readFrom(in));
       case 7 -> new KeyCounts(in.u16());
+      case 9 -> new CommitTask.Measure(in.u64());
+      case 10 -> new CommitTask.Page(CommitCursor.readFrom(in), in.varint());
       default -> throw new MalformedBytes("a task of unknown kind " + kind);
     };
   }
@@ -139,27 +146,47 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
   /**
    * As of a timestamp. Answers timestamp and record in turn, oldest first. Where there are too many, a timestamp alone ends them: the first that is
    * left out.
+   *
+   * @param paged the reader can use {@link CommitTask}s, so even the first commit is left out if it exceeds the bytes
    */
-  record ReadChanges(long afterTs, long commitsMax, long bytesMax) implements RegionTask {
+  record ReadChanges(long afterTs, long commitsMax, long bytesMax, boolean paged) implements RegionTask {
+    private static final long UNPAGED_BYTES_MAX = 64 << 20;
+    private static final CommandError NEEDS_PAGES = new CommandError(
+        "TRYAGAIN the next commit is so large that it can be read only when all nodes of the cluster are upgraded");
+
     @Override
     public RespReply run(Tx tx, byte[] from) {
       List<RespReply> found = new ArrayList<>();
-      try (Cursor log = tx.region().changes(from, afterTs)) {
-        for (long bytes = 0, lastTs = 0; log.next();) {
+      try (Cursor log = tx.region().changes(ChangePosition.before(from), afterTs)) {
+        int commitAt = 0;
+        for (long bytes = 0, commitBytes = 0, commits = 0, lastTs = 0; log.next();) {
           long ts = new ByteReader(log.key()).u64();
-          found.add(RespReply.integer(ts));
-          if (ts != lastTs && (found.size() / 2 >= commitsMax || bytes >= bytesMax)) break;
+          if (ts != lastTs) {
+            lastTs = ts;
+            commitAt = found.size();
+            commitBytes = 0;
+            if (commits++ >= commitsMax || bytes >= bytesMax) return endBefore(ts, found);
+          }
           byte[] record = log.value();
-          found.add(RespReply.bulk(record));
           bytes += record.length;
-          lastTs = ts;
+          commitBytes += record.length;
+          if (commitBytes > (paged ? bytesMax : UNPAGED_BYTES_MAX)) {
+            if (!paged && commitAt == 0) throw NEEDS_PAGES;
+            return endBefore(ts, new ArrayList<>(found.subList(0, commitAt)));
+          }
+          Collections.addAll(found, RespReply.integer(ts), RespReply.bulk(record));
         }
       }
       return RespReply.array(found);
     }
 
+    private static RespReply endBefore(long ts, List<RespReply> found) {
+      found.add(RespReply.integer(ts));
+      return RespReply.array(found);
+    }
+
     @Override
-    public void writeTo(ByteWriter out) { out.u8(5).u64(afterTs).varint(commitsMax).varint(bytesMax); }
+    public void writeTo(ByteWriter out) { out.u8(paged ? 8 : 5).u64(afterTs).varint(commitsMax).varint(bytesMax); }
   }
 
   /** As of a timestamp: a {@link SnapshotPage}. */

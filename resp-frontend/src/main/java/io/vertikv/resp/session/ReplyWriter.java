@@ -164,6 +164,13 @@ public final class ReplyWriter implements Subscriber {
     whenFirst = task;
   }
 
+  /** Null: all replies in the line are answered, or the session has ended. */
+  public PendingReply firstUnanswered() {
+    PendingReply reply = replies.first();
+    while (reply != null && reply.answered()) reply = reply.next;
+    return reply;
+  }
+
   /** All before it has left, and the client takes more. */
   boolean isNext(PendingReply reply) {
     return replies.isFirst(reply) && output.hasRoom();

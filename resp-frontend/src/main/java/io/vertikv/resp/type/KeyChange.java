@@ -1,10 +1,14 @@
 package io.vertikv.resp.type;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.change.CommittedWrite;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -14,6 +18,7 @@ import java.util.function.Consumer;
 public final class KeyChange {
   /** Of one command; a multiple of two. */
   private static final int WORDS_MAX = 1024;
+  private static final int BYTES_TARGET = 1 << 20;
 
   private final Key key;
   private final int db;
@@ -24,6 +29,7 @@ public final class KeyChange {
   private final Consumer<WriteCommand> out;
   /** Null: the copy has no such key, or it has been told to remove it. */
   private Header before;
+  private boolean staged;
 
   /**
    * @param db  as clients say it
@@ -79,6 +85,26 @@ public final class KeyChange {
   /** The copy's value is about to be replaced, and its time to die with it. */
   public void replaced() { before = null; }
 
+  /** The value's rows were written before the commit, and the copy needs all of them. */
+  public void replaceByStagedValue() {
+    remove();
+    staged = true;
+  }
+
+  /** True: {@link #elements} lacks rows that the copy needs, and the value may be larger than memory. */
+  public boolean isStaged() { return staged; }
+
+  /** The rows of {@link #elements}, or all of a value that {@link #isStaged}, one at a time. */
+  public void eachElement(BiConsumer<byte[], byte[]> visitor) {
+    if (!staged) {
+      elements().forEach(visitor);
+      return;
+    }
+    try (Cursor rows = is.scan(RedisKeys.elements(key, after.generation()), Direction.FORWARD)) {
+      while (rows.next()) visitor.accept(rows.key(), rows.value());
+    }
+  }
+
   /** The rows in the range that the commit writes; null: deleted. */
   public NavigableMap<byte[], byte[]> rows(KeyRange range) {
     return write.rows().subMap(range.start(), true, range.end(), false);
@@ -94,8 +120,35 @@ public final class KeyChange {
 
   /** The command on the key with all these words, in as many pieces as it takes. */
   public void emitAll(String command, List<?> words) {
-    for (int from = 0; from < words.size(); from += WORDS_MAX)
-      emit(command, key.name(), words.subList(from, Math.min(words.size(), from + WORDS_MAX)));
+    Pieces pieces = inPieces(command);
+    words.forEach(pieces::add);
+    pieces.flush();
+  }
+
+  public Pieces inPieces(String command) { return new Pieces(command); }
+
+  /** Emits a command on the key whenever it has enough words, and never between the two of a pair. */
+  public final class Pieces {
+    private final String command;
+    private final List<Object> words = new ArrayList<>();
+    private long bytes;
+
+    private Pieces(String command) { this.command = command; }
+
+    public void add(Object word) {
+      words.add(word);
+      if (word instanceof Slice slice) bytes += slice.length();
+      if (words.size() >= WORDS_MAX || bytes >= BYTES_TARGET && words.size() % 2 == 0) flush();
+    }
+
+    /** True: all words have been emitted. */
+    public boolean isEmpty() { return words.isEmpty(); }
+
+    public void flush() {
+      if (!words.isEmpty()) emit(command, key.name(), words);
+      words.clear();
+      bytes = 0;
+    }
   }
 
   /** Last of all. */

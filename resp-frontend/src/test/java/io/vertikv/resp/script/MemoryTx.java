@@ -1,5 +1,6 @@
 package io.vertikv.resp.script;
 
+import io.vertikv.resp.command.Wait;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.resp.type.RedisUnits;
@@ -9,6 +10,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.AccessCounts;
+import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Execution;
@@ -492,7 +494,7 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
   public boolean settingsMayBeStale() { return false; }
 
   @Override
-  public Cursor changes(byte[] from, long afterTs) {
+  public Cursor changes(ChangePosition from, long afterTs) {
     throw new IllegalStateException("changes are read up to a timestamp");
   }
 

@@ -6,6 +6,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Execution;
@@ -277,7 +278,7 @@ public final class SplitKeyspace implements RegionGateway {
     public RetentionLeases leases() { return RetentionLeases.NONE; }
 
     @Override
-    public Cursor changes(byte[] from, long afterTs) { return data.changes(from, afterTs); }
+    public Cursor changes(ChangePosition from, long afterTs) { return data.changes(from, afterTs); }
 
     @Override
     public long uniqueId() { return data.uniqueId(); }

@@ -26,6 +26,7 @@ public final class CommandStream {
   private final Map<String, byte[]> scripts = new HashMap<>();
   private int db;
   private boolean asked;
+  private boolean inBlock;
 
   public CommandStream(ByteSource source, int db) {
     this.in = new RespInput(source);
@@ -58,10 +59,13 @@ public final class CommandStream {
    * @return null: there are no more
    * @throws EOFException it ends within one
    */
-  public List<WriteCommand> next() throws IOException {
+  public List<WriteCommand> next() throws IOException { return next(Long.MAX_VALUE); }
+
+  /** The same, but a block comes in pieces of about so many bytes; see {@link #isInBlock}. */
+  public List<WriteCommand> next(long bytesMax) throws IOException {
     asked = false;
     List<WriteCommand> transaction = new ArrayList<>(1);
-    boolean inBlock = false;
+    long bytes = 0;
     do {
       skipNotes();
       if (!inBlock && in.source().peek() < 0) return null;
@@ -72,9 +76,13 @@ public final class CommandStream {
       else if (name.equals("XADD")) transaction.addAll(asAddAndRecord(command));
       else if (!IGNORED.contains(name)) transaction.add(withText(name, command));
       else if (!learn(command)) asked |= name.equals("REPLCONF");
-    } while (inBlock);
+      bytes += command.bytes();
+    } while (inBlock && bytes < bytesMax);
     return transaction;
   }
+
+  /** True: the commands that were read last are a piece of a block, and more follow. */
+  public boolean isInBlock() { return inBlock; }
 
   /** Such as the times in an append only file. */
   private void skipNotes() throws IOException {

@@ -1,5 +1,7 @@
 package io.vertikv.server.copy;
 
+import io.vertikv.resp.change.CommitCursor;
+import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.WriteCommand;
 import java.io.IOException;
@@ -11,11 +13,20 @@ public final class PastReader {
   /** The cursor for all keys. */
   public static final String ALL = "0";
 
-  /** What was committed at one timestamp, or a page of the snapshot of that moment. */
+  /** What was committed at one timestamp or a page of it, or a page of the snapshot of that moment. */
   public record Commit(long ts, List<WriteCommand> commands) {}
 
-  /** @param untilTs nothing up to here is missing */
-  public record Changes(long untilTs, List<Commit> commits) {}
+  /**
+   * @param untilTs nothing up to here is missing
+   * @param cursor  where the last commit continues
+   */
+  public record Changes(long untilTs, List<Commit> commits, String cursor) {
+    /** The start of a consumer that has everything up to the timestamp. */
+    public static Changes upTo(long ts) { return new Changes(ts, List.of(), CommitCursor.NONE); }
+
+    /** True: the next changes begin with more of the last commit. */
+    public boolean endsWithinCommit() { return !cursor.equals(CommitCursor.NONE); }
+  }
 
   @FunctionalInterface
   public interface Sink {
@@ -32,15 +43,22 @@ public final class PastReader {
     }
   }
 
-  /** @param blockMillis so long it waits for any; 0: not at all */
-  public static Changes changes(ClusterLink link, long afterTs, long blockMillis) throws IOException {
-    List<RespReply> reply = ReplyParts
-        .items(link.call("CHANGES", afterTs, blockMillis == 0 ? List.of() : List.of("BLOCK", blockMillis)));
+  /** The next changes, without waiting for any. A large commit comes in pages. @param cursor of the last ones */
+  public static Changes changes(ClusterLink link, long afterTs, String cursor) throws IOException {
+    List<RespReply> reply;
+    try {
+      reply = ReplyParts.items(link.call("CHANGES", afterTs, "CURSOR", cursor));
+    } catch (Refusal refusal) {
+      // A node of an earlier release knows no cursor.
+      if (!cursor.equals(CommitCursor.NONE) || !refusal.getMessage().equals(CommandError.SYNTAX.text())) throw refusal;
+      reply = ReplyParts.items(link.call("CHANGES", afterTs));
+    }
     List<Commit> commits = new ArrayList<>();
-    for (RespReply each : ReplyParts.items(reply.getLast())) {
+    for (RespReply each : ReplyParts.items(reply.get(1))) {
       List<RespReply> commit = ReplyParts.items(each);
       commits.add(new Commit(ReplyParts.integer(commit.getFirst()), ReplyParts.commands(commit.getLast())));
     }
-    return new Changes(ReplyParts.integer(reply.getFirst()), commits);
+    return new Changes(ReplyParts.integer(reply.getFirst()), commits,
+        reply.size() > 2 ? ReplyParts.text(reply.get(2)) : CommitCursor.NONE);
   }
 }

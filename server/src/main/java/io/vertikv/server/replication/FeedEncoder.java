@@ -37,6 +37,7 @@ final class FeedEncoder {
   private ByteWriter out = new ByteWriter();
   private int db = WriteCommand.NO_DATABASE;
   private boolean warned;
+  private boolean inBlock;
 
   FeedEncoder(RdbDialect dialect, boolean copiesAllTypes, RdbWriter.DroppedTtls dropped) {
     this.dialect = dialect;
@@ -44,8 +45,12 @@ final class FeedEncoder {
     this.dropped = dropped;
   }
 
-  /** A replica without field TTLs keeps such fields until the HDEL of their expiry arrives. */
-  void commit(List<WriteCommand> commands) throws IOException {
+  /**
+   * A replica without field TTLs keeps such fields until the HDEL of their expiry arrives.
+   *
+   * @param continues the next call has more of the same commit
+   */
+  void commit(List<WriteCommand> commands, boolean continues) throws IOException {
     List<WriteCommand> known = new ArrayList<>(commands.size());
     for (WriteCommand command : commands) {
       String name = command.name();
@@ -54,12 +59,18 @@ final class FeedEncoder {
       else if (!copiesAllTypes && name.equals("COPY")) known.add(asScript(command));
       else if (!name.startsWith("RAW.")) known.add(command);
     }
-    if (known.size() > 1) command("MULTI");
+    if (!inBlock && (continues || known.size() > 1)) {
+      command("MULTI");
+      inBlock = true;
+    }
     for (WriteCommand command : known) {
       if (command.db() != db && command.db() != WriteCommand.NO_DATABASE) command("SELECT", db = command.db());
       RespLink.encode(command.words(), out);
     }
-    if (known.size() > 1) command("EXEC");
+    if (inBlock && !continues) {
+      command("EXEC");
+      inBlock = false;
+    }
   }
 
   private static WriteCommand asScript(WriteCommand copy) {

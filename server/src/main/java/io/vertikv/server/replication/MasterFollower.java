@@ -33,6 +33,8 @@ final class MasterFollower {
   private static final long RETRY_MILLIS = 1_000;
   private static final int QUESTION_MILLIS = 3_000;
   private static final long STUCK_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+  /** A larger block is applied while it arrives, because it may not fit into memory. */
+  private static final long BLOCK_BYTES_MAX = 32 << 20;
   /** While the stream leaves no gap, stale keys are copied so often. */
   private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long LOOK_MILLIS = 2;
@@ -219,9 +221,11 @@ final class MasterFollower {
       LeaseKeeper lease) throws IOException {
     reportedCheckpoint = null;
     boolean first = true;
-    for (List<WriteCommand> transaction = List.of(); transaction != null; transaction = stream.next(), first = false) {
+    for (List<WriteCommand> transaction = List.of(); transaction != null; transaction = stream
+        .next(BLOCK_BYTES_MAX), first = false) {
       long at = origin + master.source().position();
       String position = FollowCheckpoint.position(lease.ts(), replicationId, at, stream.db());
+      if (stream.isInBlock()) position += " in a block";
       stale.reach(at);
       replayer.add(ours(transaction, position, replayer), position);
       boolean due = stale.isUnverified() || !stale.isEmpty() && System.nanoTime() - settledNanos > SETTLE_NANOS;

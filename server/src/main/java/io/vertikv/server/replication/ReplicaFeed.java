@@ -1,6 +1,7 @@
 package io.vertikv.server.replication;
 
 import io.vertikv.placement.time.Timestamps;
+import io.vertikv.resp.change.CommitCursor;
 import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.replication.ReplicaConnection;
@@ -67,6 +68,8 @@ final class ReplicaFeed {
   private volatile boolean online;
   private volatile String problem = "";
   private volatile long sentTs;
+  /** Where the commit after {@link #sentTs} continues. */
+  private String cursor;
   private ReplicationBacklog backlog;
   private ReplicationOffsets.Position position;
   private FeedEncoder out;
@@ -137,6 +140,7 @@ final class ReplicaFeed {
     online = false;
     problem = "";
     marker = 0;
+    cursor = CommitCursor.NONE;
     out = new FeedEncoder(dialect, replica.isVertikv(), this::noteDroppedTtls);
     try (ReplicationOffsets.Position opened = offsets.open(() -> LockSupport.unpark(thread))) {
       position = opened;
@@ -217,9 +221,10 @@ final class ReplicaFeed {
     // Read before the changes: a stream may be padded to this offset only if it lacks nothing that was committed by then.
     long highest = position.highest();
     if (marker == 0 && (marker = position.nextMarker()) != 0) markerTs = link.now();
-    PastReader.Changes changes = PastReader.changes(link, sentTs, 0);
-    for (PastReader.Commit commit : changes.commits()) out.commit(commit.commands());
+    PastReader.Changes changes = PastReader.changes(link, sentTs, cursor);
+    for (PastReader.Commit commit : changes.commits()) out.commit(commit.commands(), changes.endsWithinCommit());
     sentTs = changes.untilTs();
+    cursor = changes.cursor();
     if (changes.commits().isEmpty() && highest > backlog.end()) out.pad(highest - backlog.end());
     if (out.length() == 0 && System.nanoTime() - spokeNanos > PING_NANOS) out.command("PING");
     send(nextChunk());
@@ -229,7 +234,7 @@ final class ReplicaFeed {
 
   /** Takes what was encoded, and accounts for it. */
   private byte[] nextChunk() {
-    boolean passes = marker != 0 && sentTs >= markerTs;
+    boolean passes = marker != 0 && sentTs >= markerTs && cursor.equals(CommitCursor.NONE);
     // A replica answers GETACK with the offset before that command.
     long markerOffset = backlog.end() + out.length();
     if (passes && position.isWaitedFor()) out.command("REPLCONF", "GETACK", "*");

@@ -162,7 +162,8 @@ public final class StoreService implements Service {
     // A single node cannot lose an outcome on its way, so it needs no request ids.
     RouteConfig route = ModuleConfigs.route(config).withRequestIds(!member.isAlone());
     return new CoreConfig(ProductVersion.number(), TICK_MILLIS, RaftConfig.defaults(), GroupLimits.defaults(),
-        ModuleConfigs.region(config), StoreGroups::peerOn, RedisUnits.INSTANCE, RedisChanges.FORMAT,
+        ModuleConfigs.region(config), StoreGroups::peerOn, RedisUnits.INSTANCE,
+        RedisChanges.format(RedisChanges.Limits.of(ModuleConfigs.region(config))),
         new ClusterCommand.PutStore(member.store(), addresses(config), config.store().storeLabels(),
             config.cluster().gateway()),
         config.store().name(),

@@ -39,7 +39,7 @@ class LeaseSizesTest {
 
   @Test
   void aLeaseIsChargedWithTheChangesAfterItsTimestampInAllRegions() {
-    for (int ts = 1; ts <= 10; ts++) history.add(ChangeLog.key((ts % 2 == 0 ? LEFT : RIGHT).start(), ts, ts));
+    for (int ts = 1; ts <= 10; ts++) history.add(ChangeLog.key((ts % 2 == 0 ? LEFT : RIGHT).start(), ts, ts, 0));
     history.add(HistoryKeys.of(new byte[]{'a'}, 5));
     assertEquals(List.of(usage("stopped", 2, 8), usage("current", 9, 1), usage("expired", 1, 0)), measure(
         lease("current", Kind.CHANGES, 9), lease("expired", Kind.EXPIRED, 1), lease("stopped", Kind.CHANGES, 2)));
@@ -52,7 +52,7 @@ class LeaseSizesTest {
     assertEquals(List.of(usage("snapshot", 5, 0)), measure(snapshot));
     history.addAll(
         List.of(HistoryKeys.of(new byte[]{'a'}, 6), HistoryKeys.of(new byte[]{'z'}, 7),
-            ChangeLog.key(LEFT.start(), 7, 7)));
+            ChangeLog.key(LEFT.start(), 7, 7, 0)));
     assertEquals(List.of(usage("snapshot", 5, 2)), measure(snapshot));
     assertEquals(List.of(), measure());
     assertEquals(List.of(usage("snapshot", 5, 0)), measure(snapshot));

@@ -8,7 +8,9 @@ import io.vertikv.store.bytes.Span;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Changes that happen together, in order. Kept as the bytes of RocksDB's own write batch, so that a batch of any size
@@ -51,19 +53,16 @@ public final class EngineBatch {
 
   private ByteWriter records;
   private int count;
-  private long generation;
+  private final List<Runnable> whenCleared = new ArrayList<>(0);
 
   public EngineBatch() { this(INITIAL_BYTES); }
 
   private EngineBatch(int capacity) {
     records = new ByteWriter(capacity).u64(0).u32(0);
-    generation = 1;
   }
 
-  /** How often it has been cleared: what was put before is not in it any more. */
-  public long generation() {
-    return generation;
-  }
+  /** Runs the task once, at the next {@link #clear}. */
+  public void whenCleared(Runnable task) { whenCleared.add(task); }
 
   /** Changes of so many bytes will follow, about. */
   public void expect(int bytes) {
@@ -72,7 +71,8 @@ public final class EngineBatch {
 
   /** Takes the changes out; keeps the memory, unless it is much. */
   public void clear() {
-    generation++;
+    whenCleared.forEach(Runnable::run);
+    whenCleared.clear();
     if (records.buffer().length > KEPT_BYTES_MAX) records = new ByteWriter(INITIAL_BYTES);
     records.clear();
     records.u64(0).u32(0);

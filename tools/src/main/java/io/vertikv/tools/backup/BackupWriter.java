@@ -174,13 +174,12 @@ final class BackupWriter {
   BackupManifest changes(ClusterLink link, ChainEnd from) throws IOException {
     String id = BackupSet.newId(from.untilTs, false, from.chain);
     PartFile file = new PartFile(storage, id, 0, false);
-    long reached = from.untilTs;
-    for (long now = link.now(); reached < now;) {
-      PastReader.Changes changes = PastReader.changes(link, reached, 0);
+    PastReader.Changes changes = PastReader.Changes.upTo(from.untilTs);
+    for (long now = link.now(); changes.untilTs() < now || changes.endsWithinCommit();) {
+      changes = PastReader.changes(link, changes.untilTs(), changes.cursor());
       for (PastReader.Commit commit : changes.commits()) throttle.pass(file.add(commit));
-      reached = changes.untilTs();
     }
-    return new BackupManifest(id, reached, "", file.finish(), users(link));
+    return new BackupManifest(id, changes.untilTs(), "", file.finish(), users(link));
   }
 
   /**

@@ -25,9 +25,12 @@ import java.util.zip.GZIPOutputStream;
  * <pre>
  * gzip of:  version u8 = 1 | (ts u64 | count varint | {@link WriteCommand}*)*
  * </pre>
+ *
+ * The version is 2 if a commit in the file continues the one before it. Older programs would skip that as a duplicate.
  */
 final class PartFile {
   private static final int VERSION = 1;
+  private static final int WITH_CONTINUED_COMMIT = 2;
   private static final int BYTES_TARGET = 16 << 20;
 
   private final BackupStorage storage;
@@ -37,6 +40,7 @@ final class PartFile {
   private final List<BackupManifest.Part> written = new ArrayList<>();
   private ByteWriter content = new ByteWriter().u8(VERSION);
   private long count;
+  private long lastTs;
 
   /** @param series of several that are written at the same time */
   PartFile(BackupStorage storage, String id, int series, boolean full) {
@@ -49,6 +53,8 @@ final class PartFile {
   /** Returns how many bytes that were. */
   int add(PastReader.Commit commit) throws IOException {
     if (commit.commands().isEmpty()) return 0;
+    if (!full && commit.ts() == lastTs) content.buffer()[0] = WITH_CONTINUED_COMMIT;
+    lastTs = commit.ts();
     int before = content.length();
     content.u64(commit.ts()).varint(commit.commands().size());
     for (WriteCommand command : commit.commands()) {
@@ -97,7 +103,9 @@ final class PartFile {
   static void read(byte[] file, PastReader.Sink each) throws IOException {
     try (InputStream gzip = new GZIPInputStream(new ByteArrayInputStream(file))) {
       ByteReader in = new ByteReader(gzip.readAllBytes());
-      if (in.u8() != VERSION) throw new DamagedBackup("a part was written by a later version of VertiKV");
+      int version = in.u8();
+      if (version != VERSION && version != WITH_CONTINUED_COMMIT)
+        throw new DamagedBackup("a part was written by a later version of VertiKV");
       while (in.remaining() > 0) {
         PastReader.Commit commit = new PastReader.Commit(in.u64(), new ArrayList<>());
         for (long left = in.varint(); left > 0; left--) commit.commands().add(WriteCommand.readFrom(in));

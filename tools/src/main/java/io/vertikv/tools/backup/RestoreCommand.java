@@ -165,9 +165,12 @@ public final class RestoreCommand implements Callable<Integer> {
     try (Replayer replayer = new Replayer(cluster, LeaseKeeper.newName("restore"), report::lost)) {
       long[] reached = {afterTs};
       for (BackupManifest set : changes) {
+        // Sets may overlap, and a large commit is stored in several pages.
+        long replayedTs = reached[0];
         set.read(storage, commit -> {
-          if (commit.ts() <= reached[0] || commit.ts() > untilTs) return;
-          replayer.add(commit.commands(), Long.toString(reached[0] = commit.ts()));
+          if (commit.ts() <= replayedTs || commit.ts() > untilTs) return;
+          reached[0] = commit.ts();
+          replayer.add(commit.commands(), commit.ts() + "+" + commands);
           commands += commit.commands().size();
           report.progress(this::progress);
         });

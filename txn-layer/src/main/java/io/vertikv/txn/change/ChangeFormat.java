@@ -1,11 +1,17 @@
 package io.vertikv.txn.change;
 
-/** What the owner of the keys wants to find in the log of changes. Runs on the apply thread of every replica, and may block. */
+import java.util.function.Consumer;
+
+/** Turns a commit into records of the change log. Runs on the apply thread of every replica, and may block. */
 @FunctionalInterface
 public interface ChangeFormat {
   /** For a store whose keys mean nothing. */
-  ChangeFormat NOTHING = write -> new byte[0];
+  ChangeFormat NOTHING = (_, _) -> {};
 
-  /** Empty: nothing that anybody wants to know. If it throws, the log begins anew behind the write. */
-  byte[] describe(CommittedWrite write);
+  /**
+   * Must take bounded memory, however much it emits. If it throws, the log restarts after the write.
+   *
+   * @param records takes any number of them, in order; each must be readable alone
+   */
+  void describe(CommittedWrite write, Consumer<byte[]> records);
 }

@@ -8,6 +8,7 @@ import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.ChainedCursor;
+import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
@@ -693,7 +694,7 @@ final class GatheredTx extends BufferedTx {
   public long expiryMillis() { return nowMillis(); }
 
   @Override
-  public Cursor changes(byte[] from, long afterTs) {
+  public Cursor changes(ChangePosition from, long afterTs) {
     throw new IllegalStateException("changes are read up to a timestamp");
   }
 

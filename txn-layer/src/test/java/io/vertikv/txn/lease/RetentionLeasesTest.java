@@ -27,7 +27,7 @@ class RetentionLeasesTest {
         HexFormat.of().formatHex(out.toByteArray()));
     assertEquals(TWO, RetentionLeases.readFrom(new ByteReader(out.toByteArray())));
     assertEquals("6b0001" + "0000000000000000" + "0000000000000005" + "0000000000000002",
-        HexFormat.of().formatHex(ChangeLog.key(new byte[]{'k'}, 5, 2)));
+        HexFormat.of().formatHex(ChangeLog.key(new byte[]{'k'}, 5, 2, 0)));
   }
 
   @Test

@@ -732,7 +732,9 @@ public enum Mutation {
   SMALL_CHANGES_NOT_LOGGED {
     @Override
     public ChangeFormat format(ChangeFormat format) {
-      return write -> write.rows().size() == 1 ? new byte[0] : format.describe(write);
+      return (write, records) -> {
+        if (write.rows().size() != 1) format.describe(write, records);
+      };
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.vertikv.resp.evict.SizeLimit;
 import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.raftlog.LogPoisoned;
 import io.vertikv.store.rpc.StoreAddress;
+import io.vertikv.txn.change.ChangeFormat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,7 +105,7 @@ public final class SimCluster implements MutatedReplica.Finder {
     }
     founders = Membership.of(PeerSet.of(homes.keySet().stream().mapToLong(Long::longValue).toArray()));
     ledger = new Ledger(
-        new ReferenceStore(idle, oracle.seenFrom(idle), profile.region(), mutation.format(RedisChanges.FORMAT),
+        new ReferenceStore(idle, oracle.seenFrom(idle), profile.region(), mutation.format(changeFormat(profile)),
             founders, PeerAddresses.of(homes)));
     programs = new SimPrograms(this, random.of("programs"));
     // Drawn by itself: all other seeds do what they did without it.
@@ -367,5 +368,11 @@ public final class SimCluster implements MutatedReplica.Finder {
       if (node.up()) node.store().pause(0);
       else if (!node.lost()) restart(node);
     }
+  }
+
+  /** With short records, so that many commits have several. */
+  static ChangeFormat changeFormat(FaultProfile profile) {
+    long stagedBytes = RedisChanges.Limits.of(profile.region()).staged();
+    return RedisChanges.format(new RedisChanges.Limits(256, stagedBytes, Long.MAX_VALUE));
   }
 }

@@ -7,7 +7,6 @@ import io.vertikv.proof.sim.ledger.Ledger;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.work.WorkUnits;
-import io.vertikv.resp.change.RedisChanges;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.type.RedisUnits;
 import io.vertikv.server.core.CoreConfig;
@@ -104,7 +103,7 @@ public final class SimStore {
     RespConfig resp = profile.resp();
     return new CoreConfig("simulated", TICK_MILLIS, mutation.raft(profile.raft()), profile.limits(), profile.region(),
         (group, store) -> store, profile.front() ? RedisUnits.INSTANCE : new WorkUnits(),
-        mutation.format(RedisChanges.FORMAT),
+        mutation.format(SimCluster.changeFormat(profile)),
         new ClusterCommand.PutStore(id(), new StoreAddresses(node.name(), "", ""),
             profile.placement().labels(id()), cluster.isGateway(id())),
         node.name(),

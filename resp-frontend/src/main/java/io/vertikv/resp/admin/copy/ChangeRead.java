@@ -1,11 +1,12 @@
 package io.vertikv.resp.admin.copy;
 
-import io.vertikv.resp.change.RedisChanges;
+import io.vertikv.resp.change.ChangeRecord;
+import io.vertikv.resp.change.CommitCursor;
 import io.vertikv.resp.change.RegionTask;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
-import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * One CHANGES: merges the logs of all regions by timestamp. Each is read as of the same one, so nothing older can turn up later. Where there is more
- * than one reply holds, that timestamp is lowered, for the regions that were read and for those that follow.
+ * than one reply holds, that timestamp is lowered, for the regions that were read and for those that follow. If that leaves no commit, the next one is
+ * a {@link LargeCommit}.
  */
 final class ChangeRead {
   private static final long BYTES_MAX = 4 << 20;
@@ -24,19 +26,33 @@ final class ChangeRead {
 
   private final RegionTour tour;
   private final long commitsMax;
+  private final long bytesMax;
   private final long deadlineNanos;
+  private final boolean withCursor;
+  private final boolean paged;
   /** The records of each commit, in the order of their regions. */
   private final NavigableMap<Long, List<byte[]>> commits = new TreeMap<>();
   private long afterTs;
   private long untilTs;
+  /** The commit after {@link #untilTs} is left out. */
+  private boolean lowered;
   private long bytes;
   private long pauseMillis = PAUSE_MILLIS_MIN;
 
-  ChangeRead(RegionTour tour, long afterTs, long commitsMax, long blockMillis) {
+  /** @param withCursor the client takes a large commit in several replies */
+  ChangeRead(RegionTour tour, long afterTs, long commitsMax, long blockMillis, boolean withCursor) {
     this.tour = tour;
     this.afterTs = afterTs;
     this.commitsMax = commitsMax;
+    this.withCursor = withCursor;
+    bytesMax = bytesMax(tour.session());
+    paged = tour.session().frontEnd().supports(Feature.CHANGE_PAGES);
     deadlineNanos = tour.session().loop().nanoTime() + TimeUnit.MILLISECONDS.toNanos(blockMillis);
+  }
+
+  /** Of the records in one reply. */
+  static long bytesMax(Session session) {
+    return Math.min(BYTES_MAX, session.frontEnd().config().limits().outputBytesMax() / 4);
   }
 
   void look() {
@@ -44,7 +60,7 @@ final class ChangeRead {
       untilTs = now;
       if (now < afterTs) tour.at(afterTs, _ -> look());
       else
-        tour.all(() -> untilTs, new RegionTask.ReadChanges(afterTs, commitsMax, BYTES_MAX),
+        tour.all(() -> untilTs, new RegionTask.ReadChanges(afterTs, commitsMax, bytesMax, paged),
             (share, range) -> take(share), this::end);
     });
   }
@@ -52,31 +68,52 @@ final class ChangeRead {
   private void take(RespReply share) {
     List<RespReply> items = ((RespReply.Array) share).items();
     for (int i = 0; i + 1 < items.size(); i += 2) {
-      RespReply.Bulk record = (RespReply.Bulk) items.get(i + 1);
-      commits.computeIfAbsent(((RespReply.Int) items.get(i)).value(), _ -> new ArrayList<>(1))
-          .add(new Slice(record.array(), record.offset(), record.length()).toByteArray());
-      bytes += record.length();
+      byte[] record = LargeCommit.bytesOf(items.get(i + 1));
+      commits.computeIfAbsent(((RespReply.Int) items.get(i)).value(), _ -> new ArrayList<>(1)).add(record);
+      bytes += record.length;
     }
-    if (items.size() % 2 == 1) untilTs = ((RespReply.Int) items.getLast()).value() - 1;
-    while (commits.size() > 1 && (commits.lastKey() > untilTs || commits.size() > commitsMax || bytes > BYTES_MAX)) {
+    if (items.size() % 2 == 1) endBefore(((RespReply.Int) items.getLast()).value());
+    while (!commits.isEmpty() && (commits.lastKey() > untilTs || commits.size() > commitsMax
+        || bytes > bytesMax && (paged || commits.size() > 1))) {
       Map.Entry<Long, List<byte[]>> last = commits.pollLastEntry();
-      untilTs = Math.min(untilTs, last.getKey() - 1);
+      endBefore(last.getKey());
       for (byte[] record : last.getValue()) bytes -= record.length;
     }
+  }
+
+  private void endBefore(long ts) {
+    untilTs = Math.min(untilTs, ts - 1);
+    lowered = true;
   }
 
   private void end() {
     Session session = tour.session();
     long leftMillis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - session.loop().nanoTime());
-    if (commits.isEmpty() && leftMillis > 0 && !session.isClosing()) {
+    if (commits.isEmpty() && lowered) {
+      new LargeCommit(tour, untilTs + 1).begin(withCursor);
+    } else if (commits.isEmpty() && leftMillis > 0 && !session.isClosing()) {
       afterTs = untilTs;
       session.loop().schedule(Math.min(pauseMillis, leftMillis), this::look);
       pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
-      return;
+    } else {
+      List<RespReply> shown = new ArrayList<>();
+      commits.forEach((ts, records) -> shown.add(commit(ts, ChangeRecord.decode(ts, records))));
+      tour.reply(reply(untilTs, shown, withCursor ? CommitCursor.NONE : null));
     }
-    List<RespReply> shown = new ArrayList<>();
-    commits.forEach((ts, records) -> shown.add(RespReply.array(RespReply.integer(ts),
-        RespReply.array(RedisChanges.decode(ts, records).stream().map(WriteCommand::toReply).toList()))));
-    tour.reply(RespReply.array(RespReply.integer(untilTs), RespReply.array(shown)));
+  }
+
+  static RespReply commit(long ts, List<WriteCommand> commands) {
+    return RespReply.array(RespReply.integer(ts), commands(commands));
+  }
+
+  static RespReply commands(List<WriteCommand> commands) {
+    return RespReply.array(commands.stream().map(WriteCommand::toReply).toList());
+  }
+
+  /** @param cursor null: the client has sent none */
+  static RespReply reply(long untilTs, List<RespReply> commits, String cursor) {
+    List<RespReply> items = new ArrayList<>(List.of(RespReply.integer(untilTs), RespReply.array(commits)));
+    if (cursor != null) items.add(RespReply.bulk(cursor));
+    return RespReply.array(items);
   }
 }

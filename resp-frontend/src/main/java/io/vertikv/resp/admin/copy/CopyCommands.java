@@ -2,6 +2,7 @@ package io.vertikv.resp.admin.copy;
 
 import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
 
+import io.vertikv.resp.change.CommitCursor;
 import io.vertikv.resp.change.RegionTask;
 import io.vertikv.resp.change.SnapshotCursor;
 import io.vertikv.resp.command.Args;
@@ -9,6 +10,7 @@ import io.vertikv.resp.command.Category;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Flag;
 import io.vertikv.resp.command.CommandSpec.Subject;
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.Parse;
@@ -76,7 +78,7 @@ public final class CopyCommands {
           admin("RENEW", -3).syntax("name [timestamp]").doc(SERVER, SINCE, PER_REGION,
               "Renews a lease, and releases what is older than the timestamp.")))
           .doc(SERVER, SINCE, "Depends on subcommand.", "A container for retention lease commands."),
-      admin("CHANGES", -2).checking(Subject.ALL_KEYS).syntax("timestamp [COUNT count] [BLOCK milliseconds]").doc(SERVER,
+      admin("CHANGES", -2).checking(Subject.ALL_KEYS).syntax("timestamp [COUNT count] [BLOCK milliseconds] [CURSOR cursor]").doc(SERVER,
           SINCE,
           "O(N+M) with N regions and M changes",
           "Returns the timestamp up to which the reply is complete, and "
@@ -180,15 +182,27 @@ public final class CopyCommands {
     long afterTs = Parse.atLeastOne(args, 1, BAD_TIMESTAMP);
     long count = COMMITS;
     long blockMillis = 0;
+    String cursor = null;
     for (int i = 2; i < args.count(); i += 2) {
       if (i + 1 == args.count()) throw CommandError.SYNTAX;
       if (args.is(i, "COUNT")) count = Parse.atLeastOne(args, i + 1, Parse.MUST_BE_POSITIVE);
       else if (args.is(i, "BLOCK")) blockMillis = Parse.atLeastOne(args, i + 1, Parse.MUST_BE_POSITIVE);
+      else if (args.is(i, "CURSOR")) cursor = args.text(i + 1);
       else throw CommandError.SYNTAX;
     }
+    boolean withCursor = cursor != null;
+    if (withCursor && !cursor.equals(CommitCursor.NONE)) return continueCommit(session, afterTs, cursor);
     long commits = Math.min(count, COMMITS_MAX);
     long millis = Math.min(blockMillis, BLOCK_MILLIS_MAX);
-    return RegionTour.begin(session, tour -> new ChangeRead(tour, afterTs, commits, millis).look());
+    return RegionTour.begin(session, tour -> new ChangeRead(tour, afterTs, commits, millis, withCursor).look());
+  }
+
+  private static RespReply continueCommit(Session session, long afterTs, String text) {
+    CommitCursor cursor = CommitCursor.parse(text);
+    if (cursor.ts() - 1 != afterTs) throw CommitCursor.INVALID;
+    if (!session.frontEnd().supports(Feature.CHANGE_PAGES)) throw Errors.UNKNOWN_TO_SOME;
+    return RegionTour.begin(session,
+        tour -> tour.at(cursor.ts(), _ -> new LargeCommit(tour, cursor.ts()).replyWithPage(cursor)));
   }
 
   private static RespReply cursors(Session session, Args args) {

@@ -2,9 +2,13 @@ package io.vertikv.resp.admin.copy;
 
 import io.vertikv.resp.change.RegionTask;
 import io.vertikv.resp.command.Errors;
+import io.vertikv.resp.protocol.LongReply;
+import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.PendingReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.operation.RegionWalk;
 import io.vertikv.resp.session.operation.TaskRun;
 import io.vertikv.resp.session.output.ReplyPromise;
@@ -12,14 +16,18 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A session command that runs {@link RegionTask}s on regions. The first refusal is the command's reply. On the session's loop. */
 final class RegionTour {
+  private static final Logger LOG = LoggerFactory.getLogger(RegionTour.class);
   private static final RespReply NOT_YET = RespReply.error("ERR that time is in the future");
   private static final RespReply TOO_OLD = RespReply.error(
       "TOOOLD That data is not kept: no lease has covered it continuously (a node drops a lease that "
@@ -28,6 +36,8 @@ final class RegionTour {
 
   private final Session session;
   private final ReplyPromise answer;
+  /** A part of the reply was sent. */
+  private boolean streaming;
 
   private RegionTour(Session session) {
     this.session = session;
@@ -43,7 +53,46 @@ final class RegionTour {
 
   Session session() { return session; }
 
-  void reply(RespReply reply) { answer.reply(reply); }
+  /** In a stream this is a failure, and closes the connection before the announced length. */
+  void reply(RespReply reply) {
+    if (streaming) {
+      LOG.warn("a streamed reply to {} breaks off: {}", session.peerAddress(), reply);
+      session.close(CloseReason.BROKEN_STREAM);
+      session.delivery().endPages();
+    }
+    answer.reply(reply);
+  }
+
+  /** Runs the task when it may {@link #writeItems}, or ends the command if its reply is discarded. */
+  void stream(Runnable task) {
+    PendingReply own = session.delivery().firstUnanswered();
+    if (own == null || own.silent()) endStream();
+    else session.delivery().whenNext(own, task);
+  }
+
+  /**
+   * Sends some items of an array, and runs the task when they have left memory.
+   *
+   * @param first the array begins, and has this length
+   */
+  void writeItems(RespReply items, long length, boolean first, Runnable then) {
+    if (session.delivery().isMuted()) {
+      endStream();
+      return;
+    }
+    streaming = true;
+    long bytes = RespEncoder.lengthUpTo(items, Long.MAX_VALUE);
+    session.frontEnd().replyMemory().use(bytes);
+    session.delivery().writePage(new LongReply(items, session.state().protocol(), length, first, false), () -> {
+      session.frontEnd().replyMemory().use(-bytes);
+      then.run();
+    });
+  }
+
+  void endStream() {
+    if (streaming) session.delivery().endPages();
+    answer.reply(new RespReply.Several(List.of()));
+  }
 
   /** A fresh timestamp: whatever anybody was told is committed has a smaller one. */
   void now(LongConsumer then) {
@@ -66,9 +115,12 @@ final class RegionTour {
   void first(RegionTask task) { one(FIRST, 0, task); }
 
   /** The reply of the key's region is the command's reply. */
-  void one(byte[] key, long asOf, RegionTask task) {
+  void one(byte[] key, long asOf, RegionTask task) { one(key, asOf, task, (reply, _) -> reply(reply)); }
+
+  /** @param then receives the reply of the key's region, and that region's end */
+  void one(byte[] key, long asOf, RegionTask task, BiConsumer<RespReply, byte[]> then) {
     new TaskWalk(() -> asOf, task, visit -> {
-      reply(visit.reply());
+      then.accept(visit.reply(), visit.end());
       return null;
     }).walkFrom(key);
   }

@@ -39,39 +39,46 @@ abstract class MemberType extends CollectionType {
   @Override
   public final void describe(KeyChange change) {
     change.removeUnlessContinued();
-    Map<Slice, Member> members = changed(change);
-    List<Slice> added = new ArrayList<>();
-    List<Slice> removed = new ArrayList<>();
-    members.forEach((name, member) -> {
-      if (member == null) removed.add(name);
-      else added.addAll(member.words);
+    Map<Slice, Member> old = new LinkedHashMap<>();
+    if (change.before() != null && !change.hasSameParts()) eachInline(change.was(), change.key(), old::put);
+    KeyChange.Pieces added = change.inPieces(addCommand);
+    List<Member> expiring = new ArrayList<>();
+    eachWritten(change, (name, member) -> {
+      if (!old.isEmpty() && member.equals(old.remove(name))) return;
+      member.words.forEach(added::add);
+      if (member.expireAtMillis != 0) expiring.add(member);
+      if (added.isEmpty()) emitExpiries(change, expiring);
     });
-    change.emitAll(addCommand, added);
-    change.emitAll(removeCommand, removed);
-    members.forEach((name, member) -> {
-      if (member != null && member.expireAtMillis != 0)
-        change.emit("HPEXPIREAT", change.key().name(), member.expireAtMillis, "FIELDS", 1, name);
-    });
+    added.flush();
+    KeyChange.Pieces removed = change.inPieces(removeCommand);
+    old.keySet().forEach(removed::add);
+    if (change.hasSameParts()) {
+      change.elements().forEach((row, record) -> {
+        if (record == null) removed.add(name(change, row));
+      });
+    }
+    removed.flush();
+    emitExpiries(change, expiring);
     change.emitExpiry();
   }
 
-  /** Null: it was removed. */
-  private Map<Slice, Member> changed(KeyChange change) {
-    Map<Slice, Member> members = new LinkedHashMap<>();
-    if (change.after().encoding().hasParts()) {
-      change.elements().forEach((row, record) -> {
-        Slice name = Slice.of(RedisKeys.subOf(change.key(), row));
-        if (record != null) members.put(name, member(name, record));
-        else if (change.hasSameParts()) members.put(name, null);
-      });
-    } else {
-      eachInline(change.is(), change.key(), members::put);
+  private void eachWritten(KeyChange change, BiConsumer<Slice, Member> visitor) {
+    if (!change.after().encoding().hasParts()) {
+      eachInline(change.is(), change.key(), visitor);
+      return;
     }
-    if (change.before() != null && !change.hasSameParts())
-      eachInline(change.was(), change.key(), (name, old) -> {
-        if (!members.containsKey(name)) members.put(name, null);
-        else if (old.equals(members.get(name))) members.remove(name);
-      });
-    return members;
+    change.eachElement((row, record) -> {
+      if (record == null) return;
+      Slice name = name(change, row);
+      visitor.accept(name, member(name, record));
+    });
+  }
+
+  private static Slice name(KeyChange change, byte[] row) { return Slice.of(RedisKeys.subOf(change.key(), row)); }
+
+  private static void emitExpiries(KeyChange change, List<Member> fields) {
+    for (Member field : fields)
+      change.emit("HPEXPIREAT", change.key().name(), field.expireAtMillis, "FIELDS", 1, field.words.getFirst());
+    fields.clear();
   }
 }

@@ -37,10 +37,16 @@ public final class ListDiff {
 
   public static void describe(KeyChange change) {
     change.removeUnlessContinued();
-    ListDiff diff = new ListDiff(change);
-    List<Splice> splices = change.hasSameParts() ? diff.ofBlocks() : List.of(diff.ofWhole());
-    // From the tail on, so that the indexes of the others stay.
-    splices.reversed().forEach(diff::emit);
+    if (change.isStaged()) {
+      KeyChange.Pieces pushed = change.inPieces("RPUSH");
+      change.eachElement((_, block) -> elements(block).forEach(pushed::add));
+      pushed.flush();
+    } else {
+      ListDiff diff = new ListDiff(change);
+      List<Splice> splices = change.hasSameParts() ? diff.ofBlocks() : new ArrayList<>(List.of(diff.ofWhole()));
+      // From the tail on, so that the indexes of the others stay. An emitted splice is dropped, with its loaded block.
+      while (!splices.isEmpty()) diff.emit(splices.removeLast());
+    }
     change.emitExpiry();
   }
 
@@ -62,15 +68,16 @@ public final class ListDiff {
     NavigableMap<byte[], byte[]> blocks = change.elements();
     Map<Bytes, Long> indexes = indexes(blocks);
     List<Splice> splices = new ArrayList<>();
-    blocks.forEach((key, block) -> {
-      Splice next = new Splice(indexes.get(Bytes.of(key)), elements(change.was().get(key)), elements(block));
-      if (splices.isEmpty() || splices.getLast().end() != next.index) {
-        splices.add(next);
-      } else {
-        splices.getLast().removed.addAll(next.removed);
-        splices.getLast().added.addAll(next.added);
+    StoredElements removed = null;
+    for (Map.Entry<byte[], byte[]> block : blocks.entrySet()) {
+      long index = indexes.get(Bytes.of(block.getKey()));
+      if (removed == null || splices.getLast().end() != index) {
+        removed = new StoredElements(change.was());
+        splices.add(new Splice(index, removed, new ArrayList<>()));
       }
-    });
+      removed.addBlock(block.getKey());
+      splices.getLast().added.addAll(elements(block.getValue()));
+    }
     return splices;
   }
 

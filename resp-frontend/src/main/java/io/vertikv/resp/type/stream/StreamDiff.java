@@ -6,11 +6,13 @@ import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Direction;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * The commands for a {@link KeyChange} that leaves a stream. Entries are added first and removed last, since only an entry that is there can become
@@ -21,8 +23,18 @@ public final class StreamDiff {
   private static final Slice PLACEHOLDER = Slice.of(Packed.of(new byte[0], new byte[0]).toByteArray());
   private static final StreamId LEAST = new StreamId(0, 1);
 
-  /** Items of a tree that were in a block that has changed, and that are in one now. */
+  /** What an id takes in a map, beside its value. */
+  private static final int ITEM_BYTES = 96;
+  private static final int IDS_MAX = 1024;
+
+  /**
+   * Items of a tree that were in a block that has changed, and that are in one now.
+   *
+   * @param were has null for the value of an item that has changed or is gone
+   */
   private record Touched(NavigableMap<StreamId, Slice> were, NavigableMap<StreamId, Slice> are) {
+    static Touched none() { return new Touched(new TreeMap<>(), new TreeMap<>()); }
+
     NavigableMap<StreamId, Slice> put() {
       NavigableMap<StreamId, Slice> put = new TreeMap<>(are);
       put.entrySet().removeIf(item -> item.getValue().equals(were.get(item.getKey())));
@@ -32,7 +44,10 @@ public final class StreamDiff {
     List<StreamId> removed() { return were.keySet().stream().filter(id -> !are.containsKey(id)).toList(); }
   }
 
-  /** @param before null: it is new */
+  /**
+   * @param before  null: it is new
+   * @param pending empty for a new group, whose entries are read as they are emitted
+   */
   private record GroupChange(StreamGroup before, StreamGroup after, Touched pending) {}
 
   private final KeyChange change;
@@ -55,7 +70,7 @@ public final class StreamDiff {
   }
 
   private void emit() {
-    Touched entries = touched(before == null ? null : before.entries(), after.entries(), StreamKeys.ENTRIES);
+    Touched entries = before == null ? Touched.none() : touched(before.entries(), after.entries(), StreamKeys.ENTRIES);
     NavigableMap<StreamId, Slice> added = entries.put();
     // XSETID has taken the last id back, and the same ids were given again.
     if (before != null && !added.isEmpty() && !added.firstKey().isAfter(before.lastId())) {
@@ -65,25 +80,59 @@ public final class StreamDiff {
       return;
     }
     List<GroupChange> groups = groups();
-    List<StreamId> gone = new ArrayList<>(before == null ? List.of() : entries.removed());
+    List<StreamId> gone = new ArrayList<>(entries.removed());
     // Blocks that were trimmed long ago are deleted in the background.
     gone.removeIf(id -> before.get(id) == null);
     StreamId lastId = before == null ? StreamId.MIN : before.lastId();
-    for (GroupChange group : groups)
-      for (StreamId id : group.pending.are.tailMap(lastId, false).keySet())
-        if (added.putIfAbsent(id, PLACEHOLDER) == null) gone.add(id);
+    Consumer<StreamId> needed = id -> {
+      if (!id.isAfter(lastId) || added.containsKey(id) || before == null && after.get(id) != null) return;
+      keep(added, id, PLACEHOLDER);
+      gone.add(id);
+    };
+    for (GroupChange group : groups) {
+      group.pending.are.keySet().forEach(needed);
+      if (group.before == null) eachPending(group.after, entry -> needed.accept(entry.id()));
+    }
     List<IdempotentAdd> remembered = remembered();
-    for (IdempotentAdd add : remembered)
-      if (add.entry().isAfter(lastId) && added.putIfAbsent(add.entry(), PLACEHOLDER) == null) gone.add(add.entry());
-    if (before == null && added.isEmpty()) added.put(LEAST, PLACEHOLDER);
-    added.forEach((id, fields) -> change.emit("XADD", name, id, StreamEntry.of(id, fields).fields().slices()));
+    for (IdempotentAdd add : remembered) needed.accept(add.entry());
+    if (before == null && added.isEmpty() && after.size() == 0) added.put(LEAST, PLACEHOLDER);
+    if (before == null) emitAllEntries(added);
+    else added.forEach(this::emitEntry);
     groups.forEach(this::emitMembers);
     if (producersChanged()) emitLimits();
     for (IdempotentAdd add : remembered)
-      if (added.containsKey(add.entry()) || before != null && before.get(add.entry()) != null)
+      if (before == null || added.containsKey(add.entry()) || before.get(add.entry()) != null)
         change.emit("XIDMPRECORD", name, add.producer(), add.idempotentId(), add.entry());
     emitRemovals(added, gone);
     groups.forEach(this::emitPosition);
+  }
+
+  /** A new stream may be larger than memory, so its entries are not collected. */
+  private void emitAllEntries(NavigableMap<StreamId, Slice> placeholders) {
+    ArrayDeque<StreamId> left = new ArrayDeque<>(placeholders.keySet());
+    after.entries().walk(StreamId.MIN, StreamId.MAX, Direction.FORWARD, (id, fields) -> {
+      while (!left.isEmpty() && id.isAfter(left.getFirst())) emitEntry(left.removeFirst(), PLACEHOLDER);
+      emitEntry(id, fields);
+      return true;
+    });
+    left.forEach(id -> emitEntry(id, PLACEHOLDER));
+  }
+
+  private void emitEntry(StreamId id, Slice fields) {
+    change.emit("XADD", name, id, StreamEntry.of(id, fields).fields().slices());
+  }
+
+  private static void eachPending(StreamGroup group, Consumer<PendingEntry> visitor) {
+    group.eachPending(null, StreamId.MIN, StreamId.MAX, entry -> {
+      visitor.accept(entry);
+      return true;
+    });
+  }
+
+  private boolean keep(Map<StreamId, Slice> items, StreamId id, Slice value) {
+    change.is().execution().keep(ITEM_BYTES);
+    items.put(id, value);
+    return true;
   }
 
   private boolean producersChanged() {
@@ -112,23 +161,32 @@ public final class StreamDiff {
 
   /** @param old null: all is new */
   private Touched touched(IdTree old, IdTree tree, long group) {
-    Touched touched = new Touched(new TreeMap<>(), new TreeMap<>());
+    Touched touched = Touched.none();
     if (old == null) {
-      tree.walk(StreamId.MIN, StreamId.MAX, Direction.FORWARD, (id, value) -> touched.are.put(id, value) == null);
+      tree.walk(StreamId.MIN, StreamId.MAX, Direction.FORWARD, (id, value) -> keep(touched.are, id, value));
       return touched;
     }
-    collect(old.tail(), touched.were);
-    collect(tree.tail(), touched.are);
-    change.rows(after.keys().blocks(group)).forEach((key, block) -> {
+    NavigableMap<byte[], byte[]> blocks = change.rows(after.keys().blocks(group));
+    collectNew(tree.tail(), touched);
+    for (byte[] block : blocks.values()) if (block != null) collectNew(IdNodes.decode(block), touched);
+    collectOld(old.tail(), touched);
+    for (byte[] key : blocks.keySet()) {
       byte[] was = change.was().get(key);
-      if (was != null) collect(IdNodes.decode(was), touched.were);
-      if (block != null) collect(IdNodes.decode(block), touched.are);
-    });
+      if (was != null) collectOld(IdNodes.decode(was), touched);
+    }
     return touched;
   }
 
-  private static void collect(IdBlock block, Map<StreamId, Slice> into) {
-    for (IdBlock.Reader reader = block.reader(); reader.next();) into.put(reader.id(), reader.value());
+  private void collectNew(IdBlock block, Touched into) {
+    for (IdBlock.Reader reader = block.reader(); reader.next();) keep(into.are, reader.id(), reader.value());
+  }
+
+  /** Keeps no reference to the block: a small commit can delete gigabytes of them. */
+  private void collectOld(IdBlock block, Touched into) {
+    for (IdBlock.Reader reader = block.reader(); reader.next();) {
+      Slice now = into.are.get(reader.id());
+      keep(into.were, reader.id(), reader.value().equals(now) ? now : null);
+    }
   }
 
   /** Those that have changed and are there; the others are destroyed. */
@@ -146,8 +204,8 @@ public final class StreamDiff {
         was = null;
       }
       if (is != null)
-        changed.add(
-            new GroupChange(was, is, touched(was == null ? null : was.pendingTree(), is.pendingTree(), is.number())));
+        changed.add(new GroupChange(was, is,
+            was == null ? Touched.none() : touched(was.pendingTree(), is.pendingTree(), is.number())));
     }
     return changed;
   }
@@ -166,10 +224,17 @@ public final class StreamDiff {
           change.emit("XGROUP", "CREATECONSUMER", name, of, StreamKeys.name(consumers, key));
       });
     }
-    group.pending.put().entrySet().stream().map(item -> PendingEntry.of(item.getKey(), item.getValue()))
-        .sorted(PendingEntry.BY_TURN).forEach(entry -> emitPending(of, entry));
+    List<PendingEntry> released = new ArrayList<>();
+    Consumer<PendingEntry> put = entry -> {
+      if (entry.isReleased()) released.add(entry);
+      else emitPending(of, entry);
+    };
+    group.pending.put().forEach((id, stored) -> put.accept(PendingEntry.of(id, stored)));
+    if (group.before == null) eachPending(group.after, put);
+    released.stream().sorted(PendingEntry.BY_TURN).forEach(entry -> emitPending(of, entry));
     List<StreamId> acknowledged = group.pending.removed();
-    if (!acknowledged.isEmpty()) change.emit("XACK", name, of, acknowledged);
+    for (int from = 0; from < acknowledged.size(); from += IDS_MAX)
+      change.emit("XACK", name, of, acknowledged.subList(from, Math.min(acknowledged.size(), from + IDS_MAX)));
     for (byte[] consumer : left) change.emit("XGROUP", "DELCONSUMER", name, of, consumer);
   }
 

@@ -7,7 +7,6 @@ import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.resp.type.Slice;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 
 /** The commands for a {@link KeyChange} that leaves a string. */
 public final class StringDiff {
@@ -26,17 +25,17 @@ public final class StringDiff {
       change.emit("SET", change.key().name(), "");
       change.replaced();
     }
-    long length = change.before() == null ? 0 : change.before().size();
-    for (Map.Entry<byte[], byte[]> row : change.elements().entrySet())
-      length = Math.max(length, segment(change, row.getKey(), row.getValue()));
-    if (length < after.size()) change.emit("SETRANGE", change.key().name(), after.size() - 1, new byte[1]);
+    long[] length = {change.before() == null ? 0 : change.before().size()};
+    change.eachElement((row, segment) -> length[0] = Math.max(length[0], segment(change, row, segment)));
+    if (length[0] < after.size()) change.emit("SETRANGE", change.key().name(), after.size() - 1, new byte[1]);
     change.emitExpiry();
   }
 
   /** Not so a bitmap with a few bits far apart. */
   private static boolean isWorthOneCommand(KeyChange change) {
     long size = change.after().size();
-    return size <= RedisString.WHOLE_BYTES_MAX && 2L * change.elements().size() * Segments.BYTES >= size;
+    if (size > RedisString.WHOLE_BYTES_MAX) return false;
+    return change.isStaged() || 2L * change.elements().size() * Segments.BYTES >= size;
   }
 
   /** Writes what differs; returns where that ends. */

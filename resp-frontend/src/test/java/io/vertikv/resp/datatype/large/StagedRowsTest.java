@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.change.RedisChanges;
+import io.vertikv.resp.change.ChangeRecord;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.type.Encoding;
 import io.vertikv.resp.type.GarbageCollection;
@@ -89,7 +89,7 @@ class StagedRowsTest {
     assertEquals(
         "01" + "0000000000000007" + "0000000000000008" + "09" + "0d01040400fffffffffffffffe02" + "010204434f50590173",
         hex.formatHex(new StageRecord(7, 8, 9, result).encode()));
-    List<WriteCommand> changes = RedisChanges.decode(1,
+    List<WriteCommand> changes = ChangeRecord.decode(1,
         List.of(hex.parseHex("01" + "01020344454c0173"), hex.parseHex("0201" + "010204434f50590173" + "03016b")));
     assertEquals(List.of("COPY s k DB 3 REPLACE", "DEL s"), changes.stream()
         .map(command -> IntStream.range(0, command.words().size()).mapToObj(command::text)

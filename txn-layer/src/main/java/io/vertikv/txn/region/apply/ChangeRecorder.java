@@ -12,6 +12,7 @@ import io.vertikv.txn.change.CommittedWrite;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.batch.RequestGroup;
+import io.vertikv.txn.split.KeyUnits;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,10 +29,13 @@ final class ChangeRecorder {
   private final ChangeFormat format;
   private final AppliedState state;
   private final UnwrittenRows before;
+  private final HistoryWriter history;
   private final long id;
   private volatile InheritedLogs inherited;
 
-  ChangeRecorder(long id, ChangeFormat format, AppliedState state, InheritedLogs inherited, UnwrittenRows before) {
+  ChangeRecorder(long id, ChangeFormat format, AppliedState state, InheritedLogs inherited, UnwrittenRows before,
+      HistoryWriter history) {
+    this.history = history;
     this.id = id;
     this.inherited = inherited;
     this.format = format;
@@ -46,31 +50,39 @@ final class ChangeRecorder {
     RegionWrite.decode(entry, effects);
     if (!state.leases.at(effects.clockMillis).keep(RetentionLease.Kind.CHANGES)) return false;
     before.catchUp(out, region);
+    try {
+      describe(effects, region, out);
+    } catch (EngineFailure damage) {
+      throw damage;
+    } catch (RuntimeException | StackOverflowError defect) {
+      // Every replica meets the same defect, so it must end the leases and not the region.
+      history.finish();
+      return giveUp(defect.toString(), defect);
+    }
+    return history.finish() || giveUp("the disk is full", null);
+  }
+
+  private void describe(EntryParts effects, KeyRange region, EngineBatch out) {
     List<KeyRange> deleted = new ArrayList<>(0);
     for (Part part : effects.parts.values()) {
       if (part.ts <= state.changesFloor) continue;
       deleted.addAll(part.deleted);
-      byte[] described = describe(new CommittedWrite(part.ts, effects.clockMillis, region, state.settings,
-          part.settings == null ? state.settings : part.settings, part.deleted, part.rows, before.without(deleted)));
-      if (described == null) return false;
-      if (described.length == 0) continue;
-      out.put(Family.HISTORY, ChangeLog.key(region.start(), part.ts, state.index), described);
-      state.lastChangeTs = Math.max(state.lastChangeTs, part.ts);
+      CommittedWrite write = new CommittedWrite(part.ts, effects.clockMillis, region, state.settings,
+          part.settings == null ? state.settings : part.settings, part.deleted, part.rows, before.without(deleted));
+      format.describe(write, record -> {
+        history.put(ChangeLog.key(region.start(), part.ts, state.index, part.records++), record, out);
+        state.lastChangeTs = Math.max(state.lastChangeTs, part.ts);
+      });
     }
-    return true;
   }
 
-  /** Null: it has a defect. That would meet every replica, so it must cost the readers their place and not the region its life. */
-  private byte[] describe(CommittedWrite write) {
-    try {
-      return format.describe(write);
-    } catch (EngineFailure damage) {
-      throw damage;
-    } catch (RuntimeException defect) {
-      LOG.error("the changes of entry {} cannot be logged: their consumers have to start over", state.index,
-          defect);
-      return null;
-    }
+  private boolean giveUp(String reason, Throwable defect) {
+    List<String> names = state.leases.all().stream()
+        .filter(lease -> lease.kinds().contains(RetentionLease.Kind.CHANGES))
+        .map(lease -> KeyUnits.printable(lease.name().array())).toList();
+    LOG.error("the changes of entry {} of region {} cannot be recorded: {}. The leases {} lose all changes up to it, "
+        + "so their consumers get TOOOLD, and the next backup is a full one", state.index, id, reason, names, defect);
+    return false;
   }
 
   /** Drops the changes up to and with the timestamp. */
@@ -112,6 +124,7 @@ final class ChangeRecorder {
     final List<KeyRange> deleted = new ArrayList<>(0);
     final NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
     SharedSettings settings;
+    long records;
 
     Part(long ts) { this.ts = ts; }
   }

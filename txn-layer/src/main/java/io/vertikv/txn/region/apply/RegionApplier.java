@@ -9,6 +9,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.Span;
+import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.Family;
@@ -37,6 +38,8 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Turns committed entries of a region into engine writes, on the apply thread: versions, reminders, counters, remembered
@@ -46,6 +49,7 @@ import java.util.function.Consumer;
  * history first when the entry or a lease says so, and the history's floor says from which timestamp on the history is whole.
  */
 public final class RegionApplier implements RegionWrite.Visitor {
+  private static final Logger LOG = LoggerFactory.getLogger(RegionApplier.class);
   private static final int LARGE_BYTES = 1 << 20;
   /** A deleted range is copied into the history up to this size: the copy takes memory, and delays the other regions of the apply thread. */
   static final int DELETED_ROWS_MAX = 100_000;
@@ -70,6 +74,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   private final DueIndex dues;
   private final ByteWriter head = new ByteWriter(16);
   private final UnwrittenRows unwritten;
+  private final HistoryWriter historyWriter;
   private final ChangeRecorder recorder;
   /** Of {@link #state}, for other threads. */
   private volatile Kept kept;
@@ -84,13 +89,15 @@ public final class RegionApplier implements RegionWrite.Visitor {
   private long keptBytes;
   /** The entry that is being applied is in the log of changes. */
   private boolean logged;
+  /** The entry that is being applied fills the batch, so its rows are not copied for later entries. */
+  private boolean fillsBatch;
   /** Of what is written now. */
   private long writtenTs;
   private boolean floorsChanged;
   private long index;
   private EngineBatch out;
 
-  public RegionApplier(long region, EngineReader engine, LoadedRegion memory, RegionConfig config,
+  public RegionApplier(long region, Engine engine, LoadedRegion memory, RegionConfig config,
       SafePoint safePoint, ChangeFormat format) {
     this.region = region;
     this.stateKey = RegionKeys.appliedState(region);
@@ -104,7 +111,8 @@ public final class RegionApplier implements RegionWrite.Visitor {
     this.transactions = memory.transactions();
     this.ended = memory.ended();
     this.unwritten = new UnwrittenRows(engine);
-    this.recorder = new ChangeRecorder(region, format, state, memory.logs(), unwritten);
+    this.historyWriter = new HistoryWriter(engine);
+    this.recorder = new ChangeRecorder(region, format, state, memory.logs(), unwritten, historyWriter);
     this.safePoint = safePoint;
     this.garbage = new HistoryGarbage(config.garbageEntriesMax(), safePoint::rememberedBytesMax);
     this.dues = new DueIndex(region, engine, memory.partitions());
@@ -202,8 +210,6 @@ public final class RegionApplier implements RegionWrite.Visitor {
   }
 
   private void command(byte[] command) {
-    // Each key and value comes again, with a few bytes more.
-    if (command.length > LARGE_BYTES) out.expect(command.length + command.length / 8);
     if (RegionSplit.isSplit(command)) split(RegionSplit.decode(command));
     else if (DueDivision.isDivision(command)) divide(DueDivision.decode(command));
     else if (MergeEntry.isOne(command)) merge(MergeEntry.decode(command));
@@ -212,8 +218,16 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   private void write(byte[] entry) {
     logged = recorder.record(entry, record.range(), out);
+    // Each key and value comes again, with a few bytes more.
+    if (entry.length > LARGE_BYTES) out.expect(entry.length + entry.length / 8);
+    fillsBatch = entry.length > HistoryWriter.BATCH_BYTES_MAX;
     RegionWrite.decode(entry, this);
+    if (fillsBatch) unwritten.skip();
     if (!logged) recorder.dropUpTo(state.commitTs, record.range(), out);
+    if (historyWriter.finish()) return;
+    LOG.error("the disk has no room for the versions that entry {} of region {} replaces: its snapshots end", index,
+        region);
+    loseHistory(state.commitTs, true);
   }
 
   private void divide(DueDivision division) {
@@ -424,7 +438,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   @Override
   public void put(Span key, Span value) {
-    if (logged || history.has(key)) replace(key, recordOf(value));
+    if (logged || history.has(key)) replace(key, value);
     out.put(Family.WRITE, key, head, value);
   }
 
@@ -439,16 +453,19 @@ public final class RegionApplier implements RegionWrite.Visitor {
     return record.raw(head.buffer(), 0, head.length()).raw(value.bytes(), value.at(), value.length()).toByteArray();
   }
 
-  private void replace(Span key, byte[] by) {
+  /** @param value null: the key is deleted */
+  private void replace(Span key, Span value) {
     byte[] bare = key.toByteArray();
     byte[] before = history.has(key) ? unwritten.record(bare) : null;
-    unwritten.write(bare, by);
+    if (!fillsBatch) unwritten.write(bare, value == null ? null : recordOf(value));
     if (before != null) keep(bare, before);
   }
 
   private void keep(byte[] key, byte[] version) {
     byte[] historyKey = HistoryKeys.of(key, writtenTs);
-    out.put(Family.HISTORY, historyKey, version);
+    // The batch may delete that range's history. Such a version was written by the same batch, so it fits.
+    if (unwritten.isInDeletedRange(key)) out.put(Family.HISTORY, historyKey, version);
+    else historyWriter.put(historyKey, version, out);
     garbage.add(state.commitTs, historyKey);
     keptBytes += historyKey.length + version.length;
   }

@@ -30,7 +30,8 @@ final class UnwrittenRows implements CommittedWrite.Rows {
   /** {@link CommitRecord}s; {@link #GONE}: deleted. */
   private Map<Bytes, byte[]> records = new HashMap<>();
   private final List<KeyRange> deleted = new ArrayList<>();
-  private long generation;
+  /** Null: the engine has all rows. */
+  private EngineBatch followed;
   /** The batch has writes that were not told. */
   private boolean behind;
   /** The same, but only for keys that are not raw. */
@@ -38,9 +39,14 @@ final class UnwrittenRows implements CommittedWrite.Rows {
 
   UnwrittenRows(EngineReader engine) { this.engine = engine; }
 
+  /** The rows are dropped with the batch: each idle region would otherwise keep a copy of its last one. */
   void follow(EngineBatch batch) {
-    if (generation == batch.generation()) return;
-    generation = batch.generation();
+    if (followed == batch) return;
+    followed = batch;
+    batch.whenCleared(() -> {
+      followed = null;
+      forget();
+    });
     forget();
   }
 
@@ -98,8 +104,12 @@ final class UnwrittenRows implements CommittedWrite.Rows {
   byte[] record(byte[] key) {
     byte[] record = records.get(Bytes.of(key));
     if (record != null) return record == GONE ? null : record;
-    for (KeyRange range : deleted) if (range.contains(key)) return null;
-    return engine.get(Family.WRITE, key, ReadTier.DISK);
+    return isInDeletedRange(key) ? null : engine.get(Family.WRITE, key, ReadTier.DISK);
+  }
+
+  boolean isInDeletedRange(byte[] key) {
+    for (KeyRange range : deleted) if (range.contains(key)) return true;
+    return false;
   }
 
   /** The {@link CommitRecord}s of a range; null: they exceed a limit. */

@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.execute;
 
+import io.vertikv.resp.type.Reminder;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineReader;
@@ -8,6 +9,7 @@ import io.vertikv.store.region.Region;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
+import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
@@ -259,7 +261,7 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   public boolean settingsMayBeStale() { return false; }
 
   @Override
-  public Cursor changes(byte[] from, long afterTs) {
+  public Cursor changes(ChangePosition from, long afterTs) {
     throw new IllegalStateException("changes are read up to a timestamp");
   }
 

@@ -7,6 +7,7 @@ import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
+import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
@@ -20,8 +21,6 @@ import io.vertikv.txn.mvcc.PastCursor;
 import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.apply.AppliedState;
 import io.vertikv.txn.region.apply.InheritedLogs;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -61,11 +60,9 @@ final class HistoricalTx extends BufferedTx {
   }
 
   @Override
-  public Cursor changes(byte[] from, long afterTs) {
+  public Cursor changes(ChangePosition from, long afterTs) {
     if (afterTs < state.changesFloor) throw new Gone();
-    List<byte[]> logs = InheritedLogs.read(engine, region).starts(range).stream()
-        .filter(start -> Arrays.compareUnsigned(start, from) >= 0).toList();
-    return ChangeLog.read(engine, logs, afterTs, ts);
+    return ChangeLog.read(engine, InheritedLogs.read(engine, region).starts(range), from, afterTs, ts);
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.AccessCounts;
+import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Execution;
@@ -914,7 +915,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   public boolean settingsMayBeStale() { return false; }
 
   @Override
-  public Cursor changes(byte[] from, long afterTs) {
+  public Cursor changes(ChangePosition from, long afterTs) {
     throw new IllegalStateException("changes are read up to a timestamp");
   }
 

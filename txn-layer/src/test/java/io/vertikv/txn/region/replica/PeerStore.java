@@ -232,7 +232,9 @@ final class PeerStore {
           new RegionHost.Shared(engine, log, writer, loop -> apply, workers(), workers(), RaftConfig.defaults(), LIMITS,
               RegionConfig.defaults(), executor -> new FailingMachine(executor, failing), quarantine,
               ClusterVersion.newest()),
-          write -> write.rows().isEmpty() ? new byte[0] : write.rows().firstKey());
+          (write, records) -> {
+            if (!write.rows().isEmpty()) records.accept(write.rows().firstKey());
+          });
       groups.onBreakdown((group, evidence) -> host.region(group.id()).guard().broke(evidence));
       destroyer = new ReplicaDestroyer(host, tombstones, this);
       peerFactory = new EmptyReplicas(host, this, tombstones, this);

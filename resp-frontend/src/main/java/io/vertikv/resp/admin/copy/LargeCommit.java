@@ -1,0 +1,110 @@
+package io.vertikv.resp.admin.copy;
+
+import io.vertikv.resp.change.ChangeRecord;
+import io.vertikv.resp.change.CommitCursor;
+import io.vertikv.resp.change.CommitTask;
+import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.session.Session;
+import io.vertikv.resp.type.Slice;
+import io.vertikv.resp.type.WriteCommand;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Answers CHANGES with one commit that is too large to hold in memory, reading it page by page. A client with a cursor
+ * gets one page. Any other client gets the whole commit, streamed as it takes it. On the session's loop.
+ */
+final class LargeCommit {
+  private static final CommandError NEEDS_CURSOR = new CommandError(
+      "LARGECOMMIT the next commit exceeds the memory for replies on this connection: read it with CURSOR");
+  private static final byte[] FIRST_KEY = new byte[0];
+
+  private final RegionTour tour;
+  private final Session session;
+  private final long ts;
+  /** Read and not yet sent. */
+  private List<WriteCommand> commands = new ArrayList<>();
+  /** Null: all were read. */
+  private CommitCursor next;
+  /** Of the whole commit, once it is measured. */
+  private long count;
+  private long bytes;
+
+  LargeCommit(RegionTour tour, long ts) {
+    this.tour = tour;
+    this.ts = ts;
+    session = tour.session();
+  }
+
+  void begin(boolean withCursor) {
+    List<byte[]> staged = new ArrayList<>();
+    tour.all(() -> ts, new CommitTask.Measure(ts), (share, _) -> {
+      List<RespReply> items = ((RespReply.Array) share).items();
+      count += ((RespReply.Int) items.get(0)).value();
+      bytes += ((RespReply.Int) items.get(1)).value();
+      staged.add(bytesOf(items.get(2)));
+    }, () -> {
+      commands.addAll(ChangeRecord.decode(ts, staged));
+      count += commands.size();
+      next = CommitCursor.before(ts, FIRST_KEY)
+          .withStaged(staged.stream().mapToLong(record -> ChangeRecord.readCommands(record, _ -> {})).sum());
+      if (withCursor) replyWithPage(next);
+      else if (session.takesStreams()) tour.stream(this::streamHead);
+      else if (bytes <= session.frontEnd().config().limits().outputBytesMax()) replyWithAll();
+      else tour.reply(RespReply.error(NEEDS_CURSOR.text()));
+    });
+  }
+
+  void replyWithPage(CommitCursor from) {
+    next = from;
+    readPage(() -> tour.reply(ChangeRead.reply(next == null ? ts : ts - 1, List.of(ChangeRead.commit(ts, commands)),
+        next == null ? CommitCursor.NONE : next.text())));
+  }
+
+  private void replyWithAll() {
+    if (next != null) readPage(this::replyWithAll);
+    else tour.reply(ChangeRead.reply(ts, List.of(ChangeRead.commit(ts, commands)), null));
+  }
+
+  /** The reply is four arrays, each the last item of the one before. */
+  private void streamHead() {
+    RespReply timestamp = RespReply.array(RespReply.integer(ts));
+    tour.writeItems(timestamp, 2, true, () -> tour.writeItems(RespReply.array(List.of()), 1, true,
+        () -> tour.writeItems(timestamp, 2, true, () -> streamCommands(true))));
+  }
+
+  private void streamCommands(boolean first) {
+    long length = count;
+    count -= commands.size();
+    if (next == null ? count != 0 : count < 0) {
+      tour.reply(RespReply.error(CommitCursor.OTHER_FORM.text()));
+      return;
+    }
+    RespReply page = ChangeRead.commands(commands);
+    commands = new ArrayList<>();
+    tour.writeItems(page, length, first, next == null ? tour::endStream : () -> readPage(() -> streamCommands(false)));
+  }
+
+  /** Goes on to the next regions while there is no record. */
+  private void readPage(Runnable then) {
+    tour.one(next.position().log(), ts, new CommitTask.Page(next, ChangeRead.bytesMax(session) / 4), (page, end) -> {
+      List<RespReply> items = ((RespReply.Array) page).items();
+      long staged = next.staged();
+      for (RespReply record : items.subList(0, items.size() - 1))
+        staged -= ChangeRecord.readCommands(bytesOf(record), commands::add);
+      if (items.getLast() instanceof RespReply.Bulk cursor)
+        next = CommitCursor.parse(new String(bytesOf(cursor), StandardCharsets.US_ASCII)).withStaged(staged);
+      else next = end.length == 0 ? null : CommitCursor.before(ts, end).withStaged(staged);
+      if (next == null ? staged != 0 : staged < 0) tour.reply(RespReply.error(CommitCursor.OTHER_FORM.text()));
+      else if (next != null && items.size() == 1) session.loop().execute(() -> readPage(then));
+      else then.run();
+    });
+  }
+
+  static byte[] bytesOf(RespReply reply) {
+    RespReply.Bulk bulk = (RespReply.Bulk) reply;
+    return new Slice(bulk.array(), bulk.offset(), bulk.length()).toByteArray();
+  }
+}

@@ -1,0 +1,59 @@
+package io.vertikv.resp.change;
+
+import io.vertikv.resp.reply.RespReply;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.txn.ChangePosition;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Tx;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads a region's share of a commit that is too large for one reply. Runs as of the commit's timestamp. */
+public sealed interface CommitTask extends RegionTask {
+  /** Answers the number of commands, the bytes of all records, and a {@link ChangeRecord} of the staged values alone. */
+  record Measure(long ts) implements CommitTask {
+    @Override
+    public RespReply run(Tx tx, byte[] from) {
+      List<StagedChange> staged = new ArrayList<>();
+      long[] commands = {0};
+      long bytes = 0;
+      try (Cursor log = tx.region().changes(ChangePosition.before(from), ts - 1)) {
+        while (log.next()) {
+          byte[] record = log.value();
+          bytes += record.length;
+          ChangeRecord.read(record, staged::add, _ -> commands[0]++);
+        }
+      }
+      return RespReply.array(RespReply.integer(commands[0]), RespReply.integer(bytes),
+          RespReply.bulk(ChangeRecord.of(staged)));
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) { out.u8(9).u64(ts); }
+  }
+
+  /** Answers records of about so many bytes, and then the text of the next cursor, or nil at the region's end. */
+  record Page(CommitCursor cursor, long bytesMax) implements CommitTask {
+    @Override
+    public RespReply run(Tx tx, byte[] from) {
+      List<RespReply> found = new ArrayList<>();
+      RespReply next = RespReply.NIL;
+      try (Cursor log = tx.region().changes(cursor.position(), cursor.ts() - 1)) {
+        boolean more = log.next();
+        boolean same = more && CommitCursor.at(log).withStaged(cursor.staged()).text().equals(cursor.text());
+        if (cursor.position().rest().length > 0 && !same) throw CommitCursor.OTHER_FORM;
+        for (long bytes = 0; more && bytes < bytesMax; more = log.next()) {
+          byte[] record = log.value();
+          found.add(RespReply.bulk(record));
+          bytes += record.length;
+        }
+        if (more) next = RespReply.bulk(CommitCursor.at(log).text());
+      }
+      found.add(next);
+      return RespReply.array(found);
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) { cursor.writeTo(out.u8(10)).varint(bytesMax); }
+  }
+}
