@@ -87,6 +87,8 @@ final class CommandRules {
     return said.contains("+" + command.name);
   }
 
+  boolean allows(BoundCommand command) { return command != null && allowed.get(command.index); }
+
   boolean allows(BoundCommand command, Args args) {
     if (allowed.get(command.index) || command.openToStrangers) return true;
     Set<String> first = firstArguments.get(command.index);

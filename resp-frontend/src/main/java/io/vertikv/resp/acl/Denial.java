@@ -15,9 +15,10 @@ public record Denial(Reason reason, int position) {
 
   /** In the order in which they are checked. */
   enum Reason {
-    AUTH, COMMAND, KEY, CHANNEL;
+    AUTH, COMMAND, KEY, SQL_KEY, CHANNEL;
 
-    String word() { return name().toLowerCase(Locale.ROOT); }
+    /** Clients know only the reasons of Redis. */
+    String word() { return (this == SQL_KEY ? KEY : this).name().toLowerCase(Locale.ROOT); }
   }
 
   /** Of several selectors, the one that came furthest says why. */
@@ -29,6 +30,7 @@ public record Denial(Reason reason, int position) {
   /** The command, key or channel. */
   String object(BoundCommand command, Args args) {
     if (position > 0) return RuleText.of(args, position);
+    if (reason == Reason.SQL_KEY) return "\2sql\0*";
     return reason == Reason.KEY ? "*" : command.name;
   }
 
@@ -36,7 +38,7 @@ public record Denial(Reason reason, int position) {
   String text(User user, BoundCommand command) {
     return reason == Reason.COMMAND
         ? sentence(RuleText.shown(user.name()), command.name)
-        : "No permissions to access a " + reason.word();
+        : "No permissions to access a " + reason.word() + remedy();
   }
 
   /** For ACL DRYRUN, with the names as their bytes are. */
@@ -46,14 +48,16 @@ public record Denial(Reason reason, int position) {
 
   private String sentence(String user, String object) {
     return "User " + user + " has no permissions to " + (reason == Reason.COMMAND ? "run" : "access") + " the '"
-        + object + "' " + reason.word();
+        + object + "' " + reason.word() + remedy();
   }
+
+  private String remedy() { return reason == Reason.SQL_KEY ? " of SQL, which needs +sql.login" : ""; }
 
   /** Without any names. */
   public String inGeneral() {
     return "no permission to " + switch (reason) {
       case AUTH, COMMAND -> "execute the command or subcommand";
-      case KEY -> "touch the specified keys";
+      case KEY, SQL_KEY -> "touch the specified keys";
       case CHANNEL -> "access one of the channels used as arguments";
     };
   }

@@ -95,6 +95,8 @@ final class Selector {
         + what + "' to start with an empty list of " + listed);
   }
 
+  boolean allowsSql() { return commands.allows(catalog.named("sql.login")); }
+
   boolean allowsEverything() { return allKeys && allChannels && commands.allowsAll(); }
 
   /** Null: it is allowed. */

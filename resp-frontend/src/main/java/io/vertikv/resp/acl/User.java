@@ -1,9 +1,11 @@
 package io.vertikv.resp.acl;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.Caller;
 import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.reply.ReplyFields;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.type.raw.SqlRange;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Digest;
@@ -44,6 +46,7 @@ public final class User {
   /** Only kept: payloads are always checked. */
   private boolean sanitizes = true;
   private boolean unrestricted;
+  private boolean usesSql;
   private byte[] encoded;
 
   private User(CommandCatalog catalog, String name, long since) {
@@ -111,6 +114,7 @@ public final class User {
 
   private User done() {
     unrestricted = selectors.getFirst().allowsEverything();
+    usesSql = selectors.stream().anyMatch(Selector::allowsSql);
     List<String> words = words();
     ByteWriter out = new ByteWriter().sized(RuleText.bytes(name)).varint(since).varint(words.size());
     for (String word : words) out.sized(RuleText.bytes(word));
@@ -191,11 +195,19 @@ public final class User {
     Denial denial = Denial.OF_COMMAND;
     for (int i = 0; i < selectors.size(); i++) {
       Denial its = selectors.get(i).check(command, args);
-      if (its == null) return null;
+      if (its == null) return usesSql ? null : SqlAccess.check(catalog, command, args);
       denial = denial.orLater(its);
     }
     return denial;
   }
+
+  /** The arguments of an allowed command, marked if it works on a range and must leave SQL's keys alone. */
+  public Args confine(BoundCommand command, Args args) {
+    return command.onRange && !usesSql ? args.by(Caller.WITHOUT_SQL) : args;
+  }
+
+  /** False if the raw key belongs to SQL, and the user has no right to SQL. */
+  public boolean mayUseRawKey(byte[] key) { return usesSql || !SqlRange.contains(key); }
 
   /** For a command that makes up the names of keys. */
   boolean readsAllKeys(BoundCommand command, Args args) {

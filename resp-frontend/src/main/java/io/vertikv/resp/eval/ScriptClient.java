@@ -121,7 +121,7 @@ final class ScriptClient {
       if (writeListener != null) writeListener.run();
     }
     try {
-      return code.run(this, route, args);
+      return code.run(this, route, user == null ? args : user.confine(route, args));
     } finally {
       // As in Redis, MONITOR shows a call that has failed, but none that was refused.
       if (!route.isAdministrative) script.listener().called(dbNumber, args);

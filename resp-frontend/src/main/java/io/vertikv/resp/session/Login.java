@@ -137,15 +137,16 @@ public final class Login {
   /** Whether a transaction may lock the stored key: only one that the user may write. */
   public boolean mayLock(byte[] unit) {
     if (user.isUnrestricted()) return true;
-    if (RawKeys.isRaw(unit)) return user.mayLock(RawKeys.keyOf(unit));
+    if (RawKeys.isRaw(unit)) return user.mayLock(RawKeys.keyOf(unit)) && user.mayUseRawKey(RawKeys.keyOf(unit));
     return RedisKeys.isOfKey(unit) && user.mayLock(RedisKeys.keyOf(unit).name());
   }
 
-  /** The arguments, with the user's rules where the command calls others. */
+  /** The arguments, with the user's rules where the command calls others or finds its keys itself. */
   public Args sign(BoundCommand command, Args args) {
-    return user.isUnrestricted() || !command.command.runsScript()
-        ? args
-        : args.by(new Caller(ClientInfo.of(session), user.encoded()));
+    if (user.isUnrestricted()) return args;
+    return command.command.runsScript()
+        ? args.by(new Caller(ClientInfo.of(session), user.encoded()))
+        : user.confine(command, args);
   }
 
   private Access.Attempt attempt(boolean inBlock) {

@@ -73,7 +73,8 @@ final class LoadPages {
 
   /** A name that was cut may match a pattern that the whole name does not. */
   private static List<HotKey> readable(List<HotKey> keys, User user) {
-    return keys.stream().filter(key -> key.cut() ? user.mayReadAllKeys() : user.mayRead(key.name().array())).toList();
+    return keys.stream().filter(key -> user.mayUseRawKey(key.name().array()))
+        .filter(key -> key.cut() ? user.mayReadAllKeys() : user.mayRead(key.name().array())).toList();
   }
 
   private static DoubleStream bands(Rates rates, Rates.Counter counter) {

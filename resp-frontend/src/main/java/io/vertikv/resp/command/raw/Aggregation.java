@@ -56,7 +56,7 @@ public final class Aggregation {
     boolean atLeader = tx.region().leader().isPresent();
     boolean onLoop = atLeader && !tx.execution().hasTime();
     long workMax = atLeader ? SLICE_WORK_MAX : RawRangeCommands.PAGE_WORK_MAX;
-    try (RawScan scan = RawScan.of(tx, args.bytes(1), args.bytes(2), Direction.FORWARD)) {
+    try (RawScan scan = RawRangeCommands.open(tx, args, Direction.FORWARD)) {
       RowQuery row = new RowQuery(tx, scan, aggregation.filter, aggregation.accumulators.length);
       while (scan.next()) {
         if (row.work() >= workMax) return aggregation.reply(scan.key());

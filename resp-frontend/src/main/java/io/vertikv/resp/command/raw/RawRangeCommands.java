@@ -80,14 +80,21 @@ public final class RawRangeCommands {
     }
   }
 
+  /** The keys of the command's range that its user may see. */
+  static RawScan open(Tx tx, Args args, Direction direction) {
+    RawScan scan = RawScan.of(tx, args.bytes(1), args.bytes(2), direction);
+    return mayUseSql(args) ? scan : scan.withoutSql();
+  }
+
+  private static boolean mayUseSql(Args args) { return args.caller() == null; }
+
   private static RespReply scan(Tx tx, Args args) {
     ScanOptions options = ScanOptions.of(args);
     List<RespReply> found = new ArrayList<>();
     int keys = 0;
     long bytes = 0;
     byte[] last = null;
-    try (RawScan scan = RawScan.of(tx, args.bytes(1), args.bytes(2),
-        options.backwards() ? Direction.BACKWARD : Direction.FORWARD)) {
+    try (RawScan scan = open(tx, args, options.backwards() ? Direction.BACKWARD : Direction.FORWARD)) {
       RowQuery row = new RowQuery(tx, scan, options.filter(), 0);
       while (scan.next()) {
         if (keys == options.count() || bytes > BYTES_MAX || row.work() >= PAGE_WORK_MAX) {
@@ -118,7 +125,7 @@ public final class RawRangeCommands {
     long sum = 0;
     long keys = 0;
     long bytes = 0;
-    try (RawScan scan = RawScan.of(tx, args.bytes(1), args.bytes(2), Direction.FORWARD)) {
+    try (RawScan scan = open(tx, args, Direction.FORWARD)) {
       while (scan.next()) {
         byte[] key = scan.key();
         if (keys >= ScanOptions.COUNT_MAX || bytes > BYTES_MAX) return sums(key, sum, keys, bytes);
@@ -138,7 +145,10 @@ public final class RawRangeCommands {
   }
 
   private static RespReply delete(Tx tx, Args args) {
-    if (tx.region().leader().isEmpty()) return RespReply.bulk(RawRemoval.removeFirst(tx, args.bytes(1), args.bytes(2)));
-    return RespReply.bulk(RawScan.clear(tx, args.bytes(1), args.bytes(2)));
+    byte[] from = args.bytes(1);
+    byte[] to = args.bytes(2);
+    if (!mayUseSql(args)) RawRemoval.requireNoSqlKeys(tx, from, to);
+    boolean atLeader = tx.region().leader().isPresent();
+    return RespReply.bulk(atLeader ? RawScan.clear(tx, from, to) : RawRemoval.removeFirst(tx, from, to));
   }
 }

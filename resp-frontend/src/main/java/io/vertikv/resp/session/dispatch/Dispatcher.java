@@ -146,7 +146,8 @@ final class Dispatcher implements Dispatch {
     } else if (waits) {
       session.enqueue(new BlockingOperation(session, route, args), args.totalBytes() + COMMAND_BYTES).begin();
     } else if (route.aggregates) {
-      frontLoop.submitWalk(session.enqueue(new DataOperation(session, route, args), args.totalBytes() + COMMAND_BYTES));
+      frontLoop.submitWalk(session.enqueue(new DataOperation(session, route, session.login().sign(route, args)),
+          args.totalBytes() + COMMAND_BYTES));
     } else if (route.wholeKeyspace ? !answerEmpty(session, route, args) : !directReads.answer(session, route, args)) {
       frontLoop.submit(session.enqueue(new DataOperation(session, route, session.login().sign(route, args)),
           args.totalBytes() + COMMAND_BYTES));

@@ -109,7 +109,8 @@ final class ParallelAggregate {
       byte[][] words = new byte[args.count()][];
       Arrays.setAll(words, i -> i == 1 ? from : i == 2 ? to : args.bytes(i));
       return ShareRun.asOf(place, asOf,
-          new CommandRun(command.route(), Args.of(args.db(), words), session.frontEnd().replyMemory()));
+          new CommandRun(command.route(), Args.of(args.db(), words).by(args.caller()),
+              session.frontEnd().replyMemory()));
     }
 
     @Override

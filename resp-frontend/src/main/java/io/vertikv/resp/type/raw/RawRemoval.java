@@ -1,6 +1,9 @@
 package io.vertikv.resp.type.raw;
 
+import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.type.RawKeys;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
@@ -13,6 +16,15 @@ public final class RawRemoval {
   private static final int BYTES_MAX = 1 << 20;
 
   private RawRemoval() {}
+
+  /** @throws CommandError the part of the range that the transaction can reach contains a key of SQL */
+  public static void requireNoSqlKeys(Tx tx, byte[] from, byte[] to) {
+    KeyRange shared = RawKeys.range(from, to).intersect(SqlRange.STORED).intersect(tx.region().range());
+    if (shared.isEmpty()) return;
+    try (Cursor rows = tx.scan(shared, Direction.FORWARD)) {
+      while (rows.next()) if (RawKeys.isValue(rows.key())) throw SqlRange.NOT_DELETED;
+    }
+  }
 
   /** Removes the first keys of a range. @return where the range goes on; null: that was all */
   public static byte[] removeFirst(Tx tx, byte[] from, byte[] to) {

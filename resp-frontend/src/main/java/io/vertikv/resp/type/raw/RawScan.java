@@ -19,8 +19,11 @@ public final class RawScan implements AutoCloseable {
   private static final int EXPIRED_MAX = 2_000;
 
   private final Tx tx;
-  private final KeyRange range;
+  private final byte[] from;
+  private final byte[] to;
   private final Direction direction;
+  private KeyRange range;
+  private boolean skipsSql;
   /** Null: not open. */
   private Cursor cursor;
   /** Where the last key is stored that was passed, living or expired; null: none was. */
@@ -31,16 +34,24 @@ public final class RawScan implements AutoCloseable {
   private boolean patient;
   private boolean endedEarly;
 
-  private RawScan(Tx tx, KeyRange range, Direction direction) {
+  private RawScan(Tx tx, byte[] from, byte[] to, Direction direction) {
     this.tx = tx;
-    this.range = range;
+    this.from = from;
+    this.to = to;
+    this.range = RawKeys.range(from, to);
     this.direction = direction;
   }
 
   /** From one key to before another, which is empty for all that is behind; backwards begins at the end. */
   public static RawScan of(Tx tx, byte[] from, byte[] to, Direction direction) {
     requireHere(tx, direction == Direction.FORWARD ? RawKeys.place(from) : RawKeys.placeBefore(to));
-    return new RawScan(tx, RawKeys.range(from, to), direction);
+    return new RawScan(tx, from, to, direction);
+  }
+
+  /** Before the first step: the scan shows no key of SQL, also not as the place to go on from. */
+  public RawScan withoutSql() {
+    skipsSql = true;
+    return this;
   }
 
   /** Removes what is in this region of such a range. Only where the operation runs alone. @return as {@link #beyond} */
@@ -61,6 +72,7 @@ public final class RawScan implements AutoCloseable {
     while (step()) {
       byte[] stored = cursor.key();
       if (!RawKeys.isValue(stored)) continue;
+      if (skipsSql && SqlRange.STORED.contains(stored)) return skipSql() && next();
       place = stored;
       header = Header.decode(cursor.value());
       if (patient) reopen(false);
@@ -68,6 +80,16 @@ public final class RawScan implements AutoCloseable {
       endedEarly = ++expired == EXPIRED_MAX;
     }
     return false;
+  }
+
+  /** Narrows the range to what follows SQL's keys. False: this region has none of that. */
+  private boolean skipSql() {
+    range = direction == Direction.FORWARD
+        ? new KeyRange(SqlRange.STORED.end(), range.end())
+        : new KeyRange(range.start(), SqlRange.STORED.start());
+    place = null;
+    reopen(false);
+    return range.overlaps(tx.region().range());
   }
 
   private boolean step() {
@@ -109,6 +131,13 @@ public final class RawScan implements AutoCloseable {
 
   /** Where the range goes on once {@link #next} has said false: its next part begins there, or backwards ends before; null: it does not. */
   public byte[] beyond() {
+    if (!skipsSql) return nextPart();
+    return direction == Direction.FORWARD
+        ? SqlRange.skipForward(nextPart(), to)
+        : SqlRange.skipBackward(nextPart(), from);
+  }
+
+  private byte[] nextPart() {
     if (!endedEarly) return beyond(tx, range, direction);
     if (direction == Direction.FORWARD) return after(key());
     // The empty key, which is the first, would stand for the end of all keys.

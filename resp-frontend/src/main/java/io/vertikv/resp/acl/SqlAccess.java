@@ -1,0 +1,40 @@
+package io.vertikv.resp.acl;
+
+import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Subject;
+import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.resp.replay.ReplayCommand;
+import io.vertikv.resp.type.raw.SqlRange;
+
+/**
+ * Refuses the commands that name SQL's raw keys to a user without the right to SQL. A range that only overlaps those
+ * keys is allowed, and its command leaves them alone ({@link io.vertikv.resp.command.Caller#WITHOUT_SQL}).
+ */
+final class SqlAccess {
+  private SqlAccess() {}
+
+  /** Null: the command names no key of SQL. */
+  static Denial check(CommandCatalog catalog, BoundCommand command, Args args) {
+    if (catalog.line(command).subject() == Subject.REPLAYED_COMMANDS) return checkReplayed(catalog, args);
+    if (command.command.doc().group() != CommandSpec.Group.RAW) return null;
+    if (command.onRange)
+      return SqlRange.contains(args.bytes(1), args.bytes(2)) ? new Denial(Denial.Reason.SQL_KEY, 1) : null;
+    int[] denied = {0};
+    command.command.keys().each(args, at -> {
+      if (denied[0] == 0 && SqlRange.contains(args.bytes(at))) denied[0] = at;
+    });
+    return denied[0] == 0 ? null : new Denial(Denial.Reason.SQL_KEY, denied[0]);
+  }
+
+  private static Denial checkReplayed(CommandCatalog catalog, Args args) {
+    for (Args each : ReplayCommand.inAnyDatabase(args)) {
+      BoundCommand command = catalog.find(each);
+      // REPLAY runs no REPLAY, and no command with a wrong number of arguments.
+      boolean runs = command != null && command.command.doc().group() == CommandSpec.Group.RAW
+          && command.command.accepts(each.count());
+      if (runs && check(catalog, command, each) != null) return new Denial(Denial.Reason.SQL_KEY, 0);
+    }
+    return null;
+  }
+}
