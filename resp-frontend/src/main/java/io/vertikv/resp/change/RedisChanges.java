@@ -9,6 +9,7 @@ import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.KeyChange;
 import io.vertikv.resp.type.RawKeys;
 import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.RedisUnits;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.store.bytes.ByteReader;
@@ -71,7 +72,17 @@ public final class RedisChanges {
   }
 
   public static ChangeFormat format(Limits limits) {
-    return (write, records) -> new RedisChanges(write, limits, records).describe();
+    return new ChangeFormat() {
+      @Override
+      public void describe(CommittedWrite write, Consumer<byte[]> records) {
+        new RedisChanges(write, limits, records).describe();
+      }
+
+      @Override
+      public boolean haveSameLayout(SharedSettings before, SharedSettings after) {
+        return RedisUnits.INSTANCE.haveSameLayout(before, after);
+      }
+    };
   }
 
   /** By the numbers that clients use; those behind its end stand for themselves. */

@@ -66,6 +66,15 @@ public final class DatabaseNumbers {
     return decode(settings.content().array());
   }
 
+  /** True if only the libraries may differ. Settings of number 0 do not show a map that is in the record. */
+  static boolean noSwapBetween(SharedSettings before, SharedSettings after) {
+    return Arrays.equals(swapsIn(before), swapsIn(after));
+  }
+
+  private static long[] swapsIn(SharedSettings settings) {
+    return settings.number() == 0 ? new long[0] : of(settings).since;
+  }
+
   /** Swaps what is behind two numbers, in all regions. */
   public static void swap(Tx tx, int first, int second) {
     SharedSettings before = tx.region().settings();

@@ -3,6 +3,7 @@ package io.vertikv.resp.type;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.OrderedBytes;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.Arrays;
 
@@ -36,6 +37,11 @@ public final class RedisUnits implements KeyUnits {
   @Override
   public byte[] endOf(byte[] start) {
     return nameAt(start) > 0 ? RedisKeys.after(start) : Arrays.copyOf(start, start.length + 1);
+  }
+
+  @Override
+  public boolean haveSameLayout(SharedSettings before, SharedSettings after) {
+    return DatabaseNumbers.noSwapBetween(before, after);
   }
 
   /** Only Redis keys and raw keys are touched by transactions over several regions. */

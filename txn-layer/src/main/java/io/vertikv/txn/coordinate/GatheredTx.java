@@ -161,9 +161,17 @@ final class GatheredTx extends BufferedTx {
     this.seed = seed;
   }
 
-  /** Takes up other settings. False: it has read something by those of before. */
+  /** Between two runs: switches to other settings. False: a key that it has used may lie elsewhere under them. */
   boolean adopt(SharedSettings current) {
-    if (!known.isEmpty()) return false;
+    KeyRange ordered = units.ordered();
+    if (!known.values().stream().allMatch(unit -> ordered.contains(unit.start))) return adoptSameLayout(current);
+    settings = current;
+    return true;
+  }
+
+  /** As {@link #adopt}, but also during a run, which has placed its keys already. */
+  boolean adoptSameLayout(SharedSettings current) {
+    if (!units.haveSameLayout(settings, current)) return false;
     settings = current;
     return true;
   }

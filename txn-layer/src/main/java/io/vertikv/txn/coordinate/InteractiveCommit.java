@@ -1,5 +1,6 @@
 package io.vertikv.txn.coordinate;
 
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.region.RegionFailure;
@@ -55,7 +56,14 @@ final class InteractiveCommit implements PrewritePhase.Listener {
   public void committed() { told.accept(null); }
 
   @Override
-  public void failed(RegionFailure failure) { told.accept(failure); }
+  public void failed(RegionFailure failure) {
+    if (adoptsSettingsOf(failure)) lost(false);
+    else told.accept(failure);
+  }
+
+  private boolean adoptsSettingsOf(RegionFailure failure) {
+    return failure instanceof RegionFailure.OtherSettings(SharedSettings current) && tx.adopt(current);
+  }
 
   /**
    * A conflict need not be a change. A unit may be held by a transaction that is committed and ends some round trips later, perhaps our
@@ -95,7 +103,8 @@ final class InteractiveCommit implements PrewritePhase.Listener {
       if (tx.writesOnSnapshot()) ReadPhase.clocks(home, tx, id, units, listener);
       else ReadPhase.of(home, tx, id, units, listener);
     }, failure -> {
-      if (failure != null) told.accept(failure);
+      if (adoptsSettingsOf(failure) && isPatient()) check(then);
+      else if (failure != null) told.accept(failure);
       else if (tx.ranges() == null) then.accept(false);
       else new RangePhase(home, tx).check(then, told);
     });

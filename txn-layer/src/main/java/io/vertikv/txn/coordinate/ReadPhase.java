@@ -1,5 +1,6 @@
 package io.vertikv.txn.coordinate;
 
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.region.RegionFailure;
@@ -65,7 +66,7 @@ final class ReadPhase {
   }
 
   /**
-   * Starts a phase again while its regions move, for as long as a client waits for a leader.
+   * Starts a phase again while its regions move or their settings change harmlessly, for as long as a client waits for a leader.
    *
    * @param then null: it has succeeded; {@link RegionFailure.Conflict}: something that was known has changed
    */
@@ -80,7 +81,11 @@ final class ReadPhase {
       @Override
       public void refused(RegionFailure failure) {
         boolean patient = home.loop().nanoTime() - sinceNanos < home.patienceNanos();
-        if (!Coordinator.hasMoved(failure)) then.accept(failure);
+        boolean again = Coordinator.hasMoved(failure)
+            || failure instanceof RegionFailure.OtherSettings(SharedSettings current) && tx.adoptSameLayout(current);
+        if (!again && tx.changes() != changes && failure instanceof RegionFailure.OtherSettings)
+          then.accept(home.conflict());
+        else if (!again) then.accept(failure);
         else if (patient) home.loop().schedule(Coordinator.MOVED_MILLIS, () -> phase.accept(this));
         else then.accept(Coordinator.MOVING);
       }

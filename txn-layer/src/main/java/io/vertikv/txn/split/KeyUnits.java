@@ -1,6 +1,7 @@
 package io.vertikv.txn.split;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.SharedSettings;
 import java.util.HexFormat;
 
 /** What must stay together when a region is cut, although it is many keys. Any thread. */
@@ -45,6 +46,14 @@ public interface KeyUnits {
    * @param start  of the unit
    */
   byte[] borderBetween(byte[] before, byte[] start);
+
+  /**
+   * True if each key lies in the same unit under both settings, so that what was read under one is valid under the other.
+   * The {@linkplain #ordered ordered} units are the same under all settings.
+   */
+  default boolean haveSameLayout(SharedSettings before, SharedSettings after) {
+    return false;
+  }
 
   /** True for a unit that unrelated transactions read and almost none changes. Locking it would make them run one at a time. */
   default boolean isReadMostly(byte[] start) {

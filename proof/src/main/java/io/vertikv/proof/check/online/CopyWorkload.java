@@ -58,7 +58,7 @@ public final class CopyWorkload implements OnlineWorkload {
   private int compared;
 
   /**
-   * @param flushed others may flush, swap databases or change functions, which ends a snapshot
+   * @param flushed others may flush or swap databases, which ends a snapshot
    * @param drops   the lease is dropped now and then
    */
   public CopyWorkload(Consumer<String> violation, boolean flushed, boolean drops) {

@@ -62,6 +62,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   private final RequestWindow requests;
   private final EngineReader engine;
   private final RequestLimits limits;
+  private final ChangeFormat format;
   private RegionRecord record;
   private MergeState merge;
   /** The region has a {@link MergeState} in the engine, so its children get one too. */
@@ -114,6 +115,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     this.historyWriter = new HistoryWriter(engine);
     this.recorder = new ChangeRecorder(region, format, state, memory.logs(), unwritten, historyWriter);
     this.safePoint = safePoint;
+    this.format = format;
     this.garbage = new HistoryGarbage(config.garbageEntriesMax(), safePoint::rememberedBytesMax);
     this.dues = new DueIndex(region, engine, memory.partitions());
     publish();
@@ -478,11 +480,11 @@ public final class RegionApplier implements RegionWrite.Visitor {
     dues.remind(userKey, oldDueMillis, newDueMillis, out);
   }
 
-  /** States of before are read by other settings, which nobody knows any more. */
+  /** Earlier settings are not kept, so the history of keys that the new ones place elsewhere ends here. */
   @Override
   public void settle(SharedSettings settings) {
+    if (!format.haveSameLayout(state.settings, settings)) loseHistory(writtenTs, !keepsDeletedRanges);
     state.settings = settings;
-    state.raiseFloors(writtenTs);
   }
 
   @Override

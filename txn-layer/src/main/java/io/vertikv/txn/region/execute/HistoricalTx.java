@@ -85,7 +85,7 @@ final class HistoricalTx extends BufferedTx {
     return () -> commitTs;
   }
 
-  /** They are older than the timestamp: that of their change is the least that can be read. */
+  /** The newest ones. Each key that can still be read at the timestamp had the same place then. */
   @Override
   protected SharedSettings agreed() {
     requireHistory(true);
