@@ -136,6 +136,7 @@ public final class CommandSpec {
   private BeforeSend departure;
   private List<Need> needs = List.of();
   private ToIntFunction<Args> expectedRows = _ -> 0;
+  private Predicate<Args> allowedOnFullDisk = _ -> false;
 
   private CommandSpec(String name, int arity, Keys keys, Handler handler, KeyUse use) {
     this.name = name;
@@ -167,6 +168,7 @@ public final class CommandSpec {
     departure = original.departure;
     needs = original.needs;
     expectedRows = original.expectedRows;
+    allowedOnFullDisk = original.allowedOnFullDisk;
   }
 
   private CommandSpec changed(Consumer<CommandSpec> change) {
@@ -209,6 +211,12 @@ public final class CommandSpec {
   public CommandSpec fast() { return with(Flag.FAST); }
 
   public CommandSpec denyOom() { return with(Flag.DENYOOM); }
+
+  /** Exempts some calls of a {@link Flag#DENYOOM} command, because space cannot be freed without them. */
+  public CommandSpec allowedOnFullDisk(Predicate<Args> when) { return changed(copy -> copy.allowedOnFullDisk = when); }
+
+  /** True if a node with a full disk refuses the call. */
+  public boolean needsRoom(Args args) { return is(Flag.DENYOOM) && !allowedOnFullDisk.test(args); }
 
   /** What it does with all of its keys. */
   public CommandSpec uses(KeyUse use) { return uses(use, use); }

@@ -19,6 +19,8 @@ import java.util.List;
  * ("sql", "garbage", id)                  the keys of this id are still to be deleted
  * ("sql", id, column, ...)                a row or an index entry, see {@link IndexLayout}
  * </pre>
+ *
+ * A node knows these too ({@code SqlRange}): it checks the right to them, and lets the schema change on a full disk.
  */
 final class SqlKeys {
   private static final Tuple ROOT = Tuple.of("sql");

@@ -15,6 +15,7 @@ import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.RawKeys;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.raw.RawEntry;
+import io.vertikv.resp.type.raw.SqlRange;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,8 @@ import java.util.function.IntConsumer;
  */
 public final class RawCommands {
   static final String SINCE = "VertiKV";
+  /** Of a command that changes the schema of SQL on a full disk. */
+  private static final int SCHEMA_CHANGE_BYTES_MAX = 1 << 20;
   private static final String EXPIRY = "[EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds]";
 
   public static final List<CommandSpec> TABLE = List.of(
@@ -34,7 +37,7 @@ public final class RawCommands {
       CommandSpec.read("RAW.MGET", -2, raw(Keys.range(1, -1, 1)), RawCommands::getMany).syntax("key...").fast()
           .doc(RAW, SINCE, "O(N) with N keys", "Returns the values of many raw keys, nulls where there is none."),
       CommandSpec.write("RAW.SET", -3, raw(Keys.at(1)), RawCommands::set).uses(KeyUse.OVERWRITE)
-          .syntax("key value " + EXPIRY).denyOom().fast()
+          .syntax("key value " + EXPIRY).denyOom().allowedOnFullDisk(RawCommands::changesSqlSchema).fast()
           .doc(RAW, SINCE, "O(1)", "Sets the value of a raw key, optionally with a TTL."),
       CommandSpec.write("RAW.MSET", -3, raw(Keys.range(1, -1, 2)), RawCommands::setMany).uses(KeyUse.OVERWRITE)
           .syntax("(key value)...")
@@ -42,6 +45,7 @@ public final class RawCommands {
           .doc(RAW, SINCE, "O(N) with N keys", "Sets the values of many raw keys atomically, in any regions."),
       CommandSpec.write("RAW.CAS", -4, raw(Keys.at(1)), RawCommands::compareAndSet)
           .syntax("key <ABSENT | IS expected> value " + EXPIRY).denyOom().fast()
+          .allowedOnFullDisk(RawCommands::changesSqlSchema)
           .doc(RAW, SINCE, "O(1)",
               "Sets a raw key only if it is absent or has the expected value. "
                   + "Returns whether it was set, and the previous value."),
@@ -77,6 +81,10 @@ public final class RawCommands {
       @Override
       public int step() { return keys.step(); }
     };
+  }
+
+  private static boolean changesSqlSchema(Args args) {
+    return args.totalBytes() <= SCHEMA_CHANGE_BYTES_MAX && SqlRange.isOfSchema(args.bytes(1));
   }
 
   private static RespReply value(RawEntry entry) {

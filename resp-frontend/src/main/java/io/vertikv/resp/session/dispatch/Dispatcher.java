@@ -77,7 +77,7 @@ final class Dispatcher implements Dispatch {
       refuse(session, route, refusal);
     } else if (frontEnd.replication().isFollowing() && !session.isInternal() && writes(session, route, args)) {
       refuse(session, route, Errors.REPLICA);
-    } else if (frontEnd.roomLacking() != null && grows(session, route)) {
+    } else if (frontEnd.roomLacking() != null && grows(session, route, args)) {
       refuse(session, route, Errors.noRoom(frontEnd.roomLacking()));
     } else if (route.departure != null && route.departure.obstacle() != null) {
       refuse(session, route, route.departure.obstacle());
@@ -229,8 +229,9 @@ final class Dispatcher implements Dispatch {
     return route.isExec ? session.state().block() != null && session.state().block().mayWrite() : route.mayWrite(args);
   }
 
-  private static boolean grows(Session session, BoundCommand route) {
-    return route.isExec ? session.state().block() != null && session.state().block().mayGrow() : route.grows;
+  private static boolean grows(Session session, BoundCommand route, Args args) {
+    MultiBlock block = session.state().block();
+    return route.isExec ? block != null && block.mayGrow() : route.command.needsRoom(args);
   }
 
   private void refuseUnknown(Session session, Args args) {

@@ -105,7 +105,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
   public Mode mode() { return route.mode; }
 
   @Override
-  public boolean mayGrow() { return route.grows; }
+  public boolean mayGrow() { return route.command.needsRoom(args); }
 
   @Override
   public boolean mayRemapDatabases() { return route.mode == Mode.EXCLUSIVE; }

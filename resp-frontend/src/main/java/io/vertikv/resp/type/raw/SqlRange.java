@@ -14,8 +14,18 @@ public final class SqlRange {
   static final KeyRange STORED = RawKeys.range(KEYS.start(), KEYS.end());
   static final CommandError NOT_DELETED = new CommandError("NOPERM the range contains keys of SQL, which need "
       + "+sql.login. Delete the ranges before \"\\x02sql\\x00\" and from \"\\x02sql\\x00\\xff\" instead");
+  private static final byte[] VERSION = Tuple.of("sql", "version").pack().getBytes();
+  private static final byte[] ID_COUNTER = Tuple.of("sql", "counter", 0L).pack().getBytes();
+  private static final KeyRange CATALOG = KeyRange.prefix(Tuple.of("sql", "catalog").pack().getBytes());
+  private static final KeyRange GARBAGE = KeyRange.prefix(Tuple.of("sql", "garbage").pack().getBytes());
 
   private SqlRange() {}
+
+  /** True for the keys that DROP and TRUNCATE must set before they can delete rows. */
+  public static boolean isOfSchema(byte[] key) {
+    return Arrays.equals(key, VERSION) || Arrays.equals(key, ID_COUNTER) || CATALOG.contains(key)
+        || GARBAGE.contains(key);
+  }
 
   public static boolean contains(byte[] key) { return KEYS.contains(key); }
 
