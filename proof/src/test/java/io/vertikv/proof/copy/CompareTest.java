@@ -22,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -176,7 +177,7 @@ class CompareTest {
     run(source, "SET late v; INCR counter");
     List<String> found = new ArrayList<>();
     KeyComparison.run(MoveTrial.local(one.port()), MoveTrial.local(other.port()),
-        new KeyComparison.Rules(new KeySelection(List.of(), List.of(), List.of()), 0, 1, 0, 10),
+        new KeyComparison.Rules(new KeySelection(List.of(), List.of(), List.of()), 0, 1, 0, 10, Set.of()),
         new KeyComparison.Listener() {
           @Override
           public void differs(String difference) { found.add(difference); }
@@ -203,6 +204,7 @@ class CompareTest {
     run(source, "ACL SETUSER narrow on nopass +@all ~shown*");
     compare("--source-user", "narrow").expect(1, "NOPERM");
     compare("--user", "unknown").expect(1, "WRONGPASS");
+    run(source, "ACL DELUSER narrow");
   }
 
   @Test

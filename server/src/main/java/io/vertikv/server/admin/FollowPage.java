@@ -3,15 +3,19 @@ package io.vertikv.server.admin;
 import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.server.config.ExtraData;
 import io.vertikv.server.replication.ReplicationService;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /** /follow on the admin port: the masters that this node follows. POST changes that; the login comes in the body, so that no log has it. */
@@ -63,10 +67,21 @@ public final class FollowPage {
   void change(JsonObject order, Consumer<RespReply> done) {
     if (!understood.getAsBoolean()) done.accept(RespReply.error(Errors.UNKNOWN_TO_SOME.text()));
     else if (!order.containsKey("master")) stop(order).thenAccept(done).exceptionally(FollowPage::unanswered);
-    else
-      replication.follow(new ReplicationService.FollowOrder(order.getString("master", ""), order.getString("user", ""),
-          order.getString("password", ""),
-          isSet(order, "tls"), isSet(order, "cluster"), isSet(order, "force")), done);
+    else follow(order, done);
+  }
+
+  private void follow(JsonObject order, Consumer<RespReply> done) {
+    Set<ExtraData> leaveOut;
+    try {
+      leaveOut = Stream.of(order.getString("leaveOut", "").split(",")).filter(word -> !word.isEmpty())
+          .map(ExtraData::named).collect(Collectors.toSet());
+    } catch (IllegalArgumentException unknown) {
+      done.accept(RespReply.error("ERR leaveOut: " + unknown.getMessage().replaceAll("\\p{Cntrl}", " ")));
+      return;
+    }
+    replication.follow(new ReplicationService.FollowOrder(order.getString("master", ""), order.getString("user", ""),
+        order.getString("password", ""), isSet(order, "tls"), isSet(order, "cluster"), isSet(order, "force"), leaveOut),
+        done);
   }
 
   private static boolean isSet(JsonObject order, String flag) { return Boolean.TRUE.equals(order.getValue(flag)); }

@@ -6,10 +6,11 @@ import io.vertikv.server.config.setting.SettingType;
 import io.vertikv.server.config.setting.SettingValues;
 import io.vertikv.server.config.setting.TextFormats;
 import java.util.List;
+import java.util.Set;
 
 /** A node as a replica of a Redis, and as a writer of its files. Empty texts: there is no such thing. */
 public record ReplicationConfig(String masteruser, String masterauth, boolean tls, String tlsCa, String tlsCert,
-    String tlsKey, String rdbFile, RdbDialect rdbDialect) {
+    String tlsKey, String rdbFile, RdbDialect rdbDialect, Set<ExtraData> leaveOut) {
   static final Setting<String> MASTERUSER = Setting.of("replication.masteruser", TextFormats.PASSWORD, "",
       "User name with which REPLICAOF logs in to Redis. Empty: the default user.");
   static final Setting<String> MASTERAUTH = Setting
@@ -24,14 +25,17 @@ public record ReplicationConfig(String masteruser, String masterauth, boolean tl
   static final Setting<String> TLS_KEY = Setting.of("replication.tls-key", TextFormats.FILE_OR_NOTHING, "",
       "Private key of that certificate, as PEM in PKCS #8.");
   static final Setting<String> RDB_FILE = Setting.of("replication.rdb-file", TextFormats.FILE_OR_NOTHING, "",
-      "File to which SAVE and BGSAVE write all data of the cluster. Empty: these commands are refused.");
+      "File to which SAVE and BGSAVE write the keys and functions of the cluster. Empty: these commands are refused.");
   static final Setting<RdbDialect> RDB_DIALECT = Setting.of("replication.rdb-dialect",
       SettingType.choice(RdbDialect.class), "auto",
       "Format of TTLs of hash fields, and of the state of IDMP and XNACK. auto: Redis 8.8 where a value needs it; "
           + "a replica gets what its handshake shows that it can read.");
+  static final Setting<List<ExtraData>> LEAVE_OUT = Setting.of("replication.leave-out",
+      SettingType.list(SettingType.choice(ExtraData.class), ExtraData.values().length), "",
+      "Data that RDB files, replicas and following may leave out. Otherwise such data makes SAVE and following fail.");
 
   static final List<Setting<?>> SETTINGS = List.of(MASTERUSER, MASTERAUTH, TLS, TLS_CA, TLS_CERT, TLS_KEY, RDB_FILE,
-      RDB_DIALECT);
+      RDB_DIALECT, LEAVE_OUT);
 
   public ReplicationConfig {
     if (tlsCert.isEmpty() != tlsKey.isEmpty())
@@ -42,7 +46,7 @@ public record ReplicationConfig(String masteruser, String masterauth, boolean tl
   static ReplicationConfig from(SettingValues values) {
     return new ReplicationConfig(values.get(MASTERUSER), values.get(MASTERAUTH), values.get(TLS), values.get(TLS_CA),
         values.get(TLS_CERT),
-        values.get(TLS_KEY), values.get(RDB_FILE), values.get(RDB_DIALECT));
+        values.get(TLS_KEY), values.get(RDB_FILE), values.get(RDB_DIALECT), Set.copyOf(values.get(LEAVE_OUT)));
   }
 
   /** Never the password. */

@@ -4,6 +4,7 @@ import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.rdb.RdbWriter;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.resp.type.stream.StreamDiff;
+import io.vertikv.server.config.ExtraData;
 import io.vertikv.server.copy.RespLink;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.split.KeyUnits;
@@ -34,15 +35,20 @@ final class FeedEncoder {
   private final RdbDialect dialect;
   private final boolean copiesAllTypes;
   private final RdbWriter.DroppedTtls dropped;
+  private final RdbExport.DroppedRawKeys droppedRawKeys;
+  private final Set<ExtraData> leaveOut;
   private ByteWriter out = new ByteWriter();
   private int db = WriteCommand.NO_DATABASE;
   private boolean warned;
   private boolean inBlock;
 
-  FeedEncoder(RdbDialect dialect, boolean copiesAllTypes, RdbWriter.DroppedTtls dropped) {
+  FeedEncoder(RdbDialect dialect, boolean copiesAllTypes, RdbWriter.DroppedTtls dropped,
+      RdbExport.DroppedRawKeys droppedRawKeys, Set<ExtraData> leaveOut) {
     this.dialect = dialect;
     this.copiesAllTypes = copiesAllTypes;
     this.dropped = dropped;
+    this.droppedRawKeys = droppedRawKeys;
+    this.leaveOut = leaveOut;
   }
 
   /**
@@ -58,6 +64,7 @@ final class FeedEncoder {
       else if (!dialect.hasStreamsOfRedis88() && OF_REDIS_88.contains(name)) forOlderReplica(command, known);
       else if (!copiesAllTypes && name.equals("COPY")) known.add(asScript(command));
       else if (!name.startsWith("RAW.")) known.add(command);
+      else droppedRawKeys.check(command, leaveOut);
     }
     if (!inBlock && (continues || known.size() > 1)) {
       command("MULTI");

@@ -27,11 +27,13 @@ final class Following implements MasterFollower.Source {
   private final UnaryOperator<RedisServer> login;
   private final List<MasterFollower> followers;
   private final FollowClaim claim;
+  private final OmissionWatch omissions;
   private final Thread heartbeat = Thread.ofPlatform().daemon().name("follow heartbeat").unstarted(this::beat);
 
   /** @param login as it is at the time of a connection. @param admitted see {@link FollowGuard#admit} */
   Following(ReplicationService.Host node, List<MasterShard> shards, UnaryOperator<RedisServer> login,
-      FollowRecord admitted) {
+      FollowRecord admitted, OmissionWatch omissions) {
+    this.omissions = omissions;
     this.node = node;
     this.shards = shards;
     this.login = login;
@@ -43,11 +45,17 @@ final class Following implements MasterFollower.Source {
   void start() {
     followers.forEach(MasterFollower::start);
     heartbeat.start();
+    omissions.start();
   }
 
   /** Does not block. */
   List<RedisReplication.MasterLink> status() {
-    return followers.stream().map(MasterFollower::status).toList();
+    List<RedisReplication.MasterLink> links = new ArrayList<>(followers.stream().map(MasterFollower::status).toList());
+    RedisReplication.MasterLink first = links.getFirst();
+    links.set(0, new RedisReplication.MasterLink(first.host(), first.port(), first.state(), first.offset(),
+        first.readOffset(), first.silentMillis(), first.losses() + omissions.count(), first.lineage(),
+        joined(Stream.of(first.problem(), omissions.summary()))));
+    return links;
   }
 
   @Override
@@ -67,8 +75,11 @@ final class Following implements MasterFollower.Source {
   }
 
   private String losses() {
-    return followers.stream().map(MasterFollower::losses).filter(text -> !text.isEmpty())
-        .collect(Collectors.joining("; "));
+    return joined(Stream.concat(followers.stream().map(MasterFollower::losses), Stream.of(omissions.summary())));
+  }
+
+  private static String joined(Stream<String> texts) {
+    return texts.filter(text -> !text.isEmpty()).collect(Collectors.joining("; "));
   }
 
   private void beat() {
@@ -108,6 +119,7 @@ final class Following implements MasterFollower.Source {
   }
 
   private void stopThreads() throws InterruptedException {
+    omissions.stop();
     heartbeat.interrupt();
     followers.forEach(MasterFollower::interrupt);
     for (MasterFollower follower : followers) follower.join();
@@ -142,8 +154,9 @@ final class Following implements MasterFollower.Source {
     for (MasterFollower follower : followers) goals.add(follower.catchUp());
     stopThreads();
     for (int i = 0; i < goals.size(); i++) missing.addAll(followers.get(i).missing(goals.get(i)));
-    if (!claim.inheritedLosses().isEmpty()) missing.add(claim.inheritedLosses());
-    String all = String.join("; ", missing).replaceAll("\\p{Cntrl}", " ");
+    missing.add(claim.inheritedLosses());
+    missing.add(omissions.checkLast());
+    String all = joined(missing.stream()).replaceAll("\\p{Cntrl}", " ");
     try (ClusterLink cluster = new ClusterLink(node.cluster())) {
       if (!claim.switchOver(cluster, all)) return all.isEmpty() ? "another node has taken over" : all;
       for (MasterFollower follower : followers) follower.forget();

@@ -67,6 +67,7 @@ final class ReplicaFeed {
   private volatile ReplicaConnection replica;
   private volatile boolean online;
   private volatile String problem = "";
+  private volatile String omission = "";
   private volatile long sentTs;
   /** Where the commit after {@link #sentTs} continues. */
   private String cursor;
@@ -103,7 +104,8 @@ final class ReplicaFeed {
   /** Empty: its replica is away. */
   Optional<RedisReplication.Replica> status() {
     return Optional.ofNullable(replica).map(connection -> new RedisReplication.Replica(connection, online,
-        online ? Math.max(0, System.currentTimeMillis() - Timestamps.millis(sentTs)) : 0, problem));
+        online ? Math.max(0, System.currentTimeMillis() - Timestamps.millis(sentTs)) : 0,
+        problem.isEmpty() || omission.isEmpty() ? problem + omission : problem + "; " + omission));
   }
 
   /** False: it is not this feed's replica, or needs another dialect by now. Does not block. */
@@ -139,9 +141,10 @@ final class ReplicaFeed {
     id = replica.wantsOnlyFile() ? Lineage.randomId() : admittedId();
     online = false;
     problem = "";
+    omission = "";
     marker = 0;
     cursor = CommitCursor.NONE;
-    out = new FeedEncoder(dialect, replica.isVertikv(), this::noteDroppedTtls);
+    out = new FeedEncoder(dialect, replica.isVertikv(), this::noteDroppedTtls, this::noteOmission, node.leaveOut());
     try (ReplicationOffsets.Position opened = offsets.open(() -> LockSupport.unpark(thread))) {
       position = opened;
       replica.onAcknowledged(position::acknowledge);
@@ -207,7 +210,7 @@ final class ReplicaFeed {
     boolean isTool = replica.wantsOnlyFile() || replica.port() == 0;
     try {
       sentTs = RdbExport.write(node, file, dialect, isTool ? RdbExport.REFUSE_DROPPED_TTLS : this::noteDroppedTtls,
-          () -> {
+          isTool ? RdbExport.REFUSE_DROPPED_RAW_KEYS : this::noteOmission, () -> {
             if (System.nanoTime() - spokeNanos > KEEPALIVE_NANOS) say("\n");
           });
     } catch (Refusal refusal) {
@@ -261,6 +264,13 @@ final class ReplicaFeed {
     problem = "TTLs of hash fields are not sent, first those of " + KeyUnits.printable(key) + " of database " + db
         + ": the fields expire only while the replica follows. If it is Redis 7.4 or later, set replication.rdb-dialect = redis74 and reconnect it";
     LOG.warn("replica {}:{}: {}", replica.host(), replica.port(), problem);
+  }
+
+  /** A replica that is a VertiKV finds that out by itself, and its operator may have accepted it there. */
+  private void noteOmission(String what) {
+    if (!omission.isEmpty() || replica.isVertikv()) return;
+    omission = what;
+    LOG.warn("replica {}:{}: {}", replica.host(), replica.port(), what);
   }
 
   /** False: it is back, and what it has missed is not here any more. */

@@ -7,6 +7,7 @@ import io.vertikv.resp.replication.ReplicationMarker;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontLoop;
+import io.vertikv.server.config.ExtraData;
 import io.vertikv.server.config.ReplicationConfig;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.RedisServer;
@@ -19,7 +20,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -50,10 +53,18 @@ public final class ReplicationService implements Service, RedisReplication {
 
     /** The id of its store. */
     long store();
+
+    /** The setting replication.leave-out. */
+    Set<ExtraData> leaveOut();
   }
 
-  /** @param user and password: empty where there are none. @param force also after a switch */
-  public record FollowOrder(String address, String user, String password, boolean tls, boolean cluster, boolean force) {
+  /**
+   * @param user     and password: empty where there are none
+   * @param force    also after a switch
+   * @param leaveOut in addition to the setting replication.leave-out
+   */
+  public record FollowOrder(String address, String user, String password, boolean tls, boolean cluster, boolean force,
+      Set<ExtraData> leaveOut) {
     @Override
     public String toString() { return "FollowOrder[" + address + "]"; }
   }
@@ -102,6 +113,9 @@ public final class ReplicationService implements Service, RedisReplication {
 
       @Override
       public long store() { return store; }
+
+      @Override
+      public Set<ExtraData> leaveOut() { return config.leaveOut(); }
     };
     dialect = config.rdbDialect();
     saver = new RdbSaver(node, config.rdbFile());
@@ -169,13 +183,20 @@ public final class ReplicationService implements Service, RedisReplication {
     order(() -> {
       if (following != null && following.follows(host, port)) return ALREADY;
       SSLContext tls = config.tls() ? tls() : null;
-      begin(List.of(new MasterShard(new RedisServer(host, port, "", "", null), null)),
-          server -> new RedisServer(server.host(), server.port(), login.user(), login.password(), tls), force);
+      RedisServer master = new RedisServer(host, port, "", "", null);
+      UnaryOperator<RedisServer> withLogin = server -> new RedisServer(server.host(), server.port(), login.user(),
+          login.password(), tls);
+      begin(List.of(new MasterShard(master, null)), withLogin, force,
+          new OmissionWatch(() -> withLogin.apply(master), node.cluster(), config.leaveOut()), false);
       return RespReply.OK;
     }, done);
   }
 
-  /** As REPLICAOF, with a login of its own. It is refused where the master cannot be reached. @param done hears the reply, on any thread */
+  /**
+   * As REPLICAOF, with a login of its own. It is refused if the master cannot be reached, or has data that would be left out.
+   *
+   * @param done hears the reply, on any thread
+   */
   public void follow(FollowOrder order, Consumer<RespReply> done) {
     order(() -> {
       MasterLogin given = order.user().isEmpty() && order.password().isEmpty()
@@ -189,7 +210,10 @@ public final class ReplicationService implements Service, RedisReplication {
       List<MasterShard> shards = order.cluster()
           ? MasterShard.ofCluster(master)
           : List.of(new MasterShard(master, null));
-      begin(shards, UnaryOperator.identity(), order.force());
+      Set<ExtraData> accepted = new HashSet<>(config.leaveOut());
+      accepted.addAll(order.leaveOut());
+      begin(shards, UnaryOperator.identity(), order.force(), new OmissionWatch(() -> master, node.cluster(), accepted),
+          true);
       return RespReply.OK;
     }, done);
   }
@@ -199,13 +223,15 @@ public final class ReplicationService implements Service, RedisReplication {
   }
 
   /** A refused order leaves an earlier one running. */
-  private void begin(List<MasterShard> shards, UnaryOperator<RedisServer> withLogin, boolean force)
-      throws IOException, InterruptedException {
+  private void begin(List<MasterShard> shards, UnaryOperator<RedisServer> withLogin, boolean force,
+      OmissionWatch omissions, boolean refusesOmissions) throws IOException, InterruptedException {
     try (ClusterLink cluster = new ClusterLink(node.cluster())) {
       FollowRecord admitted = FollowGuard.admit(cluster, node.store(), force);
       Lineage.refuseLoop(Lineage.identity(cluster), withLogin.apply(shards.getFirst().master()));
+      String omitted = refusesOmissions ? omissions.check() : "";
+      if (!omitted.isEmpty()) throw new Refusal("INCOMPLETE nothing was changed, because " + omitted);
       if (following != null) admitted = following.makeWay(cluster, force);
-      following = new Following(node, shards, withLogin, admitted);
+      following = new Following(node, shards, withLogin, admitted, omissions);
       following.start();
     }
   }
@@ -239,7 +265,7 @@ public final class ReplicationService implements Service, RedisReplication {
     } catch (Exception failure) {
       LOG.warn("the master cannot be changed: {}", failure.getMessage());
       boolean hasCode = failure instanceof Refusal refusal
-          && Stream.of("ERR", "LOOP", "SWITCHED").anyMatch(refusal::is);
+          && Stream.of("ERR", "LOOP", "SWITCHED", "INCOMPLETE").anyMatch(refusal::is);
       return RespReply.error(((hasCode ? "" : "ERR ") + failure.getMessage()).replaceAll("\\p{Cntrl}", " "));
     }
   }

@@ -9,6 +9,7 @@ import io.vertikv.resp.replication.ReplicationMarker;
 import io.vertikv.server.replication.ReplicationOffsets.Position;
 import io.vertikv.server.replication.ReplicationOffsets.State;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ReplicationOffsetsTest {
@@ -64,7 +65,8 @@ class ReplicationOffsetsTest {
 
   @Test
   void paddingClosesAGapExactlyOrLeavesOneThatCanBeClosed() {
-    FeedEncoder out = new FeedEncoder(RdbDialect.AUTO, true, RdbExport.REFUSE_DROPPED_TTLS);
+    FeedEncoder out = new FeedEncoder(RdbDialect.AUTO, true, RdbExport.REFUSE_DROPPED_TTLS,
+        RdbExport.REFUSE_DROPPED_RAW_KEYS, Set.of());
     for (int gap = 1; gap < 3_000; gap++) {
       out.pad(gap);
       assertEquals(gap < FeedEncoder.PADDING_BYTES_MIN ? gap + FeedEncoder.PADDING_BYTES_MIN : gap, out.take().length);

@@ -1,5 +1,6 @@
 package io.vertikv.tools.compare;
 
+import io.vertikv.server.config.ExtraData;
 import io.vertikv.server.config.Variables;
 import io.vertikv.server.copy.RedisServer;
 import io.vertikv.server.shell.ExitCode;
@@ -8,6 +9,7 @@ import io.vertikv.tools.load.Report;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -36,6 +38,10 @@ public final class CompareCommand implements Callable<Integer> {
   @Option(names = "--match", paramLabel = "PATTERN",
       description = "Only keys that match, as with SCAN. May be given several times.")
   private List<String> patterns = List.of();
+
+  @Option(names = "--leave-out", split = ",", paramLabel = "KIND",
+      description = "Do not compare this data of a VertiKV: ${COMPLETION-CANDIDATES}.")
+  private List<ExtraData> leaveOut = List.of();
 
   @Option(names = "--ttl-tolerance", paramLabel = "MILLIS", defaultValue = "1000",
       description = "Allowed difference between expiry times, by default ${DEFAULT-VALUE}.")
@@ -114,7 +120,7 @@ public final class CompareCommand implements Callable<Integer> {
             sourceKey),
         server(target, user, Variables.CTL_PASSWORD, tls, authorities, certificate, key),
         new KeyComparison.Rules(selection, toleranceMillis, rechecks, pauseMillis,
-            differencesMax == 0 ? Long.MAX_VALUE : differencesMax),
+            differencesMax == 0 ? Long.MAX_VALUE : differencesMax, Set.copyOf(leaveOut)),
         printer(report));
     if (keys == 0 && differences == 0 && !selection.takesAll())
       throw new IOException("no key matches --db and --match. Nothing was compared");
@@ -141,6 +147,9 @@ public final class CompareCommand implements Callable<Integer> {
 
       @Override
       public void progressed(long keys) { report.progress(() -> summary(keys)); }
+
+      @Override
+      public void skipped(String what) { report.warn("not compared: " + what); }
     };
   }
 

@@ -37,6 +37,11 @@ final class ComparedSide implements Closeable {
     boolean take(List<byte[]> keys) throws IOException;
   }
 
+  @FunctionalInterface
+  interface Inquiry<T> {
+    T of(ClusterLink link) throws IOException;
+  }
+
   private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d+):keys=");
   private static final Pattern RUN_ID = Pattern.compile("(?m)^run_id:(\\S+)");
   private static final Pattern NODE = Pattern.compile("(?m)^\\S+ \\S+@");
@@ -48,6 +53,7 @@ final class ComparedSide implements Closeable {
   private final Set<Extra> extras = new HashSet<>();
   private final Set<String> identities = new HashSet<>();
   private final Set<Integer> databases = new TreeSet<>();
+  private boolean ours;
 
   ComparedSide(RedisServer server) { this.server = server; }
 
@@ -60,7 +66,7 @@ final class ComparedSide implements Closeable {
         throw new IllegalArgumentException(
             server + " is a port for cluster clients, which may not list all keys; name the node's ordinary port");
       boolean clustered = info.contains("cluster_enabled:1");
-      boolean ours = info.contains("vertikv_version:");
+      ours = info.contains("vertikv_version:");
       if (clustered && ours) noteNodes(link);
       // Any node of VertiKV serves all keys.
       if (clustered && !ours) mapSlots(link);
@@ -125,6 +131,17 @@ final class ComparedSide implements Closeable {
   }
 
   boolean knows(Extra extra) { return extras.contains(extra); }
+
+  boolean isVertikv() { return ours; }
+
+  /** For a VertiKV, where one link serves all data. A refusal names this side, and the option that avoids it. */
+  <T> T ask(Inquiry<T> inquiry) throws IOException {
+    try {
+      return inquiry.of(bySlot[0]);
+    } catch (Refusal refusal) {
+      throw refused(refusal.getMessage() + (refusal.is("NOPERM") ? ". Grant that, or see --leave-out" : ""));
+    }
+  }
 
   boolean sharesServerWith(ComparedSide other) { return identities.stream().anyMatch(other.identities::contains); }
 

@@ -1,14 +1,19 @@
 package io.vertikv.tools.compare;
 
+import io.vertikv.server.config.ExtraData;
 import io.vertikv.server.copy.ClusterLink;
+import io.vertikv.server.copy.ExtraDataReader;
+import io.vertikv.server.copy.ExtraDataReader.ScanRange;
 import io.vertikv.server.copy.RedisServer;
 import io.vertikv.tools.load.KeySelection;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -19,16 +24,20 @@ import java.util.function.Function;
  */
 public final class KeyComparison {
   private static final int SUSPECTS_MAX = 10_000;
+  private static final int RAW_SUSPECTS_MAX = 1_000;
   private static final long SUSPECT_BYTES_MAX = 8 << 20;
   private static final int SHOWN_MAX = 5;
+  /** In place of a database's number, for raw keys. */
+  private static final int RAW = -1;
 
   /**
    * @param toleranceMillis by which expiry times may differ
    * @param rechecks        how often a suspect is checked again, each time after {@code pauseMillis}
    * @param differencesMax  it stops when it has found so many
+   * @param leaveOut        is not compared
    */
   public record Rules(KeySelection selection, long toleranceMillis, int rechecks, long pauseMillis,
-      long differencesMax) {}
+      long differencesMax, Set<ExtraData> leaveOut) {}
 
   /** Is told on the comparing thread. */
   public interface Listener {
@@ -37,6 +46,9 @@ public final class KeyComparison {
 
     /** After each page of keys. */
     default void progressed(long keys) {}
+
+    /** @param what data that one side may hold, and why it is not compared */
+    default void skipped(String what) {}
   }
 
   /** @param keys of the source that were compared. @param differences the first few */
@@ -49,6 +61,7 @@ public final class KeyComparison {
   private final ComparedSide target;
   private final Rules rules;
   private final Listener listener;
+  private final RawComparison raw;
   private List<Suspect> suspects = new ArrayList<>();
   private long suspectBytes;
   private long keys;
@@ -59,12 +72,13 @@ public final class KeyComparison {
     this.target = target;
     this.rules = rules;
     this.listener = listener;
+    raw = new RawComparison(source, target, rules.toleranceMillis);
   }
 
   /** For servers that take no writes: all keys, exactly, at the first look. */
   public static Result of(RedisServer source, RedisServer target) throws IOException {
     List<String> found = new ArrayList<>();
-    Rules exactly = new Rules(new KeySelection(List.of(), List.of(), List.of()), 0, 0, 0, SHOWN_MAX);
+    Rules exactly = new Rules(new KeySelection(List.of(), List.of(), List.of()), 0, 0, 0, SHOWN_MAX, Set.of());
     return new Result(run(source, target, exactly, found::add), found);
   }
 
@@ -85,7 +99,11 @@ public final class KeyComparison {
   }
 
   private long run() throws IOException {
-    if (rules.selection.takesAll()) compareLibraries();
+    if (rules.selection.takesAll()) {
+      reportLasting(() -> differing("library ", source.libraries(), target.libraries(), "the code differs"));
+      // Users come first, because many differing raw keys would end the comparison before them.
+      for (ExtraData kind : List.of(ExtraData.USERS, ExtraData.SQL, ExtraData.RAW_KEYS)) compare(kind);
+    }
     Set<Integer> databases = new TreeSet<>(source.databases());
     databases.addAll(target.databases());
     for (int db : databases) {
@@ -104,7 +122,43 @@ public final class KeyComparison {
     differences++;
   }
 
-  private void report(int db, byte[] key, String how) { report("db " + db + " " + ReplyValues.name(key) + ": " + how); }
+  private void report(int db, byte[] key, String how) {
+    report((db == RAW ? ExtraDataReader.describe(key) : "db " + db + " " + ReplyValues.name(key)) + ": " + how);
+  }
+
+  private void compare(ExtraData kind) throws IOException {
+    if (!source.isVertikv() && !target.isVertikv()) return;
+    boolean both = source.isVertikv() && target.isVertikv();
+    if (rules.leaveOut.contains(kind)) {
+      listener.skipped(kind + ", because of --leave-out");
+    } else if (kind == ExtraData.USERS) {
+      if (both) reportLasting(() -> differing("user ", users(source), users(target), "the rules or passwords differ"));
+      else listener.skipped("users, because Redis writes the same rules in other words");
+    } else if (both) {
+      for (ScanRange range : ExtraDataReader.ranges(kind)) compareRawKeys(range);
+    } else {
+      (source.isVertikv() ? source : target).ask(link -> ExtraDataReader.find(link, kind))
+          .ifPresent(found -> report(found + ": only at the " + (source.isVertikv() ? "source" : "target")
+              + "; Redis cannot hold them. To accept that, give --leave-out " + kind));
+    }
+  }
+
+  private static Map<String, byte[]> users(ComparedSide side) throws IOException {
+    Map<String, byte[]> users = new TreeMap<>();
+    side.ask(ExtraDataReader::users).forEach((name, line) -> users.put(name, line.getBytes(StandardCharsets.UTF_8)));
+    return users;
+  }
+
+  private void compareRawKeys(ScanRange range) throws IOException {
+    for (byte[] from = range.from(); from != null && wantsMore();) {
+      RawComparison.Step step = raw.step(new ScanRange(from, range.to()));
+      keys += step.sourceKeys();
+      for (RawComparison.Outcome outcome : step.outcomes()) suspect(outcome.key(), outcome.how());
+      endPage(RAW);
+      from = step.next();
+    }
+    recheck(RAW);
+  }
 
   private List<byte[]> selected(int db, List<byte[]> page) {
     return page.stream().filter(key -> rules.selection.takes(db, key, null)).toList();
@@ -129,14 +183,23 @@ public final class KeyComparison {
 
   private boolean comparePage(int db, List<byte[]> page, Function<KeyCheck, CheckStep> first) throws IOException {
     String[] outcomes = check(db, page, first);
-    for (int i = 0; i < outcomes.length; i++) {
-      if (outcomes[i] == null) continue;
-      suspects.add(new Suspect(page.get(i), outcomes[i], false));
-      suspectBytes += page.get(i).length + outcomes[i].length();
-    }
-    if (suspects.size() >= SUSPECTS_MAX || suspectBytes >= SUSPECT_BYTES_MAX) recheck(db);
-    listener.progressed(keys);
+    for (int i = 0; i < outcomes.length; i++) suspect(page.get(i), outcomes[i]);
+    endPage(db);
     return wantsMore();
+  }
+
+  /** @param how null: the key does not differ */
+  private void suspect(byte[] key, String how) {
+    if (how == null) return;
+    suspects.add(new Suspect(key, how, false));
+    suspectBytes += key.length + how.length();
+  }
+
+  private void endPage(int db) throws IOException {
+    // Each raw key is checked again in round trips of its own, so fewer are collected.
+    int suspectsMax = db == RAW ? RAW_SUSPECTS_MAX : SUSPECTS_MAX;
+    if (suspects.size() >= suspectsMax || suspectBytes >= SUSPECT_BYTES_MAX) recheck(db);
+    listener.progressed(keys);
   }
 
   private void recheck(int db) throws IOException {
@@ -157,28 +220,32 @@ public final class KeyComparison {
   }
 
   private String[] check(int db, List<byte[]> page, Function<KeyCheck, CheckStep> first) throws IOException {
+    if (db == RAW) {
+      String[] outcomes = new String[page.size()];
+      for (int i = 0; i < outcomes.length; i++) outcomes[i] = raw.check(page.get(i));
+      return outcomes;
+    }
     return new CheckPipeline(source, target, db).run(page,
         key -> first.apply(new KeyCheck(source, target, key, rules.toleranceMillis)));
   }
 
-  private void compareLibraries() throws IOException {
-    List<String> found = differingLibraries();
+  /** Reports the differences that are still there at the last recheck. */
+  private void reportLasting(ClusterLink.Attempt<List<String>> differing) throws IOException {
+    List<String> found = differing.run();
     for (int round = 0; round < rules.rechecks && !found.isEmpty(); round++) {
       ClusterLink.pause(rules.pauseMillis);
-      found = differingLibraries();
+      found = differing.run();
     }
     found.forEach(this::report);
   }
 
-  private List<String> differingLibraries() throws IOException {
-    Map<String, byte[]> one = source.libraries();
-    Map<String, byte[]> other = target.libraries();
+  private static List<String> differing(String kind, Map<String, byte[]> one, Map<String, byte[]> other, String unequal) {
     Set<String> names = new TreeSet<>(one.keySet());
     names.addAll(other.keySet());
     return names.stream().filter(name -> !Arrays.equals(one.get(name), other.get(name)))
-        .map(name -> "library " + name + ": " + (!other.containsKey(name)
+        .map(name -> kind + name + ": " + (!other.containsKey(name)
             ? "only at the source"
-            : !one.containsKey(name) ? "only at the target" : "the code differs"))
+            : !one.containsKey(name) ? "only at the target" : unequal))
         .toList();
   }
 }

@@ -1,6 +1,7 @@
 package io.vertikv.tools.ctl;
 
 import io.vertikv.server.admin.FollowPage;
+import io.vertikv.server.config.ExtraData;
 import io.vertikv.server.config.Variables;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -15,7 +16,8 @@ import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl follow}. */
 @Command(name = "follow",
-    description = "Replace all data with that of a Redis and follow it. Without an address, print the progress.")
+    description = "Replace all keys and functions with those of a Redis or VertiKV, and follow it. "
+        + "Without an address, print the progress.")
 final class FollowCommand implements Callable<Integer> {
   private static final long LOOK_MILLIS = 500;
   /** Well below the minute after which the admin port closes a silent connection. */
@@ -38,6 +40,10 @@ final class FollowCommand implements Callable<Integer> {
   @Option(names = "--cluster", description = "Follow all masters of the Redis Cluster that the master belongs to.")
   private boolean cluster;
 
+  @Option(names = "--leave-out", split = ",", paramLabel = "KIND",
+      description = "Accept that this data of another VertiKV is not copied: ${COMPLETION-CANDIDATES}.")
+  private List<ExtraData> leaveOut = List.of();
+
   @Option(names = "--wait", description = "Wait until the full copy is complete and the later writes are applied.")
   private boolean waits;
 
@@ -54,6 +60,7 @@ final class FollowCommand implements Callable<Integer> {
     return ctl.run(client -> {
       if (stops && master != null) throw new CtlFailed("--stop takes no address");
       if (force && !stops && master == null) throw new CtlFailed("--force needs an address or --stop");
+      if (!leaveOut.isEmpty() && master == null) throw new CtlFailed("--leave-out needs an address");
       JsonObject said = stops
           ? stop(client)
           : master != null ? client.follow(order(), ctl.seconds()) : client.masters();
@@ -80,7 +87,7 @@ final class FollowCommand implements Callable<Integer> {
 
   private JsonObject order() {
     return new JsonObject().put("master", master).put("user", user).put("tls", tls).put("cluster", cluster)
-        .put("force", force)
+        .put("force", force).put("leaveOut", String.join(",", leaveOut.stream().map(ExtraData::toString).toList()))
         .put("password", Objects.requireNonNullElse(System.getenv(Variables.MASTER_PASSWORD), ""));
   }
 
