@@ -3,6 +3,7 @@ package io.vertikv.server.core;
 import io.vertikv.placement.tso.PlacementState;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.group.ApplyMarks;
 import io.vertikv.store.group.member.Tombstones;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
@@ -40,6 +41,7 @@ public final class SharedStore {
     if (ports.probe().performs(CoreProbe.Duty.RECOVER_SPLITS)) SplitRecovery.remember(engine, storage.log());
     if (tombstones.of(StoreGroups.PLACEMENT_GROUP)) groups.erasePlacement();
     groups.found(withPlacement);
+    for (ApplyMarks.Mark entry : storage.fatalEntries()) quarantine.endedProcess(entry.group(), entry.first());
     adoptLogs(engine);
     storage.startWriting();
     ports.links().loops().forEach(storage::apply);

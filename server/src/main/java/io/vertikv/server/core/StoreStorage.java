@@ -6,6 +6,7 @@ import io.vertikv.placement.version.StoreVersion;
 import io.vertikv.resp.node.DiskRoom;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Engine;
+import io.vertikv.store.group.ApplyMarks;
 import io.vertikv.store.group.ApplyWorker;
 import io.vertikv.store.group.LogCompactor;
 import io.vertikv.store.group.RaftGroup;
@@ -38,6 +39,9 @@ public interface StoreStorage {
 
   /** The apply thread of a loop, which the first call starts. Any thread. */
   ApplyWorker apply(Loop loop);
+
+  /** The entries in which the last two runs of the process have ended. */
+  List<ApplyMarks.Mark> fatalEntries();
 
   /** For cold reads and other short blocking work. */
   Executor workers();

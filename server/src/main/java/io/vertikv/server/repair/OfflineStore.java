@@ -22,8 +22,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 
-/** A cluster's store while its node does not run, for commands that mend it: log and engine as the next start will find them. */
+/** A store while its node does not run, for commands that mend it: log and engine as the next start will find them. */
 record OfflineStore(long id, SegmentedLog log, RocksEngine engine) {
+  /** The id of a store that belongs to no cluster. */
+  static final long SINGLE_NODE = 0;
+
   /** What a command does. */
   interface Work<T> {
     T with(OfflineStore store) throws IOException;
@@ -36,8 +39,7 @@ record OfflineStore(long id, SegmentedLog log, RocksEngine engine) {
     try (DataFolder locked = DataFolder.open(data)) {
       StoreReset.refuseHalfway(locked.path());
       OptionalLong store = ClusterNode.storeOf(locked.path());
-      if (store.isEmpty()) throw new StartRefused("the data in " + data + " is not that of a store of a cluster");
-      return open(locked.path(), store.getAsLong(), work);
+      return open(locked.path(), store.orElse(SINGLE_NODE), work);
     } catch (ClusterRefused unreadable) {
       throw new StartRefused(unreadable.getMessage(), unreadable);
     } catch (CorruptLog | EngineFailure | IOException failed) {

@@ -52,7 +52,11 @@ public final class UnsafeRecovery {
    * @return how many groups need it
    */
   public static int run(Path data, Order order, PrintWriter out) {
-    return OfflineStore.open(data, store -> new UnsafeRecovery(order, store, out).run());
+    return OfflineStore.open(data, store -> {
+      if (store.id() == OfflineStore.SINGLE_NODE)
+        throw new StartRefused("the data in " + data + " is not that of a store of a cluster");
+      return new UnsafeRecovery(order, store, out).run();
+    });
   }
 
   private int run() {

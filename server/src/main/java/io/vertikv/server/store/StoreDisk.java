@@ -25,6 +25,7 @@ import io.vertikv.store.engine.HealthListener;
 import io.vertikv.store.engine.ReclaimOutcome;
 import io.vertikv.store.engine.rocks.RocksEngine;
 import io.vertikv.store.engine.rocks.RocksNatives;
+import io.vertikv.store.group.ApplyMarks;
 import io.vertikv.store.group.ApplyWorker;
 import io.vertikv.store.group.LogAdoption;
 import io.vertikv.store.group.LogCompactor;
@@ -75,6 +76,7 @@ import org.slf4j.LoggerFactory;
  * DATA/log        segments of the Raft log
  * DATA/engine     RocksDB
  * DATA/snapshots  of regions, coming and going
+ * DATA/APPLYING   the entries that the apply threads are working on
  * </pre>
  */
 public final class StoreDisk implements StoreStorage {
@@ -93,6 +95,7 @@ public final class StoreDisk implements StoreStorage {
   private final LogDevice device;
   private final SegmentedLog log;
   private final SnapshotStore snapshots;
+  private final ApplyMarksFile marksFile;
   private final Map<Loop, ApplyWorker> applies = new ConcurrentHashMap<>();
   private final ExecutorService workers;
   private final ScriptWorkers scriptWorkers;
@@ -122,6 +125,7 @@ public final class StoreDisk implements StoreStorage {
     this.volume = volume;
     this.reserve = reserve;
     this.snapshots = snapshots;
+    this.marksFile = new ApplyMarksFile(context.data());
     this.watch = new DiskWatch(context.config().storage().freeBytesMin(), () -> writer.spaceLow());
     this.context = context;
     this.engine = engine;
@@ -303,11 +307,14 @@ public final class StoreDisk implements StoreStorage {
   public synchronized ApplyWorker apply(Loop loop) {
     return applies.computeIfAbsent(loop, absent -> {
       ApplyWorker apply = new ApplyWorker(ThreadWorker::start, engine,
-          WriteBehind.within(context.config().region().pendingBytes()), context.fatal()::accept);
+          WriteBehind.within(context.config().region().pendingBytes()), marksFile.marks(), context.fatal()::accept);
       apply.start("apply-" + applies.size());
       return apply;
     });
   }
+
+  @Override
+  public List<ApplyMarks.Mark> fatalEntries() { return marksFile.marks().fatal(); }
 
   @Override
   public ExecutorService workers() { return workers; }
@@ -471,6 +478,7 @@ public final class StoreDisk implements StoreStorage {
       acknowledged.await();
       applies.values().forEach(ApplyWorker::close);
     }
+    marksFile.close();
     engine.endCompactions();
     if (!scriptWorkers.close(WORKERS_END_SECONDS))
       LOG.warn("scripts still run {} s after the end of the service", WORKERS_END_SECONDS);

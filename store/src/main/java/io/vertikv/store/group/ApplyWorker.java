@@ -46,6 +46,7 @@ public final class ApplyWorker {
   private final SerialWorker.Factory lanes;
   private final Engine engine;
   private final WriteBehind behind;
+  private final ApplyMarks.Lane marks;
   private final Consumer<RuntimeException> failed;
   private final MpscUnboundedArrayQueue<Task> queue = new MpscUnboundedArrayQueue<>(QUEUE_CHUNK);
   private final EngineBatch batch = new EngineBatch();
@@ -90,14 +91,22 @@ public final class ApplyWorker {
 
   private sealed interface Task {}
 
-  private record Applied(ApplyTarget target, Loop loop, List<LogEntry> entries) implements Task {}
+  /** @param group 0: its entries are not marked */
+  private record Applied(long group, ApplyTarget target, Loop loop, List<LogEntry> entries) implements Task {}
 
   private record Replayed(Replay target, Loop loop, Past past, long next, long last) implements Task {}
 
   private record Stop() implements Task {}
 
-  /** @param failed told once, on the lane, that nothing will be applied any more */
+  /** Without marks that outlive the process. */
   public ApplyWorker(SerialWorker.Factory lanes, Engine engine, WriteBehind behind, Consumer<RuntimeException> failed) {
+    this(lanes, engine, behind, ApplyMarks.inHeap(), failed);
+  }
+
+  /** @param failed told once, on the lane, that nothing will be applied any more */
+  public ApplyWorker(SerialWorker.Factory lanes, Engine engine, WriteBehind behind, ApplyMarks marks,
+      Consumer<RuntimeException> failed) {
+    this.marks = marks.newLane();
     this.lanes = lanes;
     this.engine = engine;
     this.behind = behind;
@@ -110,8 +119,11 @@ public final class ApplyWorker {
   }
 
   /** Applies the entries; the target hears of it on the loop. No entries: only a chance to collect garbage. */
-  public void submit(ApplyTarget target, Loop loop, List<LogEntry> entries) {
-    queue.offer(new Applied(target, loop, entries));
+  public void submit(ApplyTarget target, Loop loop, List<LogEntry> entries) { submit(0, target, loop, entries); }
+
+  /** The same for a group whose entries get {@link ApplyMarks}. */
+  public void submit(long group, ApplyTarget target, Loop loop, List<LogEntry> entries) {
+    queue.offer(new Applied(group, target, loop, entries));
     if (queuedBytes.addAndGet(bytesOf(entries)) >= behind.bytesMax() || entries.isEmpty()) hurry();
     else if (pause == Pause.NONE) lane.wake();
   }
@@ -192,7 +204,7 @@ public final class ApplyWorker {
     for (Task task = first; task != null; task = more && hasRoom() ? queue.poll() : null) {
       switch (task) {
         case Applied applied -> {
-          applied.target().apply(applied.entries(), batch);
+          apply(applied);
           done.add(applied);
           queuedBytes.addAndGet(-bytesOf(applied.entries()));
         }
@@ -205,13 +217,28 @@ public final class ApplyWorker {
     return more;
   }
 
+  private void apply(Applied task) {
+    List<LogEntry> rest = task.entries();
+    while (!rest.isEmpty()) {
+      long first = rest.getFirst().index();
+      long last = rest.getLast().index();
+      long marked = marks.mark(task.group(), first, last);
+      if (marked == last) break;
+      int count = (int) (marked - first + 1);
+      task.target().apply(rest.subList(0, count), batch);
+      rest = rest.subList(count, rest.size());
+    }
+    task.target().apply(rest, batch);
+  }
+
   private boolean hasRoom() { return replaying == null && batch.sizeBytes() < BATCH_BYTES_MAX; }
 
   private void replay(Replayed task) {
     List<LogEntry> entries = new ArrayList<>();
     GroupLog log = task.past().log();
     LogEntry stop = null;
-    for (StoredEntry stored : log.entries(task.next(), task.last() + 1, REPLAY_BYTES)) {
+    long last = marks.mark(log.id(), task.next(), task.last());
+    for (StoredEntry stored : log.entries(task.next(), last + 1, REPLAY_BYTES)) {
       LogEntry entry = task.past().lost().entry(stored);
       if (task.target().stopsAt(entry)) {
         stop = entry;
@@ -220,12 +247,13 @@ public final class ApplyWorker {
       entries.add(entry);
     }
     if (!entries.isEmpty()) {
+      marks.mark(log.id(), task.next(), entries.getLast().index());
       GroupRecord.put(log.id(), entries, batch);
       task.target().apply(entries, batch);
-      done.add(new Applied(task.target(), task.loop(), entries));
+      done.add(new Applied(log.id(), task.target(), task.loop(), entries));
     }
     if (stop != null) {
-      done.add(new Applied(new Stopped(task.target()), task.loop(), List.of(stop)));
+      done.add(new Applied(log.id(), new Stopped(task.target()), task.loop(), List.of(stop)));
       return;
     }
     long next = entries.getLast().index() + 1;
@@ -234,7 +262,10 @@ public final class ApplyWorker {
 
   private void write() {
     writtenBytes = batch.sizeBytes();
+    // A write may stall for long, and is to blame on its last entry only if that has made the batch large.
+    if (writtenBytes < 2 * BATCH_BYTES_MAX) marks.clear();
     hold(!tookBatch());
+    marks.clear();
     if (held) return;
     batch.clear();
     for (int i = 0; i < done.size(); i++) {

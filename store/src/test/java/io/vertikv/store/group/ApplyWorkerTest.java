@@ -2,6 +2,7 @@ package io.vertikv.store.group;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
@@ -22,12 +23,14 @@ import io.vertikv.store.raftlog.RaftLogConfig;
 import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.StoredEntry;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ApplyWorkerTest {
@@ -96,6 +99,51 @@ class ApplyWorkerTest {
     loop.run();
     assertEquals(List.of((byte) 1, (byte) 2), applied);
     assertArrayEquals(new byte[]{2}, memory.get(Family.META, KEY, ReadTier.DISK));
+  }
+
+  @Test
+  void theEntryThatEndsTwoRunsIsFoundAmongThoseAppliedWithIt() {
+    MemorySegment file = MemorySegment.ofArray(new long[ApplyMarks.BYTES / Long.BYTES]);
+    assertEquals(List.of(), runUntilEntry(5, new ApplyMarks(file, "1.0")));
+    assertEquals(List.of(), runUntilEntry(5, new ApplyMarks(file, "1.0")));
+    assertEquals(List.of(new ApplyMarks.Mark(7, 5, 5)), runUntilEntry(5, new ApplyMarks(file, "1.0")));
+    assertEquals(List.of(), runUntilEntry(5, new ApplyMarks(file, "1.0")), "it gets two more tries");
+    assertEquals(List.of(), new ApplyMarks(file, "1.1").fatal(), "another build tries it again");
+  }
+
+  @Test
+  void endsInDifferentEntriesOrBetweenThemBlameNone() {
+    MemorySegment file = MemorySegment.ofArray(new long[ApplyMarks.BYTES / Long.BYTES]);
+    for (long index : List.of(5L, 0L, 5L, 0L, 0L, 0L))
+      assertEquals(List.of(), runUntilEntry(index, new ApplyMarks(file, "1.0")));
+    new ApplyMarks(file, "1.0").newLane().mark(7, 2, 2);
+    assertEquals(List.of(), runUntilEntry(5, new ApplyMarks(file, "1.0")));
+    assertEquals(List.of(), new ApplyMarks(file, "1.0").fatal());
+  }
+
+  /** Applies the entries 1 to 9 of group 7, and returns what its start has found. @param fatalIndex 0: none */
+  private List<ApplyMarks.Mark> runUntilEntry(long fatalIndex, ApplyMarks marks) {
+    HandLanes own = new HandLanes();
+    ApplyWorker run = new ApplyWorker(own, memory, WriteBehind.NONE, marks, ApplyWorkerTest::fail);
+    run.start("apply");
+    List<Long> seen = new ArrayList<>();
+    run.submit(7, new ApplyTarget() {
+      @Override
+      public void apply(List<LogEntry> entries, EngineBatch batch) {
+        for (LogEntry entry : entries) {
+          if (entry.index() == fatalIndex) throw new OutOfMemoryError("expected by this test");
+          seen.add(entry.index());
+        }
+      }
+
+      @Override
+      public void applied(List<LogEntry> entries) {}
+    }, loop, LongStream.rangeClosed(1, 9)
+        .mapToObj(index -> new LogEntry(index, 1, EntryKind.COMMAND, new EntryBytes(Bytes.of(KEY)))).toList());
+    if (fatalIndex == 0) own.step("apply");
+    else assertThrows(Error.class, () -> own.step("apply"));
+    assertEquals(LongStream.range(1, fatalIndex == 0 ? 10 : fatalIndex).boxed().toList(), seen);
+    return marks.fatal();
   }
 
   /** A write and a rest for each of thousands took ten seconds after a start. */

@@ -11,6 +11,7 @@ import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.group.ApplyMarks;
 import io.vertikv.store.group.ApplyWorker;
 import io.vertikv.store.group.LogAdoption;
 import io.vertikv.store.group.LogCompactor;
@@ -116,6 +117,10 @@ final class SimStorage implements StoreStorage {
       return apply;
     });
   }
+
+  /** A simulated crash never interrupts the apply of an entry. */
+  @Override
+  public List<ApplyMarks.Mark> fatalEntries() { return List.of(); }
 
   @Override
   public Executor workers() {

@@ -234,7 +234,7 @@ public final class RegionHost {
     RegionExecutor executor = new RegionExecutor(new RegionExecutor.Parts(founded, loop, shared.engine(),
         place.timestamps(), workers, guard.workers(shared.scriptWorkers()), timings, random, cache(place.loop()),
         work, safePoint, shared.version(), changes, format),
-        shared.config(), (target, entries) -> apply.submit(target, place.loop(), entries));
+        shared.config(), (target, entries) -> apply.submit(founded.id(), target, place.loop(), entries));
     GuardedMachine machine = new GuardedMachine(shared.machine().apply(executor), guard);
     executor.through(machine);
     GroupHost host = new GroupHost(loop, guard.log(shared.writer()), apply, shared.engine(), place.wire(), workers,

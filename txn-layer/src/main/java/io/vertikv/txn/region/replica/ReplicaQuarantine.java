@@ -80,6 +80,8 @@ public final class ReplicaQuarantine implements ReplicaGuard.Breakdown {
 
   private final Environment place;
   private final Map<Long, Case> cases = new ConcurrentSkipListMap<>();
+  /** The evidence for regions that are yet to be opened: one may first have to split off again. */
+  private final Map<Long, String> fatalEntries = new ConcurrentSkipListMap<>();
   private Store store;
   private volatile boolean stopping;
 
@@ -148,6 +150,12 @@ public final class ReplicaQuarantine implements ReplicaGuard.Breakdown {
   @Override
   public boolean admits(long region, Runnable opening) {
     if (holds(region)) return false;
+    String fatal = fatalEntries.remove(region);
+    if (fatal != null) {
+      exclude(new QuarantineRecord(region, RegionHost.peer(place.engine, region, place.store), place.loop.wallMillis(),
+          place.build, fatal));
+      return false;
+    }
     try {
       opening.run();
       return true;
@@ -155,11 +163,24 @@ public final class ReplicaQuarantine implements ReplicaGuard.Breakdown {
       long peer = RegionHost.peer(place.engine, region, place.store);
       Membership members = GroupRecord.membership(place.engine, region).orElse(Membership.UNINITIALISED);
       if (isOfTheStore(evidence) || peer == 0 || isAlone(peer, members)) throw evidence;
-      QuarantineRecord found = found(region, peer, evidence);
-      write(found);
-      keep(found);
+      exclude(found(region, peer, evidence));
       return false;
     }
+  }
+
+  private void exclude(QuarantineRecord found) {
+    write(found);
+    keep(found);
+  }
+
+  /**
+   * Before anything is opened: the entry has ended the process twice. Its replica is quarantined instead of opened, even
+   * the only copy of a region, so that the store's other regions are served.
+   */
+  public void endedProcess(long region, long index) {
+    String reason = "entry " + index + " of region " + region + " has ended the process twice while it was applied";
+    LOG.error(reason);
+    fatalEntries.put(region, reason + ". If memory was short, add some and run `vertikv store revive`\n");
   }
 
   @Override
