@@ -106,7 +106,7 @@ public enum Feature {
   /** An array of a JSON document grows without being read. */
   JSON_APPENDS(13),
 
-  /** Placement follows the number of stores, and waits before it removes replicas. */
+  /** The number of replicas grows with the stores, and a lower number takes effect after a delay. */
   REPLICA_COUNT_CHANGES(13),
 
   /** Leaders take restored keys above {@code maxmemory}. */

@@ -1,8 +1,8 @@
 package io.vertikv.store.engine.rocks;
 
-import static io.vertikv.store.engine.rocks.LiveTables.LAST_LEVEL;
-import static io.vertikv.store.engine.rocks.LiveTables.meets;
-import static io.vertikv.store.engine.rocks.LiveTables.size;
+import static io.vertikv.store.engine.rocks.LiveTable.LAST_LEVEL;
+import static io.vertikv.store.engine.rocks.LiveTable.meets;
+import static io.vertikv.store.engine.rocks.LiveTable.size;
 
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.ReclaimOutcome;
@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactionOptions;
-import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -72,7 +71,7 @@ final class RocksReclaimer {
    * @param together what is read: a table, and those that it meets at that level
    * @param belowBytes what it meets at the level after that
    */
-  private record Step(ColumnFamilyHandle family, int level, List<LiveFileMetaData> together, long belowBytes) {
+  private record Step(ColumnFamilyHandle family, int level, List<LiveTable> together, long belowBytes) {
     long bytes() { return size(together); }
 
     /** A thousand deletions may meet all that there is: the more, the smaller they are cut. */
@@ -104,7 +103,7 @@ final class RocksReclaimer {
     whole.clear();
     if (!here) return;
     for (ColumnFamilyHandle family : families) {
-      int data = LiveTables.of(db, family).stream().mapToInt(LiveFileMetaData::level).filter(level -> level > 0).min()
+      int data = LiveTables.of(db, family).stream().mapToInt(LiveTable::level).filter(level -> level > 0).min()
           .orElse(LAST_LEVEL);
       entries.put(family, Math.max(1, data - 1));
     }
@@ -159,11 +158,11 @@ final class RocksReclaimer {
 
   private boolean dropDead(ColumnFamilyHandle family, ReadOptions then) throws RocksDBException {
     boolean dropped = false;
-    List<LiveFileMetaData> tables = LiveTables.of(db, family);
+    List<LiveTable> tables = LiveTables.of(db, family);
     tables.removeIf(table -> table.level() == 0);
-    tables.sort(Comparator.comparingInt(LiveFileMetaData::level).reversed());
+    tables.sort(Comparator.comparingInt(LiveTable::level).reversed());
     try (RocksIterator living = db.newIterator(family, then)) {
-      for (LiveFileMetaData table : List.copyOf(tables)) {
+      for (LiveTable table : List.copyOf(tables)) {
         if (lives(living, table)) continue;
         boolean alone = tables.stream().noneMatch(other -> other != table
             && (isInside(other, table) || other.level() > table.level() && meets(other, table)));
@@ -176,7 +175,7 @@ final class RocksReclaimer {
     return dropped;
   }
 
-  private static boolean lives(RocksIterator living, LiveFileMetaData table) throws RocksDBException {
+  private static boolean lives(RocksIterator living, LiveTable table) throws RocksDBException {
     living.seek(table.smallestKey());
     living.status();
     return living.isValid() && Arrays.compareUnsigned(living.key(), table.largestKey()) <= 0;
@@ -196,7 +195,7 @@ final class RocksReclaimer {
   }
 
   private void run(Step step) throws RocksDBException {
-    List<String> names = step.together().stream().map(LiveFileMetaData::fileName).toList();
+    List<String> names = step.together().stream().map(LiveTable::fileName).toList();
     try (CompactionOptions options = new CompactionOptions().setOutputFileSizeLimit(step.tableBytes())) {
       List<String> made = db.compactFiles(options, step.family(), names, step.level(), PATH, null);
       if (made.size() == 1) whole.add(made.getFirst());
@@ -205,10 +204,10 @@ final class RocksReclaimer {
   }
 
   private void steps(ColumnFamilyHandle family, List<Step> steps) throws RocksDBException {
-    List<LiveFileMetaData> tables = LiveTables.of(db, family);
+    List<LiveTable> tables = LiveTables.of(db, family);
     int entry = entries.get(family);
     int before = steps.size();
-    for (LiveFileMetaData table : tables) {
+    for (LiveTable table : tables) {
       if (table.level() == 0 || table.level() > entry && table.numDeletions() == 0) continue;
       int next = below(tables, table, table.level());
       if (next > LAST_LEVEL) continue;
@@ -216,33 +215,33 @@ final class RocksReclaimer {
       steps.add(cut.isWorthIt() && !isWhole(table) ? cut : step(family, tables, table, next));
     }
     if (steps.size() > before) return;
-    tables.stream().filter(table -> table.level() == 0).min(Comparator.comparingLong(LiveFileMetaData::largestSeqno))
+    tables.stream().filter(table -> table.level() == 0).min(Comparator.comparingLong(LiveTable::largestSeqno))
         .ifPresent(oldest -> steps.add(step(family, tables, oldest, entry)));
   }
 
   /** Cutting it left one table again: there is one large entry in it. */
-  private boolean isWhole(LiveFileMetaData table) {
+  private boolean isWhole(LiveTable table) {
     return whole.stream().anyMatch(path -> path.endsWith(table.fileName()));
   }
 
-  private static Step step(ColumnFamilyHandle family, List<LiveFileMetaData> tables, LiveFileMetaData table,
+  private static Step step(ColumnFamilyHandle family, List<LiveTable> tables, LiveTable table,
       int level) {
-    List<LiveFileMetaData> together = new ArrayList<>(List.of(table));
+    List<LiveTable> together = new ArrayList<>(List.of(table));
     if (level > table.level()) together.addAll(met(tables, table, level));
     return new Step(family, level, together, size(met(tables, table, below(tables, table, level))));
   }
 
   /** The first level below this one at which the table meets others; one more than the last: it meets none. */
-  private static int below(List<LiveFileMetaData> tables, LiveFileMetaData table, int level) {
+  private static int below(List<LiveTable> tables, LiveTable table, int level) {
     return tables.stream().filter(other -> other.level() > level && meets(other, table))
-        .mapToInt(LiveFileMetaData::level).min().orElse(LAST_LEVEL + 1);
+        .mapToInt(LiveTable::level).min().orElse(LAST_LEVEL + 1);
   }
 
-  private static List<LiveFileMetaData> met(List<LiveFileMetaData> tables, LiveFileMetaData table, int level) {
+  private static List<LiveTable> met(List<LiveTable> tables, LiveTable table, int level) {
     return tables.stream().filter(other -> other.level() == level && meets(other, table)).toList();
   }
 
-  private static boolean isInside(LiveFileMetaData one, LiveFileMetaData other) {
+  private static boolean isInside(LiveTable one, LiveTable other) {
     return Arrays.compareUnsigned(one.smallestKey(), other.smallestKey()) >= 0
         && Arrays.compareUnsigned(one.largestKey(), other.largestKey()) <= 0;
   }

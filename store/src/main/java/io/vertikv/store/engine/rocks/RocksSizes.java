@@ -4,7 +4,6 @@ import io.vertikv.store.bytes.KeyRange;
 import java.util.Arrays;
 import java.util.List;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.Range;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -34,16 +33,16 @@ final class RocksSizes {
 
   /** One for each range, from one look at the tables. */
   long[] keys(ColumnFamilyHandle family, List<KeyRange> ranges) throws RocksDBException {
-    List<LiveFileMetaData> tables = LiveTables.of(db, family);
+    List<LiveTable> tables = LiveTables.of(db, family);
     long[] keys = new long[ranges.size()];
     for (int i = 0; i < keys.length; i++) keys[i] = keys(family, ranges.get(i), tables);
     return keys;
   }
 
-  private long keys(ColumnFamilyHandle family, KeyRange range, List<LiveFileMetaData> tables) {
+  private long keys(ColumnFamilyHandle family, KeyRange range, List<LiveTable> tables) {
     long entries = 0;
     long bytes = 0;
-    for (LiveFileMetaData table : tables) {
+    for (LiveTable table : tables) {
       if (!meets(table, range)) continue;
       entries += table.numEntries();
       bytes += table.size();
@@ -56,7 +55,7 @@ final class RocksSizes {
     }
   }
 
-  private static boolean meets(LiveFileMetaData table, KeyRange range) {
+  private static boolean meets(LiveTable table, KeyRange range) {
     return Arrays.compareUnsigned(table.largestKey(), range.start()) >= 0
         && (range.unbounded() || Arrays.compareUnsigned(table.smallestKey(), range.end()) < 0);
   }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -40,7 +39,7 @@ final class RocksTombstones {
   private final RocksDB db;
   private final ColumnFamilyHandle family;
   private long version = -1;
-  private List<LiveFileMetaData> tables = List.of();
+  private List<LiveTable> tables = List.of();
   private boolean searched;
   private long inMemory;
   private long seen;
@@ -79,7 +78,7 @@ final class RocksTombstones {
     Obstacle met = obstacle.getAndSet(null);
     if (met == null || met.ahead.isEmpty()) return Optional.empty();
     KeyRange run = runOf(met);
-    long bytes = LiveTables.size(rewrittenWith(run));
+    long bytes = LiveTable.size(rewrittenWith(run));
     restLooks = Math.max(OBSTACLE_LOOKS_MIN, bytes / BYTES_PER_LOOK);
     return 2 * bytes > freeBytes ? Optional.empty() : Optional.of(run);
   }
@@ -98,12 +97,12 @@ final class RocksTombstones {
   }
 
   /** Roughly: the tables that the range meets, and level 0 with the level below, since its tables span all keys. */
-  private List<LiveFileMetaData> rewrittenWith(KeyRange range) {
-    int base = tables.stream().mapToInt(LiveFileMetaData::level).filter(level -> level > 0).min().orElse(0);
+  private List<LiveTable> rewrittenWith(KeyRange range) {
+    int base = tables.stream().mapToInt(LiveTable::level).filter(level -> level > 0).min().orElse(0);
     return tables.stream().filter(table -> table.level() <= base || range.overlaps(rangeOf(table))).toList();
   }
 
-  private static KeyRange rangeOf(LiveFileMetaData table) {
+  private static KeyRange rangeOf(LiveTable table) {
     byte[] last = table.largestKey();
     return new KeyRange(table.smallestKey(), Arrays.copyOf(last, last.length + 1));
   }
@@ -115,12 +114,12 @@ final class RocksTombstones {
   Optional<KeyRange> range(long freeBytes) {
     if (searched) return Optional.empty();
     searched = true;
-    for (LiveFileMetaData table : tables) {
+    for (LiveTable table : tables) {
       // At the last level only snapshots keep them, and RocksDB sees to that itself.
-      if (table.level() == LiveTables.LAST_LEVEL || SHARE * table.numDeletions() < table.numEntries()) continue;
-      List<LiveFileMetaData> met = tables.stream().filter(other -> LiveTables.meets(other, table)).toList();
+      if (table.level() == LiveTable.LAST_LEVEL || SHARE * table.numDeletions() < table.numEntries()) continue;
+      List<LiveTable> met = tables.stream().filter(other -> LiveTable.meets(other, table)).toList();
       long deletions = deletions(met);
-      if (SHARE * deletions < entries(met) || !areMany(deletions, met) || 2 * LiveTables.size(met) > freeBytes)
+      if (SHARE * deletions < entries(met) || !areMany(deletions, met) || 2 * LiveTable.size(met) > freeBytes)
         continue;
       return Optional.of(rangeOf(table));
     }
@@ -128,16 +127,16 @@ final class RocksTombstones {
   }
 
   /** By their number, or by what so many values of these tables take on average. */
-  private static boolean areMany(long deletions, List<LiveFileMetaData> among) {
-    long valueBytes = LiveTables.size(among) / Math.max(1, entries(among) - deletions(among));
+  private static boolean areMany(long deletions, List<LiveTable> among) {
+    long valueBytes = LiveTable.size(among) / Math.max(1, entries(among) - deletions(among));
     return deletions >= COUNT_MIN || deletions * valueBytes >= BYTES_MIN;
   }
 
-  private static long deletions(List<LiveFileMetaData> tables) {
-    return tables.stream().mapToLong(LiveFileMetaData::numDeletions).sum();
+  private static long deletions(List<LiveTable> tables) {
+    return tables.stream().mapToLong(LiveTable::numDeletions).sum();
   }
 
-  private static long entries(List<LiveFileMetaData> tables) {
-    return tables.stream().mapToLong(LiveFileMetaData::numEntries).sum();
+  private static long entries(List<LiveTable> tables) {
+    return tables.stream().mapToLong(LiveTable::numEntries).sum();
   }
 }
