@@ -77,6 +77,39 @@ groups:
           action: >-
             List them with `vertikv ctl regions --state {{ $labels.state }}`. `vertikv ctl schedulers` shows why repairs wait;
             for no-target, add a node or free disk space.
+      - alert: VertikvReplicasLowered
+        expr: max by (vertikv_cluster, namespace) (vertikv_placement_replica_warning{kind="replicas-lowered"}) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The number of replicas of {{ $labels.vertikv_cluster }} was lowered, and copies will soon be deleted."
+          action: >-
+            If that is a mistake, undo it now. `vertikv ctl config` shows how, and how much time is left.
+      - alert: VertikvSingleCopy
+        expr: max by (vertikv_cluster, namespace) (vertikv_placement_replica_warning{kind="single-copy"}) == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "Some data of {{ $labels.vertikv_cluster }} has only one working copy."
+          action: >-
+            List the regions with `vertikv ctl regions --state single-copy`. Start the nodes that are down, and follow the
+            warnings of `vertikv ctl stores`.
+      - alert: VertikvFewReplicas
+        expr: max by (vertikv_cluster, namespace) (vertikv_placement_replica_warning{kind="few-replicas"}) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.vertikv_cluster }} asks for fewer replicas than its stores would allow."
+          action: >-
+            Run `vertikv ctl config set replicas 3`, or raise the rule that `vertikv ctl rules` shows with fewer replicas.
+      - alert: VertikvSingleStore
+        expr: max by (vertikv_cluster, namespace) (vertikv_placement_replica_warning{kind="single-store"}) == 1
+        for: 15m
+        labels: {severity: info}
+        annotations:
+          summary: "One store holds all data of {{ $labels.vertikv_cluster }}."
+          action: >-
+            Schedule `vertikv backup`, or run a cluster of three nodes.
       # In a rolling restart one replica after another lags, so these two rules wait until no node has started for ten minutes.
       - alert: VertikvReplicaPending
         expr: |

@@ -90,6 +90,42 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'vertikv_placement_replica_warning{vertikv_cluster="sick",kind="replicas-lowered"}', values: 1+0x6}
+      - {series: 'vertikv_placement_replica_warning{vertikv_cluster="well",kind="replicas-lowered"}', values: 1 0+0x5}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 2m
+        exp_samples: [{labels: '{alertname="VertikvReplicasLowered",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_placement_replica_warning{vertikv_cluster="sick",kind="single-copy"}', values: 1+0x10}
+      - {series: 'vertikv_placement_replica_warning{vertikv_cluster="well",kind="single-copy"}', values: 1 0+0x9}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 6m
+        exp_samples: [{labels: '{alertname="VertikvSingleCopy",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_placement_replica_warning{vertikv_cluster="sick",kind="few-replicas"}', values: 1+0x20}
+      - {series: 'vertikv_placement_replica_warning{vertikv_cluster="well",kind="few-replicas"}', values: 1 0+0x19}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 16m
+        exp_samples: [{labels: '{alertname="VertikvFewReplicas",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_placement_replica_warning{vertikv_cluster="sick",kind="single-store"}', values: 1+0x20}
+      - {series: 'vertikv_placement_replica_warning{vertikv_cluster="well",kind="single-store"}', values: 1 0+0x19}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 16m
+        exp_samples: [{labels: '{alertname="VertikvSingleStore",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
       - {series: 'vertikv_placement_regions_in_state{vertikv_cluster="sick",state="pending-peer"}', values: 2+0x20}
       - {series: 'process_uptime_seconds{vertikv_cluster="sick"}', values: 9000+60x20}
       - {series: 'vertikv_placement_regions_in_state{vertikv_cluster="well",state="pending-peer"}', values: 2+0x20}

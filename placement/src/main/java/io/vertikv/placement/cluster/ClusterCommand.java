@@ -70,6 +70,13 @@ public sealed interface ClusterCommand {
     }
   }
 
+  /**
+   * Lets the replicas of a {@link ReplicaHold} go; {@link Feature#REPLICA_COUNT_CHANGES}.
+   *
+   * @param number of the hold whose delay has passed; a later hold stays
+   */
+  record EndHold(long number) implements ClusterCommand {}
+
   /** Sets a barrier, or moves the one of that name. @param nowMillis those that have ended by then are struck from the record */
   record PutBarrier(GcBarrier barrier, long nowMillis) implements ClusterCommand {}
 

@@ -30,6 +30,7 @@ import io.vertikv.store.bytes.MalformedBytes;
  *   17 PUT_GATEWAY         as PUT_STORE
  *   18 PUT_NAMED_GATEWAY   as PUT_NAMED_STORE
  *   20 PIN_BOUNDARIES      count u32 | key* | pinned u8      a key has a varint length
+ *   21 END_HOLD            number u64
  * </pre>
  */
 public final class ClusterCommandCodec {
@@ -53,6 +54,7 @@ public final class ClusterCommandCodec {
   private static final int PUT_GATEWAY = 17;
   private static final int PUT_NAMED_GATEWAY = 18;
   private static final int PIN_BOUNDARIES = 20;
+  private static final int END_HOLD = 21;
 
   private ClusterCommandCodec() {}
 
@@ -76,6 +78,7 @@ public final class ClusterCommandCodec {
       case ClusterCommand.PutRule put -> RuleCodec.write(put.rule(), out.u8(PUT_RULE));
       case ClusterCommand.PinBoundaries pin ->
         StoredRecords.keys(pin.keys(), out.u8(PIN_BOUNDARIES)).u8(pin.pinned() ? 1 : 0);
+      case ClusterCommand.EndHold end -> out.u8(END_HOLD).u64(end.number());
       case ClusterCommand.RemoveRule remove -> StoredRecords.text(remove.id(), out.u8(REMOVE_RULE));
       case ClusterCommand.PutBarrier put ->
         StoredRecords.write(put.barrier(), out.u8(PUT_BARRIER)).u64(put.nowMillis());
@@ -127,6 +130,7 @@ public final class ClusterCommandCodec {
         new ClusterCommand.SwitchScheduler(StoredRecords.scheduler(in.u8()), StoredRecords.flag(in));
       case PUT_RULE -> new ClusterCommand.PutRule(RuleCodec.read(in));
       case PIN_BOUNDARIES -> new ClusterCommand.PinBoundaries(StoredRecords.keys(in), StoredRecords.flag(in));
+      case END_HOLD -> new ClusterCommand.EndHold(in.u64());
       case REMOVE_RULE -> new ClusterCommand.RemoveRule(StoredRecords.text(in));
       case PUT_BARRIER -> new ClusterCommand.PutBarrier(StoredRecords.barrier(in), in.u64());
       case REMOVE_BARRIER -> new ClusterCommand.RemoveBarrier(StoredRecords.text(in));

@@ -1,5 +1,6 @@
 package io.vertikv.placement.cluster;
 
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.Feature;
 import java.util.List;
 import io.vertikv.placement.ids.IdWindow;
@@ -14,14 +15,17 @@ import java.util.TreeMap;
  * own; {@link #apply} is a function of nothing but state and command, so that replicas agree.
  *
  * <p>The line of ids is the {@link IdWindow} that stores draw from one by one; a leader draws whole blocks from the same line.
+ *
+ * @param grows no operator has chosen {@link PlacementSetting#REPLICAS}, so it rises to its default as stores join
  */
 public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, PlacementConfig config, RuleBook rules,
-    SortedMap<String, GcBarrier> barriers, Versions versions, PinnedBoundaries pins) {
+    SortedMap<String, GcBarrier> barriers, Versions versions, PinnedBoundaries pins, boolean grows,
+    ReplicaHold hold) {
   /** Those that were removed count until they are forgotten. */
   public static final int STORES_MAX = 10_000;
   public static final int BARRIERS_MAX = 100;
   public static final ClusterState EMPTY = new ClusterState(IdWindow.EMPTY, new TreeMap<>(), PlacementConfig.STANDARD,
-      RuleBook.EMPTY, new TreeMap<>(), Versions.NONE, PinnedBoundaries.NONE);
+      RuleBook.EMPTY, new TreeMap<>(), Versions.NONE, PinnedBoundaries.NONE, false, ReplicaHold.NONE);
 
   /** Nothing is scheduled: what data of earlier versions becomes. */
   public static final ClusterState PAUSED = EMPTY.with(PlacementConfig.PAUSED);
@@ -48,29 +52,37 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
   }
 
   public ClusterState with(IdWindow line) {
-    return new ClusterState(line, stores, config, rules, barriers, versions, pins);
+    return new ClusterState(line, stores, config, rules, barriers, versions, pins, grows, hold);
   }
 
   private ClusterState with(PlacementConfig next) {
-    return new ClusterState(ids, stores, next, rules, barriers, versions, pins);
+    return new ClusterState(ids, stores, next, rules, barriers, versions, pins, grows, hold);
   }
 
   private ClusterState with(RuleBook book) {
-    return new ClusterState(ids, stores, config, book, barriers, versions, pins);
+    return new ClusterState(ids, stores, config, book, barriers, versions, pins, grows, hold);
   }
 
   private ClusterState with(Versions next) {
-    return new ClusterState(ids, stores, config, rules, barriers, next, pins);
+    return new ClusterState(ids, stores, config, rules, barriers, next, pins, grows, hold);
   }
 
   private ClusterState with(PinnedBoundaries next) {
-    return new ClusterState(ids, stores, config, rules, barriers, versions, next);
+    return new ClusterState(ids, stores, config, rules, barriers, versions, next, grows, hold);
+  }
+
+  private ClusterState with(ReplicaHold next) {
+    return new ClusterState(ids, stores, config, rules, barriers, versions, pins, grows, next);
+  }
+
+  private ClusterState growing(boolean next) {
+    return new ClusterState(ids, stores, config, rules, barriers, versions, pins, next, hold);
   }
 
   private ClusterState with(StoreRecord store) {
     SortedMap<Long, StoreRecord> more = new TreeMap<>(stores);
     more.put(store.id(), store);
-    return new ClusterState(ids, more, config, rules, barriers, versions, pins);
+    return new ClusterState(ids, more, config, rules, barriers, versions, pins, grows, hold);
   }
 
   public Applied apply(ClusterCommand command) {
@@ -93,13 +105,33 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
         case ClusterCommand.RaiseVersion raise -> raise(raise);
         case ClusterCommand.PutVersion put -> put(put);
         case ClusterCommand.PinBoundaries pin -> done(with(pins.with(pin.keys(), pin.pinned())));
+        case ClusterCommand.EndHold end -> done(end.number() == hold.number() ? with(hold.ended()) : this);
       };
     } catch (IllegalArgumentException outOfBounds) {
       return refused(outOfBounds.getMessage());
     }
   }
 
-  private Applied done(ClusterState next) { return new Applied(next, new CommandResult.Done()); }
+  private Applied done(ClusterState next) { return new Applied(next.grown(), new CommandResult.Done()); }
+
+  private ClusterState grown() {
+    return grows && replicas() < replicasAdvised()
+        ? with(config.with(PlacementSetting.REPLICAS, replicasAdvised()))
+        : this;
+  }
+
+  /** For a change of settings or rules. Older programs hold no replicas, and all replicas must apply an entry alike. */
+  private Applied doneAndHeld(ClusterState next) {
+    return done(holdsReplicas() ? next.with(ReplicaHold.after(this, next)) : next);
+  }
+
+  /** Whether the cluster version allows a {@link ReplicaHold}. */
+  public boolean holdsReplicas() { return versions.cluster() >= Feature.REPLICA_COUNT_CHANGES.since(); }
+
+  /** Whether the command would leave some keys, or the placement group, with fewer replicas. */
+  public boolean isLoweredBy(ClusterCommand command) {
+    return ReplicaHold.after(this, apply(command).state).number() != hold.number();
+  }
 
   private Applied refused(String reason) { return new Applied(this, new CommandResult.Refused(reason)); }
 
@@ -182,6 +214,7 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
     }
     if (raise.to() <= versions.cluster()) return done(this);
     ClusterState raised = with(versions.raised(raise.to()));
+    if (!holdsReplicas() && raised.holdsReplicas()) raised = raised.growing(config.hasReplicasOfFewFounders());
     return done(beginsWithMerges(raise.to()) ? raised.with(config.merging()) : raised);
   }
 
@@ -205,7 +238,7 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
     }
     if (change.next() == StoreLife.REMOVING && !store.gateway() && staying() - 1 < replicasNeeded()) {
       return refused("without store " + store.id() + " there are " + (staying() - 1) + " stores for " + replicasNeeded()
-          + " replicas");
+          + " replicas: add a node, or ask for fewer replicas first");
     }
     return done(with(store.with(change.next())));
   }
@@ -222,9 +255,21 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
     return stores.values().stream().filter(StoreRecord::keepsData).count();
   }
 
+  /** The value of {@link PlacementSetting#REPLICAS}. */
+  public int replicas() { return (int) config.get(PlacementSetting.REPLICAS); }
+
+  /** The default number of replicas, or as many as there are stores for. */
+  public int replicasAdvised() { return (int) Math.min(staying(), PlacementSetting.REPLICAS.standard()); }
+
+  /** The voters that its rule or the setting asks for, in a range within which no rule begins or ends. */
+  int voters(Bytes start, Bytes end) {
+    PlacementRule rule = rules.covering(start, end);
+    return rule == null ? replicas() : rule.voters();
+  }
+
   /** The most that any rule asks for, or the settings. */
   public long replicasNeeded() {
-    long most = config.get(PlacementSetting.REPLICAS);
+    long most = replicas();
     for (PlacementRule rule : rules.rules()) most = Math.max(most, rule.replicas());
     return most;
   }
@@ -242,20 +287,22 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
       return refused("store " + store.id() + " is " + store.life() + ": only a removed store can be forgotten");
     SortedMap<Long, StoreRecord> fewer = new TreeMap<>(stores);
     fewer.remove(store.id());
-    return done(new ClusterState(ids, fewer, config, rules, barriers, versions.without(store.id()), pins));
+    return done(
+        new ClusterState(ids, fewer, config, rules, barriers, versions.without(store.id()), pins, grows, hold));
   }
 
   private Applied configure(ClusterCommand.Configure change) {
     if (change.seenVersion() != 0 && change.seenVersion() != config.version()) {
       return refused("the configuration has version " + config.version() + ", not " + change.seenVersion());
     }
-    return done(with(config.with(change.changes())));
+    boolean chosen = change.changes().containsKey(PlacementSetting.REPLICAS);
+    return doneAndHeld(with(config.with(change.changes())).growing(grows && !chosen));
   }
 
-  private Applied putRule(PlacementRule rule) { return done(with(rules.with(rule))); }
+  private Applied putRule(PlacementRule rule) { return doneAndHeld(with(rules.with(rule))); }
 
   private Applied removeRule(String id) {
-    return rules.byId().containsKey(id) ? done(with(rules.without(id))) : refused("no rule " + id);
+    return rules.byId().containsKey(id) ? doneAndHeld(with(rules.without(id))) : refused("no rule " + id);
   }
 
   private Applied put(GcBarrier barrier, long nowMillis) {
@@ -263,14 +310,14 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
     next.values().removeIf(each -> !each.standsAt(nowMillis));
     next.put(barrier.name(), barrier);
     if (next.size() > BARRIERS_MAX) return refused("there are " + BARRIERS_MAX + " barriers");
-    return done(new ClusterState(ids, stores, config, rules, next, versions, pins));
+    return done(new ClusterState(ids, stores, config, rules, next, versions, pins, grows, hold));
   }
 
   private Applied removeBarrier(String name) {
     if (!barriers.containsKey(name)) return refused("no barrier " + name);
     SortedMap<String, GcBarrier> fewer = new TreeMap<>(barriers);
     fewer.remove(name);
-    return done(new ClusterState(ids, stores, config, rules, fewer, versions, pins));
+    return done(new ClusterState(ids, stores, config, rules, fewer, versions, pins, grows, hold));
   }
 
   /** The least timestamp that a barrier protects; Long.MAX_VALUE: there is none. */

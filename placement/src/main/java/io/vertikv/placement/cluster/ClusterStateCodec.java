@@ -9,6 +9,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.version.NodeVersion;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -20,18 +21,21 @@ import java.util.TreeMap;
  * The bytes of the state, as kept by a replica and sent in a snapshot; the parts are in {@link StoredRecords}.
  *
  * <pre>
- * version u8 = 6 | ids | count u8 barrier*      version 1: ids | u64
+ * version u8 = 7 | ids | count u8 barrier*      version 1: ids | u64
  *   | config version u64 | settings | count u8 level* | count u8 paused scheduler u8*
  *   | count u16 rule* | count u16 store*
  *   | cluster version u16 | count u16 (store u64 | version)*      not in version 2, which is written until the cluster version rises
  *   | name*      one for each store; not in version 3, which is written while no store has a name
  *   | count u32 key*      the pinned boundaries; not in version 4, which is written while there are none
  *   | gateway u8*      one for each store; not in version 5, which is written while no store is a gateway
+ *   | grows u8 | hold      not in version 6, which is written while replicas neither grow nor have ever been held
+ * hold         number u64 | setting u8 | count u16 (start key | end key | voters u8)*
  * store        id u64 | addresses | labels | life u8 | draining u8
  * </pre>
  */
 public final class ClusterStateCodec {
-  private static final int VERSION = 6;
+  private static final int VERSION = 7;
+  private static final int WITHOUT_HOLD = 6;
   private static final int WITHOUT_GATEWAYS = 5;
   private static final int WITHOUT_PINS = 4;
   private static final int WITHOUT_NAMES = 3;
@@ -59,11 +63,13 @@ public final class ClusterStateCodec {
     if (version >= WITHOUT_PINS) state.stores().values().forEach(store -> StoredRecords.text(store.name(), out));
     if (version > WITHOUT_PINS) StoredRecords.keys(state.pins().keys(), out);
     if (version > WITHOUT_GATEWAYS) state.stores().values().forEach(store -> out.u8(store.gateway() ? 1 : 0));
+    if (version > WITHOUT_HOLD) write(state.hold(), out.u8(state.grows() ? 1 : 0));
     return out.toByteArray();
   }
 
   private static int oldestVersionFor(ClusterState state) {
-    if (state.stores().values().stream().anyMatch(StoreRecord::gateway)) return VERSION;
+    if (state.grows() || !state.hold().equals(ReplicaHold.NONE)) return VERSION;
+    if (state.stores().values().stream().anyMatch(StoreRecord::gateway)) return WITHOUT_HOLD;
     if (!state.pins().keys().isEmpty()) return WITHOUT_GATEWAYS;
     if (state.stores().values().stream().anyMatch(store -> !store.name().isEmpty())) return WITHOUT_PINS;
     return state.versions().equals(Versions.NONE) ? WITHOUT_VERSIONS : WITHOUT_NAMES;
@@ -72,6 +78,20 @@ public final class ClusterStateCodec {
   private static void write(Versions versions, ByteWriter out) {
     out.u16(versions.cluster()).u16(versions.stores().size());
     versions.stores().forEach((store, version) -> StoredRecords.write(version, out.u64(store)));
+  }
+
+  private static void write(ReplicaHold hold, ByteWriter out) {
+    out.u64(hold.number()).u8(hold.setting()).u16(hold.ranges().size());
+    hold.ranges().forEach(range -> out.sized(range.start().array()).sized(range.end().array()).u8(range.voters()));
+  }
+
+  private static ReplicaHold hold(ByteReader in) {
+    long number = in.u64();
+    int setting = in.u8();
+    List<ReplicaHold.Range> ranges = new ArrayList<>();
+    for (int left = in.u16(); left > 0; left--)
+      ranges.add(new ReplicaHold.Range(Bytes.of(in.sized()), Bytes.of(in.sized()), in.u8()));
+    return new ReplicaHold(number, setting, ranges);
   }
 
   private static Versions versions(ByteReader in) {
@@ -99,8 +119,11 @@ public final class ClusterStateCodec {
       if (version >= WITHOUT_PINS) stores.replaceAll((id, store) -> store.named(StoredRecords.text(in)));
       List<Bytes> pins = version > WITHOUT_PINS ? StoredRecords.keys(in) : List.of();
       if (version > WITHOUT_GATEWAYS) stores.replaceAll((id, store) -> store.asGateway(StoredRecords.flag(in)));
+      boolean grows = version > WITHOUT_HOLD && StoredRecords.flag(in);
+      ReplicaHold hold = version > WITHOUT_HOLD ? hold(in) : ReplicaHold.NONE;
       in.expectEnd();
-      return new ClusterState(ids, stores, config, rules, barriers, versions, PinnedBoundaries.NONE.with(pins, true));
+      return new ClusterState(ids, stores, config, rules, barriers, versions, PinnedBoundaries.NONE.with(pins, true),
+          grows, hold);
     } catch (IllegalArgumentException notAState) {
       throw new MalformedBytes(notAState.getMessage());
     }

@@ -59,6 +59,11 @@ public final class PlacementConfig {
         : new PlacementConfig(1, Map.of(PlacementSetting.REPLICAS, replicas), STANDARD.labelLevels, STANDARD.paused);
   }
 
+  /** True if one or two founders have set the number of replicas. After any change, an operator may have chosen it. */
+  boolean hasReplicasOfFewFounders() {
+    return version == 1 && get(PlacementSetting.REPLICAS) < PlacementSetting.REPLICAS.standard();
+  }
+
   private static void requireBounds(PlacementSetting setting, long value) {
     if (value < setting.least() || value > setting.most()) {
       throw new IllegalArgumentException(

@@ -41,7 +41,9 @@ public enum PlacementSetting {
   MOVE_STEP_MILLIS_MAX(32, 600_000, 1_000, 86_400_000, "how long a new replica may take to catch up"), //
   QUICK_STEP_MILLIS_MAX(33, 30_000, 1_000, 3_600_000, "how long any other step of an operator may take"), //
   RESEND_MILLIS(34, 10_000, 500, 600_000, "time until an unconfirmed step is resent"), //
-  OPERATORS_PER_TICK_MAX(35, 128, 1, 100_000, "operators that one scheduling round may start");
+  OPERATORS_PER_TICK_MAX(35, 128, 1, 100_000, "operators that one scheduling round may start"), //
+  REPLICA_REMOVAL_DELAY_MILLIS(36, 600_000, 0, 86_400_000,
+      "time in which a lower number of replicas can be undone, before a copy is deleted");
 
   private final int code;
   private final long standard;

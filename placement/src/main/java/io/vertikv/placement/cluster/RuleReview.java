@@ -79,7 +79,7 @@ public record RuleReview(ClusterState state) {
   private List<Demand> demands(PlacementRule rule) {
     return rule != null
         ? rule.demands()
-        : List.of(Demand.voters((int) state.config().get(PlacementSetting.REPLICAS), state.config().labelLevels()));
+        : List.of(Demand.voters(state.replicas(), state.config().labelLevels()));
   }
 
   private static int voters(List<Demand> demands) {

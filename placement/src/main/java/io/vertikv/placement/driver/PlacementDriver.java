@@ -48,6 +48,7 @@ public final class PlacementDriver {
   private final RandomGenerator random;
   private final long beganMillis;
   private final SchedulerRounds rounds;
+  private final RemovalDelay removalDelay;
   private ClusterState record;
   private ClusterView view;
   private boolean collecting = true;
@@ -58,6 +59,7 @@ public final class PlacementDriver {
     this.random = random;
     this.beganMillis = now;
     this.rounds = new SchedulerRounds(now);
+    this.removalDelay = new RemovalDelay(record, now);
     stores.onRecord(record, now);
     this.view = viewAt(now);
   }
@@ -69,6 +71,7 @@ public final class PlacementDriver {
   /** What the log holds has changed. */
   public void recorded(ClusterState state, long now) {
     record = state;
+    removalDelay.recorded(state, now);
     stores.onRecord(state, now);
     view = viewAt(now);
   }
@@ -124,6 +127,7 @@ public final class PlacementDriver {
     List<Order> orders = operators.tick(record.config(), now);
     List<ClusterCommand> wishes = new ArrayList<>(housekeeping.wishes(view, !collecting, votes));
     wishes.addAll(manualSplits.wishes(view));
+    removalDelay.wish(now).ifPresent(wishes::add);
     return new TickResult(wishes, orders);
   }
 
@@ -147,7 +151,7 @@ public final class PlacementDriver {
 
   /** For questions; valid until the next call of anything else. */
   public PlacementQueries overview(long now) {
-    return new PlacementQueries(viewAt(now), rounds, collecting);
+    return new PlacementQueries(viewAt(now), rounds, collecting, removalDelay.leftMillis(now));
   }
 
   private double leaderCost(long store) {

@@ -37,11 +37,13 @@ public final class PlacementQueries {
   private final ClusterView view;
   private final SchedulerRounds rounds;
   private final boolean collecting;
+  private final long removalLeftMillis;
 
-  PlacementQueries(ClusterView view, SchedulerRounds rounds, boolean collecting) {
+  PlacementQueries(ClusterView view, SchedulerRounds rounds, boolean collecting, long removalLeftMillis) {
     this.view = view;
     this.rounds = rounds;
     this.collecting = collecting;
+    this.removalLeftMillis = removalLeftMillis;
   }
 
   /** Not every range has been reported yet, and nothing is scheduled. */
@@ -142,15 +144,23 @@ public final class PlacementQueries {
   /** The number of regions in each condition, also where it is 0. Visits every region. */
   public Map<RegionCondition, Integer> regionCounts() {
     Map<RegionCondition, Integer> counts = new EnumMap<>(RegionCondition.class);
-    for (RegionCondition condition : RegionCondition.values()) {
-      int count = 0;
-      for (RegionEntry region : view.regions().all()) if (is(region, condition)) count++;
-      counts.put(condition, count);
-    }
+    for (RegionCondition condition : RegionCondition.values()) counts.put(condition, count(condition));
     return counts;
   }
 
-  /** How many replicas the region shall have, by its rule or the settings. */
+  int count(RegionCondition condition) {
+    int count = 0;
+    for (RegionEntry region : view.regions().all()) if (is(region, condition)) count++;
+    return count;
+  }
+
+  /** Where data has too few copies, or soon will. Visits every region. */
+  public List<ReplicaWarning> warnings() { return ReplicaWarning.of(this); }
+
+  /** The time until replicas are deleted because their number was lowered; 0: none wait for that. */
+  public long removalLeftMillis() { return removalLeftMillis; }
+
+  /** How many replicas the region shall have, by its rule or the settings, with those that are held. */
   public int demanded(RegionEntry region) {
     int replicas = 0;
     for (Demand demand : view.demands(region)) replicas += demand.count();
@@ -163,6 +173,8 @@ public final class PlacementQueries {
       case PENDING_PEER -> !region.health().pending().isEmpty();
       case MISSING_PEER -> region.peers().size() < demanded(region);
       case EXTRA_PEER -> region.peers().size() > demanded(region);
+      case FEW_REPLICAS -> demanded(region) < view.replicasAdvised();
+      case SINGLE_COPY -> region.peers().list().stream().filter(peer -> isWorkingVoter(peer, region)).count() < 2;
       case LOST_STORE -> region.peers().list().stream().anyMatch(this::lost);
       case JOINT -> region.peers().isJoint();
       case OVERSIZED -> region.bytes() > view.get(PlacementSetting.SPLIT_REGION_BYTES)
@@ -170,6 +182,13 @@ public final class PlacementQueries {
       case EMPTY -> region.keys() == 0;
       case SILENT -> view.now() - region.heardMillis() > view.get(PlacementSetting.DOWN_AFTER_MILLIS);
     };
+  }
+
+  /** A store that is being removed, or was silent for a moment, still has its copy. */
+  private boolean isWorkingVoter(RegionPeer peer, RegionEntry region) {
+    StoreEntry store = view.store(peer.store());
+    return peer.role() != PeerRole.LEARNER && !region.health().down().contains(peer.id()) && store != null
+        && !view.lostLongAgo(store);
   }
 
   private boolean lost(RegionPeer peer) {

@@ -10,6 +10,10 @@ public enum RegionCondition {
   MISSING_PEER,
   /** More replicas than demanded. */
   EXTRA_PEER,
+  /** Its rule or the setting demands fewer than three replicas, and the stores would allow more. */
+  FEW_REPLICAS,
+  /** At most one voter works, so one lost disk loses its data. */
+  SINGLE_COPY,
   /** A replica lives on a store that is down or being removed. */
   LOST_STORE,
   /** In a joint phase. */

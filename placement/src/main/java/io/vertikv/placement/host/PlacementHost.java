@@ -1,5 +1,6 @@
 package io.vertikv.placement.host;
 
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.driver.StoreAnswer;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
@@ -42,6 +43,8 @@ public final class PlacementHost implements ClusterWatcher {
   /** Why nothing about merges is accepted during an upgrade. */
   public static final String NO_MERGE = "regions cannot merge before cluster version " + Feature.MERGES.since()
       + ": finish the upgrade of all nodes";
+  private static final String NO_HOLD = "the number of replicas cannot be lowered, nor the delay for that be set, before "
+      + "cluster version " + Feature.REPLICA_COUNT_CHANGES.since() + ": finish the upgrade of all nodes";
 
   private final Loop loop;
   private final ClusterLog log;
@@ -50,6 +53,7 @@ public final class PlacementHost implements ClusterWatcher {
   private final PlacementVoters voters;
   /** Null: the group is not led here. */
   private PlacementDriver driver;
+  private WarningLog warnings;
   private ClusterState record = ClusterState.EMPTY;
   private final OldestReads reads = new OldestReads();
   private long term;
@@ -70,6 +74,7 @@ public final class PlacementHost implements ClusterWatcher {
     term = newTerm;
     record = state;
     driver = new PlacementDriver(state, random, nowMillis());
+    warnings = new WarningLog(nowMillis());
     reads.begin(nowMillis());
   }
 
@@ -164,7 +169,14 @@ public final class PlacementHost implements ClusterWatcher {
   public void propose(ClusterCommand command, Consumer<CommandOutcome> done) {
     boolean early = (command.equals(RESUME_MERGE) || command instanceof ClusterCommand.PinBoundaries) && !canMerge();
     if (early) done.accept(new CommandOutcome.Decided(new CommandResult.Refused(NO_MERGE)));
+    else if (driver != null && !record.holdsReplicas() && needsHold(command))
+      done.accept(new CommandOutcome.Decided(new CommandResult.Refused(NO_HOLD)));
     else log.propose(command, done);
+  }
+
+  private boolean needsHold(ClusterCommand command) {
+    return record.isLoweredBy(command) || command instanceof ClusterCommand.Configure change
+        && change.changes().containsKey(PlacementSetting.REPLICA_REMOVAL_DELAY_MILLIS);
   }
 
   /** The record has the new version a moment before this store has saved it. */
@@ -186,6 +198,7 @@ public final class PlacementHost implements ClusterWatcher {
   public void everySecond(Consumer<List<Order>> send) {
     if (driver == null) return;
     PlacementDriver asking = driver;
+    warnings.everySecond(driver.overview(nowMillis()));
     // Older programs let it be resumed. Operators live only in the leader's memory, so waiting for the pause leaves none.
     if (record.config().runs(SchedulerName.MERGE) && !canMerge()) {
       log.propose(PAUSE_MERGE, outcome -> LOG.info("{}; pausing it: {}", NO_MERGE, outcome.text()));

@@ -63,7 +63,8 @@ public final class PlacementRepair implements PlacementVoters {
   public void everySecond(PlacementQueries cluster) {
     PlacementConfig config = cluster.record().config();
     if (!group.leads() || cluster.collecting()) return;
-    Inspection look = new Inspection(group.status(), group.addresses(), cluster.stores(), config);
+    Inspection look = new Inspection(group.status(), group.addresses(), cluster.stores(), config,
+        cluster.record().hold().setting());
     Optional<Step> next = config.runs(SchedulerName.REPLICA_REPAIR) ? look.next(this::freePeerOn) : Optional.empty();
     if (next.isEmpty() && config.runs(SchedulerName.EVICT_LEADERS)) next = look.evict();
     if (next.isEmpty()) return;
@@ -121,11 +122,12 @@ public final class PlacementRepair implements PlacementVoters {
     private final List<Long> good = new ArrayList<>();
     private final List<Long> lost = new ArrayList<>();
 
-    Inspection(RaftStatus status, PeerAddresses addresses, List<StoreStatus> known, PlacementConfig config) {
+    /** @param held the voters that stay while a lower setting can be undone */
+    Inspection(RaftStatus status, PeerAddresses addresses, List<StoreStatus> known, PlacementConfig config, int held) {
       this.status = status;
       this.addresses = addresses;
       for (StoreStatus store : known) stores.put(store.record().id(), store);
-      wanted = config.get(PlacementSetting.REPLICAS);
+      wanted = Math.max(config.get(PlacementSetting.REPLICAS), Math.min(held, status.membership().voters().size()));
       levels = config.labelLevels();
       Membership now = status.membership();
       for (int i = 0; i < now.voters().size(); i++) {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * All that a decision may look at, at one moment. Figures of stores include what the operators under way will change.
@@ -40,6 +41,7 @@ public final class ClusterView {
   private final long now;
   private final List<Demand> standard;
   private final boolean standardPlacesDiffer;
+  private final int replicasAdvised;
   /** By rule. */
   private final Map<String, List<Demand>> attainable = new HashMap<>();
 
@@ -53,10 +55,13 @@ public final class ClusterView {
     this.slow = slow;
     this.random = random;
     this.now = now;
-    this.standard = List.of(
-        Demand.voters((int) record.config().get(PlacementSetting.REPLICAS), record.config().labelLevels()));
+    this.standard = List.of(Demand.voters(record.replicas(), record.config().labelLevels()));
     this.standardPlacesDiffer = placesDiffer(standard.getFirst().locationLabels());
+    this.replicasAdvised = record.replicasAdvised();
   }
+
+  /** {@link ClusterState#replicasAdvised}, which visits every store. */
+  public int replicasAdvised() { return replicasAdvised; }
 
   public boolean standardPlacesDiffer() { return standardPlacesDiffer; }
 
@@ -98,8 +103,27 @@ public final class ClusterView {
 
   public boolean busy(RegionEntry region) { return operators().busy(region.id()); }
 
-  /** What the region's rule demands, or the settings. */
+  /** What the region's rule demands, or the settings, and the voters that it keeps while a lower number can be undone. */
   public List<Demand> demands(RegionEntry region) {
+    List<Demand> asked = asked(region);
+    int held = held(region, asked);
+    if (held == 0) return asked;
+    if (asked.equals(standard)) return List.of(Demand.voters(record.replicas() + held, config().labelLevels()));
+    return Stream.concat(asked.stream(), Stream.of(Demand.voters(held, config().labelLevels()))).toList();
+  }
+
+  /** Whether the region has voters that go when the record's hold ends. */
+  public boolean holdsReplicas(RegionEntry region) { return held(region, asked(region)) > 0; }
+
+  /** Voters beyond those that are asked for. A hold adds none that the region did not have. */
+  private int held(RegionEntry region, List<Demand> asked) {
+    int kept = record.hold().voters(region.region().start(), region.region().end());
+    if (kept == 0) return 0;
+    int voters = asked.stream().filter(demand -> demand.role().votes()).mapToInt(Demand::count).sum();
+    return Math.max(0, Math.min(kept, region.peers().voters()) - voters);
+  }
+
+  private List<Demand> asked(RegionEntry region) {
     PlacementRule rule = record.rules().covering(region.region().start(), region.region().end());
     return rule == null ? standard : attainable.computeIfAbsent(rule.id(), id -> attainable(rule));
   }

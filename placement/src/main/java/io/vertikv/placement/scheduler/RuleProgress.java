@@ -48,7 +48,8 @@ public record RuleProgress(PlacementRule rule, boolean split, int regions, int p
 
   private static boolean isPlaced(RegionEntry region, ClusterView view) {
     RegionFit fit = new RegionFit(view, region);
-    if (fit.missing() != null || !fit.extra().isEmpty() || region.peers().isJoint()) return false;
+    if (fit.missing() != null || !fit.extra().isEmpty() || region.peers().isJoint() || view.holdsReplicas(region))
+      return false;
     for (int p = 0; p < region.peers().size(); p++) {
       RegionPeer peer = region.peers().at(p);
       if (fit.lost(peer) || fit.demandOf(p).role().votes() == (peer.role() == PeerRole.LEARNER)) return false;

@@ -3,6 +3,7 @@ package io.vertikv.placement.cluster;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.rule.Demand;
 import io.vertikv.placement.rule.DemandRole;
@@ -151,6 +152,24 @@ class ClusterFormatTest {
     assertEquals("06" + HexFormat.of().formatHex(ClusterStateCodec.encode(before)).substring(2) + "0000000001", now);
     assertEquals(after, ClusterStateCodec.decode(hex(now)));
     refusesOtherLengths(hex(now), ClusterStateCodec::decode);
+  }
+
+  @Test
+  void growthAndHeldReplicasAreInTheStateFromTheirClusterVersionOn() {
+    pinned("01 15 0000000000000002", new ClusterCommand.EndHold(2));
+    ClusterCommand second = new ClusterCommand.PutStore(6, new StoreAddresses("b", "", ""), PUT.labels());
+    ClusterCommand lower = new ClusterCommand.Configure(0, Map.of(PlacementSetting.REPLICAS, 1L));
+    ClusterState old = ClusterState.founded(1).apply(PUT).state().apply(second).state();
+    ClusterState grown = old.apply(new ClusterCommand.RaiseVersion(13, new TreeSet<>(List.of(5L, 6L)))).state();
+    assertEquals(2, ClusterStateCodec.encode(ClusterState.EMPTY.apply(PUT).state().apply(second).state().apply(lower)
+        .state())[0]);
+    Map.of(grown, "01 0000000000000000 00 0000", grown.apply(lower).state(), "00 0000000000000001 02 0001 00 00 02")
+        .forEach((state, end) -> {
+          String now = HexFormat.of().formatHex(ClusterStateCodec.encode(state));
+          assertTrue(now.startsWith("07") && now.endsWith(end.replace(" ", "")), now);
+          assertEquals(state, ClusterStateCodec.decode(hex(now)));
+          refusesOtherLengths(hex(now), ClusterStateCodec::decode);
+        });
   }
 
   @Test

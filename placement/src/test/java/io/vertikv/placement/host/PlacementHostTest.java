@@ -133,6 +133,17 @@ class PlacementHostTest {
   }
 
   @Test
+  void beforeItsVersionNoReplicasAreGivenUpBecauseTheyCouldNotBeHeld() {
+    HostedCluster cluster = new HostedCluster(4);
+    cluster.seconds(5);
+    for (PlacementSetting setting : List.of(PlacementSetting.REPLICAS, PlacementSetting.REPLICA_REMOVAL_DELAY_MILLIS)) {
+      CommandOutcome outcome = cluster.command(new ClusterCommand.Configure(0, Map.of(setting, 1L)));
+      assertTrue(outcome.text().contains("before cluster version 13"), outcome::toString);
+    }
+    assertEquals(3, cluster.overview().record().replicas());
+  }
+
+  @Test
   void reportsGoToTheNextLeaderAndNothingIsMovedByMistake() {
     HostedCluster cluster = new HostedCluster(4);
     cluster.seconds(5);

@@ -3,6 +3,7 @@ package io.vertikv.placement.host;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.placement.cluster.PlacementConfig;
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.cluster.StoreRecord;
@@ -41,6 +42,8 @@ class PlacementRepairTest {
   private final Set<Long> drained = new HashSet<>();
   /** Regions that each store leads. */
   private int led;
+  private PlacementConfig config = PlacementConfig.STANDARD;
+  private int held;
   private Membership members = Membership.of(PeerSet.of(11, 12, 13));
   private PeerAddresses addresses = PeerAddresses.of(Map.of(11L, 1L, 12L, 2L, 13L, 3L));
 
@@ -61,7 +64,7 @@ class PlacementRepairTest {
     }
     List<StoreStatus> stores = states.keySet().stream().map(this::status).toList();
     RaftStatus group = new RaftStatus(new SoftState(RoleName.LEADER, 11, 3), members, 9, 9, 9, 9, false, peers);
-    return new Inspection(group, addresses, stores, PlacementConfig.STANDARD);
+    return new Inspection(group, addresses, stores, config, held);
   }
 
   private StoreStatus status(long store) {
@@ -82,6 +85,16 @@ class PlacementRepairTest {
       members = members.leaveJoint();
     }
     addresses = change.after();
+  }
+
+  @Test
+  void aVoterIsReplacedAndNotDroppedWhileALowerNumberCanBeUndone() {
+    config = config.with(PlacementSetting.REPLICAS, 1);
+    held = 3;
+    states.put(3L, StoreState.REMOVING);
+    change(new PeerChange.AddLearner(14));
+    held = 0;
+    change(new PeerChange.Demote(13));
   }
 
   @Test

@@ -61,7 +61,7 @@ public final class SimulatedCluster {
   private final Map<Long, Integer> slowScores = new HashMap<>();
   private final Set<Long> dead = new HashSet<>();
   final SplittableRandom random;
-  private ClusterState state = ClusterState.EMPTY;
+  private ClusterState state;
   private PlacementDriver driver;
   private long now;
   private long eventNumber;
@@ -77,9 +77,11 @@ public final class SimulatedCluster {
   long heartbeats;
   long nanosInDriver;
 
-  public SimulatedCluster(long seed) {
+  public SimulatedCluster(long seed) { this(seed, ClusterState.EMPTY); }
+
+  SimulatedCluster(long seed, ClusterState founded) {
     random = new SplittableRandom(seed);
-    state = state.with(new IdWindow(1L << 40, List.of()));
+    state = founded.with(new IdWindow(1L << 40, List.of()));
   }
 
   // What there is.

@@ -156,8 +156,9 @@ class PlacementTest {
       assertTrue(ctl(first, "add-peer", Long.toString(id)).contains("is a gateway"));
       assertEquals("done\n", ctl(gateway, "rules", "set", "users", "--prefix", "user/", "--replicas", "2", "--leader",
           "zone=a", "--force"));
-      assertEquals("done\n",
-          ctl(gateway, "rules", "set", "cache", "--tag", "c", "--replicas", "1", "--on", "zone=b", "--force"));
+      assertTrue(ctl(gateway, "rules", "set", "cache", "--tag", "c", "--replicas", "1", "--on", "zone=b", "--force")
+          .startsWith("done\nwarning: A change of the placement rules has lowered the number of replicas"));
+      assertTrue(ctl(gateway, "config", "set", "replica-removal-delay-millis", "0").startsWith("done\n"));
       await(gateway, "rules", said -> said.getJsonArray("rules").stream()
           .allMatch(rule -> ((JsonObject) rule).getString("state").equals("met")));
       assertTrue(ctl(gateway, "rules").contains("raw prefix \"user/\""));

@@ -9,6 +9,8 @@ import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.driver.PlacementQueries;
+import io.vertikv.placement.driver.ReplicaWarning.Kind;
+import io.vertikv.placement.driver.ReplicaWarning;
 import io.vertikv.placement.driver.StoreStatus;
 import io.vertikv.placement.host.PlacementHandler;
 import io.vertikv.placement.host.PlacementHost;
@@ -86,14 +88,14 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
 
   private PlacementQuestion.Answer look(PlacementQuestion question, PlacementQueries overview) {
     return switch (question.page()) {
-      case "stores" -> ok(PlacementJson.stores(overview, upgrade).put("placementLeader", store));
+      case "stores" -> warned(PlacementJson.stores(overview, upgrade).put("placementLeader", store), overview);
       case "regions" -> PlacementJson.regions(question, overview).map(PlacementAdmin::ok)
           .orElseGet(() -> error(ABSENT, "no such region is known"));
       case "operators" -> ok(PlacementJson.operators(question, overview));
       case "schedulers" -> ok(PlacementJson.schedulers(overview));
-      case "config" -> ok(PlacementJson.config(overview));
+      case "config" -> warned(PlacementJson.config(overview), overview);
       case "barriers" -> ok(PlacementJson.barriers(overview.record()));
-      case "rules" -> ok(RulePages.list(overview));
+      case "rules" -> warned(RulePages.list(overview), overview);
       case "timestamp" -> ok(PlacementJson.timestamp(question.number("ts")));
       default -> error(ABSENT, "there are " + PAGES);
     };
@@ -101,22 +103,35 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
 
   private static PlacementQuestion.Answer ok(JsonObject body) { return new PlacementQuestion.Answer(OK, body); }
 
+  private static PlacementQuestion.Answer warned(JsonObject body, PlacementQueries overview) {
+    return ok(PlacementJson.warned(body, overview.warnings()));
+  }
+
+  /** Adds to a successful answer the warnings that follow from the settings and rules as they are after the change. */
+  private Consumer<PlacementQuestion.Answer> warning(Consumer<PlacementQuestion.Answer> reply) {
+    return said -> {
+      List<ReplicaWarning> warnings = host.overview().stream().flatMap(overview -> overview.warnings().stream())
+          .filter(each -> each.kind() == Kind.REPLICAS_LOWERED || each.kind() == Kind.FEW_REPLICAS).toList();
+      reply.accept(said.status() == OK && !warnings.isEmpty() ? ok(PlacementJson.warned(said.body(), warnings)) : said);
+    };
+  }
+
   private void change(PlacementQuestion question, PlacementQueries overview, Consumer<PlacementQuestion.Answer> reply) {
     ClusterState record = overview.record();
     switch (question.page()) {
-      case "config" -> propose(configure(question), reply);
+      case "config" -> propose(configure(question), warning(reply));
       case "schedulers/pause" -> propose(new ClusterCommand.SwitchScheduler(scheduler(question), false), reply);
       case "schedulers/resume" -> propose(new ClusterCommand.SwitchScheduler(scheduler(question), true), reply);
       case "barriers/put" -> bar(question, reply);
       case "barriers/remove" ->
         propose(new ClusterCommand.RemoveBarrier(question.parameter("name").orElse("")), reply);
-      case "rules/put" -> propose(RulePages.put(question, record), reply);
-      case "rules/remove" -> propose(RulePages.remove(question, record), reply);
+      case "rules/put" -> propose(RulePages.put(question, record), warning(reply));
+      case "rules/remove" -> propose(RulePages.remove(question, record), warning(reply));
       case "stores/labels" -> propose(labels(question, record), reply);
       case "stores/drain" -> propose(new ClusterCommand.DrainStore(question.number("store"), true), reply);
       case "stores/undrain" -> propose(new ClusterCommand.DrainStore(question.number("store"), false), reply);
       case "stores/remove" ->
-        propose(new ClusterCommand.ChangeLife(question.number("store"), StoreLife.REMOVING), reply);
+        propose(new ClusterCommand.ChangeLife(question.number("store"), StoreLife.REMOVING), warning(reply));
       case "stores/keep" -> propose(new ClusterCommand.ChangeLife(question.number("store"), StoreLife.SERVING), reply);
       case "stores/forget" -> propose(new ClusterCommand.ForgetStore(question.number("store")), reply);
       case "stores/expel" -> expel(question.number("store"), record, reply);
@@ -233,7 +248,7 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
   /** Before a replica is added by hand: one too many would be taken away again. Why a store that was removed gets none, its groups know. */
   private static void mayAdd(long store, PlacementQueries overview, Consumer<PlacementQuestion.Answer> reply) {
     boolean repairs = overview.record().config().runs(SchedulerName.REPLICA_REPAIR);
-    long replicas = overview.record().config().get(PlacementSetting.REPLICAS);
+    long replicas = overview.record().replicas();
     RegionEntry region = overview.region(StoreGroups.FIRST_REGION).orElse(null);
     StoreRecord known = overview.record().stores().get(store);
     boolean leaves = known != null && !known.life().stays();

@@ -5,6 +5,7 @@ import io.vertikv.placement.cluster.GcBarrier;
 import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.driver.RegionCondition;
+import io.vertikv.placement.driver.ReplicaWarning;
 import io.vertikv.placement.driver.SchedulerStatus;
 import io.vertikv.placement.driver.StoreStatus;
 import io.vertikv.placement.operator.Operator;
@@ -190,6 +191,12 @@ final class PlacementJson {
         .put("most", setting.most()).put("meaning", setting.meaning())));
     return new JsonObject().put("version", overview.record().config().version())
         .put("labelLevels", new JsonArray(overview.record().config().labelLevels())).put("settings", all);
+  }
+
+  /** Adds the warnings to a page or to the answer to a change. */
+  static JsonObject warned(JsonObject body, List<ReplicaWarning> warnings) {
+    return body.put("warnings", new JsonArray(warnings.stream().map(
+        each -> JsonObject.of("id", each.kind().label(), "text", each.text(), "action", each.action())).toList()));
   }
 
   static JsonObject barriers(ClusterState record) {

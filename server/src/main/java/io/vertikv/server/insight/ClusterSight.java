@@ -71,6 +71,12 @@ record ClusterSight(long wallMillis, ClusterPulse pulse, PlacementCopy.Readings 
     return regions.stream().filter(row -> row.lacksVoters(wanted)).count();
   }
 
+  /** Placement's last warnings about too few copies; none from an older release. */
+  List<JsonObject> warnings() {
+    JsonObject told = placement.stores().value();
+    return told == null || !told.containsKey("warnings") ? List.of() : NodeQuestions.objects(told, "warnings");
+  }
+
   /** The ids of the stores that match and are not removed. */
   List<Long> storesWith(Predicate<JsonObject> test) {
     return stores.values().stream().filter(store -> !store.getString("state").equals("removed")).filter(test)

@@ -6,6 +6,7 @@ import static io.vertikv.server.insight.Diagnosis.Severity.WARNING;
 
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
+import io.vertikv.placement.driver.ReplicaWarning.Kind;
 import io.vertikv.resp.session.stats.HotKey;
 import io.vertikv.server.admin.NodeQuestions;
 import io.vertikv.server.admin.PageQuery;
@@ -55,6 +56,7 @@ final class Diagnosis {
       diagnosis.checkCertificate(store, node.number("certificateExpiresAt"));
       node.objects("following").forEach(master -> diagnosis.checkFollowing(store, master));
     });
+    diagnosis.checkCopies();
     diagnosis.checkGateways();
     diagnosis.checkPlacement();
     diagnosis.checkBackups();
@@ -114,6 +116,18 @@ final class Diagnosis {
     if (pending > 0)
       add("regions-pending", INFO, "regions", List.of(), regions(pending) + " a replica that is catching up.",
           "Wait until it has before you restart another node.");
+  }
+
+  /** Placement's warnings, except for missing replicas, which this node counts also under an older placement leader. */
+  private void checkCopies() {
+    for (JsonObject warning : sight.warnings()) {
+      String id = warning.getString("id");
+      if (id.equals(Kind.REPLICAS_MISSING.label())) continue;
+      Severity severity = id.equals(Kind.SINGLE_COPY.label())
+          ? CRITICAL
+          : id.equals(Kind.SINGLE_STORE.label()) ? INFO : WARNING;
+      add(id, severity, "regions", List.of(), warning.getString("text"), warning.getString("action"));
+    }
   }
 
   private void checkGateways() {

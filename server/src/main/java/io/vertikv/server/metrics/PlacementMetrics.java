@@ -4,6 +4,7 @@ import static io.vertikv.server.metrics.MetricFamily.counters;
 import static io.vertikv.server.metrics.MetricFamily.gauges;
 
 import io.vertikv.placement.cluster.SchedulerName;
+import io.vertikv.placement.driver.ReplicaWarning;
 import io.vertikv.placement.driver.StoreStatus;
 import io.vertikv.placement.topology.StoreState;
 import java.util.EnumMap;
@@ -34,6 +35,11 @@ final class PlacementMetrics {
           atLeader(now -> Map.of("", (double) now.regions()))),
       gauges("vertikv_placement_regions_in_state", "Regions in each state of ctl regions --state.", "state",
           atLeader(now -> byWord(now.conditions()))),
+      gauges("vertikv_placement_replica_warning", "1 while data has too few copies in this way.", "kind",
+          atLeader(PlacementMetrics::warnings)),
+      gauges("vertikv_placement_replica_removal_seconds",
+          "Time until copies are deleted because the number of replicas was lowered.", "",
+          atLeader(now -> Map.of("", now.removalLeftMillis() / MILLIS_PER_SECOND))),
       gauges("vertikv_placement_operators", "Running operators.", "kind", atLeader(now -> byWord(now.running()))),
       counters("vertikv_placement_operators_finished", "Operators that have ended under this leader.", "status",
           atLeader(now -> byWord(now.ended()))),
@@ -62,6 +68,13 @@ final class PlacementMetrics {
       if (store.state() != StoreState.REMOVED && !store.record().gateway())
         all.put(Long.toString(store.record().id()), figure.applyAsDouble(store));
     return all;
+  }
+
+  private static Map<String, Double> warnings(PlacementReadings now) {
+    Map<ReplicaWarning.Kind, Integer> raised = new EnumMap<>(ReplicaWarning.Kind.class);
+    for (ReplicaWarning.Kind kind : ReplicaWarning.Kind.values()) raised.put(kind, 0);
+    for (ReplicaWarning warning : now.warnings()) raised.put(warning.kind(), 1);
+    return byWord(raised);
   }
 
   private static Map<String, Double> paused(PlacementReadings now) {

@@ -3,6 +3,7 @@ package io.vertikv.server.metrics;
 import io.vertikv.placement.cluster.PlacementConfig;
 import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.driver.RegionCondition;
+import io.vertikv.placement.driver.ReplicaWarning;
 import io.vertikv.placement.driver.StoreStatus;
 import io.vertikv.placement.operator.Operator;
 import io.vertikv.placement.operator.OperatorKind;
@@ -18,7 +19,8 @@ import java.util.Map;
  * @param ended   operators by outcome, in this leader's term
  */
 public record PlacementReadings(List<StoreStatus> stores, int regions, Map<RegionCondition, Integer> conditions,
-    Map<OperatorKind, Integer> running, Map<OperatorStatus, Long> ended, PlacementConfig config) {
+    Map<OperatorKind, Integer> running, Map<OperatorStatus, Long> ended, PlacementConfig config,
+    List<ReplicaWarning> warnings, long removalLeftMillis) {
 
   /** On the loop of the placement group. Visits every region. */
   public static PlacementReadings of(PlacementQueries cluster) {
@@ -29,6 +31,6 @@ public record PlacementReadings(List<StoreStatus> stores, int regions, Map<Regio
     for (OperatorStatus how : OperatorStatus.values())
       if (how != OperatorStatus.RUNNING) ended.put(how, cluster.ended(how));
     return new PlacementReadings(cluster.stores(), cluster.regionCount(), cluster.regionCounts(), running, ended,
-        cluster.record().config());
+        cluster.record().config(), cluster.warnings(), cluster.removalLeftMillis());
   }
 }

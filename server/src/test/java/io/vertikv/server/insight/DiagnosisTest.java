@@ -2,6 +2,7 @@ package io.vertikv.server.insight;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.vertikv.placement.driver.ReplicaWarning;
 import io.vertikv.server.admin.NodeQuestions;
 import io.vertikv.server.admin.PageQuery;
 import io.vertx.core.json.JsonObject;
@@ -18,6 +19,15 @@ class DiagnosisTest {
   private List<String> found() {
     return Diagnosis.of(cluster.sight()).stream().map(each -> PageQuery.word(each.severity()) + " " + each.id())
         .toList();
+  }
+
+  @Test
+  void placementsWarningsAboutCopiesAreFindings() {
+    for (ReplicaWarning.Kind kind : ReplicaWarning.Kind.values())
+      cluster.warnings.add(JsonObject.of("id", kind.label(), "text", "", "action", ""));
+    assertEquals(
+        List.of("critical single-copy", "warning replicas-lowered", "warning few-replicas", "info single-store"),
+        found());
   }
 
   @Test

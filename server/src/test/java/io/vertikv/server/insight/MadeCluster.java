@@ -31,6 +31,7 @@ final class MadeCluster {
   final List<JsonObject> regions = new ArrayList<>();
   final List<RegionRoute> routes = new ArrayList<>();
   final JsonArray schedulers = new JsonArray();
+  final JsonArray warnings = new JsonArray();
   final JsonArray history = new JsonArray();
   /** Answers that the leader has yet to send, if it is slow. */
   final List<Runnable> late = new ArrayList<>();
@@ -74,7 +75,8 @@ final class MadeCluster {
 
   private JsonObject page(String page, Map<String, String> parameters) {
     return switch (page) {
-      case "stores" -> JsonObject.of("stores", new JsonArray(stores), "placementLeader", 1).copy();
+      case "stores" ->
+        JsonObject.of("stores", new JsonArray(stores), "placementLeader", 1, "warnings", warnings).copy();
       case "operators" -> JsonObject.of("running", new JsonArray(), "history", history).copy();
       case "schedulers" -> JsonObject.of("collecting", false, "schedulers", schedulers).copy();
       case "config" -> JsonObject.of("settings", JsonArray.of(JsonObject.of("setting", "replicas", "value", 3)));

@@ -96,7 +96,7 @@ public final class CtlCommand implements Callable<Integer> {
       return ExitCode.OK;
     } catch (CtlFailed failure) {
       out().flush();
-      spec.commandLine().getErr().println("vertikv: " + failure.getMessage());
+      err().println("vertikv: " + failure.getMessage());
       return ExitCode.FAILED;
     }
   }
@@ -124,6 +124,8 @@ public final class CtlCommand implements Callable<Integer> {
   long seconds() { return seconds; }
 
   PrintWriter out() { return spec.commandLine().getOut(); }
+
+  PrintWriter err() { return spec.commandLine().getErr(); }
 
   /** Asks for the goal until it is reached; a line whenever something new is said. */
   private void reach(AdminClient client, String action, long store) throws InterruptedException {

@@ -17,14 +17,24 @@ final class PlacementAsk {
       JsonObject said = client.placement(page);
       if (ctl.json()) ctl.out().println(said.encodePrettily());
       else table.accept(said, ctl.out());
+      if (!ctl.json()) warn(ctl, said);
     });
   }
 
   static int change(CtlCommand ctl, String page) throws InterruptedException {
     return ctl.run(client -> {
-      client.changePlacement(page);
+      JsonObject said = client.changePlacement(page);
       ctl.out().println("done");
+      warn(ctl, said);
     });
+  }
+
+  /** Prints the warnings of an answer to standard error, so that scripts read the same output with or without them. */
+  static void warn(CtlCommand ctl, JsonObject said) {
+    ctl.out().flush();
+    each(said.getJsonArray("warnings", new JsonArray()),
+        warning -> ctl.err().println("warning: " + warning.getString("text") + " " + warning.getString("action")));
+    ctl.err().flush();
   }
 
   static void each(JsonArray all, Consumer<JsonObject> row) {

@@ -28,7 +28,8 @@ final class RegionsCommand implements Callable<Integer> {
     @Option(names = "--store", description = "Regions with a peer on this store.")
     private Long store;
     @Option(names = "--state",
-        description = "down-peer, pending-peer, missing-peer, extra-peer, lost-store, joint, oversized, empty or silent.")
+        description = "down-peer, pending-peer, missing-peer, extra-peer, few-replicas, single-copy, lost-store, "
+            + "joint, oversized, empty or silent.")
     private String state;
     @Option(names = "--hot", description = "The busiest first: read or write.")
     private String hot;

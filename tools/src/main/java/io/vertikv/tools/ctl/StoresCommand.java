@@ -165,7 +165,7 @@ final class StoresCommand implements Callable<Integer> {
     }
     for (long store : leaving) {
       if (!KnownStores.stays(known.matching(Long.toString(store)).getFirst())) continue;
-      client.reachPlacement("stores/remove?store=" + store);
+      PlacementAsk.warn(ctl, client.reachPlacement("stores/remove?store=" + store));
       if (leaving.size() > 1) ctl.out().println("store " + store + " is being removed");
     }
     return leaving;
