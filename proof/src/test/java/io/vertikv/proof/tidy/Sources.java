@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 
 /** Java sources or pages of the project as text. */
 final class Sources {
-  private static final List<String> MODULES = List.of("client", "lua", "raft", "store", "placement", "txn-layer",
-      "resp-frontend", "server", "embedded", "tools", "proof");
+  private static final List<String> MODULES = List.of("client", "sql-layer", "lua", "raft", "store", "placement",
+      "txn-layer", "resp-frontend", "server", "embedded", "tools", "proof");
   private static final Pattern COMMENT = Pattern.compile("^\\s*(/?\\*|//).*");
   private static final Pattern IMPORT = Pattern.compile("^import (?:static )?[\\w.]+\\.(\\w+);");
   private static final Pattern METHOD = Pattern
@@ -71,6 +71,7 @@ final class Sources {
   private Sources keep(Predicate<String> path) {
     Map<Path, List<String>> kept = new TreeMap<>(files);
     kept.keySet().removeIf(file -> !path.test("/" + file));
+    if (kept.isEmpty()) throw new IllegalArgumentException("no file is selected, so the rule would check nothing");
     return new Sources(kept);
   }
 
@@ -156,42 +157,28 @@ final class Sources {
     return unused;
   }
 
-  /** Sizes, as medians and tails, with the largest by name. */
-  String thermometer() {
-    List<Integer> fileLengths = new ArrayList<>();
-    List<Integer> methodLengths = new ArrayList<>();
-    Map<String, Integer> classes = new TreeMap<>();
-    List<String> long400 = new ArrayList<>();
-    List<String> methods60 = new ArrayList<>();
+  /** The lines of each file. */
+  Map<String, Integer> fileLengths() {
+    Map<String, Integer> lengths = new TreeMap<>();
+    files.forEach((file, lines) -> lengths.put(file.toString(), lines.size()));
+    return lengths;
+  }
+
+  /** The lines of each method of a top-level class, by its file and first line. */
+  Map<String, Integer> methodLengths() {
+    Map<String, Integer> lengths = new TreeMap<>();
     files.forEach((file, lines) -> {
-      fileLengths.add(lines.size());
-      classes.merge(file.getParent().toString(), 1, Integer::sum);
-      if (lines.size() > 400) long400.add(file.getFileName() + " " + lines.size());
       for (int i = 0; i < lines.size(); i++) {
         int length = methodLength(lines, i);
-        if (length > 0) methodLengths.add(length);
-        if (length > 60) methods60.add(file.getFileName() + ":" + (i + 1) + " " + length);
+        if (length > 0) lengths.put(file + ":" + (i + 1), length);
       }
     });
-    String crowded = classes.entrySet().stream().filter(e -> e.getValue() > 25).map(Object::toString).toList()
-        .toString();
-    return "thermometer: " + files.size() + " files, " + fileLengths.stream().mapToInt(Integer::intValue).sum()
-        + " lines; file "
-        + spread(fileLengths) + "; method " + spread(methodLengths) + "; files over 400 " + long400
-        + "; methods over 60 "
-        + methods60 + "; packages over 25 classes " + crowded;
+    return lengths;
   }
 
   private static int methodLength(List<String> lines, int at) {
     if (!METHOD.matcher(lines.get(at)).matches()) return 0;
     for (int end = at + 1; end < lines.size(); end++) if (lines.get(end).equals("  }")) return end - at + 1;
     return 0;
-  }
-
-  private static String spread(List<Integer> sizes) {
-    List<Integer> sorted = sizes.stream().sorted().toList();
-    if (sorted.isEmpty()) return "none";
-    return "median " + sorted.get(sorted.size() / 2) + ", p90 " + sorted.get(sorted.size() * 9 / 10) + ", max "
-        + sorted.getLast();
   }
 }

@@ -2,6 +2,8 @@ package io.vertikv.proof.tidy;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,12 +12,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The laws of the code base (docs/style.md), read from the sources; and a thermometer that only prints. */
+/** The laws of the code base (docs/style.md), read from the sources. */
 class TidyTest {
   private static final List<String> NO_VIOLATIONS = List.of();
   private static final String[] SHELL = {"/vertikv/server/", "/vertikv/embedded/", "/vertikv/tools/",
       "/vertikv/proof/"};
   private static final int PACKAGE_FILES_MAX = 32;
+  private static final int FILE_LINES_LONG = 400;
+  private static final int LONG_FILES_MAX = 25;
+  private static final int FILE_LINES_MAX = 1_100;
+  private static final int METHOD_LINES_LONG = 60;
+  private static final int LONG_METHODS_MAX = 10;
+  private static final int METHOD_LINES_MAX = 125;
   /** The formatter wraps at 120 where it can. Strings and comments do not count. */
   private static final int CODE_WIDTH_MAX = 130;
   private final Sources sources = Sources.ofTheProject();
@@ -97,6 +105,12 @@ class TidyTest {
   }
 
   @Test
+  void testsDrawOnlyFromFixedSeeds() {
+    assertEquals(NO_VIOLATIONS, sources.test().except("TidyTest.java").code(
+        "new (Splittable)?Random\\(\\)|Math\\.random|ThreadLocalRandom|Random\\(System\\.(nano|current)Time"));
+  }
+
+  @Test
   void nothingStaticChanges() {
     assertEquals(NO_VIOLATIONS,
         sources.main().code(
@@ -150,5 +164,17 @@ class TidyTest {
   }
 
   @Test
-  void theThermometerIsPrinted() { System.out.println(sources.main().thermometer()); }
+  void fewFilesAndMethodsAreLong() {
+    assertLengths(sources.main().fileLengths(), FILE_LINES_LONG, LONG_FILES_MAX, FILE_LINES_MAX);
+    assertLengths(sources.main().methodLengths(), METHOD_LINES_LONG, LONG_METHODS_MAX, METHOD_LINES_MAX);
+  }
+
+  private static void assertLengths(Map<String, Integer> lengths, int longLines, int longCountMax, int linesMax) {
+    assertFalse(lengths.isEmpty());
+    lengths.values().removeIf(lines -> lines <= longLines);
+    assertTrue(lengths.size() <= longCountMax,
+        () -> "over " + longCountMax + " have more than " + longLines + " lines: " + lengths);
+    lengths.values().removeIf(lines -> lines <= linesMax);
+    assertEquals(Map.of(), lengths, "these have more than " + linesMax + " lines");
+  }
 }

@@ -59,11 +59,11 @@ final class StoredFields {
       return switch (value) {
         case ValueNull _ -> null;
         case ValueBoolean truth -> truth.getBoolean() ? 1L : 0L;
-        case ValueSmallint _,ValueInteger _,ValueBigint _ -> Long.valueOf(value.getLong());
-        case ValueReal _,ValueDouble _ -> Double.valueOf(value.getDouble());
-        case ValueNumeric _,ValueDecfloat _ -> decimal(value.getBigDecimal());
+        case ValueSmallint _, ValueInteger _, ValueBigint _ -> Long.valueOf(value.getLong());
+        case ValueReal _, ValueDouble _ -> Double.valueOf(value.getDouble());
+        case ValueNumeric _, ValueDecfloat _ -> decimal(value.getBigDecimal());
         case ValueChar _ -> text(StringUtils.trim(value.getString(), false, true, ' '));
-        case ValueVarbinary _,ValueUuid _ -> value.getBytes();
+        case ValueVarbinary _, ValueUuid _ -> value.getBytes();
         case ValueDate date -> Long.valueOf(DateTimeUtils.absoluteDayFromDateValue(date.getDateValue()));
         case ValueTime time -> Long.valueOf(time.getNanos() / NANOS_PER_MICRO);
         case ValueTimestamp time -> Long.valueOf(micros(time.getDateValue(), time.getTimeNanos(), 0));
