@@ -305,22 +305,14 @@
     <profile>
       <id>full</id>
       <properties><test.tags>slow</test.tags></properties>
+      <!-- Error Prone, which takes minutes. -->
+      <modules><module>build</module></modules>
     </profile>
     <!-- A test named by -Dtest runs, whatever its tier. -->
     <profile>
       <id>named-tests</id>
       <activation><property><name>test</name></property></activation>
       <properties><test.tags>slow | !slow</test.tags></properties>
-    </profile>
-    <!-- Not for the build of a first start, which skips the tests as well. -->
-    <profile>
-      <id>lint</id>
-      <activation>
-        <property>
-          <name>!skipTests</name>
-        </property>
-      </activation>
-      <modules><module>build</module></modules>
     </profile>
   </profiles>
 </project>

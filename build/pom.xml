@@ -95,12 +95,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- The quick tier has done it. -->
-    <profile>
-      <id>full</id>
-      <properties><maven.main.skip>true</maven.main.skip></properties>
-    </profile>
-  </profiles>
 </project>

@@ -8,6 +8,7 @@ import io.vertikv.resp.command.collection.SortedSetCommands;
 import io.vertikv.resp.command.generic.GenericCommands;
 import io.vertikv.resp.script.TableTarget;
 import io.vertikv.resp.script.TcpTarget;
+import io.vertikv.resp.script.WithRealRedis;
 import io.vertikv.resp.type.StoredParts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * N a count, W a weight; {@code X*9} is up to so many, {@code SM*9} so many pairs, {@code [A B]} is there or not,
  * {@code A|B} is one of them, everything else stands for itself. One word in a hundred is nonsense.
  */
-@EnabledIfSystemProperty(named = "redis", matches = ".+:\\d+")
+@WithRealRedis
 class RandomSessionsTest {
   private static final int STEPS = 400;
   private static final String WHERE = "LEFT|RIGHT|left|DOWN";

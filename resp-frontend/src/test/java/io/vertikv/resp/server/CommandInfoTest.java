@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.vertikv.resp.script.CommandInfo;
 import io.vertikv.resp.script.ScriptTest;
 import io.vertikv.resp.script.TcpTarget;
+import io.vertikv.resp.script.WithRealRedis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Clients read in COMMAND where keys are and where to send a command: it says what Redis 7.2 says. */
 class CommandInfoTest {
@@ -45,7 +45,7 @@ class CommandInfoTest {
 
   /** With {@code -Drewrite=true} the file is written anew. */
   @Test
-  @EnabledIfSystemProperty(named = "redis", matches = ".+:\\d+")
+  @WithRealRedis
   void theFileSaysWhatARealRedisSays() throws IOException {
     try (TcpTarget real = ScriptTest.realRedis()) {
       String told = text(CommandInfo.of(TestServer.table().all(), real));

@@ -8,6 +8,7 @@ import io.vertikv.resp.script.EventScript;
 import io.vertikv.resp.script.ScriptTest;
 import io.vertikv.resp.script.SessionScript;
 import io.vertikv.resp.script.TcpTarget;
+import io.vertikv.resp.script.WithRealRedis;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +17,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -81,7 +81,7 @@ class KeyspaceEventsTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "redis", matches = ".+:\\d+")
+  @WithRealRedis
   void redisTellsWhatIsWrittenDown() throws IOException {
     try (TcpTarget real = ScriptTest.realRedis()) {
       assertEquals(List.of(), new EventScript(EVENTS).run(real));
@@ -91,7 +91,7 @@ class KeyspaceEventsTest {
 
   @ParameterizedTest
   @MethodSource("scripts")
-  @EnabledIfSystemProperty(named = "redis", matches = ".+:\\d+")
+  @WithRealRedis
   void commandsOfSessionsTellTheSameAsOnRedis(Path script) throws IOException {
     List<String> differences = new ArrayList<>();
     try (TestServer server = TestServer.start();

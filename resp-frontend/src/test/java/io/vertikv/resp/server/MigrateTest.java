@@ -3,6 +3,7 @@ package io.vertikv.resp.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.resp.script.WithRealRedis;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -55,6 +56,7 @@ class MigrateTest {
   }
 
   @Test
+  @WithRealRedis
   @EnabledIfSystemProperty(named = "redis", matches = "127\\.0\\.0\\.1:\\d+")
   void everyTypeMovesToRedisAndBack() {
     int port = Integer.parseInt(System.getProperty("redis").split(":")[1]);

@@ -2,11 +2,11 @@ package io.vertikv.resp.server;
 
 import io.vertikv.resp.script.ScriptTest;
 import io.vertikv.resp.script.TcpTarget;
+import io.vertikv.resp.script.WithRealRedis;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -35,7 +35,7 @@ class ServerSessionScriptsTest {
 
   @ParameterizedTest
   @MethodSource("scripts")
-  @EnabledIfSystemProperty(named = "redis", matches = ".+:\\d+")
+  @WithRealRedis
   void aSessionGoesTheSameWayOnRedis(Path script) throws IOException {
     try (TcpTarget real = ScriptTest.realRedis()) {
       ScriptTest.check(script, real, "the server at " + System.getProperty("redis"));
