@@ -1,4 +1,4 @@
-// node bullmq.mjs NAME HOST:PORT…: BullMQ with a producer and three workers, each at the next address.
+// node bullmq.mjs NAME ADDRESS…: BullMQ with a producer and three workers, each at the next address.
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { FlowProducer, Queue, QueueEvents, Worker } from 'bullmq';
@@ -8,8 +8,8 @@ const range = (count) => [...Array(count).keys()];
 let nextAddress = 0;
 
 function connection() {
-  const [, host, port] = addresses[nextAddress++ % addresses.length].match(/(.*):(\d+)/);
-  return { host, port: Number(port) };
+  const { hostname, port, username, password } = new URL(`redis://${addresses[nextAddress++ % addresses.length]}`);
+  return { host: hostname, port: Number(port), username, password };
 }
 
 function fail(error) {

@@ -1,4 +1,4 @@
-// node filters.mjs NAME HOST:PORT…: node-redis' own calls for Bloom and Cuckoo filters, in both protocols.
+// node filters.mjs NAME ADDRESS…: node-redis' own calls for Bloom and Cuckoo filters, in both protocols.
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { createClient, RESP_TYPES } from 'redis';

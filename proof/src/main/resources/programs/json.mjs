@@ -1,4 +1,4 @@
-// node json.mjs NAME HOST:PORT…: node-redis' own JSON calls, in both protocols.
+// node json.mjs NAME ADDRESS…: node-redis' own JSON calls, in both protocols.
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { createClient } from 'redis';

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import pg from 'pg';
 
 const TRANSFERS = 150;
-const pools = process.argv.slice(3).map((address) => new pg.Pool({ connectionString: `postgresql://default@${address}/vertikv` }));
+const pools = process.argv.slice(3).map((address) => new pg.Pool({ connectionString: `postgresql://${address}/vertikv` }));
 const [first, second] = pools;
 
 await first.query(`create table wallets (id serial primary key, owner text unique, balance int not null, opened timestamptz,

@@ -4,7 +4,7 @@ set -eu
 run() {
   address=$1
   shift
-  psql --no-psqlrc --quiet --set ON_ERROR_STOP=1 --dbname "postgresql://default@$address/vertikv" "$@"
+  psql --no-psqlrc --quiet --set ON_ERROR_STOP=1 --dbname "postgresql://$address/vertikv" "$@"
 }
 expect() {
   case $2 in *"$1"*) ;; *) printf 'expected "%s" in:\n%s\n' "$1" "$2" && exit 1 ;; esac

@@ -1,4 +1,4 @@
-// node rate-limiter.mjs NAME HOST:PORT…: six clients, each at the next address, share the limits of rate-limiter-flexible.
+// node rate-limiter.mjs NAME ADDRESS…: six clients, each at the next address, share the limits of rate-limiter-flexible.
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import Redis from 'ioredis';

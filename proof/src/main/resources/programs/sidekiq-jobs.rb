@@ -1,4 +1,4 @@
-# ruby sidekiq-jobs.rb NAME HOST:PORT…: enqueues jobs for two Sidekiq processes, each at the next address.
+# ruby sidekiq-jobs.rb NAME ADDRESS…: enqueues jobs for two Sidekiq processes, each at the next address.
 # Those processes load this file too.
 require "sidekiq"
 require "sidekiq/api"

@@ -2,7 +2,6 @@ package io.vertikv.proof.benchmark;
 
 import io.vertikv.proof.benchmark.BenchmarkParts.Part;
 import io.vertikv.proof.benchmark.BenchmarkTable.Row;
-import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.run.Executables;
 import io.vertikv.proof.run.ScratchFolder;
 import io.vertikv.proof.run.TrialCommand;
@@ -128,7 +127,7 @@ public final class BenchmarkCommand extends TrialCommand {
       for (Part part : parts) {
         try {
           part.cases().measure(run);
-        } catch (TrialFailed | ChaosFailed | IOException failed) {
+        } catch (TrialFailed | IOException failed) {
           out.println("the part " + part.name() + " failed: " + failed.getMessage());
           measured = false;
           run.stopServers();

@@ -27,6 +27,7 @@ public final class AwayCommand extends ClusterTrialCommand {
     check(way != null, "--by = " + by + ": must be log or snapshot");
     TrialPlan plan = plan(WorkloadKind.BASIC,
         "away --by " + way.word() + " --megabytes " + megabytes);
-    return finish(plan, AwayTrial.run(plan, way, megabytes, out));
+    // The trial follows the log of one region.
+    return finish(plan, AwayTrial.run(plan.in(plan.shape().withRegions(1)), way, megabytes, out));
   }
 }

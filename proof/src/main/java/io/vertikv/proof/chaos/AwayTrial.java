@@ -4,6 +4,7 @@ import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.cluster.NodeState;
+import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -66,7 +67,7 @@ public final class AwayTrial {
         AwayTrial trial = new AwayTrial(stage, way, new BulkData(megabytes));
         trial.run();
         return stage.finish(trial.problems);
-      } catch (ChaosFailed failed) {
+      } catch (TrialFailed failed) {
         return stage.giveUp(failed);
       }
     }

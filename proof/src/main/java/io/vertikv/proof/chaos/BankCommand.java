@@ -1,11 +1,12 @@
 package io.vertikv.proof.chaos;
 
 import io.vertikv.proof.run.ScratchFolder;
+import io.vertikv.proof.run.ShapeOption;
 import io.vertikv.proof.run.TrialCommand;
-import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv trial bank}. */
@@ -23,11 +24,14 @@ public final class BankCommand extends TrialCommand {
       description = "For how long. Default: ${DEFAULT-VALUE}.")
   private int seconds;
 
+  @Mixin
+  private ShapeOption shape;
+
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     checkRange("--clients", clients, 1, CLIENTS_MAX);
     checkRange("--seconds", seconds, 1, SECONDS_MAX);
     return ScratchFolder.use("vertikv-bank", out,
-        folder -> BankTrial.run(Main.class, folder, clients, seconds, out));
+        folder -> BankTrial.run(shape.shape(), folder, clients, seconds, out));
   }
 }

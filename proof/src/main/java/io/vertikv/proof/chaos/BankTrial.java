@@ -5,8 +5,11 @@ import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.Shape;
+import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.run.WireReply;
+import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -24,7 +27,6 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Transactions over several regions that all want the same few keys: each client has its share, and nothing is lost or made. */
 public final class BankTrial {
   private static final int NODES = 3;
-  private static final int REGIONS = 4;
   private static final int ACCOUNTS = 10;
   private static final int WARM_UP_SECONDS = 10;
   private static final int ANSWER_MILLIS = 30_000;
@@ -41,14 +43,13 @@ public final class BankTrial {
   }
 
   /** True when everybody had a share and the total is exact. */
-  public static boolean run(Class<?> mainClass, Path folder, int clients, int seconds, PrintWriter out)
+  public static boolean run(Shape shape, Path folder, int clients, int seconds, PrintWriter out)
       throws IOException, InterruptedException {
-    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, mainClass, folder, List.of("--sync", "always"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(shape, NODES, Main.class, folder, List.of("--sync", "always"))) {
       cluster.start();
       try {
-        cluster.split(REGIONS);
         return new BankTrial(cluster, out).run(clients, seconds);
-      } catch (ChaosFailed failed) {
+      } catch (TrialFailed failed) {
         out.println("FAILED: " + failed.getMessage());
         return false;
       }
@@ -62,7 +63,8 @@ public final class BankTrial {
     long median = done.get(done.size() / 2);
     long total = total();
     say("%,.0f transfers/s by %d clients between %d accounts in %d regions; %d were refused and tried again",
-        done.stream().mapToLong(Long::longValue).sum() / (double) seconds, clients, ACCOUNTS, REGIONS, refused.get());
+        done.stream().mapToLong(Long::longValue).sum() / (double) seconds, clients, ACCOUNTS,
+        cluster.shape().regions(), refused.get());
     say("of a client: the slowest %d, the median %d, the fastest %d", done.getFirst(), median, done.getLast());
     say("total: %d, of 0", total);
     boolean fair = done.getFirst() >= LEAST_SHARE * median;
@@ -91,7 +93,7 @@ public final class BankTrial {
 
   private long transfer(ChaosNode node, SplittableRandom random, long untilNanos) throws IOException {
     long done = 0;
-    try (LoadSession session = RespSession.within(ANSWER_MILLIS).open(node.redisPort())) {
+    try (LoadSession session = RespSession.within(ANSWER_MILLIS, Credentials.APP).open(node.redisPort())) {
       while (System.nanoTime() - untilNanos < 0) {
         int from = random.nextInt(ACCOUNTS);
         int to = (from + 1 + random.nextInt(ACCOUNTS - 1)) % ACCOUNTS;
@@ -107,7 +109,7 @@ public final class BankTrial {
   private long total() throws IOException {
     List<String> command = new ArrayList<>(List.of("MGET"));
     for (int i = 0; i < ACCOUNTS; i++) command.add(account(i));
-    try (LoadSession session = RespSession.within(ANSWER_MILLIS).open(cluster.node(0).redisPort())) {
+    try (LoadSession session = RespSession.within(ANSWER_MILLIS, Credentials.APP).open(cluster.node(0).redisPort())) {
       if (!(session.ask(List.of(command)).getFirst() instanceof WireReply.Items(List<WireReply> balances)))
         throw new ChaosFailed("the balances cannot be read");
       return balances.stream().mapToLong(each -> each instanceof WireReply.Text(String text) ? Long.parseLong(text) : 0)

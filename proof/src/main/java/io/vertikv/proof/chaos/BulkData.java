@@ -3,6 +3,7 @@ package io.vertikv.proof.chaos;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ final class BulkData {
   /** Every value was acknowledged when this returns. */
   void write(int port) throws IOException {
     SplittableRandom random = new SplittableRandom(SEED);
-    try (LoadSession session = RespSession.within(ANSWER_MILLIS).open(port)) {
+    try (LoadSession session = RespSession.within(ANSWER_MILLIS, Credentials.APP).open(port)) {
       for (int from = 0; from < values; from += BATCH) {
         List<List<String>> commands = new ArrayList<>();
         for (int i = from; i < Math.min(values, from + BATCH); i++)
@@ -38,7 +39,7 @@ final class BulkData {
   int wrong(int port) throws IOException {
     SplittableRandom random = new SplittableRandom(SEED);
     int wrong = 0;
-    try (LoadSession session = RespSession.within(ANSWER_MILLIS).open(port)) {
+    try (LoadSession session = RespSession.within(ANSWER_MILLIS, Credentials.APP).open(port)) {
       for (int from = 0; from < values; from += BATCH) {
         List<List<String>> commands = new ArrayList<>();
         for (int i = from; i < Math.min(values, from + BATCH); i++) commands.add(List.of("GET", key(i)));

@@ -30,9 +30,9 @@ public final class ChaosCommand extends ClusterTrialCommand {
       description = "Some of registers, large, counters, lists, bank, transactions, scripts, predicates, queues, caches, streams, users, filters, json, copy, ranges. Default: all but predicates, which get slower by the hour.")
   private List<String> workloads = List.of();
 
-  @Option(names = "--regions", paramLabel = "N", defaultValue = "4",
-      description = "Split the key space into so many first. Default: ${DEFAULT-VALUE}.")
-  private int regions;
+  @Option(names = "--regions", paramLabel = "N",
+      description = "Split the key space into so many first. Default: as in the shape.")
+  private Integer regions;
 
   @Option(names = "--all-down", description = "Also kill all nodes at once, now and then.")
   private boolean allDown;
@@ -40,16 +40,17 @@ public final class ChaosCommand extends ClusterTrialCommand {
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     check(minutes > 0, "--minutes = " + minutes + ": must be more than 0");
-    check(regions > 0, "--regions = " + regions + ": must be more than 0");
+    checkAtLeast("--regions", regions, 1);
     List<FaultKind> kinds = kinds();
     checkWorkloads();
     List<WorkloadKind> load = load();
     List<SideKind> sides = SideKind.ALL.stream().filter(kind -> isWanted(kind.option())).toList();
-    String words = "chaos --minutes " + minutes + " --regions " + regions + " --faults "
+    String words = "chaos --minutes " + minutes + (regions == null ? "" : " --regions " + regions) + " --faults "
         + kinds.stream().map(FaultKind::option).collect(Collectors.joining(","))
         + (workloads.isEmpty() ? "" : " --workloads " + String.join(",", workloads));
     TrialPlan plan = plan(load, words);
-    return finish(plan, ChaosTrial.run(plan, sides, kinds, regions, (long) (minutes * TimeUnit.MINUTES.toMillis(1)),
+    if (regions != null) plan = plan.in(plan.shape().withRegions(regions));
+    return finish(plan, ChaosTrial.run(plan, sides, kinds, (long) (minutes * TimeUnit.MINUTES.toMillis(1)),
         out));
   }
 

@@ -6,6 +6,7 @@ import io.vertikv.proof.chaos.cluster.SmallDisk;
 import io.vertikv.proof.chaos.fault.FaultKind;
 import io.vertikv.proof.chaos.fault.Nemesis;
 import io.vertikv.proof.chaos.side.SideKind;
+import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -21,16 +22,14 @@ public final class ChaosTrial {
   private final TrialPlan plan;
   private final List<FaultKind> wanted;
   private final List<SideKind> sides;
-  private final int regions;
   private final long lastNanos;
   private final PrintWriter out;
 
-  private ChaosTrial(TrialPlan plan, List<SideKind> sides, List<FaultKind> wanted, int regions, long lastMillis,
+  private ChaosTrial(TrialPlan plan, List<SideKind> sides, List<FaultKind> wanted, long lastMillis,
       PrintWriter out) {
     this.plan = plan.load().seed() % 2 == 0 ? plan : plan.withHistory();
     this.sides = sides;
     this.wanted = wanted;
-    this.regions = regions;
     this.lastNanos = TimeUnit.MILLISECONDS.toNanos(lastMillis);
     this.out = out;
   }
@@ -39,11 +38,10 @@ public final class ChaosTrial {
    * True when all held. Prints how it goes.
    *
    * @param sides beside the load of the plan
-   * @param regions into so many the key space is split before the trouble begins, with leaders on all nodes
    */
-  public static boolean run(TrialPlan plan, List<SideKind> sides, List<FaultKind> faults, int regions, long lastMillis,
+  public static boolean run(TrialPlan plan, List<SideKind> sides, List<FaultKind> faults, long lastMillis,
       PrintWriter out) throws IOException, InterruptedException {
-    return new ChaosTrial(plan, sides, faults, regions, lastMillis, out).run();
+    return new ChaosTrial(plan, sides, faults, lastMillis, out).run();
   }
 
   private boolean run() throws IOException, InterruptedException {
@@ -53,10 +51,6 @@ public final class ChaosTrial {
             plan.load().clients(), plan.folder());
         List<FaultKind> faults = possible(stage);
         stage.open();
-        if (regions > 1) {
-          stage.cluster().split(regions);
-          stage.say("the key space lies in %d regions", regions);
-        }
         stage.add(sides);
         Nemesis nemesis = Nemesis.start(stage.cluster(), faults, plan.load().seed());
         try {
@@ -68,7 +62,7 @@ public final class ChaosTrial {
         stage.say("faults: %s", nemesis.struck().entrySet().stream()
             .map(each -> each.getValue() + " " + each.getKey().option()).collect(Collectors.joining(", ")));
         return stage.finish(List.of());
-      } catch (ChaosFailed failed) {
+      } catch (TrialFailed failed) {
         return stage.giveUp(failed);
       }
     }

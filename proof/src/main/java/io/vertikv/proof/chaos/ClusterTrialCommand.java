@@ -3,12 +3,15 @@ package io.vertikv.proof.chaos;
 import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.chaos.load.RespSession;
 import io.vertikv.proof.chaos.load.WorkloadKind;
+import io.vertikv.proof.run.Credentials;
+import io.vertikv.proof.run.ShapeOption;
 import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.folder.Folders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A trial on a cluster under load, with the options that all of those have. */
@@ -36,8 +39,11 @@ abstract class ClusterTrialCommand extends TrialCommand {
       description = "always, interval or never. Default: ${DEFAULT-VALUE}.")
   private String sync;
 
-  @Option(names = "--loops", paramLabel = "N", defaultValue = "auto",
-      description = "The event loops of each node. Default: ${DEFAULT-VALUE}.")
+  @Mixin
+  private ShapeOption shape;
+
+  @Option(names = "--loops", paramLabel = "N",
+      description = "The event loops of each node, or auto. Default: as in the shape.")
   private String loops;
 
   @Option(names = "--folder", paramLabel = "FOLDER",
@@ -52,13 +58,12 @@ abstract class ClusterTrialCommand extends TrialCommand {
     checkSync(sync);
     Path place = newFolder(folder, "vertikv-chaos");
     long drawn = seedOrNew(seed);
-    String again = "vertikv trial %s --nodes %d --clients %d --rate %d --seed %d --sync %s --loops %s".formatted(words,
-        nodes,
-        clients,
-        rate, drawn, sync, loops);
-    return new TrialPlan(nodes, Main.class, List.of("--sync", sync, "--server-event-loops", loops),
-        new LoadPlan(clients, rate, workloads, ERA_MILLIS, drawn, place), RespSession.within(ANSWER_MILLIS), place,
-        again);
+    String again = "vertikv trial %s --nodes %d --clients %d --rate %d --seed %d --sync %s %s%s".formatted(words, nodes,
+        clients, rate, drawn, sync, shape.words(), loops == null ? "" : " --loops " + loops);
+    TrialPlan plan = new TrialPlan(shape.shape(), nodes, Main.class, List.of("--sync", sync),
+        new LoadPlan(clients, rate, workloads, ERA_MILLIS, drawn, place),
+        RespSession.within(ANSWER_MILLIS, Credentials.APP), place, again);
+    return loops == null ? plan : plan.with(List.of("--server-event-loops", loops));
   }
 
   /** Deletes the temporary folder of a trial that has passed, and returns {@code passed}. */

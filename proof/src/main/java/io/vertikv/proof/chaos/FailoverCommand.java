@@ -19,6 +19,7 @@ public final class FailoverCommand extends ClusterTrialCommand {
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     checkAtLeast("--kills", kills, 1);
     TrialPlan plan = plan(List.of(WorkloadKind.COUNTERS), "failover --kills " + kills);
-    return finish(plan, FailoverTrial.run(plan, kills, out));
+    // With several regions, the next write would be acknowledged by one whose leader was not killed.
+    return finish(plan, FailoverTrial.run(plan.in(plan.shape().withRegions(1)), kills, out));
   }
 }

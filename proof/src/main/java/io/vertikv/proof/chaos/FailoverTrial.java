@@ -1,7 +1,7 @@
 package io.vertikv.proof.chaos;
 
-import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ public final class FailoverTrial {
           stage.say("from SIGKILL of the leader to the next acknowledged write: median %d ms, worst %d ms, %d kills",
               millis(takenNanos.get(takenNanos.size() / 2)), millis(takenNanos.getLast()), takenNanos.size());
         return stage.finish(List.of());
-      } catch (ChaosFailed failed) {
+      } catch (TrialFailed failed) {
         return stage.giveUp(failed);
       }
     }

@@ -28,6 +28,7 @@ public final class GrowCommand extends ClusterTrialCommand {
     checkRange("--regions", regions, 2, REGIONS_MAX);
     TrialPlan plan = plan(WorkloadKind.BASIC,
         "grow --megabytes " + megabytes + " --regions " + regions);
-    return finish(plan, GrowTrial.run(plan, megabytes, regions, out));
+    // The data must split the first region.
+    return finish(plan, GrowTrial.run(plan.in(plan.shape().withRegions(1)), megabytes, regions, out));
   }
 }

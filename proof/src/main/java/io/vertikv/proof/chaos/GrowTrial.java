@@ -3,6 +3,7 @@ package io.vertikv.proof.chaos;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -61,7 +62,7 @@ public final class GrowTrial {
         GrowTrial trial = new GrowTrial(stage, megabytes, regions);
         trial.run();
         return stage.finish(trial.problems);
-      } catch (ChaosFailed failed) {
+      } catch (TrialFailed failed) {
         return stage.giveUp(failed);
       }
     }

@@ -3,6 +3,7 @@ package io.vertikv.proof.chaos;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ final class HotLoad {
   }
 
   private void run(int port, SplittableRandom random) {
-    try (LoadSession session = RespSession.within(ANSWER_MILLIS).open(port)) {
+    try (LoadSession session = RespSession.within(ANSWER_MILLIS, Credentials.APP).open(port)) {
       while (!over) {
         List<List<String>> commands = new ArrayList<>(PIPELINE);
         for (int i = 0; i < PIPELINE; i++) commands.add(command(TAG + random.nextInt(KEYS), random.nextInt(10)));

@@ -4,6 +4,7 @@ import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.run.Shape;
+import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -31,6 +32,8 @@ public final class HotTrial {
   private static final long SPLIT_LOAD = 1 << 20;
   private static final long HOT_LOAD_MIN = 64 << 10;
   private static final List<String> SPREADING = List.of("split", "hot-regions");
+  /** The load must split the first region. */
+  private static final Shape SHAPE = Shape.PRODUCTION.withRegions(1);
 
   private final ChaosCluster cluster;
   private final HotLoad load;
@@ -47,12 +50,12 @@ public final class HotTrial {
   /** True when every node has its share in the end, and no request has failed. */
   public static boolean run(Class<?> mainClass, Path folder, int clients, PrintWriter out)
       throws IOException, InterruptedException {
-    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, mainClass, folder, List.of("--sync", "always"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(SHAPE, NODES, mainClass, folder, List.of("--sync", "always"))) {
       cluster.start();
       HotLoad load = HotLoad.start(cluster.nodes(), clients);
       try {
         new HotTrial(cluster, load, out).run();
-      } catch (ChaosFailed failed) {
+      } catch (TrialFailed failed) {
         out.println("FAILED: " + failed.getMessage());
         return false;
       } finally {

@@ -6,7 +6,9 @@ import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.Shape;
+import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.resp.type.KeyHash;
 import io.vertikv.tools.bench.ProcessUsage;
@@ -40,6 +42,8 @@ public final class ManyTrial {
   /** Leaders of the store with the most and with the fewest. */
   private static final double EVEN = 0.1;
   private static final double MIB = 1 << 20;
+  /** The trial makes its own regions, and times that. */
+  private static final Shape SHAPE = Shape.PRODUCTION.withRegions(1);
 
   private final ChaosCluster cluster;
   private final int regions;
@@ -56,12 +60,12 @@ public final class ManyTrial {
   /** True when every write was taken in the end. */
   public static boolean run(Class<?> mainClass, Path folder, int regions, PrintWriter out)
       throws IOException, InterruptedException {
-    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, mainClass, folder, List.of("--sync", "always"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(SHAPE, NODES, mainClass, folder, List.of("--sync", "always"))) {
       cluster.start();
       try {
         new ManyTrial(cluster, regions, out).run();
         return true;
-      } catch (ChaosFailed failed) {
+      } catch (TrialFailed failed) {
         out.println("FAILED: " + failed.getMessage());
         return false;
       }
@@ -182,7 +186,7 @@ public final class ManyTrial {
   private double write(ChaosNode through) throws IOException {
     long beganNanos = System.nanoTime();
     List<String> left = keys;
-    try (LoadSession session = RespSession.within(ANSWER_MILLIS).open(through.redisPort())) {
+    try (LoadSession session = RespSession.within(ANSWER_MILLIS, Credentials.APP).open(through.redisPort())) {
       for (int tries = 0; !left.isEmpty(); tries++) {
         List<List<String>> commands = left.stream().map(key -> List.of("SET", key, "value")).toList();
         List<WireReply> answers = session.ask(commands);

@@ -6,6 +6,7 @@ import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.monitoring.MonitoringFiles;
 import io.vertikv.proof.monitoring.PrometheusProcess;
 import io.vertikv.proof.monitoring.TrialCertificates;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.Executables;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.TrialFailed;
@@ -22,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 
 /** The alert rules and the dashboards' queries, against a real Prometheus that scrapes a real cluster under load. */
 final class MonitoringTrial {
-  private static final int REGIONS = 6;
   private static final int QUIET_SECONDS = 15;
   private static final int SHORT_FOR_SECONDS = 4;
   /** Longer than the five minutes over which some rules look back. */
@@ -53,7 +53,6 @@ final class MonitoringTrial {
             Executables.output(List.of(program.toString(), "--version")).lines().findFirst().orElseThrow(),
             PrometheusProcess.INTERVAL_SECONDS, plan.folder());
         stage.open();
-        stage.cluster().split(REGIONS);
         stage.say("promtool test rules, %d alerts: %s", files.alerts().size(),
             files.testRules(promtool, plan.folder().resolve("rule-tests")).lines().toList().getLast().strip());
         prometheus.awaitReady();
@@ -63,14 +62,14 @@ final class MonitoringTrial {
         provoke();
         stage.say("everything held");
         return true;
-      } catch (ChaosFailed | TrialFailed failed) {
+      } catch (TrialFailed failed) {
         return stage.giveUp(failed);
       }
     }
   }
 
   private void watchHealthyCluster() throws IOException, InterruptedException {
-    try (RespWire client = RespWire.connect(stage.cluster().node(0).redisPort())) {
+    try (RespWire client = Credentials.APP.connect(stage.cluster().node(0).redisPort())) {
       client.ask("NO-SUCH-COMMAND"); // for the panel of error replies
     }
     awaitQuiet();

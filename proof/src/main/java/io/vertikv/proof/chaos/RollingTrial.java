@@ -1,9 +1,9 @@
 package io.vertikv.proof.chaos;
 
-import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.Endpoints;
 import io.vertikv.proof.chaos.load.Meter;
+import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ public final class RollingTrial {
         for (int round = 0; round < rounds; round++)
           for (ChaosNode node : stage.cluster().nodes()) restart(stage, node);
         return stage.finish(failures(stage.meter()));
-      } catch (ChaosFailed failed) {
+      } catch (TrialFailed failed) {
         return stage.giveUp(failed);
       }
     }

@@ -4,7 +4,8 @@ import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
-import io.vertikv.proof.run.Login;
+import io.vertikv.proof.run.Credentials;
+import io.vertikv.proof.run.Shape;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +18,8 @@ import java.util.List;
  * @param folder for data, output and histories; the load keeps its histories there, too
  * @param again the command line that does the same again
  */
-public record TrialPlan(int nodes, Class<?> mainClass, List<String> settings, LoadPlan load, LoadSession.Opener opener,
-    Path folder, String again) {
+public record TrialPlan(Shape shape, int nodes, Class<?> mainClass, List<String> settings, LoadPlan load,
+    LoadSession.Opener opener, Path folder, String again) {
   public TrialPlan { settings = List.copyOf(settings); }
 
   /** Transactions that only read find their state, whoever writes meanwhile. */
@@ -26,17 +27,22 @@ public record TrialPlan(int nodes, Class<?> mainClass, List<String> settings, Lo
     return with(List.of("--gc-retention", "30s"));
   }
 
-  /** Nodes ask for it, and clients give it. */
-  TrialPlan withPassword(String password) {
-    return new TrialPlan(nodes, mainClass, settings, load,
-        RespSession.within(ClusterTrialCommand.ANSWER_MILLIS, new Login("default", password)),
-        folder, again)
-        .with(List.of(ChaosCluster.PASSWORD_FLAG, password));
+  /** For a trial whose subject needs another shape. Its clients log in as that shape says. */
+  TrialPlan in(Shape other) {
+    return new TrialPlan(other, nodes, mainClass, settings, load,
+        RespSession.within(ClusterTrialCommand.ANSWER_MILLIS, other.login()), folder, again);
+  }
+
+  /** For a program that has only the default user. */
+  TrialPlan withDefaultUser() {
+    return new TrialPlan(shape.withoutPassword(), nodes, mainClass, settings, load,
+        RespSession.within(ClusterTrialCommand.ANSWER_MILLIS, Credentials.DEFAULT), folder, again)
+        .with(List.of(ChaosCluster.PASSWORD_FLAG, Credentials.DEFAULT.password()));
   }
 
   TrialPlan with(List<String> further) {
     List<String> all = new ArrayList<>(settings);
     all.addAll(further);
-    return new TrialPlan(nodes, mainClass, all, load, opener, folder, again);
+    return new TrialPlan(shape, nodes, mainClass, all, load, opener, folder, again);
   }
 }

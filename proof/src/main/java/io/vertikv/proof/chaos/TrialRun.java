@@ -9,8 +9,8 @@ import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.Meter;
 import io.vertikv.proof.chaos.side.SideKind;
 import io.vertikv.proof.chaos.side.SideLoad;
-import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
+import io.vertikv.store.version.Feature;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -44,14 +44,16 @@ final class TrialRun implements AutoCloseable {
   TrialRun(TrialPlan plan, int spares, PrintWriter out) throws IOException {
     this.plan = plan;
     this.out = out;
-    this.cluster = ChaosCluster.of(Shape.BARE, plan.nodes(), spares, plan.mainClass(), plan.folder(), plan.settings());
+    this.cluster = ChaosCluster.of(plan.shape(), plan.nodes(), spares, plan.mainClass(), plan.folder(), plan.settings());
   }
 
   /** Starts the nodes that found the cluster, then the clients. */
-  void open() throws IOException, InterruptedException {
-    cluster.startFounders();
-    say("%d nodes serve after %.1f s; node %d leads", plan.nodes(), seconds(System.nanoTime() - beganNanos),
-        cluster.awaitLeader() + 1);
+  void open() throws IOException, InterruptedException { open(Feature.NEWEST); }
+
+  /** The same for an earlier program: waits only for this cluster version. */
+  void open(int clusterVersion) throws IOException, InterruptedException {
+    cluster.startFounders(clusterVersion);
+    say("%d nodes serve after %.1f s, with %s", plan.nodes(), seconds(System.nanoTime() - beganNanos), plan.shape());
     try (AdminPort admin = cluster.node(0).admin()) {
       // All nodes share this machine's disk, and what else is on it must not decide a trial.
       admin.change("config?low-space-permille=0");

@@ -1,8 +1,8 @@
 package io.vertikv.proof.chaos;
 
-import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.load.WorkloadKind;
 import io.vertikv.proof.run.Program;
+import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -14,7 +14,9 @@ import picocli.CommandLine.Option;
 @Command(name = "upgrade", header = "Upgrade a cluster from an earlier program, node by node, under load.",
     description = "Regions split, move and change leaders while both programs are members. No request may fail, nothing may be lost, and the cluster's version must rise in the end.")
 public final class UpgradeCommand extends ClusterTrialCommand {
-  @Option(names = "--from", paramLabel = "COMMIT", defaultValue = "503a928",
+  static final String NEWEST_RELEASE = "759a65ae";
+
+  @Option(names = "--from", paramLabel = "COMMIT", defaultValue = NEWEST_RELEASE,
       description = "The program to upgrade from; built from git the first time. Default: ${DEFAULT-VALUE}.")
   private String from;
 
@@ -34,11 +36,15 @@ public final class UpgradeCommand extends ClusterTrialCommand {
     String words = "upgrade " + (build == null ? "--from " + from : "--from-build " + build)
         + (downgrade ? " --downgrade" : "") + (noPassword ? " --no-password" : "");
     TrialPlan plan = plan(WorkloadKind.BASIC, words);
-    if (!noPassword) plan = plan.withPassword("upgrade-test");
+    if (noPassword) plan = plan.in(plan.shape().withoutPassword());
     try {
       Path older = build == null ? OlderBuild.of(from, out) : build.toAbsolutePath();
+      if (!OlderBuild.hasUsersAndLeases(older)) {
+        plan = plan.in(plan.shape().withoutLease());
+        if (!noPassword) plan = plan.withDefaultUser();
+      }
       return finish(plan, UpgradeTrial.run(plan, Program.of(older), downgrade, out));
-    } catch (ChaosFailed failed) {
+    } catch (TrialFailed failed) {
       out.println("FAILED: " + failed.getMessage());
       return false;
     }

@@ -6,6 +6,9 @@ import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.cluster.NodeState;
 import io.vertikv.proof.run.Program;
+import io.vertikv.proof.run.RespWire;
+import io.vertikv.proof.run.Shape;
+import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.server.shell.ExitCode;
 import io.vertikv.store.version.Feature;
 import io.vertx.core.json.JsonObject;
@@ -37,7 +40,8 @@ final class UpgradeTrial {
   private final TrialRun stage;
   private final Program older;
   private final Program newer;
-  private int regions = REGIONS;
+  /** Odd, so that each split makes new boundaries. */
+  private int pieces = 3;
 
   private UpgradeTrial(TrialRun stage, Program older, Program newer) {
     this.stage = stage;
@@ -54,7 +58,7 @@ final class UpgradeTrial {
         UpgradeTrial trial = new UpgradeTrial(stage, older, Program.own(plan.mainClass()));
         trial.run(downgrade);
         return stage.finish(RollingTrial.failures(stage.meter()));
-      } catch (ChaosFailed failed) {
+      } catch (TrialFailed failed) {
         return stage.giveUp(failed);
       }
     }
@@ -63,9 +67,10 @@ final class UpgradeTrial {
   private void run(boolean downgrade) throws IOException, InterruptedException {
     List<ChaosNode> all = stage.cluster().nodes();
     List<ChaosNode> founders = all.subList(0, all.size() - 1);
+    Shape shape = stage.cluster().shape();
     founders.forEach(node -> node.run(older));
-    stage.open();
-    split();
+    stage.open(shape.lease() || shape.password() ? Feature.RETENTION.since() : Feature.OLDEST);
+    stage.cluster().split(REGIONS);
     int before = version(founders.getFirst());
     ChaosNode last = founders.getLast();
     for (ChaosNode node : founders.subList(0, founders.size() - 1)) {
@@ -87,6 +92,7 @@ final class UpgradeTrial {
           () -> version(node) == Feature.NEWEST);
     stage.say("the cluster's version has risen from %d to %d", before, Feature.NEWEST);
     merge(last);
+    if (shape.lease()) expectLease(last);
     if (before < Feature.NEWEST) refuse(founders.getFirst());
     else restart(founders.getFirst(), older, "downgraded: no format is new");
   }
@@ -151,9 +157,9 @@ final class UpgradeTrial {
   }
 
   private void split() throws InterruptedException {
-    stage.cluster().split(regions);
-    stage.say("there are %d regions; %s", regions, failures());
-    regions += 2;
+    stage.cluster().split(pieces);
+    stage.say("regions were split at %d boundaries; %s", pieces - 1, failures());
+    pieces += 2;
   }
 
   /** An older placement leader does not know the request, and a newer one refuses it. */
@@ -176,6 +182,14 @@ final class UpgradeTrial {
     });
     stage.awaitWrite(System.nanoTime());
     stage.say("regions have merged at %d boundaries; %s", REGIONS - 1, failures());
+  }
+
+  /** A node drops a lease whose changes it cannot record, and no request would fail for that. */
+  private static void expectLease(ChaosNode node) throws IOException {
+    try (RespWire wire = node.connect()) {
+      if (!wire.ask("RETENTION", "LIST").toString().contains(Shape.LEASE))
+        throw new ChaosFailed("the lease that the earlier program has created is gone");
+    }
   }
 
   private void leadEverything(ChaosNode node) throws InterruptedException {

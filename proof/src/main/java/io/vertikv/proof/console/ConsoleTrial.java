@@ -2,7 +2,7 @@ package io.vertikv.proof.console;
 
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
-import io.vertikv.proof.run.Login;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 record ConsoleTrial(Browser browser, Path folder, Path pictures, PrintWriter out) {
   private static final int NODES = 3;
   private static final int REGIONS = 12;
-  private static final String PASSWORD = "console";
+  private static final String PASSWORD = Credentials.DEFAULT.password();
   private static final int ANSWER_MILLIS = 60_000;
   private static final List<String> PAGES = List.of("Stores", "Regions", "Placement", "Heat map", "Slow commands",
       "Clients", "Keys", "Command line", "Backups", "Overview");
@@ -105,7 +105,7 @@ record ConsoleTrial(Browser browser, Path folder, Path pictures, PrintWriter out
   /** A user who was created in the cluster must be able to log in at the last node, also after that node's restart. */
   private void loseQuorum(ChaosCluster cluster) throws IOException, InterruptedException {
     ChaosNode asked = cluster.node(0);
-    try (RespWire wire = new Login("default", PASSWORD).connect(asked.redisPort(), ANSWER_MILLIS)) {
+    try (RespWire wire = Credentials.DEFAULT.connect(asked.redisPort(), ANSWER_MILLIS)) {
       wire.ask("ACL", "SETUSER", "oncall", "on", ">" + PASSWORD, "~*", "+@all");
     }
     cluster.node(1).kill();
@@ -141,11 +141,10 @@ record ConsoleTrial(Browser browser, Path folder, Path pictures, PrintWriter out
   }
 
   private ChaosCluster start(String name, int regions) throws IOException, InterruptedException {
-    ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, Main.class, Files.createDirectory(folder.resolve(name)),
-        List.of("--cluster", "shop", ChaosCluster.PASSWORD_FLAG, PASSWORD));
+    ChaosCluster cluster = ChaosCluster.of(Shape.PRODUCTION.withRegions(regions), NODES, Main.class,
+        Files.createDirectory(folder.resolve(name)), List.of("--cluster", "shop"));
     try {
       cluster.start();
-      cluster.split(regions);
       return cluster;
     } catch (IOException | InterruptedException | RuntimeException failed) {
       cluster.close();

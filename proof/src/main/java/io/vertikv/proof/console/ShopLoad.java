@@ -2,7 +2,7 @@ package io.vertikv.proof.console;
 
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
-import io.vertikv.proof.run.Login;
+import io.vertikv.proof.run.Credentials;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ final class ShopLoad implements AutoCloseable {
   /** One client for each port. */
   ShopLoad(List<Integer> ports, String password) {
     for (int port : ports) clients.add(threads.submit(() -> {
-      try (LoadSession session = RespSession.within(ANSWER_MILLIS, new Login("default", password)).open(port)) {
+      try (LoadSession session = RespSession.within(ANSWER_MILLIS, new Credentials("default", password)).open(port)) {
         send(session, new Random(port));
       }
       return null;

@@ -2,7 +2,6 @@ package io.vertikv.proof.copy;
 
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
-import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.reply.RespReply;
@@ -11,11 +10,9 @@ import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.RedisServer;
 import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.server.shell.ExitCode;
-import io.vertikv.store.version.Feature;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.backup.BackupCommand;
 import io.vertikv.tools.backup.RestoreCommand;
-import io.vertikv.tools.ctl.CtlCommand;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -75,8 +72,8 @@ public final class BackupTrial {
     List<String> faults = new ArrayList<>();
     for (int size : plan.sizes) {
       if (size == 1) {
-        try (NodeProcess node = NodeProcess.launch(Main.class, folder.resolve("single"), folder.resolve("single.log"),
-            FAST)) {
+        try (NodeProcess node = NodeProcess.start(shape(), List.of(), folder.resolve("single"),
+            folder.resolve("single.log"), FAST)) {
           restore(size, node.awaitPort(), moments, faults);
         }
       } else {
@@ -96,17 +93,14 @@ public final class BackupTrial {
     }
   }
 
+  /** The tools run in this process, and the backups take their own lease. */
+  private Shape shape() { return Shape.OPEN.withRegions(plan.regions).withoutLease(); }
+
   private String storage() { return folder.resolve("backups").toString(); }
 
   private ChaosCluster start(int size, String name) throws IOException, InterruptedException {
-    ChaosCluster cluster = ChaosCluster.of(Shape.BARE, size, Main.class, Files.createDirectories(folder.resolve(name)), FAST);
+    ChaosCluster cluster = ChaosCluster.of(shape(), size, Main.class, Files.createDirectories(folder.resolve(name)), FAST);
     cluster.start();
-    cluster.awaitLeader();
-    for (ChaosNode node : cluster.nodes()) {
-      try (ClusterLink link = new ClusterLink(MoveTrial.local(node.redisPort()))) {
-        MoveTrial.await(() -> MoveTrial.field(link, "server", "vertikv_cluster_version").equals("" + Feature.NEWEST));
-      }
-    }
     return cluster;
   }
 
@@ -119,7 +113,6 @@ public final class BackupTrial {
     try (ChaosCluster cluster = start(3, "source")) {
       RedisServer survivor = MoveTrial.local(cluster.node(2).redisPort());
       try (ClusterLink link = new ClusterLink(survivor)) {
-        tool(new CtlCommand(), "split", "--even", "" + plan.regions, "--admin", cluster.node(0).adminAddress());
         MoveTrial.fill(survivor, plan.keys);
         link.pipeline(IntStream.range(0, ACCOUNTS)
             .mapToObj(account -> WriteCommand.of(0, "SET", "account:" + account, BALANCE)).toList());

@@ -1,5 +1,6 @@
 package io.vertikv.proof.copy;
 
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
@@ -31,6 +32,10 @@ public final class MoveTrial {
   }
 
   public static RedisServer local(int port) { return new RedisServer("127.0.0.1", port, "", "", null); }
+
+  public static RedisServer local(Credentials login, int port) {
+    return login.isNeeded() ? new RedisServer("127.0.0.1", port, login.user(), login.password(), null) : local(port);
+  }
 
   /** Half of them strings, a tenth of each other type; some expire. */
   public static void fill(RedisServer server, int keys) throws IOException {

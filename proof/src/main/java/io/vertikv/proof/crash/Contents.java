@@ -1,5 +1,6 @@
 package io.vertikv.proof.crash;
 
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.run.WireReply;
@@ -19,7 +20,7 @@ record Contents(Map<String, List<String>> keys) {
 
   /** Reads all there is, found by SCAN; DBSIZE must count the same. */
   static Contents read(int port) throws IOException {
-    try (RespWire wire = RespWire.connect(port)) {
+    try (RespWire wire = Credentials.APP.connect(port)) {
       List<String> names = List.copyOf(scan(wire));
       if (!wire.ask("DBSIZE").equals(new WireReply.Number(names.size())))
         throw new TrialFailed("SCAN finds " + names.size() + " keys, DBSIZE says " + wire.ask("DBSIZE"));

@@ -1,7 +1,7 @@
 package io.vertikv.proof.crash;
 
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.EvenSplit;
-import io.vertikv.proof.run.Login;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.TrialFailed;
@@ -116,7 +116,7 @@ public final class CrashTest {
         CrashLoad load = new CrashLoad(random, round.number(), connection);
         journals.add(clients.submit(new LoadConnection(port, load, random, gauge)));
       }
-      try (EvenSplit _ = new EvenSplit(round.regions(), node.adminPort(), Login.NONE)) {
+      try (EvenSplit _ = new EvenSplit(round.regions(), node.adminPort(), Credentials.APP)) {
         gauge.await();
         if (node.endsWithin(round.delayMicros())) throw new TrialFailed("the node ended by itself, see " + output);
         gauge.end();
@@ -166,7 +166,9 @@ public final class CrashTest {
   private String start(CrashRound round, long endedNanos) throws IOException, InterruptedException {
     node = launch(round);
     port = node.awaitPort();
-    try (RespWire wire = RespWire.connect(port)) {
+    // Only once, so that the user and the lease must survive the kills.
+    if (rounds == 0) plan.shape().withRegions(1).establish(List.of(port), node.adminPort());
+    try (RespWire wire = Credentials.APP.connect(port)) {
       if (!wire.ask("PING").equals(new WireReply.Text("PONG"))) throw new TrialFailed("PING was not answered PONG");
       long pongNanos = System.nanoTime();
       startNanos = pongNanos - endedNanos;
@@ -180,7 +182,7 @@ public final class CrashTest {
   private NodeProcess launch(CrashRound round) throws IOException {
     List<String> settings = new ArrayList<>(List.of("--sync", plan.sync()));
     settings.addAll(round.settings());
-    return NodeProcess.launch(mainClass, data, output, settings);
+    return NodeProcess.launch(mainClass, data, output, plan.shape().flags(settings));
   }
 
   private static String seconds(long fromNanos, long toNanos) {

@@ -1,5 +1,6 @@
 package io.vertikv.proof.crash;
 
+import io.vertikv.proof.run.ShapeOption;
 import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.folder.Folders;
@@ -8,6 +9,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Random;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv trial crash}: kills a node of its own under load, again and again, and looks for what was promised. */
@@ -38,6 +40,9 @@ public final class CrashTestCommand extends TrialCommand {
       description = "Where to put data and output; must be new. Default: a temporary folder, removed when all is well.")
   private Path folder;
 
+  @Mixin
+  private ShapeOption shape;
+
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     checkAtLeast("--kills", kills, 1);
@@ -46,7 +51,8 @@ public final class CrashTestCommand extends TrialCommand {
     checkSync(sync);
     Path place = newFolder(folder, "vertikv-crash");
     long drawn = seed == null ? new Random().nextLong() : seed;
-    CrashReport report = CrashTest.run(new CrashPlan(kills, drawn, sync, connections, writes, place), Main.class, out);
+    CrashReport report = CrashTest.run(new CrashPlan(shape.shape(), kills, drawn, sync, connections, writes, place),
+        Main.class, out);
     if (!report.problems().isEmpty()) return false;
     out.printf(
         "nothing lost, torn or made up: %d kills under load and %d at start in %d rounds, %d writes acknowledged, "

@@ -1,5 +1,6 @@
 package io.vertikv.proof.crash;
 
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
@@ -27,7 +28,7 @@ final class LoadConnection implements Callable<Journal> {
 
   @Override
   public Journal call() {
-    try (RespWire wire = RespWire.connect(port)) {
+    try (RespWire wire = Credentials.APP.connect(port)) {
       while (true) pipeline(wire);
     } catch (IOException gone) {
       if (!gauge.ending()) fail(new TrialFailed("the server closed a connection", gone));

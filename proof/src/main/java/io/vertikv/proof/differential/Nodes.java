@@ -1,6 +1,7 @@
 package io.vertikv.proof.differential;
 
 import io.vertikv.proof.run.ChaosPorts;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.server.NodeAssembly;
 import io.vertikv.server.config.ConfigReader;
 import io.vertikv.server.config.ConfigSources;
@@ -23,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** Whole nodes in this process, as they ship, on throw-away data: a single one, or a cluster. */
+/** Whole nodes in this process, in a {@link Shape}, on throw-away data: a single one, or a cluster. */
 public final class Nodes implements AutoCloseable {
   /** Several share this process. */
   private static final Machine MACHINE = new Machine(2, 1L << 30, 1L << 28);
@@ -39,11 +40,11 @@ public final class Nodes implements AutoCloseable {
   }
 
   /**
-   * Returns when all of them serve.
+   * Returns when all of them serve in that shape, which must have no delay.
    *
    * @param wanted settings that are not as they ship
    */
-  public static Nodes start(int count, Map<String, String> wanted) throws IOException {
+  public static Nodes start(Shape shape, int count, Map<String, String> wanted) throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory("vertikv-differential");
     List<ChaosPorts> ports = ChaosPorts.free(count);
     String join = count == 1
@@ -54,11 +55,19 @@ public final class Nodes implements AutoCloseable {
       Map<String, String> settings = new HashMap<>(Map.of("port", "" + each.redis(), "node-port", "" + each.node(),
           "admin-port", "" + each.admin(), "sync", "never", "logging.level", "error", "data",
           folder.resolve("" + each.redis()).toString()));
-      settings.putAll(wanted);
+      settings.putAll(shape.settings(wanted));
       if (count > 1) settings.put("join", join);
       starting.add(CompletableFuture.supplyAsync(() -> start(settings), task -> new Thread(task, "start").start()));
     }
-    return new Nodes(folder, ports, starting.stream().map(CompletableFuture::join).toList());
+    Nodes nodes = new Nodes(folder, ports, starting.stream().map(CompletableFuture::join).toList());
+    boolean ready = false;
+    try {
+      shape.establish(ports.stream().map(ChaosPorts::redis).toList(), nodes.adminPort());
+      ready = true;
+      return nodes;
+    } finally {
+      if (!ready) nodes.close();
+    }
   }
 
   private static NodeShell start(Map<String, String> settings) {

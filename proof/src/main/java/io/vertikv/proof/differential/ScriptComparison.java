@@ -1,7 +1,9 @@
 package io.vertikv.proof.differential;
 
 import io.vertikv.proof.lua.LuaPrograms;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RedisProcess;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -64,15 +66,16 @@ final class ScriptComparison {
   }
 
   /** Compares with a new node in this process. */
-  static Counts run(Plan plan, InetSocketAddress redis, PrintWriter out) throws IOException {
-    try (Nodes node = Nodes.start(1, Map.of())) {
-      return run(plan, redis, node.doors().getFirst(), out);
+  static Counts run(Plan plan, InetSocketAddress redis, PrintWriter out) throws IOException, InterruptedException {
+    try (Nodes node = Nodes.start(Shape.PRODUCTION, 1, Map.of())) {
+      return run(plan, redis, node.doors().getFirst(), Shape.PRODUCTION.login(), out);
     }
   }
 
-  static Counts run(Plan plan, InetSocketAddress redis, InetSocketAddress other, PrintWriter out) throws IOException {
-    try (ServerClients first = new ServerClients(List.of(redis), PATIENCE_MILLIS);
-        ServerClients second = new ServerClients(List.of(other), PATIENCE_MILLIS)) {
+  static Counts run(Plan plan, InetSocketAddress redis, InetSocketAddress other, Credentials login, PrintWriter out)
+      throws IOException {
+    try (ServerClients first = new ServerClients(List.of(redis), Credentials.NONE, PATIENCE_MILLIS);
+        ServerClients second = new ServerClients(List.of(other), login, PATIENCE_MILLIS)) {
       return new ScriptComparison(first, second, out).run(plan);
     }
   }

@@ -1,5 +1,6 @@
 package io.vertikv.proof.differential;
 
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
 import io.vertikv.proof.run.TrialCommand;
@@ -45,6 +46,7 @@ public final class ScriptComparisonCommand extends TrialCommand {
       ScriptComparison.Counts counts = port == null
           ? ScriptComparison.run(plan, redis.address(), out)
           : ScriptComparison.run(plan, redis.address(), new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+              Credentials.NONE,
               out);
       return counts.differences() == 0;
     }

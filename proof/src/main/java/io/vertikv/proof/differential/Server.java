@@ -1,5 +1,6 @@
 package io.vertikv.proof.differential;
 
+import io.vertikv.proof.run.Credentials;
 import java.net.InetSocketAddress;
 import java.util.List;
 
@@ -9,7 +10,7 @@ import java.util.List;
  * @param doors addresses that lead to the same data
  * @param redis it has only the commands of Redis
  */
-public record Server(String name, List<InetSocketAddress> doors, boolean redis) {
+public record Server(String name, List<InetSocketAddress> doors, Credentials login, boolean redis) {
   public Server {
     doors = List.copyOf(doors);
   }

@@ -1,5 +1,6 @@
 package io.vertikv.proof.differential;
 
+import io.vertikv.proof.run.Credentials;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -23,11 +24,13 @@ final class ServerClients implements AutoCloseable {
   private record Connection(Socket socket, Replies replies) {}
 
   private final List<InetSocketAddress> doors;
+  private final Credentials login;
   private final int patienceMillis;
   private final Map<Integer, Connection> connections = new HashMap<>();
 
   /** @param doors clients are spread over them */
-  ServerClients(List<InetSocketAddress> doors, int patienceMillis) {
+  ServerClients(List<InetSocketAddress> doors, Credentials login, int patienceMillis) {
+    this.login = login;
     this.doors = doors;
     this.patienceMillis = patienceMillis;
   }
@@ -64,7 +67,16 @@ final class ServerClients implements AutoCloseable {
     socket.setTcpNoDelay(true);
     socket.setSoTimeout(patienceMillis);
     socket.connect(doors.get(client % doors.size()), patienceMillis);
-    return new Connection(socket, new Replies(new BufferedInputStream(socket.getInputStream(), 64 << 10)));
+    Replies replies = new Replies(new BufferedInputStream(socket.getInputStream(), 64 << 10));
+    if (login.isNeeded()) {
+      socket.getOutputStream().write(TestCommand.of(login.auth()).encoded().getBytes(StandardCharsets.ISO_8859_1));
+      Value reply = replies.next();
+      if (reply.isError()) {
+        socket.close();
+        throw new IOException("AUTH was refused: " + reply.shown());
+      }
+    }
+    return new Connection(socket, replies);
   }
 
   private static void write(Pipeline pipeline, Socket socket) throws IOException {

@@ -1,12 +1,11 @@
 package io.vertikv.proof.eviction;
 
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
-import io.vertikv.proof.run.EvenSplit;
-import io.vertikv.proof.run.Login;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.ScratchFolder;
 import io.vertikv.proof.run.Shape;
+import io.vertikv.proof.run.ShapeOption;
 import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.tools.Main;
 import java.io.IOException;
@@ -15,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv trial eviction}. */
@@ -25,8 +25,8 @@ import picocli.CommandLine.Option;
 public final class EvictionCommand extends TrialCommand {
   @Option(names = "--nodes", paramLabel = "N", defaultValue = "1", description = "1 or 3. Default: ${DEFAULT-VALUE}.")
   private int nodes;
-  @Option(names = "--regions", paramLabel = "N", defaultValue = "6", description = "Default: ${DEFAULT-VALUE}.")
-  private int regions;
+  @Option(names = "--regions", paramLabel = "N", description = "Default: as in the shape.")
+  private Integer regions;
   @Option(names = "--keys", paramLabel = "N", defaultValue = "200000",
       description = "Of which a tenth fits. Default: ${DEFAULT-VALUE}.")
   private int keys;
@@ -34,10 +34,13 @@ public final class EvictionCommand extends TrialCommand {
       description = "Reads a second at most; Redis keeps access times in whole seconds. Default: ${DEFAULT-VALUE}.")
   private int rate;
 
+  @Mixin
+  private ShapeOption shape;
+
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     check(nodes == 1 || nodes == 3, "--nodes = " + nodes + ": must be 1 or 3");
-    checkRange("--regions", regions, 2, 256);
+    if (regions != null) checkRange("--regions", regions, 2, 256);
     checkRange("--keys", keys, 20_000, 20_000_000);
     checkAtLeast("--rate", rate, 1_000);
     Optional<Path> redis = PeerProgram.REDIS_8.installed();
@@ -47,20 +50,19 @@ public final class EvictionCommand extends TrialCommand {
         folder -> nodes == 1 ? onOneNode(trial, folder) : onCluster(trial, folder));
   }
 
+  private Shape shape() { return regions == null ? shape.shape() : shape.shape().withRegions(regions); }
+
   private boolean onOneNode(EvictionTrial trial, Path folder) throws IOException, InterruptedException {
-    try (NodeProcess node = NodeProcess.launch(Main.class, folder.resolve("data"), folder.resolve("output"),
+    try (NodeProcess node = NodeProcess.start(shape(), List.of(), folder.resolve("data"), folder.resolve("output"),
         List.of())) {
-      int port = node.awaitPort();
-      EvenSplit.into(regions, node.adminPort(), Login.NONE);
-      boolean passed = trial.run(port);
+      boolean passed = trial.run(node.awaitPort());
       return node.terminate() == 0 && passed;
     }
   }
 
   private boolean onCluster(EvictionTrial trial, Path folder) throws IOException, InterruptedException {
-    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, nodes, Main.class, folder, List.of())) {
+    try (ChaosCluster cluster = ChaosCluster.of(shape(), nodes, Main.class, folder, List.of())) {
       cluster.start();
-      cluster.split(regions);
       return trial.run(cluster.node(0).redisPort());
     }
   }

@@ -1,5 +1,6 @@
 package io.vertikv.proof.eviction;
 
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.HeavyClient;
 import io.vertikv.proof.run.RedisProcess;
 import io.vertikv.proof.run.RespWire;
@@ -49,12 +50,12 @@ final class EvictionTrial {
     boolean passed = true;
     for (String policy : List.of("allkeys-lru", "allkeys-lfu")) {
       try (RedisProcess redis = RedisProcess.start(redisProgram);
-          Cache ours = new Cache(port);
-          Cache theirs = new Cache(redis.port())) {
+          Cache ours = new Cache(Credentials.APP, port);
+          Cache theirs = new Cache(Credentials.NONE, redis.port())) {
         passed &= compare(policy, ours, theirs);
       }
     }
-    try (Cache ours = new Cache(port)) {
+    try (Cache ours = new Cache(Credentials.APP, port)) {
       passed &= flood(ours);
     }
     out.println(passed ? "everything held" : "FAILED");
@@ -111,8 +112,8 @@ final class EvictionTrial {
     private final LongSummaryStatistics sizes = new LongSummaryStatistics();
     private long misses;
 
-    Cache(int port) throws IOException {
-      wire = RespWire.connect(port, TIMEOUT_MILLIS);
+    Cache(Credentials login, int port) throws IOException {
+      wire = login.connect(port, TIMEOUT_MILLIS);
       client = new HeavyClient(wire, _ -> {});
     }
 

@@ -1,11 +1,12 @@
 package io.vertikv.proof.growth;
 
 import io.vertikv.proof.run.ScratchFolder;
+import io.vertikv.proof.run.ShapeOption;
 import io.vertikv.proof.run.TrialCommand;
-import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv trial growth}. */
@@ -23,12 +24,15 @@ public final class GrowthCommand extends TrialCommand {
       description = "Of each queue. Default: ${DEFAULT-VALUE}.")
   private int turns;
 
+  @Mixin
+  private ShapeOption shape;
+
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     checkRange("--elements", elements, 1, ELEMENTS_MAX);
     checkAtLeast("--turns", turns, TURNS_MIN);
     return ScratchFolder.use("vertikv-growth", out, folder -> {
-      GrowthTrial.run(Main.class, folder, new GrowthTrial.Plan(elements, turns), out);
+      GrowthTrial.run(shape.shape(), folder, new GrowthTrial.Plan(elements, turns), out);
       return true;
     });
   }

@@ -1,8 +1,10 @@
 package io.vertikv.proof.growth;
 
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.HeavyClient;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.RespWire;
+import io.vertikv.proof.run.Shape;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -42,7 +44,7 @@ final class GrowthTrial {
     this.grown = grown;
   }
 
-  static void run(Class<?> mainClass, Path folder, Plan plan, PrintWriter out)
+  static void run(Shape shape, Path folder, Plan plan, PrintWriter out)
       throws IOException, InterruptedException {
     out.printf(Locale.ROOT,
         "time for %,d elements over that for %,d; turns a second of a queue, in the first and last tenth of %,d%n",
@@ -50,9 +52,9 @@ final class GrowthTrial {
     out.println("         build    walk  middle  remove  expire     first     last   ratio");
     for (Grown each : Grown.values()) {
       try (
-          NodeProcess node = NodeProcess.launch(mainClass, folder.resolve(each.title()), folder.resolve("node.log"),
+          NodeProcess node = NodeProcess.start(shape, List.of(), folder.resolve(each.title()), folder.resolve("node.log"),
               List.of("--sync", "never"));
-          RespWire wire = RespWire.connect(node.awaitPort(), PATIENCE_MILLIS)) {
+          RespWire wire = Credentials.APP.connect(node.awaitPort(), PATIENCE_MILLIS)) {
         new GrowthTrial(wire, each).report(plan, out);
         node.kill();
       }

@@ -1,11 +1,12 @@
 package io.vertikv.proof.lua;
 
 import io.vertikv.proof.run.ScratchFolder;
+import io.vertikv.proof.run.ShapeOption;
 import io.vertikv.proof.run.TrialCommand;
-import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv trial lua-fuzz}. */
@@ -35,6 +36,9 @@ public final class ScriptFuzzCommand extends TrialCommand {
       description = "The seed of the first script; the next one has the next seed. Default: a new one.")
   private Long seed;
 
+  @Mixin
+  private ShapeOption shape;
+
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     check(minutes > 0, "--minutes = " + minutes + ": must be more than 0");
@@ -45,6 +49,6 @@ public final class ScriptFuzzCommand extends TrialCommand {
         scripts == null ? Long.MAX_VALUE : scripts,
         clients, heapMegabytes, seedOrNew(seed));
     return ScratchFolder.use("vertikv-lua", out,
-        folder -> ScriptFuzzTrial.run(Main.class, folder, plan, out));
+        folder -> ScriptFuzzTrial.run(shape.shape(), folder, plan, out));
   }
 }

@@ -2,8 +2,10 @@ package io.vertikv.proof.lua;
 
 import io.vertikv.proof.lua.HostileScripts.Generated;
 import io.vertikv.proof.lua.HostileScripts.Kind;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.RespWire;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
@@ -65,15 +67,15 @@ final class ScriptFuzzTrial {
   }
 
   /** True when it found no problem. */
-  static boolean run(Class<?> mainClass, Path folder, Plan plan, PrintWriter out)
+  static boolean run(Shape shape, Path folder, Plan plan, PrintWriter out)
       throws IOException, InterruptedException {
-    return new ScriptFuzzTrial(plan, out).run(mainClass, folder);
+    return new ScriptFuzzTrial(plan, out).run(shape, folder);
   }
 
-  private boolean run(Class<?> mainClass, Path folder) throws IOException, InterruptedException {
+  private boolean run(Shape shape, Path folder) throws IOException, InterruptedException {
     say("seed " + plan.seed() + ": " + plan.clients() + " clients, a heap of " + plan.heapMegabytes() + " MB");
     Path log = folder.resolve("node.log");
-    try (NodeProcess node = NodeProcess.launch(mainClass, NodeProcess.memoryFlags(plan.heapMegabytes(), folder),
+    try (NodeProcess node = NodeProcess.start(shape, NodeProcess.memoryFlags(plan.heapMegabytes(), folder),
         folder.resolve("data"), log, List.of("--sync", "never"))) {
       int port = node.awaitPort();
       beganNanos = System.nanoTime();
@@ -95,7 +97,7 @@ final class ScriptFuzzTrial {
   }
 
   private void connect(int port, Client client) {
-    try (RespWire wire = RespWire.connect(port, ANSWER_MILLIS)) {
+    try (RespWire wire = Credentials.APP.connect(port, ANSWER_MILLIS)) {
       client.run(wire);
     } catch (IOException | InterruptedException | RuntimeException broken) {
       problems.add(Thread.currentThread().getName() + ": " + broken);

@@ -1,5 +1,6 @@
 package io.vertikv.proof.memory;
 
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.run.WireReply;
@@ -155,7 +156,7 @@ final class Hoarders {
   }
 
   private RespWire connect() throws IOException {
-    open.add(RespWire.connect(port));
+    open.add(Credentials.APP.connect(port));
     return open.getLast();
   }
 }

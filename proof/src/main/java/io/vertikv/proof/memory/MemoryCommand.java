@@ -1,12 +1,13 @@
 package io.vertikv.proof.memory;
 
 import io.vertikv.proof.run.ScratchFolder;
+import io.vertikv.proof.run.ShapeOption;
 import io.vertikv.proof.run.TrialCommand;
-import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv trial memory}. */
@@ -32,6 +33,9 @@ public final class MemoryCommand extends TrialCommand {
   @Option(names = "--seed", paramLabel = "N", description = "What the clients draw from. Default: a new one.")
   private Long seed;
 
+  @Mixin
+  private ShapeOption shape;
+
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     checkRange("--minutes", minutes, 1, MINUTES_MAX);
@@ -40,6 +44,6 @@ public final class MemoryCommand extends TrialCommand {
     MemoryTrial.Plan plan = new MemoryTrial.Plan((int) TimeUnit.MINUTES.toSeconds(minutes), clients, heapMegabytes,
         seedOrNew(seed));
     return ScratchFolder.use("vertikv-memory", out,
-        folder -> MemoryTrial.run(Main.class, folder, plan, out));
+        folder -> MemoryTrial.run(shape.shape(), folder, plan, out));
   }
 }

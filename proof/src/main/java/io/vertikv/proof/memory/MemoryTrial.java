@@ -1,7 +1,9 @@
 package io.vertikv.proof.memory;
 
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.RespWire;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -32,15 +34,15 @@ public final class MemoryTrial {
   }
 
   /** True when the node has lived and has all that it has acknowledged. */
-  public static boolean run(Class<?> mainClass, Path folder, Plan plan, PrintWriter out)
+  public static boolean run(Shape shape, Path folder, Plan plan, PrintWriter out)
       throws IOException, InterruptedException {
-    return new MemoryTrial(plan, out).run(mainClass, folder);
+    return new MemoryTrial(plan, out).run(shape, folder);
   }
 
-  private boolean run(Class<?> mainClass, Path folder) throws IOException, InterruptedException {
+  private boolean run(Shape shape, Path folder) throws IOException, InterruptedException {
     List<String> flags = NodeProcess.memoryFlags(plan.heapMegabytes, folder);
     say("seed %d: %d clients, a heap of %d MB", plan.seed, plan.clients, plan.heapMegabytes);
-    try (NodeProcess node = NodeProcess.launch(mainClass, flags, folder.resolve("data"), folder.resolve("node.log"),
+    try (NodeProcess node = NodeProcess.start(shape, flags, folder.resolve("data"), folder.resolve("node.log"),
         List.of("--sync", "never"))) {
       int port = node.awaitPort();
       List<Thread> threads = new ArrayList<>();
@@ -78,7 +80,7 @@ public final class MemoryTrial {
 
   /** One who wants little, all the time. */
   private void ask(int port) throws IOException {
-    try (RespWire wire = RespWire.connect(port, ANSWER_MILLIS)) {
+    try (RespWire wire = Credentials.APP.connect(port, ANSWER_MILLIS)) {
       while (tally.goesOn()) {
         long askedNanos = System.nanoTime();
         if (wire.ask("GET", "nothing") instanceof WireReply.Failure(String message)) tally.refused(message);

@@ -1,5 +1,6 @@
 package io.vertikv.proof.memory;
 
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.proof.run.WireReply.Failure;
@@ -38,11 +39,11 @@ final class SizeClient {
   void run() throws IOException, InterruptedException {
     while (tally.goesOn()) {
       cutOff = false;
-      try (RespWire wire = RespWire.connect(port, ANSWER_MILLIS)) {
+      try (RespWire wire = Credentials.APP.connect(port, ANSWER_MILLIS)) {
         while (tally.goesOn() && !cutOff) step(wire);
       }
     }
-    try (RespWire wire = RespWire.connect(port, ANSWER_MILLIS)) {
+    try (RespWire wire = Credentials.APP.connect(port, ANSWER_MILLIS)) {
       for (StoredKey key : keys) {
         wire.write(key.reading());
         wire.flush();
@@ -139,7 +140,7 @@ final class SizeClient {
 
   /** Another client asks for much, and takes it late, or never. */
   private void readLate(StoredKey key) throws IOException, InterruptedException {
-    try (RespWire late = RespWire.connect(port, ANSWER_MILLIS)) {
+    try (RespWire late = Credentials.APP.connect(port, ANSWER_MILLIS)) {
       int count = pipelineOf(key);
       for (int i = 0; i < count; i++) late.write(key.reading());
       late.flush();

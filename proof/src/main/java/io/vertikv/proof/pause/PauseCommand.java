@@ -1,12 +1,13 @@
 package io.vertikv.proof.pause;
 
 import io.vertikv.proof.run.ScratchFolder;
+import io.vertikv.proof.run.ShapeOption;
 import io.vertikv.proof.run.TrialCommand;
-import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv trial pause}. */
@@ -23,6 +24,9 @@ public final class PauseCommand extends TrialCommand {
       description = "Of the node: what it has on a machine with 1.5 GB. Default: ${DEFAULT-VALUE}.")
   private int heapMegabytes;
 
+  @Mixin
+  private ShapeOption shape;
+
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     checkAtLeast("--heap", heapMegabytes, HEAP_MIN);
@@ -30,7 +34,7 @@ public final class PauseCommand extends TrialCommand {
     boolean held = true;
     for (Scenario each : scenarios) {
       held &= ScratchFolder.use("vertikv-pause", out,
-          folder -> new PauseTrial(Main.class, folder, heapMegabytes, out).run(each));
+          folder -> new PauseTrial(shape.shape(), folder, heapMegabytes, out).run(each));
     }
     return held;
   }

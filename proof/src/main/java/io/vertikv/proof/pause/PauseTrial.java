@@ -1,10 +1,11 @@
 package io.vertikv.proof.pause;
 
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.EvenSplit;
 import io.vertikv.proof.run.HeavyClient;
-import io.vertikv.proof.run.Login;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.RespWire;
+import io.vertikv.proof.run.Shape;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ final class PauseTrial {
   private static final int LOOK_MILLIS = 100;
   private static final int WARM_UP_READS = 20_000;
 
-  private final Class<?> mainClass;
+  private final Shape shape;
   private final Path folder;
   private final int heapMegabytes;
   private final PrintWriter out;
@@ -42,8 +43,8 @@ final class PauseTrial {
   private final List<HeavyClient> clients = new ArrayList<>();
   private NodeProcess node;
 
-  PauseTrial(Class<?> mainClass, Path folder, int heapMegabytes, PrintWriter out) {
-    this.mainClass = mainClass;
+  PauseTrial(Shape shape, Path folder, int heapMegabytes, PrintWriter out) {
+    this.shape = shape;
     this.folder = folder;
     this.heapMegabytes = heapMegabytes;
     this.out = out;
@@ -66,13 +67,13 @@ final class PauseTrial {
     }
   }
 
-  private void launch() throws IOException {
-    node = NodeProcess.launch(mainClass, NodeProcess.memoryFlags(heapMegabytes, folder), folder.resolve("data"),
+  private void launch() throws IOException, InterruptedException {
+    node = NodeProcess.start(shape, NodeProcess.memoryFlags(heapMegabytes, folder), folder.resolve("data"),
         folder.resolve("node.log"), List.of("--sync", "never"));
   }
 
   private RespWire wire() throws IOException, InterruptedException {
-    return RespWire.connect(node.awaitPort(), (int) PATIENCE.toMillis());
+    return Credentials.APP.connect(node.awaitPort(), (int) PATIENCE.toMillis());
   }
 
   /** One that is closed with the trial. */
@@ -89,7 +90,7 @@ final class PauseTrial {
   }
 
   void split(int regions) throws InterruptedException {
-    EvenSplit.into(regions, node.adminPort(), Login.NONE);
+    EvenSplit.into(regions, node.adminPort(), Credentials.APP);
   }
 
   void measure(String title, Step step) throws IOException, InterruptedException {

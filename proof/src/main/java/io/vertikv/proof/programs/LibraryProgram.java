@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /**
  * A small program that uses a library and checks the results. Its arguments are a name for its keys and the servers'
- * addresses. If all held, it prints the library's version and a summary as its last line, and exits with 0.
+ * addresses, each as {@code [USER:PASSWORD@]HOST:PORT}. If all held, it prints the library's version and a summary as its last line, and exits with 0.
  *
  * @param source its file among the resources
  * @param interpreter the command that runs that file
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 record LibraryProgram(String name, String source, List<String> interpreter, List<String> manifests,
     List<String> installer) {
-  static final List<LibraryProgram> OF_REDIS = List.of(node("bullmq", "bullmq.mjs"), sidekiq(),
+  static final List<LibraryProgram> OF_REDIS = List.of(node("bullmq", "bullmq.mjs"), sidekiq(), djangoChannels(),
       java("redisson", "Locks.java.txt"), node("rate-limiter-flexible", "rate-limiter.mjs"),
       node("node-redis-filters", "filters.mjs"), node("node-redis-json", "json.mjs"));
   static final List<LibraryProgram> OF_SQL = List.of(
@@ -36,6 +36,12 @@ record LibraryProgram(String name, String source, List<String> interpreter, List
 
   private static LibraryProgram sidekiq() {
     return new LibraryProgram("sidekiq", "sidekiq-jobs.rb", List.of("ruby"), List.of(), List.of());
+  }
+
+  private static LibraryProgram djangoChannels() {
+    return new LibraryProgram("django-channels", "django-channels.py", List.of("env", "PYTHONPATH=lib", "python3"),
+        List.of("requirements.txt"),
+        List.of("python3", "-m", "pip", "install", "--quiet", "--no-deps", "--target", "lib", "-r", "requirements.txt"));
   }
 
   private static LibraryProgram java(String name, String source) {

@@ -1,34 +1,38 @@
 package io.vertikv.proof.programs;
 
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
-import io.vertikv.proof.chaos.cluster.ChaosFailed;
+import io.vertikv.proof.run.CacheFolder;
 import io.vertikv.proof.run.ScratchFolder;
-import io.vertikv.proof.run.Shape;
+import io.vertikv.proof.run.ShapeOption;
 import io.vertikv.proof.run.TrialCommand;
+import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv trial programs}. */
 @Command(name = "programs",
-    header = "Run BullMQ, Sidekiq, Redisson, rate-limiter-flexible, psql, pg and Hibernate on three nodes.",
-    description = "Needs node, npm, mvn, ruby, sidekiq and psql on the PATH. Installs the other libraries into ~/.cache/vertikv/programs. Fails if a result is wrong or a program is missing.")
+    header = "Run BullMQ, Sidekiq, Django Channels, Redisson, rate-limiter-flexible, psql, pg and Hibernate on three nodes.",
+    description = "Needs node, npm, mvn, ruby, sidekiq, python3 with pip, and psql on the PATH. Installs the other libraries into ~/.cache/vertikv/programs. Fails if a result is wrong or a program is missing.")
 public final class ProgramsCommand extends TrialCommand {
   private static final int NODES = 3;
-  private static final int REGIONS = 8;
 
   @Option(names = "--only", paramLabel = "NAME", split = ",",
-      description = "Some of: bullmq, sidekiq, redisson, rate-limiter-flexible, node-redis-filters, node-redis-json, "
-          + "psql, pg, hibernate. Default: all.")
+      description = "Some of: bullmq, sidekiq, django-channels, redisson, rate-limiter-flexible, node-redis-filters, "
+          + "node-redis-json, psql, pg, hibernate. Default: all.")
   private List<String> only;
 
   @Option(names = "--redis", paramLabel = "HOST:PORT",
       description = "Use this server instead of starting nodes, for the programs of Redis. They leave keys there.")
   private String redis;
+
+  @Mixin
+  private ShapeOption shape;
 
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
@@ -42,16 +46,16 @@ public final class ProgramsCommand extends TrialCommand {
 
   private boolean run(List<LibraryProgram> programs, Path folder, PrintWriter out)
       throws IOException, InterruptedException {
-    ProgramsTrial trial = new ProgramsTrial(cache(), folder, out);
+    ProgramsTrial trial = new ProgramsTrial(CacheFolder.of("programs"), folder, out);
     if (redis != null) return trial.run(programs, List.of(redis), List.of());
-    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, Main.class, folder, List.of("--sync", "always"))) {
-      List<String> sql = cluster.serveSql().stream().map(port -> "127.0.0.1:" + port).toList();
+    try (ChaosCluster cluster = ChaosCluster.of(shape.shape(), NODES, Main.class, folder, List.of("--sync", "always"))) {
+      List<String> sql = cluster.serveSql().stream().map(cluster.login()::address).toList();
       cluster.start();
-      cluster.split(REGIONS);
-      out.println(NODES + " nodes serve " + REGIONS + " regions");
+      out.println(NODES + " nodes serve " + cluster.shape());
       out.flush();
-      return trial.run(programs, cluster.nodes().stream().map(node -> "127.0.0.1:" + node.redisPort()).toList(), sql);
-    } catch (ChaosFailed failed) {
+      return trial.run(programs,
+          cluster.nodes().stream().map(node -> cluster.login().address(node.redisPort())).toList(), sql);
+    } catch (TrialFailed failed) {
       out.println("FAILED: " + failed.getMessage());
       return false;
     }
@@ -61,11 +65,5 @@ public final class ProgramsCommand extends TrialCommand {
     List<String> names = LibraryProgram.ALL.stream().map(LibraryProgram::name).toList();
     check(names.contains(name), "--only = " + name + ": must be one of " + String.join(", ", names));
     return LibraryProgram.ALL.get(names.indexOf(name));
-  }
-
-  static Path cache() {
-    String chosen = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
-    Path caches = chosen.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(chosen);
-    return caches.resolve("vertikv/programs");
   }
 }

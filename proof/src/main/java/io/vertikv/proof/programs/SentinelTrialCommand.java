@@ -2,6 +2,7 @@ package io.vertikv.proof.programs;
 
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.CacheFolder;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.ScratchFolder;
 import io.vertikv.proof.run.Shape;
@@ -50,9 +51,10 @@ public final class SentinelTrialCommand extends TrialCommand {
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     return ScratchFolder.use("vertikv-sentinel", out, folder -> {
-      ProgramsTrial trial = new ProgramsTrial(ProgramsCommand.cache(), folder, out);
+      ProgramsTrial trial = new ProgramsTrial(CacheFolder.of("programs"), folder, out);
       for (LibraryProgram program : LibraryProgram.OF_SENTINEL) trial.install(program);
-      try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, Main.class, folder, List.of("--sync", "always"));
+      // The programs give no password.
+      try (ChaosCluster cluster = ChaosCluster.of(Shape.OPEN, NODES, Main.class, folder, List.of("--sync", "always"));
           ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
         List<Integer> ports = redisPorts
             ? cluster.nodes().stream().map(ChaosNode::redisPort).toList()

@@ -1,11 +1,12 @@
 package io.vertikv.proof.pushdown;
 
 import io.vertikv.proof.run.ScratchFolder;
+import io.vertikv.proof.run.ShapeOption;
 import io.vertikv.proof.run.TrialCommand;
-import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv trial push-down}. */
@@ -26,13 +27,16 @@ public final class PushDownCommand extends TrialCommand {
       description = "Measured rounds, after one that warms up. Default: ${DEFAULT-VALUE}.")
   private int rounds;
 
+  @Mixin
+  private ShapeOption shape;
+
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     checkRange("--keys", keys, 1, KEYS_MAX);
     checkRange("--value-bytes", valueBytes, 0, VALUE_BYTES_MAX);
     checkAtLeast("--rounds", rounds, 1);
     return ScratchFolder.use("vertikv-push-down", out, folder -> {
-      PushDownTrial.run(Main.class, folder, new PushDownTrial.Plan(keys, valueBytes, rounds), out);
+      PushDownTrial.run(shape.shape(), folder, new PushDownTrial.Plan(keys, valueBytes, rounds), out);
       return true;
     });
   }

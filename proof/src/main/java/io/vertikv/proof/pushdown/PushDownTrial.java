@@ -1,9 +1,11 @@
 package io.vertikv.proof.pushdown;
 
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.HeavyClient;
 import io.vertikv.proof.run.Median;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.RespWire;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
@@ -39,12 +41,12 @@ final class PushDownTrial {
     this.plan = plan;
   }
 
-  static void run(Class<?> mainClass, Path folder, Plan plan, PrintWriter out)
+  static void run(Shape shape, Path folder, Plan plan, PrintWriter out)
       throws IOException, InterruptedException {
     try (
-        NodeProcess node = NodeProcess.launch(mainClass, folder.resolve("data"), folder.resolve("node.log"),
+        NodeProcess node = NodeProcess.start(shape, List.of(), folder.resolve("data"), folder.resolve("node.log"),
             List.of("--sync", "never"));
-        RespWire wire = RespWire.connect(node.awaitPort(), PATIENCE_MILLIS)) {
+        RespWire wire = Credentials.APP.connect(node.awaitPort(), PATIENCE_MILLIS)) {
       PushDownTrial trial = new PushDownTrial(wire, plan);
       trial.load(out);
       trial.report(trial.measure(out), out);

@@ -21,14 +21,14 @@ public final class EvenSplit implements AutoCloseable {
   private volatile String lastAnswer = "none";
 
   /** Repeats the request in the background until the regions exist, or until it is closed. The node may end meanwhile. */
-  public EvenSplit(int regions, int adminPort, Login login) {
+  public EvenSplit(int regions, int adminPort, Credentials login) {
     request = login.request(adminPort, "/placement/regions/split?even=" + regions).timeout(REQUEST_TIMEOUT)
         .POST(HttpRequest.BodyPublishers.noBody()).build();
     asking = Thread.ofVirtual().start(this::ask);
   }
 
   /** Blocks until the regions exist. @throws TrialFailed if that takes minutes */
-  public static void into(int regions, int adminPort, Login login) throws InterruptedException {
+  public static void into(int regions, int adminPort, Credentials login) throws InterruptedException {
     try (EvenSplit split = new EvenSplit(regions, adminPort, login)) {
       split.await();
     }

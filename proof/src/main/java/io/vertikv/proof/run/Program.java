@@ -40,8 +40,10 @@ public record Program(String classPath, String mainClass, List<String> flags) {
       List<String> jars = files.map(Path::toString).filter(name -> name.endsWith(".jar")).sorted().toList();
       List<String> flags = new ArrayList<>(ownFlags());
       flags.removeIf(flag -> START_UP_CACHES.stream().anyMatch(flag::startsWith));
-      for (String path : List.of("vertikv.native.dir", "java.library.path"))
-        flags.add("-D" + path + "=" + lib.resolve("native"));
+      if (Files.isDirectory(lib.resolve("native"))) {
+        for (String path : List.of("vertikv.native.dir", "java.library.path"))
+          flags.add("-D" + path + "=" + lib.resolve("native"));
+      }
       return new Program(String.join(":", jars), "io.vertikv.tools.Main", flags);
     } catch (IOException failed) {
       throw new UncheckedIOException(distribution + " is no distribution of VertiKV", failed);

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * How the nodes of a test or trial are set up. {@link #PRODUCTION} is the default of every fixture, because many faults need a second
@@ -16,13 +18,15 @@ import java.util.Map;
  * @param loops event loops of each node
  * @param regions of equal numbers of slots. Their boundaries are pinned, so the merge scheduler leaves them
  * @param lease the cluster keeps its changes, as it does between two incremental backups
- * @param password the default user has a password, and clients log in as {@link Login#APP}
+ * @param password the default user has a password, and clients log in as {@link Credentials#APP}
  * @param delayMillis how long bytes take from one node of a cluster to another
  */
 public record Shape(int loops, int regions, boolean lease, boolean password, int delayMillis) {
   public static final Shape PRODUCTION = new Shape(2, 16, true, true, 0);
   /** For a cluster whose nodes are in different zones. */
   public static final Shape DELAYED = PRODUCTION.withDelay(1);
+  /** The production shape without a password: for tests of logins, and of tools, which read one only from the environment. */
+  public static final Shape OPEN = PRODUCTION.withoutPassword();
   /** One loop, one region and no lease. Clients still log in. */
   public static final Shape ONE_REGION = new Shape(1, 1, false, true, 0);
   /** A new node on a small machine: one loop, one region, no lease and no password. */
@@ -32,6 +36,7 @@ public record Shape(int loops, int regions, boolean lease, boolean password, int
   private static final Duration LEASE_LASTS = Duration.ofDays(1);
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final int POLL_MILLIS = 20;
+  private static final Pattern VERSION = Pattern.compile("vertikv_cluster_version:(\\d+)");
 
   public Shape withLoops(int count) { return new Shape(count, regions, lease, password, delayMillis); }
   public Shape withRegions(int count) { return new Shape(loops, count, lease, password, delayMillis); }
@@ -40,15 +45,15 @@ public record Shape(int loops, int regions, boolean lease, boolean password, int
   public Shape withDelay(int millis) { return new Shape(loops, regions, lease, password, millis); }
 
   /** What clients log in with, once the shape is established. */
-  public Login login() { return password ? Login.APP : Login.NONE; }
+  public Credentials login() { return password ? Credentials.APP : Credentials.NONE; }
 
   /** The default user, which can log in as soon as a node has started. */
-  public Login defaultLogin() { return password ? Login.DEFAULT : Login.NONE; }
+  public Credentials defaultLogin() { return password ? Credentials.DEFAULT : Credentials.NONE; }
 
   /** The settings of a node, by their names in the configuration file. Those in {@code further} take precedence. */
   public Map<String, String> settings(Map<String, String> further) {
     Map<String, String> all = new HashMap<>(Map.of("server.event-loops", Integer.toString(loops)));
-    if (password) all.put("server.requirepass", Login.DEFAULT.password());
+    if (password) all.put("server.requirepass", Credentials.DEFAULT.password());
     all.putAll(further);
     return all;
   }
@@ -74,15 +79,15 @@ public record Shape(int loops, int regions, boolean lease, boolean password, int
     establish(redisPorts, adminPort, Feature.NEWEST);
   }
 
-  /** The same for nodes that reach only this cluster version. */
+  /** The same for an earlier program: waits only for this cluster version. */
   public void establish(List<Integer> redisPorts, int adminPort, int clusterVersion) throws InterruptedException {
     if (!password && !lease && regions == 1) return;
     int first = redisPorts.getFirst();
     for (int port : redisPorts) retry(defaultLogin(), port, wire -> requireVersion(wire, clusterVersion));
     if (password) {
       retry(defaultLogin(), first,
-          wire -> call(wire, "ACL", "SETUSER", Login.APP.user(), "on", ">" + Login.APP.password(), "~*", "&*", "+@all"));
-      for (int port : redisPorts) retry(Login.APP, port, wire -> call(wire, "PING"));
+          wire -> call(wire, "ACL", "SETUSER", Credentials.APP.user(), "on", ">" + Credentials.APP.password(), "~*", "&*", "+@all"));
+      for (int port : redisPorts) retry(Credentials.APP, port, wire -> call(wire, "PING"));
     }
     if (regions > 1) EvenSplit.into(regions, adminPort, defaultLogin());
     if (lease) retry(defaultLogin(), first, Shape::createLease);
@@ -91,13 +96,14 @@ public record Shape(int loops, int regions, boolean lease, boolean password, int
   @Override
   public String toString() {
     return "%d regions, %d loops on each node, %s, %s%s".formatted(regions, loops, lease ? "a backup's lease" : "no lease",
-        password ? "the user " + Login.APP.user() + " with a password" : "no password",
+        password ? "the user " + Credentials.APP.user() + " with a password" : "no password",
         delayMillis == 0 ? "" : ", " + delayMillis + " ms between nodes");
   }
 
   private static void requireVersion(RespWire wire, int version) throws IOException {
-    if (!call(wire, "INFO", "server").toString().contains("vertikv_cluster_version:" + version + "\r"))
-      throw new IOException("the cluster version is not " + version);
+    Matcher reported = VERSION.matcher(call(wire, "INFO", "server").toString());
+    if ((reported.find() ? Integer.parseInt(reported.group(1)) : Feature.OLDEST) < version)
+      throw new IOException("the cluster version is below " + version);
   }
 
   private static void createLease(RespWire wire) throws IOException {
@@ -122,7 +128,7 @@ public record Shape(int loops, int regions, boolean lease, boolean password, int
   }
 
   /** A new cluster refuses some commands until its nodes know each other and its regions have leaders. */
-  private static void retry(Login login, int port, Step step) throws InterruptedException {
+  private static void retry(Credentials login, int port, Step step) throws InterruptedException {
     long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
     while (true) {
       try (RespWire wire = login.connect(port)) {

@@ -1,7 +1,7 @@
 package io.vertikv.proof.run;
 
-/** The server did not do what it must: ends the crash test. */
-public final class TrialFailed extends RuntimeException {
+/** The server did not do what it must: ends the trial. */
+public class TrialFailed extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   public TrialFailed(String what) { super(what); }

@@ -6,6 +6,7 @@ import io.vertikv.proof.chaos.fault.FaultKind;
 import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.chaos.load.WorkloadKind;
 import io.vertikv.proof.chaos.side.SideKind;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.tools.Main;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ChaosTest {
   private static final long LAST_MILLIS = TimeUnit.MINUTES.toMillis(Long.getLong("chaos.minutes", 1));
   private static final int NODES = Integer.getInteger("chaos.nodes", 3);
-  private static final int REGIONS = 4;
   private static final long SEED = Long.getLong("chaos.seed", 3);
 
   @TempDir
@@ -37,10 +37,10 @@ class ChaosTest {
   void nothingThatClientsSeeIsWrongWhateverHappensToAMinority() throws Exception {
     try (ClientSessions sessions = new ClientSessions()) {
       LoadPlan load = new LoadPlan(8, 800, WorkloadKind.ALL, 5_000, SEED, folder);
-      TrialPlan plan = new TrialPlan(NODES, Main.class, List.of("--sync", "always", "--server-event-loops", "2"), load,
+      TrialPlan plan = new TrialPlan(Shape.DELAYED, NODES, Main.class, List.of("--sync", "always"), load,
           sessions, folder,
-          "vertikv trial chaos --seed " + SEED + " --clients 8 --rate 800");
-      assertTrue(ChaosTrial.run(plan, SideKind.ALL, FaultKind.USUAL, REGIONS, LAST_MILLIS,
+          "vertikv trial chaos --seed " + SEED + " --clients 8 --rate 800 --shape delayed");
+      assertTrue(ChaosTrial.run(plan, SideKind.ALL, FaultKind.USUAL, LAST_MILLIS,
           new PrintWriter(System.out, true, StandardCharsets.UTF_8)));
     }
   }

@@ -3,13 +3,13 @@ package io.vertikv.proof.chaos;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisConnectionException;
-import io.lettuce.core.RedisURI;
 import io.vertikv.proof.chaos.load.LoadSession;
+import io.vertikv.proof.clients.ClientLogins;
+import io.vertikv.proof.run.Credentials;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import redis.clients.jedis.Connection;
-import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -37,13 +37,13 @@ final class ClientSessions implements LoadSession.Opener, AutoCloseable {
   private static LoadSession jedis(int port) {
     int millis = (int) ANSWER.toMillis();
     Connection connection = new Connection(new HostAndPort("127.0.0.1", port),
-        DefaultJedisClientConfig.builder().socketTimeoutMillis(millis).connectionTimeoutMillis(millis).build());
+        ClientLogins.jedisConfig(Credentials.APP).socketTimeoutMillis(millis).connectionTimeoutMillis(millis).build());
     connection.connect();
     return new JedisSession(connection);
   }
 
   private LoadSession lettuce(int port) {
-    return new LettuceSession(lettuce.connect(RedisURI.create("127.0.0.1", port)), ANSWER);
+    return new LettuceSession(lettuce.connect(ClientLogins.lettuce(Credentials.APP, port).build()), ANSWER);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.tools.Main;
@@ -81,7 +82,7 @@ class ClusterSplitTest {
   /** Every increment is answered by its own number: none fails, and none is done twice. */
   private static int count(ChaosNode node, AtomicBoolean over) throws IOException {
     int done = 0;
-    try (LoadSession session = RespSession.within(ANSWER_MILLIS).open(node.redisPort())) {
+    try (LoadSession session = RespSession.within(ANSWER_MILLIS, Credentials.NONE).open(node.redisPort())) {
       while (!over.get()) {
         done++;
         for (int counter = 0; counter < 10; counter++)
@@ -99,7 +100,7 @@ class ClusterSplitTest {
   }
 
   private static void expect(ChaosNode node, WireReply answer, String... command) throws IOException {
-    try (LoadSession session = RespSession.within(ANSWER_MILLIS).open(node.redisPort())) {
+    try (LoadSession session = RespSession.within(ANSWER_MILLIS, Credentials.NONE).open(node.redisPort())) {
       assertEquals(List.of(answer), session.ask(List.of(List.of(command))));
     }
   }

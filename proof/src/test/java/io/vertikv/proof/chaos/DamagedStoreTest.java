@@ -9,6 +9,7 @@ import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.server.repair.StoreReset;
@@ -105,14 +106,14 @@ class DamagedStoreTest {
   }
 
   private static void write(ChaosNode node, String what) throws IOException {
-    try (LoadSession session = RespSession.within(ANSWER_MILLIS).open(node.redisPort())) {
+    try (LoadSession session = RespSession.within(ANSWER_MILLIS, Credentials.NONE).open(node.redisPort())) {
       for (int i = 0; i < KEYS; i++)
         assertEquals(List.of(new WireReply.Text("OK")), session.ask(List.of(List.of("SET", what + i, "value " + i))));
     }
   }
 
   private static void expect(ChaosNode node, String what) throws IOException {
-    try (LoadSession session = RespSession.within(ANSWER_MILLIS).open(node.redisPort())) {
+    try (LoadSession session = RespSession.within(ANSWER_MILLIS, Credentials.NONE).open(node.redisPort())) {
       for (int i = 0; i < KEYS; i++)
         assertEquals(List.of(new WireReply.Text("value " + i)), session.ask(List.of(List.of("GET", what + i))));
     }

@@ -10,6 +10,7 @@ import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.cluster.SmallDisk;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.tools.Main;
@@ -129,7 +130,7 @@ class OperatorsTest {
   private static void set(ChaosNode node) throws IOException { assertEquals(OK, setAnswer(node)); }
 
   private static List<WireReply> setAnswer(ChaosNode node) throws IOException {
-    try (LoadSession session = RespSession.within(ANSWER_MILLIS).open(node.redisPort())) {
+    try (LoadSession session = RespSession.within(ANSWER_MILLIS, Credentials.NONE).open(node.redisPort())) {
       return session.ask(List.of(List.of("SET", "key", "value")));
     }
   }

@@ -10,6 +10,7 @@ import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.NodeLogs;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
@@ -239,7 +240,7 @@ class PlacementTest {
   }
 
   private static void set(ChaosNode node, String value) throws IOException {
-    try (LoadSession session = RespSession.within(20_000).open(node.redisPort())) {
+    try (LoadSession session = RespSession.within(20_000, Credentials.NONE).open(node.redisPort())) {
       assertEquals(List.of(new WireReply.Text("OK")), session.ask(List.of(List.of("SET", "key", value))));
     }
   }

@@ -12,15 +12,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** {@code trial rolling} and {@code trial upgrade} under a light load: no request may fail. */
 @Tag("slow")
 @Timeout(900)
 class RestartsTest {
-  /** The latest release. */
-  private static final String RELEASED = "2d0ae65";
-
   @TempDir
   private Path folder;
 
@@ -30,11 +29,13 @@ class RestartsTest {
     NodeLogs.assertClusterIsClean(folder.resolve("trial"));
   }
 
-  @Test
-  void aClusterOfTheLatestReleaseIsUpgradedNodeByNode() throws IOException, InterruptedException {
-    Process git = new ProcessBuilder("sh", "-c", "git cat-file -e " + RELEASED).start();
-    assumeTrue(git.waitFor() == 0, "this checkout has no commit " + RELEASED + " to build the older program from");
-    holds(new UpgradeCommand(), "--from", RELEASED);
+  /** The older one has cluster version 5: no cluster secret, and no merges. */
+  @ParameterizedTest
+  @ValueSource(strings = {UpgradeCommand.NEWEST_RELEASE, "2d0ae65"})
+  void aClusterOfAReleaseIsUpgradedNodeByNode(String release) throws IOException, InterruptedException {
+    Process git = new ProcessBuilder("sh", "-c", "git cat-file -e " + release).start();
+    assumeTrue(git.waitFor() == 0, "this checkout has no commit " + release + " to build the older program from");
+    holds(new UpgradeCommand(), "--from", release);
   }
 
   private void holds(Object trial, String... options) {

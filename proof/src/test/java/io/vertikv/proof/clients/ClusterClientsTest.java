@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lettuce.core.ReadFrom;
 import io.lettuce.core.RedisException;
-import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
@@ -13,6 +12,7 @@ import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
@@ -52,7 +53,7 @@ class ClusterClientsTest {
   @Timeout(240)
   @Tag("slow")
   void clientsGoStraightToTheLeaderAndFindTheNextOne() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder,
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.ONE_REGION, 3, Main.class, folder,
         List.of("--sync", "never", "--server-cluster-mode", "true", "--server-cluster-client-offset", "0"))) {
       cluster.start();
       ChaosNode leader = cluster.node(cluster.awaitLeader());
@@ -121,12 +122,13 @@ class ClusterClientsTest {
   }
 
   private static redis.clients.jedis.RedisClusterClient jedis(int port) {
-    return redis.clients.jedis.RedisClusterClient.create(new HostAndPort("127.0.0.1", port));
+    return redis.clients.jedis.RedisClusterClient.builder().nodes(Set.of(new HostAndPort("127.0.0.1", port)))
+        .clientConfig(ClientLogins.jedisConfig(Credentials.APP).build()).build();
   }
 
   private static RedisClusterClient lettuce(int port) {
     RedisClusterClient client = RedisClusterClient
-        .create(RedisURI.builder().withHost("127.0.0.1").withPort(port).withTimeout(Duration.ofSeconds(5)).build());
+        .create(ClientLogins.lettuce(Credentials.APP, port).withTimeout(Duration.ofSeconds(5)).build());
     client.setOptions(ClusterClientOptions.builder().topologyRefreshOptions(ClusterTopologyRefreshOptions.builder()
         .enablePeriodicRefresh(Duration.ofSeconds(1)).build()).build());
     return client;
@@ -168,7 +170,7 @@ class ClusterClientsTest {
   }
 
   private static WireReply ask(ChaosNode node, String... command) {
-    try (RespWire wire = RespWire.connect(node.redisPort(), ANSWER_MILLIS)) {
+    try (RespWire wire = Credentials.APP.connect(node.redisPort(), ANSWER_MILLIS)) {
       return wire.ask(command);
     } catch (IOException failed) {
       throw new AssertionError(node.name(), failed);

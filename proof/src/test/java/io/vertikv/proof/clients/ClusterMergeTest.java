@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.run.RespWire;
+import io.vertikv.proof.run.Shape;
+import io.vertikv.proof.run.TestFolders;
 import io.vertikv.proof.run.WireReply;
-import org.junit.jupiter.api.Timeout;
+import io.vertikv.tools.Main;
 import io.vertikv.tools.backup.BackupCommand;
 import io.vertikv.tools.backup.RestoreCommand;
 import io.vertikv.tools.ctl.CtlCommand;
@@ -28,19 +30,19 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import picocli.CommandLine;
 
 /** What clients have begun goes on while the eight regions of three nodes merge into one. */
 @Tag("slow")
 @Timeout(300)
-@ExtendWith(SharedCluster.class)
-@ResourceLock(SharedCluster.LOCK)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClusterMergeTest {
   private static final int KEYS = 4_000;
   private static final int VALUE_BYTES = 1_000;
@@ -49,13 +51,16 @@ class ClusterMergeTest {
   /** In slot 15495, so its region is one that disappears. */
   private static final String TAG = "{a}";
 
+  @AutoClose
+  private ChaosCluster cluster;
   @TempDir
   private Path backups;
-  private ChaosCluster cluster;
 
-  @BeforeEach
-  void take(ChaosCluster shared) {
-    cluster = shared;
+  @BeforeAll
+  void start() throws IOException, InterruptedException {
+    cluster = ChaosCluster.of(Shape.OPEN.withRegions(8), 3, Main.class, TestFolders.create("ClusterMergeTest"),
+        List.of("--sync", "never"));
+    cluster.start();
   }
 
   @AfterEach

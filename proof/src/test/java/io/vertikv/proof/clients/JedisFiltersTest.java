@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.AbstractTransaction;
-import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.bloom.BFInsertParams;
@@ -27,7 +26,7 @@ class JedisFiltersTest {
 
   private RedisClient connect(RedisProtocol protocol) {
     return RedisClient.builder().hostAndPort(node.host(), node.port())
-        .clientConfig(DefaultJedisClientConfig.builder().protocol(protocol).build()).build();
+        .clientConfig(ClientLogins.jedisConfig(node.login()).protocol(protocol).build()).build();
   }
 
   @ParameterizedTest

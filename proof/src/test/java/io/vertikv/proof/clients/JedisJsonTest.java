@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.json.JsonSetParams;
@@ -26,7 +25,7 @@ class JedisJsonTest {
   @EnumSource(names = {"RESP2", "RESP3"})
   void aDocumentIsChangedAndReadByPaths(RedisProtocol protocol) {
     try (RedisClient jedis = RedisClient.builder().hostAndPort(node.host(), node.port())
-        .clientConfig(DefaultJedisClientConfig.builder().protocol(protocol).build()).build()) {
+        .clientConfig(ClientLogins.jedisConfig(node.login()).protocol(protocol).build()).build()) {
       Path2 root = Path2.ROOT_PATH;
       Path2 tags = Path2.of("tags");
       assertEquals("OK", jedis.jsonSet("j", "{\"name\":\"pen\",\"n\":1,\"on\":true,\"tags\":[]}"));

@@ -59,8 +59,7 @@ class JedisTest {
 
   @BeforeEach
   void connect() {
-    jedis = new Jedis(new HostAndPort(node.host(), node.port()),
-        DefaultJedisClientConfig.builder().autoNegotiateProtocol(false).build());
+    jedis = ClientLogins.jedis(node.login(), node.port());
   }
 
   @AfterEach
@@ -76,7 +75,7 @@ class JedisTest {
 
   @Test
   void theClientWithAPoolNegotiatesTheNewerProtocol() {
-    try (RedisClient pool = RedisClient.create(node.host(), node.port())) {
+    try (RedisClient pool = RedisClient.create(node.login().url(node.port()))) {
       String info = SafeEncoder
           .encode((byte[]) pool.executeCommand(new CommandArguments(Protocol.Command.CLIENT).add("INFO")));
       assertTrue(info.contains(" resp=3 ") && info.contains(" lib-name=jedis"), info);
@@ -87,7 +86,9 @@ class JedisTest {
 
   @Test
   void theClusterClientFindsAllNodesAlsoOfASingleOne() {
-    try (RedisClusterClient cluster = RedisClusterClient.create(new HostAndPort(node.host(), node.port()))) {
+    try (RedisClusterClient cluster = RedisClusterClient.builder()
+        .nodes(Set.of(new HostAndPort(node.host(), node.port())))
+        .clientConfig(ClientLogins.jedisConfig(node.login()).build()).build()) {
       Set<String> known = cluster.getClusterNodes().keySet();
       if (node.nodes() == 1) assertEquals(Set.of(node.host() + ":" + node.port()), known);
       else assertEquals(node.nodes(), known.size(), known::toString);
@@ -101,7 +102,7 @@ class JedisTest {
   void theClientSideCacheAnswersUntilAnotherClientWrites() throws IOException {
     jedis.set("cached", "old");
     try (RedisClient caching = RedisClient.builder().hostAndPort(node.host(), node.port())
-        .clientConfig(DefaultJedisClientConfig.builder().resp3().build()).cacheConfig(CacheConfig.builder().build())
+        .clientConfig(ClientLogins.jedisConfig(node.login()).resp3().build()).cacheConfig(CacheConfig.builder().build())
         .build()) {
       MoveTrial.await(() -> caching.get("cached").equals("old") && caching.getCache().getStats().getHitCount() > 0);
       jedis.set("cached", "new");
@@ -188,7 +189,7 @@ class JedisTest {
 
   @Test
   void aTransactionHappensUnlessWhatItWatchedChanged() {
-    try (Jedis other = new Jedis(node.host(), node.port())) {
+    try (Jedis other = ClientLogins.jedis(node.login(), node.port())) {
       jedis.set("balance", "10");
       jedis.watch("balance");
       Transaction transaction = jedis.multi();
@@ -238,7 +239,7 @@ class JedisTest {
 
   @Test
   void theNewerProtocolHasItsTypes() {
-    DefaultJedisClientConfig config = DefaultJedisClientConfig.builder().protocol(RedisProtocol.RESP3).build();
+    DefaultJedisClientConfig config = ClientLogins.jedisConfig(node.login()).protocol(RedisProtocol.RESP3).build();
     try (Jedis third = new Jedis(new HostAndPort(node.host(), node.port()), config)) {
       third.hset("h", Map.of("a", "1"));
       assertEquals(Map.of("a", "1"), third.hgetAll("h"));
@@ -253,7 +254,7 @@ class JedisTest {
 
   @Test
   void aPoolIsSharedByManyThreads() throws Exception {
-    try (RedisClient pool = RedisClient.create(node.host(), node.port());
+    try (RedisClient pool = RedisClient.create(node.login().url(node.port()));
         ExecutorService threads = Executors.newFixedThreadPool(8)) {
       List<Future<Long>> last = new ArrayList<>();
       for (int i = 0; i < 8; i++) last.add(threads.submit(() -> {

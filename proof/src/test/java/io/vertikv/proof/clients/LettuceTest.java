@@ -51,7 +51,7 @@ class LettuceTest {
   private RedisCommands<String, String> redis;
 
   LettuceTest(Address node) {
-    uri = RedisURI.builder().withHost(node.host()).withPort(node.port()).withTimeout(Duration.ofSeconds(30)).build();
+    uri = ClientLogins.lettuce(node.login(), node.port()).withTimeout(Duration.ofSeconds(30)).build();
   }
 
   @BeforeEach

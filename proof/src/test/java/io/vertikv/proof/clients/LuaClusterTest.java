@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Credentials;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -34,7 +35,7 @@ class LuaClusterTest {
   @BeforeEach
   void take(ChaosCluster shared) { cluster = shared; }
 
-  private static Jedis client(ChaosNode node) { return new Jedis("127.0.0.1", node.redisPort(), 120_000); }
+  private static Jedis client(ChaosNode node) { return ClientLogins.jedis(Credentials.APP, node.redisPort()); }
 
   /** Runs it through a node, while all nodes must answer PING. */
   private Object eval(ChaosNode through, String script, List<String> keys) {

@@ -22,7 +22,7 @@ class NotifyingNodeTest {
 
   @AfterEach
   void beSilent() throws IOException {
-    try (TcpTarget server = new TcpTarget(node.host(), node.port())) {
+    try (TcpTarget server = node.target()) {
       server.send(1, List.of("CONFIG".getBytes(), "SET".getBytes(), "notify-keyspace-events".getBytes(), new byte[0]));
     }
   }
@@ -33,7 +33,7 @@ class NotifyingNodeTest {
 
   @Test
   void commandsTellWhatTheyTellInMemory() throws IOException {
-    try (TcpTarget server = new TcpTarget(node.host(), node.port())) {
+    try (TcpTarget server = node.target()) {
       assertEquals(List.of(), new EventScript(EVENTS).run(server));
 
     }
@@ -41,7 +41,7 @@ class NotifyingNodeTest {
 
   @Test
   void aKeyThatNobodyAsksForIsToldOfWhenItsTimeIsOver() throws IOException {
-    try (TcpTarget server = new TcpTarget(node.host(), node.port())) {
+    try (TcpTarget server = node.target()) {
       server.send(1, words("CONFIG SET notify-keyspace-events Ex"));
       server.send(2, words("SUBSCRIBE __keyevent@0__:expired"));
       server.send(1, words("SET short 1 PX 20"));

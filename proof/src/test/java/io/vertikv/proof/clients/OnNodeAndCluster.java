@@ -1,11 +1,15 @@
 package io.vertikv.proof.clients;
 
+import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Credentials;
+import io.vertikv.proof.run.Shape;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.List;
-import java.util.function.ToIntFunction;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.ClassTemplate;
 import org.junit.jupiter.api.extension.ClassTemplateInvocationContext;
@@ -17,15 +21,25 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Runs a class of client tests twice: at a single node, and at a node of the {@link SharedCluster}. Its constructor takes an {@link Address}. */
+/** Runs a class of client tests twice: at a single node, and at the nodes of the {@link SharedCluster}. Its constructor takes an {@link Address}. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ClassTemplate
 @ExtendWith(OnNodeAndCluster.Runs.class)
 @ResourceLock(SharedCluster.LOCK)
 @interface OnNodeAndCluster {
-  /** Of the Redis port, at one of so many nodes. */
-  record Address(String host, int port, int nodes) {}
+  /** A class with this tag runs only on the cluster, with delay between its nodes. */
+  String DELAYED = "delayed";
+
+  /** The Redis ports of the nodes. @param turn counts the calls of {@link #port} */
+  record Address(List<Integer> ports, AtomicInteger turn) {
+    String host() { return "127.0.0.1"; }
+    Credentials login() { return Shape.PRODUCTION.login(); }
+    int nodes() { return ports.size(); }
+
+    /** Each call gives the next node, so that clients are at all of them. */
+    int port() { return ports.get(turn.getAndIncrement() % ports.size()); }
+  }
 
   final class Runs implements ClassTemplateInvocationContextProvider {
     @Override
@@ -33,14 +47,20 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
     @Override
     public Stream<Run> provideClassTemplateInvocationContexts(ExtensionContext context) {
-      return Stream.of(new Run("one node", 1, new NodeExtension(), test -> NodeExtension.node(test).port()),
-          new Run("a cluster", SharedCluster.NODES, new SharedCluster(),
-              test -> SharedCluster.cluster(test).node(0).redisPort()));
+      if (context.getTags().contains(DELAYED)) return Stream.of(cluster("a cluster with delay", Shape.DELAYED));
+      return Stream.of(
+          new Run("one node", new NodeExtension(), test -> List.of(NodeExtension.node(test).port()), new AtomicInteger()),
+          cluster("a cluster", Shape.PRODUCTION));
+    }
+
+    private static Run cluster(String name, Shape shape) {
+      return new Run(name, new SharedCluster(shape.delayMillis()),
+          test -> SharedCluster.cluster(test).nodes().stream().map(ChaosNode::redisPort).toList(), new AtomicInteger());
     }
   }
 
-  record Run(String name, int nodes, Extension server,
-      ToIntFunction<ExtensionContext> port) implements ClassTemplateInvocationContext, ParameterResolver {
+  record Run(String name, Extension server, Function<ExtensionContext, List<Integer>> ports,
+      AtomicInteger turn) implements ClassTemplateInvocationContext, ParameterResolver {
     @Override
     public String getDisplayName(int index) { return name; }
 
@@ -54,7 +74,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-      return new Address("127.0.0.1", port.applyAsInt(context), nodes);
+      return new Address(ports.apply(context), turn);
     }
   }
 }

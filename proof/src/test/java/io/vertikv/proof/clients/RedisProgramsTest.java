@@ -52,10 +52,11 @@ class RedisProgramsTest {
 
   /** Runs a program against the node; skips the test, and says so, where it is not installed. */
   private String run(String input, String program, String... arguments) throws IOException, InterruptedException {
-    if (!installed(program)) System.out.println(program + " is not installed: its test is skipped");
     assumeTrue(installed(program), program + " is not installed");
     List<String> command = new ArrayList<>(
-        List.of(program, "-h", node.host(), "-p", String.valueOf(node.port())));
+        List.of(program, "-h", node.host(), "-p", String.valueOf(node.port()), "--user", node.login().user(), "-a",
+            node.login().password()));
+    if (program.equals("redis-cli")) command.add("--no-auth-warning");
     command.addAll(List.of(arguments));
     Path in = Files.writeString(Files.createTempFile("vertikv-in", ".txt"), input);
     Path out = Files.createTempFile("vertikv-out", ".txt");

@@ -2,7 +2,7 @@ package io.vertikv.proof.clients;
 
 import io.vertikv.embedded.Vertikv;
 import io.vertikv.embedded.VertikvOptions;
-import io.vertikv.proof.run.Login;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.script.TcpTarget;
@@ -42,7 +42,7 @@ public final class RunningNode implements AutoCloseable {
   /** The Redis port. */
   public int port() { return node.port(); }
   public int adminPort() { return node.adminPort(); }
-  public Login login() { return shape.login(); }
+  public Credentials login() { return shape.login(); }
   /** With the credentials, for client libraries and tools. */
   public String url() { return login().url(port()); }
 
@@ -53,7 +53,7 @@ public final class RunningNode implements AutoCloseable {
   public TcpTarget target() throws IOException { return target(login(), port()); }
 
   /** The same for any node on this machine. */
-  public static TcpTarget target(Login login, int port) throws IOException {
+  public static TcpTarget target(Credentials login, int port) throws IOException {
     return new TcpTarget("127.0.0.1", port, login.isNeeded() ? login.auth() : List.of());
   }
 

@@ -2,16 +2,20 @@ package io.vertikv.proof.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.script.ScriptTarget;
 import io.vertikv.resp.script.SessionScript;
 import io.vertikv.resp.script.TcpTarget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +25,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(NodeExtension.class)
 class SessionScriptsTest {
   private static final Path SCRIPTS = Path.of("../resp-frontend/src/test/resources/session");
+
+  /** These scripts expect the default user without a password. RESET logs a client out. */
+  private static final Pattern LOGINS = Pattern.compile("(?im)> (RESET|AUTH .*|CONFIG SET requirepass .*)$");
+  private static final Map<Shape, RunningNode> OTHER_NODES = new HashMap<>();
 
   private final RunningNode node;
 
@@ -65,14 +73,27 @@ class SessionScriptsTest {
   @ParameterizedTest
   @MethodSource("sessions")
   void aSessionAnswersAsItDoesInMemory(Path session) throws IOException {
-    try (OurServer server = new OurServer(new TcpTarget(node.host(), node.port()))) {
-      if (Files.readString(session).contains("> DEBUG SLEEP")) assumeThatItCanWait(server);
+    try (OurServer server = new OurServer(nodeFor(Files.readString(session)).target())) {
       assertEquals(List.of(), new SessionScript(session).run(server), () -> session + " differs");
     }
   }
 
-  private static void assumeThatItCanWait(ScriptTarget server) throws IOException {
-    List<String> reply = server.send(1, Stream.of("DEBUG", "SLEEP", "0").map(String::getBytes).toList());
-    assumeTrue(reply.equals(List.of("OK")), () -> "the script lets time pass, and DEBUG SLEEP says " + reply);
+  @AfterAll
+  static void stopOtherNodes() {
+    OTHER_NODES.values().forEach(RunningNode::close);
+    OTHER_NODES.clear();
+  }
+
+  private RunningNode nodeFor(String script) {
+    Shape shape = Shape.PRODUCTION;
+    if (LOGINS.matcher(script).find()) shape = shape.withoutPassword();
+    if (script.contains("> RETENTION LIST")) shape = shape.withoutLease();
+    // A Lua script can scan raw keys only while all data is in one region: see docs/transactions.md.
+    if (script.contains("redis.call('RAW.SCAN'")) shape = shape.withRegions(1);
+    // With several loops or regions a client may get extra invalidations, which a transcript cannot allow for.
+    if (script.contains("\"invalidate\"")) shape = Shape.BARE;
+    return shape.equals(Shape.PRODUCTION)
+        ? node
+        : OTHER_NODES.computeIfAbsent(shape, other -> RunningNode.start(other, Map.of()));
   }
 }

@@ -12,14 +12,13 @@ import java.util.List;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Gives tests a {@link ChaosCluster} of three processes, with three loops each, and eight regions: one for the whole run, emptied before each test. Tests
+ * Gives tests a {@link ChaosCluster} of three processes, in the production shape: one for the whole run, emptied before each test. Tests
  * hold the {@code @ResourceLock} {@link #LOCK}, and leave its nodes, users and settings as they are. Its logs stay in
  * {@link TestFolders}.
  */
 final class SharedCluster extends SharedServer<ChaosCluster> {
   static final String LOCK = "shared cluster";
   static final int NODES = 3;
-  private static final int REGIONS = 8;
   private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(SharedCluster.class);
 
   /** Closed by JUnit at the end of the run. */
@@ -31,11 +30,25 @@ final class SharedCluster extends SharedServer<ChaosCluster> {
     }
   }
 
-  SharedCluster() { super(ChaosCluster.class, SharedCluster::cluster); }
+  private final int delayMillis;
+
+  SharedCluster() { this(Shape.PRODUCTION.delayMillis()); }
+
+  /** @param delayMillis between the nodes, during the tests of this extension */
+  SharedCluster(int delayMillis) {
+    super(ChaosCluster.class, SharedCluster::cluster);
+    this.delayMillis = delayMillis;
+  }
+
+  @Override
+  public void beforeEach(ExtensionContext context) throws IOException {
+    cluster(context).links().usualDelay(delayMillis);
+    super.beforeEach(context);
+  }
 
   @Override
   TcpTarget connect(ChaosCluster cluster) throws IOException {
-    return new TcpTarget("127.0.0.1", cluster.node(0).redisPort());
+    return RunningNode.target(cluster.login(), cluster.node(0).redisPort());
   }
 
   static ChaosCluster cluster(ExtensionContext context) {
@@ -45,13 +58,11 @@ final class SharedCluster extends SharedServer<ChaosCluster> {
   private static Running start() {
     try {
       Running running = new Running(
-          ChaosCluster.of(Shape.BARE, NODES, Main.class, TestFolders.create("SharedCluster"),
-              List.of("--sync", "never", "--server-event-loops", "3")));
+          ChaosCluster.of(NODES, Main.class, TestFolders.create("SharedCluster"),
+              List.of("--sync", "never")));
       boolean ready = false;
       try {
         running.cluster().start();
-        YoungCluster.awaitVersion(running.cluster());
-        running.cluster().split(REGIONS);
         ready = true;
         return running;
       } finally {

@@ -31,7 +31,6 @@ import redis.clients.jedis.exceptions.JedisDataException;
 @ExtendWith(SharedCluster.class)
 @ResourceLock(SharedCluster.LOCK)
 class SlowScriptsClusterTest {
-  private static final int ANSWER_MILLIS = 120_000;
   private static final String THRESHOLD = "busy-reply-threshold";
   private static final String LONG_LOOP = "for i = 1, 3e7 do end ";
   private static final String INCREMENT_BOTH = "redis.call('INCR', KEYS[2]) return redis.call('INCR', KEYS[1])";
@@ -42,7 +41,7 @@ class SlowScriptsClusterTest {
   void take(ChaosCluster shared) { cluster = shared; }
 
   private <T> T at(int node, Function<Jedis, T> work) {
-    try (Jedis client = new Jedis("127.0.0.1", cluster.node(node % SharedCluster.NODES).redisPort(), ANSWER_MILLIS)) {
+    try (Jedis client = ClientLogins.jedis(cluster.login(), cluster.node(node % SharedCluster.NODES).redisPort())) {
       return work.apply(client);
     }
   }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.vertikv.client.BlockingClient;
 import io.vertikv.client.BlockingTransaction;
 import io.vertikv.client.ChannelMessage;
+import io.vertikv.client.ClientOptions;
 import io.vertikv.client.FailureCode;
 import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawMode;
@@ -22,6 +23,7 @@ import io.vertikv.client.VertikvClient;
 import io.vertikv.client.VertikvException;
 import io.vertikv.client.query.Aggregate;
 import io.vertikv.client.query.Operand;
+import io.vertikv.client.tcp.TcpOptions;
 import io.vertikv.client.tuple.Tuple;
 import io.vertikv.example.Customers;
 import io.vertikv.example.Customers.Customer;
@@ -62,10 +64,15 @@ class TcpClientTest {
 
   TcpClientTest(Address node) { this.node = node; }
 
+  private VertikvClient connect(String... addresses) {
+    ClientOptions options = ClientOptions.defaults().withUser(node.login().user()).withPassword(node.login().password());
+    return VertikvClient.connect(vertx, TcpOptions.of(addresses), options).await();
+  }
+
   @BeforeEach
   void connect(Vertx own) {
     vertx = own;
-    client = VertikvClient.connect(vertx, node.host() + ":" + node.port()).await();
+    client = connect(node.host() + ":" + node.port());
     db = client.blocking();
     db.deleteRange(RawRange.all());
   }
@@ -226,8 +233,7 @@ class TcpClientTest {
       });
     }).listen(0, "127.0.0.1").await();
     // The client starts with its second address.
-    BlockingClient moving = VertikvClient
-        .connect(vertx, node.host() + ":" + node.port(), "127.0.0.1:" + proxy.actualPort()).await().blocking();
+    BlockingClient moving = connect(node.host() + ":" + node.port(), "127.0.0.1:" + proxy.actualPort()).blocking();
     moving.put(A, A);
     AtomicInteger attempts = new AtomicInteger();
     moving.run(tx -> {

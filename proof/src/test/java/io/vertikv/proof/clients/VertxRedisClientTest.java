@@ -37,7 +37,7 @@ class VertxRedisClientTest {
   private Redis client;
   private RedisAPI redis;
 
-  VertxRedisClientTest(Address node) { url = "redis://" + node.host() + ":" + node.port(); }
+  VertxRedisClientTest(Address node) { url = node.login().url(node.port()); }
 
   @BeforeEach
   void connect(Vertx own) {

@@ -19,7 +19,6 @@ import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.server.copy.RespLink;
 import io.vertikv.server.node.DataFolder;
-import io.vertikv.tools.ctl.CtlCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -56,7 +55,7 @@ class BulkLoaderTest {
   @ValueSource(ints = {1, 5_000})
   void aThreadThatDiesFailsTheLoad(int commands) throws IOException {
     Error death = new OutOfMemoryError("made by the test");
-    try (BulkLoader loader = new BulkLoader(MoveTrial.local(node.port()), 1, 1 << 10, _ -> { throw death; })) {
+    try (BulkLoader loader = new BulkLoader(new LocalServer(node), 1, 1 << 10, _ -> { throw death; })) {
       IOException failure = assertThrows(IOException.class, () -> {
         for (int i = 0; i < commands; i++) loader.add(WriteCommand.of(0, "INCRBY", "key", "no number"));
         loader.finish();
@@ -68,9 +67,8 @@ class BulkLoaderTest {
   @Test
   @Tag("slow")
   void batchesAreSortedAndEndAtTheBordersOfRegions() throws IOException {
-    try (RunningNode split = RunningNode.start(Shape.BARE, Map.of())) {
-      ToolRun.of(new CtlCommand(), "split", "--even", 8, "--admin", "127.0.0.1:" + split.adminPort()).expect(0);
-      LocalServer server = new LocalServer(split.port());
+    try (RunningNode split = RunningNode.start(Shape.PRODUCTION.withRegions(8), Map.of())) {
+      LocalServer server = new LocalServer(split);
       load(server, BulkLoader.SMALL_BUFFER_BYTES, strings());
       assertStrings(server);
       long batches = calls(server, "restore-keys");
@@ -96,7 +94,7 @@ class BulkLoaderTest {
 
   @Test
   void aUserOfSomeKeysLoadsThoseAndNoOthers() throws IOException {
-    LocalServer server = new LocalServer(node.port());
+    LocalServer server = new LocalServer(node);
     server.call("ACL", "SETUSER", "loader", "on", ">secret", "~key:*", "+@all");
     try {
       RedisServer limited = new RedisServer(LocalServer.HOST, node.port(), "loader", "secret", null);
@@ -117,7 +115,7 @@ class BulkLoaderTest {
         i -> i % 2 == 0 ? WriteCommand.of(0, "DEL", "key:" + i) : string(0, "key:" + i, "second", 0),
         i -> string(0, "key:" + i, "third", 0), i -> WriteCommand.of(0, "APPEND", "key:" + i, "+"),
         i -> string(1, "key:" + i, "elsewhere", 0)).flatMap(step -> IntStream.range(0, 100).mapToObj(step)).toList();
-    LocalServer server = new LocalServer(node.port());
+    LocalServer server = new LocalServer(node);
     load(server, bufferBytes, commands);
     for (int i = 0; i < 100; i++) assertEquals("third+", server.text("GET", "key:" + i));
     assertEquals("elsewhere", server.shown("SELECT 1", "GET key:7"));
@@ -125,7 +123,7 @@ class BulkLoaderTest {
 
   @Test
   void aDamagedValueIsNamedAndTheOtherKeysOfItsBatchAreStored() throws IOException {
-    LocalServer server = new LocalServer(node.port());
+    LocalServer server = new LocalServer(node);
     server.call("SET", "damaged", "old");
     WriteCommand damaged = new KeyPart(0, bytes("damaged"), KeyPart.NEW, 0, new byte[20]).toCommand();
     damaged.words().getLast()[1] = 1;

@@ -2,8 +2,9 @@ package io.vertikv.proof.copy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.vertikv.proof.clients.NodeExtension;
+import io.vertikv.proof.clients.ClientLogins;
 import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.tools.load.ImportCommand;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -17,35 +18,35 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** The forms in which files reach {@code vertikv import}. */
-@ExtendWith(NodeExtension.class)
 @Timeout(120)
 class ImportInputTest {
-  private final RunningNode node;
-  private final Jedis target;
+  @AutoClose
+  private static final RunningNode NODE = RunningNode.start(Shape.OPEN, Map.of());
+
+  private final Jedis target = ClientLogins.jedis(NODE.login(), NODE.port());
   @TempDir
   private Path folder;
 
-  ImportInputTest(RunningNode node) {
-    this.node = node;
-    target = new Jedis(node.host(), node.port(), 60_000);
-  }
-
   @AfterEach
-  void close() { target.close(); }
+  void close() {
+    target.flushAll();
+    target.close();
+  }
 
   /** One key of one letter, and no checksum. */
   private static String rdb(char key) {
@@ -65,7 +66,7 @@ class ImportInputTest {
   }
 
   private ToolRun importing(Object... arguments) {
-    return ToolRun.of(new ImportCommand(), Stream.concat(Stream.of("-p", node.port()), Stream.of(arguments)).toArray());
+    return ToolRun.of(new ImportCommand(), Stream.concat(Stream.of("-p", NODE.port()), Stream.of(arguments)).toArray());
   }
 
   private ToolRun throughPipe(byte[] content, Object... options) throws Exception {

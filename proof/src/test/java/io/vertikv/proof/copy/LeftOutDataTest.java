@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Installed;
-import io.vertikv.proof.run.Login;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
 import io.vertikv.proof.run.RespWire;
@@ -107,7 +107,7 @@ class LeftOutDataTest {
     RunningNode master = RunningNode.start(Map.of());
     running.add(master);
     running.add(started = RunningNode
-        .start(Map.of("replication.masteruser", Login.APP.user(), "replication.masterauth", Login.APP.password())));
+        .start(Map.of("replication.masteruser", Credentials.APP.user(), "replication.masterauth", Credentials.APP.password())));
     try (RespWire source = master.connect(); RespWire target = started.connect()) {
       target.ask("REPLICAOF", HOST, "" + master.port());
       MoveTrial.await(() -> target.ask("INFO", "replication").toString().contains("master_link_status:up"));

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.Refusal;
@@ -20,8 +22,11 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** A Redis or a node on this machine, as an operator talks to it: one connection for each command. */
-record LocalServer(int port) implements RespLink.Opener {
+record LocalServer(int port, Credentials login) implements RespLink.Opener {
   static final String HOST = "127.0.0.1";
+
+  LocalServer(int port) { this(port, Credentials.NONE); }
+  LocalServer(RunningNode node) { this(node.port(), node.login()); }
 
   /** The exit code, a space, and all output. */
   static String ctlFollow(String admin, String... words) {
@@ -37,7 +42,7 @@ record LocalServer(int port) implements RespLink.Opener {
   }
 
   @Override
-  public RespLink open() throws IOException { return MoveTrial.local(port).open(); }
+  public RespLink open() throws IOException { return MoveTrial.local(login, port).open(); }
 
   String address() { return HOST + ":" + port; }
 
@@ -86,6 +91,7 @@ record LocalServer(int port) implements RespLink.Opener {
   }
 
   void assertSameAs(LocalServer other) throws IOException {
-    assertEquals(List.of(), KeyComparison.of(MoveTrial.local(other.port), MoveTrial.local(port)).differences());
+    assertEquals(List.of(),
+        KeyComparison.of(MoveTrial.local(other.login, other.port), MoveTrial.local(login, port)).differences());
   }
 }

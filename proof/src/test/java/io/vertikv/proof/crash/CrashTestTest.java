@@ -3,6 +3,7 @@ package io.vertikv.proof.crash;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.run.Shape;
 import io.vertikv.tools.Main;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,7 @@ class CrashTestTest {
   void aKillOfTheProcessLosesNothingWithoutSyncEither() throws Exception { check("never", 1, 2); }
 
   private void check(String sync, int kills, long seed) throws Exception {
-    CrashPlan plan = new CrashPlan(kills, seed, sync, CrashPlan.CONNECTIONS, 1_500, folder);
+    CrashPlan plan = new CrashPlan(Shape.PRODUCTION, kills, seed, sync, CrashPlan.CONNECTIONS, 1_500, folder);
     CrashReport report = CrashTest.run(plan, Main.class, new PrintWriter(System.out, true, StandardCharsets.UTF_8));
     assertEquals(List.of(), report.problems(), () -> plan.replay() + "\nsee " + folder.resolve("node.log"));
     assertEquals(kills, report.kills());

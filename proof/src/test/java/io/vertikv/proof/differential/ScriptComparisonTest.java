@@ -3,6 +3,7 @@ package io.vertikv.proof.differential;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.Installed;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
@@ -41,7 +42,7 @@ class ScriptComparisonTest {
         RespWire wire = RespWire.connect(withoutSadd.port())) {
       wire.ask("ACL", "SETUSER", "default", "-sadd");
       ScriptComparison.Plan plan = new ScriptComparison.Plan(1, PROGRAMS, 1);
-      assertEquals(1, ScriptComparison.run(plan, redis.address(), withoutSadd.address(), out).differences());
+      assertEquals(1, ScriptComparison.run(plan, redis.address(), withoutSadd.address(), Credentials.NONE, out).differences());
       String report = printed.toString();
       assertTrue(report.contains("redis.call('sadd'") && report.lines().count() < 25, report);
     }

@@ -2,7 +2,7 @@ package io.vertikv.proof.lua;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.tools.Main;
+import io.vertikv.proof.run.Shape;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +24,6 @@ class ScriptFuzzTrialTest {
   @Timeout(300)
   void everyHostileScriptIsAnsweredAndTheNodeLives() throws IOException, InterruptedException {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-    assertTrue(ScriptFuzzTrial.run(Main.class, folder, PLAN, out), "see above");
+    assertTrue(ScriptFuzzTrial.run(Shape.PRODUCTION, folder, PLAN, out), "see above");
   }
 }

@@ -2,7 +2,7 @@ package io.vertikv.proof.memory;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.tools.Main;
+import io.vertikv.proof.run.Shape;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +27,7 @@ class MemoryTrialTest {
   @Timeout(200)
   void aNodeWithLittleMemoryLivesAndKeepsWhatItHasAcknowledged() throws IOException, InterruptedException {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-    assertTrue(MemoryTrial.run(Main.class, folder, new MemoryTrial.Plan(SECONDS, CLIENTS, HEAP_MEGABYTES, SEED), out),
+    assertTrue(MemoryTrial.run(Shape.PRODUCTION, folder, new MemoryTrial.Plan(SECONDS, CLIENTS, HEAP_MEGABYTES, SEED), out),
         "see above");
   }
 }

@@ -3,7 +3,7 @@ package io.vertikv.proof.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.proof.run.ChaosPorts;
-import io.vertikv.proof.run.Login;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
@@ -37,19 +37,19 @@ final class ShapedNode implements AutoCloseable {
     Shape.PRODUCTION.establish(List.of(node.port()), node.adminPort());
   }
 
-  RespWire connect() throws IOException { return connect(Login.APP); }
+  RespWire connect() throws IOException { return connect(Credentials.APP); }
 
-  RespWire connect(Login login) throws IOException { return login.connect(node.port()); }
+  RespWire connect(Credentials login) throws IOException { return login.connect(node.port()); }
 
   Connection sql() throws SQLException {
-    return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + sqlPort + "/vertikv", Login.APP.user(),
-        Login.APP.password());
+    return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + sqlPort + "/vertikv", Credentials.APP.user(),
+        Credentials.APP.password());
   }
 
   void splitAtRawKey(String key) throws IOException, InterruptedException {
     String path = "/placement/regions/split?raw=" + URLEncoder.encode(key, StandardCharsets.UTF_8);
     try (HttpClient http = HttpClient.newHttpClient()) {
-      HttpRequest request = Login.APP.request(node.adminPort(), path).POST(HttpRequest.BodyPublishers.noBody()).build();
+      HttpRequest request = Credentials.APP.request(node.adminPort(), path).POST(HttpRequest.BodyPublishers.noBody()).build();
       HttpResponse<String> answer;
       // A region that has just been split is busy.
       do answer = http.send(request, HttpResponse.BodyHandlers.ofString());

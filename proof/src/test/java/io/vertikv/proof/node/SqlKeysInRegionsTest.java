@@ -6,7 +6,7 @@ import static io.vertikv.proof.node.ShapedNode.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.proof.run.Login;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.server.store.StoreVolume;
@@ -37,7 +37,7 @@ class SqlKeysInRegionsTest {
       node.splitAtRawKey("\2sql\0\2counter");
       node.splitAtRawKey("\2sql\0\25");
       ask(admin, "ACL SETUSER cache on >secret ~* +@read +@write +@transaction -@dangerous".split(" "));
-      try (RespWire user = node.connect(new Login("cache", "secret"))) {
+      try (RespWire user = node.connect(new Credentials("cache", "secret"))) {
         assertEquals("OK", ask(user, "RAW.MSET", "\1", "1", "z", "2"));
         for (String begin : List.of("PING", "BEGIN", "BEGIN READONLY RAW")) {
           ask(user, begin.split(" "));

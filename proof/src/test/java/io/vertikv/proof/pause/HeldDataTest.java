@@ -2,7 +2,7 @@ package io.vertikv.proof.pause;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.tools.Main;
+import io.vertikv.proof.run.Shape;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +23,6 @@ class HeldDataTest {
   void aNodeOutlivesCommandsOnMoreDataThanItsHeap(Scenario scenario, @TempDir Path folder)
       throws IOException, InterruptedException {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-    assertTrue(new PauseTrial(Main.class, folder, HEAP_MEGABYTES, out).run(scenario), "see above");
+    assertTrue(new PauseTrial(Shape.PRODUCTION, folder, HEAP_MEGABYTES, out).run(scenario), "see above");
   }
 }

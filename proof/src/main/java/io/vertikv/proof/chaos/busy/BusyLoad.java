@@ -2,6 +2,7 @@ package io.vertikv.proof.chaos.busy;
 
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ final class BusyLoad implements AutoCloseable {
     List<List<String>> write = List.of(List.of("SET", key, "value"));
     List<List<String>> read = List.of(List.of("GET", key));
     long sentNanos = System.nanoTime();
-    try (LoadSession session = RespSession.within(ANSWER_MILLIS).open(port)) {
+    try (LoadSession session = RespSession.within(ANSWER_MILLIS, Credentials.APP).open(port)) {
       for (boolean writes = true; !over; writes = !writes) {
         sentNanos = System.nanoTime();
         WireReply answer = session.ask(writes ? write : read).getFirst();

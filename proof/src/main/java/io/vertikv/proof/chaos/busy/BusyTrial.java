@@ -8,7 +8,9 @@ import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.Shape;
+import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -40,6 +42,8 @@ public final class BusyTrial {
   /** They would change whose node a region is on while that is measured. */
   private static final List<String> MOVING = List.of("split", "hot-regions", "balance-leaders",
       "balance-regions");
+  /** With two regions for each node, one of which runs the script. */
+  private static final Shape SHAPE = Shape.PRODUCTION.withRegions(REGIONS);
 
   /**
    * @param seconds how long the script runs, and how long clients are measured before
@@ -64,11 +68,11 @@ public final class BusyTrial {
   static boolean run(Class<?> mainClass, Path folder, Plan plan, PrintWriter out)
       throws IOException, InterruptedException {
     List<String> settings = List.of("--sync", "always", "--server-busy-reply-threshold", plan.thresholdMillis + "ms");
-    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, mainClass, folder, settings)) {
+    try (ChaosCluster cluster = ChaosCluster.of(SHAPE, NODES, mainClass, folder, settings)) {
       cluster.start();
       try {
         return new BusyTrial(cluster, plan, out).run();
-      } catch (ChaosFailed failed) {
+      } catch (TrialFailed failed) {
         out.println("FAILED: " + failed.getMessage());
         return false;
       }
@@ -76,7 +80,6 @@ public final class BusyTrial {
   }
 
   private boolean run() throws IOException, InterruptedException {
-    cluster.split(REGIONS);
     for (int i = 0; i < TRIES_MAX; i++) {
       schedulers("resume");
       awaitSpread();
@@ -164,7 +167,7 @@ public final class BusyTrial {
   }
 
   private static WireReply ask(ChaosNode node, String... words) throws IOException {
-    try (LoadSession session = RespSession.within(ANSWER_MILLIS).open(node.redisPort())) {
+    try (LoadSession session = RespSession.within(ANSWER_MILLIS, Credentials.APP).open(node.redisPort())) {
       return session.ask(List.of(List.of(words))).getFirst();
     }
   }

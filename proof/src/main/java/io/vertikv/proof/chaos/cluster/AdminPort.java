@@ -1,6 +1,6 @@
 package io.vertikv.proof.chaos.cluster;
 
-import io.vertikv.proof.run.Login;
+import io.vertikv.proof.run.Credentials;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,14 +17,14 @@ public final class AdminPort implements AutoCloseable {
   private static final int UNAVAILABLE = 503;
 
   private final int port;
-  private final Login login;
+  private final Credentials login;
   /** Few requests share a connection, so an upgrade to HTTP/2 gains nothing. */
   private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(PATIENCE)
       .build();
 
-  public AdminPort(int port) { this(port, Login.NONE); }
+  public AdminPort(int port) { this(port, Credentials.NONE); }
 
-  public AdminPort(int port, Login login) {
+  public AdminPort(int port, Credentials login) {
     this.port = port;
     this.login = login;
   }

@@ -4,8 +4,8 @@ import io.vertikv.proof.chaos.load.Endpoints;
 import io.vertikv.proof.chaos.net.FaultProxy;
 import io.vertikv.proof.chaos.net.Links;
 import io.vertikv.proof.run.ChaosPorts;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.EvenSplit;
-import io.vertikv.proof.run.Login;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.store.version.Feature;
@@ -89,7 +89,7 @@ public final class ChaosCluster implements AutoCloseable {
   /** Until they serve, have a leader, and have their shape. */
   public void startFounders() throws IOException, InterruptedException { startFounders(Feature.NEWEST); }
 
-  /** The same for nodes that reach only this cluster version. */
+  /** The same for an earlier program: waits only for this cluster version. */
   public void startFounders(int clusterVersion) throws IOException, InterruptedException {
     List<ChaosNode> first = nodes.subList(0, founders);
     start(first);
@@ -116,7 +116,7 @@ public final class ChaosCluster implements AutoCloseable {
   }
 
   public Shape shape() { return shape; }
-  public Login login() { return shape.login(); }
+  public Credentials login() { return shape.login(); }
   public List<ChaosNode> nodes() { return nodes; }
 
   public ChaosNode node(int index) { return nodes.get(index); }

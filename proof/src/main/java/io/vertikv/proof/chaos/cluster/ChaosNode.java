@@ -2,7 +2,7 @@ package io.vertikv.proof.chaos.cluster;
 
 import io.vertikv.proof.chaos.net.FaultProxy;
 import io.vertikv.proof.run.ChaosPorts;
-import io.vertikv.proof.run.Login;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.RespWire;
@@ -60,7 +60,7 @@ public final class ChaosNode implements AutoCloseable {
   /** A new connection, logged in as the cluster's {@link Shape} says. */
   public RespWire connect() throws IOException { return launcher.shape().login().connect(ports.redis()); }
 
-  Login defaultLogin() { return launcher.defaultLogin(); }
+  Credentials defaultLogin() { return launcher.defaultLogin(); }
   public int adminPort() { return ports.admin(); }
   public String adminAddress() { return "127.0.0.1:" + ports.admin(); }
 

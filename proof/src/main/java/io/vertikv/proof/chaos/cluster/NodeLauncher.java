@@ -1,7 +1,7 @@
 package io.vertikv.proof.chaos.cluster;
 
 import io.vertikv.proof.run.ChaosPorts;
-import io.vertikv.proof.run.Login;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.Shape;
@@ -36,9 +36,9 @@ record NodeLauncher(Shape shape, String join, int founders, List<String> setting
   }
 
   /** The default user, with the password of the settings. */
-  Login defaultLogin() {
+  Credentials defaultLogin() {
     int flag = settings.indexOf(ChaosCluster.PASSWORD_FLAG);
-    return flag < 0 ? shape.defaultLogin() : new Login("default", settings.get(flag + 1));
+    return flag < 0 ? shape.defaultLogin() : new Credentials("default", settings.get(flag + 1));
   }
 
   NodeProcess launch(Program program, List<String> javaFlags, ChaosPorts ports, int proxyPort, Path data, Path output)

@@ -1,6 +1,6 @@
 package io.vertikv.proof.chaos.cluster;
 
-import io.vertikv.proof.run.Login;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
@@ -13,7 +13,7 @@ public record NodeState(long store, long leaderStore, long term, long applied) {
   private static final int ASK_MILLIS = 1_000;
 
   /** Empty when the node does not answer soon, or is no member of a cluster. */
-  static Optional<NodeState> of(int redisPort, Login login) {
+  static Optional<NodeState> of(int redisPort, Credentials login) {
     try (RespWire wire = login.connect(redisPort, ASK_MILLIS)) {
       return wire.ask("INFO", "replication") instanceof WireReply.Text(String text) ? parse(text) : Optional.empty();
     } catch (IOException noAnswer) {

@@ -7,6 +7,7 @@ import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.merge.CountingWriters;
 import io.vertikv.proof.chaos.merge.PlacementRequests;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.HeavyClient;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.WireReply;
@@ -26,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Renames a hash back and forth: undisturbed, while the destination's leader is killed, and while the source's leader, which coordinates, is killed. */
 final class RenameTrial {
-  private static final int REGIONS = 2;
+  static final int REGIONS = 2;
   private static final int WRITES_PER_SECOND = 200;
   private static final int ANSWER_MILLIS = 1_800_000;
   private static final int LOOK_MILLIS = 50;
@@ -48,7 +49,6 @@ final class RenameTrial {
 
   /** @throws ChaosFailed with what is wrong */
   void run() throws IOException, InterruptedException {
-    cluster.split(REGIONS);
     new PlacementRequests(cluster).change("schedulers/pause?name=" + SchedulerName.MERGE.label());
     List<String> keys = List.copyOf(leaders().byKey().keySet());
     source = keys.getFirst();
@@ -158,7 +158,7 @@ final class RenameTrial {
   private ChaosNode after(ChaosNode node) { return cluster.node((node.index() + 1) % cluster.nodes().size()); }
 
   private static RespWire connect(ChaosNode node) throws IOException {
-    return RespWire.connect(node.redisPort(), ANSWER_MILLIS);
+    return Credentials.APP.connect(node.redisPort(), ANSWER_MILLIS);
   }
 
   private static long millisSince(long nanos) { return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos); }

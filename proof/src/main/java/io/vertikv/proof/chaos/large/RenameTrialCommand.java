@@ -1,11 +1,11 @@
 package io.vertikv.proof.chaos.large;
 
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
-import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialCommand;
+import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.folder.Folders;
 import java.io.IOException;
@@ -22,6 +22,8 @@ import picocli.CommandLine.Option;
 public final class RenameTrialCommand extends TrialCommand {
   private static final int NODES = 3;
   private static final int HEAP_MEGABYTES = 384;
+  /** One region for the source, and one for the destination. */
+  private static final Shape SHAPE = Shape.PRODUCTION.withRegions(RenameTrial.REGIONS);
 
   @Option(names = "--megabytes", paramLabel = "N", defaultValue = "1024",
       description = "The size of the hash. Default: ${DEFAULT-VALUE}.")
@@ -40,11 +42,11 @@ public final class RenameTrialCommand extends TrialCommand {
     checkRange("--megabytes", megabytes, 64, 16_384);
     checkRange("--value-bytes", valueBytes, 16, 8_192);
     Path place = newFolder(folder, "vertikv-rename");
-    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, Main.class, place, List.of())) {
+    try (ChaosCluster cluster = ChaosCluster.of(SHAPE, NODES, Main.class, place, List.of())) {
       for (ChaosNode node : cluster.nodes()) node.useJavaFlags(NodeProcess.memoryFlags(HEAP_MEGABYTES, place));
       cluster.start();
       new RenameTrial(cluster, (int) (((long) megabytes << 20) / valueBytes), valueBytes, out).run();
-    } catch (ChaosFailed failed) {
+    } catch (TrialFailed failed) {
       out.println(failed.getMessage());
       out.println("FAILED; data and output of the nodes are in " + place);
       return false;

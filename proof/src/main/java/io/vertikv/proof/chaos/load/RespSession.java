@@ -1,6 +1,6 @@
 package io.vertikv.proof.chaos.load;
 
-import io.vertikv.proof.run.Login;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
@@ -13,10 +13,8 @@ public final class RespSession implements LoadSession {
 
   private RespSession(RespWire wire) { this.wire = wire; }
 
-  /** Waits so long for an answer: longer than a server may think about a command. */
-  public static Opener within(int timeoutMillis) { return within(timeoutMillis, Login.NONE); }
-
-  public static Opener within(int timeoutMillis, Login login) {
+  /** Logs in, and waits so long for an answer: longer than a server may think about a command. */
+  public static Opener within(int timeoutMillis, Credentials login) {
     return port -> new RespSession(login.connect(port, timeoutMillis));
   }
 

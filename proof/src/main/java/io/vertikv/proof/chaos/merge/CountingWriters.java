@@ -1,6 +1,7 @@
 package io.vertikv.proof.chaos.merge;
 
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
@@ -97,7 +98,7 @@ public final class CountingWriters implements AutoCloseable {
     @Override
     public void run() {
       for (int node = index; !stopped; node++) {
-        try (RespWire wire = RespWire.connect(cluster.node(node % cluster.nodes().size()).redisPort(), ANSWER_MILLIS)) {
+        try (RespWire wire = Credentials.APP.connect(cluster.node(node % cluster.nodes().size()).redisPort(), ANSWER_MILLIS)) {
           while (!stopped) write(wire);
         } catch (IOException broken) {
           fail(broken.toString());

@@ -1,9 +1,9 @@
 package io.vertikv.proof.chaos.merge;
 
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
-import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialCommand;
+import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.folder.Folders;
 import java.io.IOException;
@@ -25,6 +25,8 @@ public final class MergeTrialCommand extends TrialCommand {
   private static final int MEGABYTES_MAX = 65_536;
   private static final int REGIONS_MAX = 400;
   private static final int RATE_MAX = 1_000_000;
+  /** The trial makes its own regions, and a lease would keep the disk from shrinking. */
+  private static final Shape SHAPE = Shape.PRODUCTION.withRegions(1).withoutLease();
 
   @Option(names = "--megabytes", paramLabel = "N", defaultValue = "2048",
       description = "How much is loaded. Default: ${DEFAULT-VALUE}.")
@@ -84,10 +86,10 @@ public final class MergeTrialCommand extends TrialCommand {
   private List<String> onCluster(Path place, List<String> settings, Part part)
       throws IOException, InterruptedException {
     List<String> all = Stream.concat(Stream.of("--sync", sync), settings.stream()).toList();
-    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, Main.class, Files.createDirectories(place), all)) {
+    try (ChaosCluster cluster = ChaosCluster.of(SHAPE, NODES, Main.class, Files.createDirectories(place), all)) {
       cluster.start();
       return part.run(cluster);
-    } catch (ChaosFailed failed) {
+    } catch (TrialFailed failed) {
       return List.of(failed.getMessage());
     }
   }

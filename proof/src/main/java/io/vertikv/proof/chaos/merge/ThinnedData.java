@@ -1,6 +1,7 @@
 package io.vertikv.proof.chaos.merge;
 
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
@@ -50,7 +51,7 @@ final class ThinnedData {
 
   private void send(IntPredicate chosen, IntFunction<List<String>> command, IntFunction<WireReply> expected,
       long batchNanos) throws IOException {
-    try (RespWire wire = RespWire.connect(port)) {
+    try (RespWire wire = Credentials.APP.connect(port)) {
       for (int from = 0; from < values; from += BATCH) {
         long beganNanos = System.nanoTime();
         int[] batch = IntStream.range(from, Math.min(values, from + BATCH)).filter(chosen).toArray();

@@ -47,6 +47,7 @@ public final class OracleTrial {
   /** True when all timestamps were right. */
   public static boolean run(Plan plan, PrintWriter out) throws IOException, InterruptedException {
     List<String> settings = List.of("--sync", "always");
+    // The clients pose as stores and ask only for timestamps. They could not prove a cluster secret.
     try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, NODES, plan.mainClass(), plan.folder(), settings)) {
       cluster.start();
       return new OracleTrial(plan, out, cluster).run();

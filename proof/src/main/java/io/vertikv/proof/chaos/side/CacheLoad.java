@@ -5,6 +5,7 @@ import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.chaos.load.RequestOutcome;
 import io.vertikv.proof.chaos.load.RespSession;
 import io.vertikv.proof.check.tally.HiddenWrites;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.resp.tracking.ClusterTracking;
 import java.io.IOException;
@@ -50,7 +51,7 @@ public final class CacheLoad implements SideLoad {
     SplittableRandom seeds = new SplittableRandom(plan.seed());
     for (int i = 0; i < READERS; i++) load.begin("cache " + i, new CacheReader(load, i, seeds.split()));
     for (int i = 0; i < WRITERS; i++) {
-      RoamingSession session = new RoamingSession(endpoints, RespSession.within(ANSWER_MILLIS), i + 1);
+      RoamingSession session = new RoamingSession(endpoints, RespSession.within(ANSWER_MILLIS, Credentials.APP), i + 1);
       SplittableRandom random = seeds.split();
       load.begin("cached writer " + i, () -> load.write(session, random));
     }

@@ -5,6 +5,7 @@ import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.chaos.load.RequestOutcome;
 import io.vertikv.proof.chaos.load.RespSession;
 import io.vertikv.proof.check.online.OnlineWorkload;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,7 +56,7 @@ final class OnlineLoad implements SideLoad {
 
   private void run(int client, RandomGenerator random) {
     while (!over) {
-      try (RoamingSession session = new RoamingSession(endpoints, RespSession.within(ANSWER_MILLIS),
+      try (RoamingSession session = new RoamingSession(endpoints, RespSession.within(ANSWER_MILLIS, Credentials.APP),
           random.nextInt(endpoints.nodes()))) {
         for (int i = 0; (i < QUESTIONS_PER_NODE || isInTransaction(client)) && !over; i++) {
           if (session.connected()) ask(client, session, random);

@@ -5,6 +5,7 @@ import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
 import io.vertikv.proof.chaos.load.RetryingReader;
+import io.vertikv.proof.run.Credentials;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ public final class QueueLoad implements SideLoad {
   }
 
   static SideLoad start(Endpoints endpoints, LoadPlan plan) {
-    return start(endpoints, RespSession.within(ANSWER_MILLIS), plan, ROUND_MILLIS, FORGOTTEN_MILLIS);
+    return start(endpoints, RespSession.within(ANSWER_MILLIS, Credentials.APP), plan, ROUND_MILLIS, FORGOTTEN_MILLIS);
   }
 
   static SideLoad start(Endpoints endpoints, LoadSession.Opener opener, LoadPlan plan, int roundMillis,

@@ -1,5 +1,6 @@
 package io.vertikv.proof.chaos.side;
 
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.proof.run.WireReply.Items;
@@ -35,9 +36,9 @@ final class TrackedConnection implements AutoCloseable {
 
   /** @param told of keys that have changed; nil: all may have */
   static TrackedConnection open(int port, Way way, Consumer<WireReply> told) throws IOException {
-    RespWire wire = RespWire.connect(port, ANSWER_MILLIS);
+    RespWire wire = Credentials.APP.connect(port, ANSWER_MILLIS);
     try {
-      return new TrackedConnection(wire, way == Way.REDIRECT ? RespWire.connect(port, ANSWER_MILLIS) : wire, told);
+      return new TrackedConnection(wire, way == Way.REDIRECT ? Credentials.APP.connect(port, ANSWER_MILLIS) : wire, told);
     } catch (IOException nobodyThere) {
       wire.close();
       throw nobodyThere;

@@ -8,8 +8,10 @@ import io.vertikv.proof.differential.SeedRange;
 import io.vertikv.proof.differential.Server;
 import io.vertikv.proof.differential.Shrinker;
 import io.vertikv.proof.differential.generate.RoundGenerator;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
+import io.vertikv.proof.run.Shape;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -37,7 +39,12 @@ public final class DifferentialTest {
   private static final int REFUSED_FEW = 3;
   private static final double REFUSED_SHARE_MAX = 0.02;
 
+  /** The users of the production shape, so that AUTH, HELLO and ACL have the same replies. */
+  private static final String[] USERS_OF_REDIS = {"--requirepass", Credentials.DEFAULT.password(), "--user",
+      Credentials.APP.user(), "on", ">" + Credentials.APP.password(), "~*", "&*", "+@all"};
+
   private final DifferentialPlan plan;
+  private final Shape shape;
   private final PrintWriter out;
   private final CommandLines commands = new CommandLines();
   private final Map<String, Integer> refused = new TreeMap<>();
@@ -52,6 +59,8 @@ public final class DifferentialTest {
 
   private DifferentialTest(DifferentialPlan plan, PrintWriter out) {
     this.plan = plan;
+    // A Redis that the user has named keeps its own users.
+    this.shape = plan.redis().isPresent() ? Shape.OPEN : Shape.PRODUCTION;
     this.out = out;
   }
 
@@ -66,10 +75,10 @@ public final class DifferentialTest {
         : PeerProgram.REDIS_7_2.installed();
     if (plan.redis().isEmpty() && installed.isEmpty())
       say("NOT COMPARED WITH REDIS: %s", plan.newer() ? "--newer needs --redis" : PeerProgram.REDIS_7_2.missing());
-    try (RedisProcess redis = installed.isPresent() ? RedisProcess.start(installed.get()) : null) {
+    try (RedisProcess redis = installed.isPresent() ? RedisProcess.start(installed.get(), USERS_OF_REDIS) : null) {
       List<Server> lasting = new ArrayList<>();
-      if (redis != null) lasting.add(new Server("redis", List.of(redis.address()), true));
-      plan.redis().ifPresent(address -> lasting.add(new Server("redis", List.of(address), true)));
+      if (redis != null) lasting.add(new Server("redis", List.of(redis.address()), shape.login(), true));
+      plan.redis().ifPresent(address -> lasting.add(new Server("redis", List.of(address), shape.login(), true)));
       while (isTime()) play(SeedRange.of(seed()), lasting);
     }
     if (!differing.isEmpty()) say("DIFFERENT: %s", differing);
@@ -86,13 +95,15 @@ public final class DifferentialTest {
 
   /** To its end, or until there are so many regions that splits would change little. */
   private void play(SeedRange stretch, List<Server> others) throws IOException, InterruptedException {
-    try (Nodes one = Nodes.start(1, stretch.settings());
-        Nodes many = Nodes.start(NODES, stretch.settings());
-        RegionChurn _ = stretch.splitsAll() ? RegionChurn.in(one.adminPort(), seed()) : null;
-        RegionChurn unrest = RegionChurn.in(many.adminPort(), seed())) {
+    // In half of the ranges the single node is the simplest case, which the cluster must equal.
+    Shape single = stretch.splitsAll() ? shape : shape.withLoops(1).withRegions(1).withoutLease();
+    try (Nodes one = Nodes.start(single, 1, stretch.settings());
+        Nodes many = Nodes.start(shape, NODES, stretch.settings());
+        RegionChurn _ = stretch.splitsAll() ? RegionChurn.in(one.adminPort(), shape.login(), seed()) : null;
+        RegionChurn unrest = RegionChurn.in(many.adminPort(), shape.login(), seed())) {
       List<Server> servers = new ArrayList<>(others);
-      servers.add(new Server(stretch.splitsAll() ? "one node" : "one region", one.doors(), false));
-      servers.add(new Server("many regions", many.doors(), false));
+      servers.add(new Server(stretch.splitsAll() ? "one node" : "one region", one.doors(), shape.login(), false));
+      servers.add(new Server("many regions", many.doors(), shape.login(), false));
       say("%5.0f s  from seed %d on: %s%s", seconds(), seed(),
           servers.stream().map(Server::name).collect(Collectors.joining(", ")),
           stretch.keepsHistory() ? "; with history" : "");

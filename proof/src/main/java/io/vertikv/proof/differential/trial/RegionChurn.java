@@ -2,6 +2,7 @@ package io.vertikv.proof.differential.trial;
 
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.resp.type.KeyHash;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -12,12 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** Splits the regions of a cluster and hands their leaders about, as operators do, as long as it is not closed. */
 final class RegionChurn implements AutoCloseable {
-  private static final int REGIONS = 8;
-  private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(120);
+  private static final int HAND_OVERS_MAX = 8;
   private static final int LOOK_MILLIS = 100;
   private static final int SPLIT_ONE_IN = 8;
   private static final int PAUSE_MILLIS_MAX = 1_000;
@@ -32,27 +31,15 @@ final class RegionChurn implements AutoCloseable {
   private volatile int deeds;
   private volatile boolean over;
 
-  private RegionChurn(int adminPort, long seed) {
-    admin = new AdminPort(adminPort);
+  private RegionChurn(int adminPort, Credentials login, long seed) {
+    admin = new AdminPort(adminPort, login);
     random = new Random(seed);
   }
 
-  /** Returns when there are eight regions. */
-  static RegionChurn in(int adminPort, long seed) throws InterruptedException {
-    RegionChurn unrest = new RegionChurn(adminPort, seed);
-    long untilNanos = System.nanoTime() + WAIT_NANOS;
-    while (unrest.regions < REGIONS) {
-      if (System.nanoTime() - untilNanos > 0) throw new ChaosFailed("there are no " + REGIONS + " regions in time");
-      try {
-        unrest.admin.change("regions/split?even=" + REGIONS);
-        unrest.look();
-      } catch (IOException notYet) {
-        // Placement has no leader yet, or regions have not reported.
-      }
-      Thread.sleep(LOOK_MILLIS);
-    }
-    unrest.thread.start();
-    return unrest;
+  static RegionChurn in(int adminPort, Credentials login, long seed) {
+    RegionChurn churn = new RegionChurn(adminPort, login, seed);
+    churn.thread.start();
+    return churn;
   }
 
   int regions() { return regions; }
@@ -95,7 +82,7 @@ final class RegionChurn implements AutoCloseable {
 
   /** Some regions' leaders; placement brings them back by and by. */
   private void handOver(long store) throws IOException, InterruptedException {
-    int steps = 1 + random.nextInt(REGIONS);
+    int steps = 1 + random.nextInt(HAND_OVERS_MAX);
     for (int i = 0; i < steps; i++) {
       if (admin.step("transfer-leader", store).contains("\"done\"")) return;
       Thread.sleep(random.nextInt(LOOK_MILLIS));

@@ -12,12 +12,12 @@ import java.util.List;
  *
  * @param password empty: the client does not log in
  */
-public record Login(String user, String password) {
-  public static final Login NONE = new Login("default", "");
+public record Credentials(String user, String password) {
+  public static final Credentials NONE = new Credentials("default", "");
   /** The user of a {@link Shape} with a password. It may run all commands, on all keys and channels. */
-  public static final Login APP = new Login("app", "password-of-app");
+  public static final Credentials APP = new Credentials("app", "password-of-app");
   /** The default user of such a shape. */
-  public static final Login DEFAULT = new Login("default", "password-of-default");
+  public static final Credentials DEFAULT = new Credentials("default", "password-of-default");
 
   public boolean isNeeded() { return !password.isEmpty(); }
 
@@ -41,7 +41,10 @@ public record Login(String user, String password) {
   }
 
   /** Such as {@code redis://app:secret@127.0.0.1:6379}. */
-  public String url(int port) { return "redis://" + (isNeeded() ? user + ":" + password + "@" : "") + "127.0.0.1:" + port; }
+  public String url(int port) { return "redis://" + address(port); }
+
+  /** The same without the scheme. */
+  public String address(int port) { return (isNeeded() ? user + ":" + password + "@" : "") + "127.0.0.1:" + port; }
 
   /** Begins a request to an admin port. @param path with its query */
   public HttpRequest.Builder request(int adminPort, String path) {
