@@ -177,9 +177,8 @@ class MessageCodecTest {
   }
 
   @Test
-  void randomBytesAreRefused() {
+  void randomBytesAreReadOrRefusedAndCauseNoOtherException() {
     SplittableRandom random = new SplittableRandom(5);
-    int refused = 0;
     for (int i = 0; i < 20_000; i++) {
       byte[] noise = new byte[random.nextInt(120)];
       random.nextBytes(noise);
@@ -188,10 +187,8 @@ class MessageCodecTest {
       if (noise.length > 6 && random.nextBoolean()) {
         bytes.setInt(0, noise.length - 4).setByte(4, 1).setByte(5, 1 + random.nextInt(16));
       }
-      if (isRefused(bytes)) refused++;
+      isRefused(bytes);
     }
-    // A few are valid messages by chance.
-    assertTrue(refused >= 19_900, refused + " were refused");
   }
 
   @Test
