@@ -76,7 +76,9 @@ public final class CommandSpec {
     /** Replaces its keys, whatever they held, if it has no arguments but its keys and one value for each. */
     OVERWRITES,
     /** Outside of blocks and transactions, the node runs it on all slices of its range and merges their replies. */
-    AGGREGATES
+    AGGREGATES,
+    /** May read any number of elements in order to remove them. */
+    REMOVES_MANY
   }
 
   /** What a user needs permission for, beside the command itself. */

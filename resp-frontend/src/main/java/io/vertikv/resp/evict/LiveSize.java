@@ -5,6 +5,7 @@ import io.vertikv.resp.type.GarbageCollection;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.resp.type.RedisUnits;
+import io.vertikv.resp.type.Removals;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -109,6 +110,10 @@ final class LiveSize {
 
   /** A lower bound of the size at all times between the last two views. */
   long leastBytes(RegionView last) {
+    boolean[] hidesRows = {false};
+    last.tasks(Removals.DUE_MILLIS, _ -> hidesRows[0] = true);
+    // How much a large removal has freed is known only after its sweep.
+    if (hidesRows[0]) return 0;
     if (!mayHaveTrimmed) return leastBytes;
     List<KeyRange> trimmed = new ArrayList<>();
     int[] rowsLeft = {TRIMMED_ROWS_MAX};

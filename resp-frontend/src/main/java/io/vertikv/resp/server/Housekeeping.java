@@ -5,6 +5,7 @@ import io.vertikv.resp.type.GarbageCollection;
 import io.vertikv.resp.type.Reminder;
 import io.vertikv.resp.type.SweepBatch;
 import io.vertikv.resp.type.generic.ExpirySweep;
+import io.vertikv.resp.type.generic.RemovalSweep;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
@@ -58,6 +59,10 @@ public final class Housekeeping {
   private final ExpiredKeys expired;
   private final Job<Reminder> expiry;
   private final Job<byte[]> collection;
+  /** Runs only from when the collection has seen one of its tasks until none is left, so it costs other regions no operation. */
+  private final Job<RemovalSweep.Found> removals;
+  private boolean removalsDue;
+  private boolean removalsRun;
   private boolean stopped;
 
   /**
@@ -73,7 +78,14 @@ public final class Housekeeping {
         new Kind<>(ExpirySweep::find, ExpirySweep::nextMillis, ExpirySweep::settle,
             Reminder::keys));
     this.collection = new Job<>("collection", COLLECTION_MILLIS, PARTS_PER_ROUND,
-        new Kind<>(GarbageCollection::find, tx -> Long.MAX_VALUE, GarbageCollection::delete, (part, each) -> {}));
+        new Kind<>(this::findGarbage, tx -> Long.MAX_VALUE, GarbageCollection::delete, (part, each) -> {}));
+    this.removals = new Job<>("sweep of removals", COLLECTION_MILLIS, 1,
+        new Kind<>(RemovalSweep::find, tx -> 0, RemovalSweep::settle, RemovalSweep.Found::keys));
+  }
+
+  private void findGarbage(Tx tx, SweepBatch<byte[]> found) {
+    GarbageCollection.find(tx, found);
+    removalsDue = RemovalSweep.isDue(tx);
   }
 
   /** On the loop. */
@@ -150,6 +162,14 @@ public final class Housekeeping {
     }
 
     private void found() {
+      if (this == collection && removalsDue && !removalsRun) {
+        removalsRun = true;
+        removals.look();
+      }
+      if (this == removals && work.isEmpty()) {
+        removalsRun = false;
+        return;
+      }
       if (!work.isEmpty()) {
         submit(RegionOperation.Mode.WRITE, this::keys, this::settle, this::settled);
         return;

@@ -2,14 +2,18 @@ package io.vertikv.resp.type;
 
 import io.vertikv.resp.type.walk.PageCursor;
 import io.vertikv.resp.type.walk.RandomIndices;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -52,12 +56,14 @@ public final class Elements {
   private final Key key;
   private long generation;
   private long size;
+  private Removals removals;
   private boolean worn;
   /** The last name that was asked for, and its key: an element is usually read and then written. */
   private byte[] lastName;
   private byte[] lastKey;
 
-  private Elements(Tx tx, Key key, long generation, long size) {
+  private Elements(Tx tx, Key key, long generation, long size, Removals removals) {
+    this.removals = removals;
     this.tx = tx;
     this.key = key;
     this.generation = generation;
@@ -66,26 +72,63 @@ public final class Elements {
 
   /** Those that a header of this key tells of. */
   public static Elements of(Tx tx, Key key, Header header) {
-    return new Elements(tx, key, header.generation(), header.size());
+    return new Elements(tx, key, header.generation(), header.size(), Removals.of(header));
   }
 
   /** None yet, under a generation that nothing was ever written to. */
   public static Elements fresh(Tx tx, Key key) {
-    return new Elements(tx, key, tx.uniqueId(), 0);
+    return new Elements(tx, key, tx.uniqueId(), 0, Removals.NONE);
   }
 
   public long size() { return size; }
 
   public long generation() { return generation; }
 
-  public Header header(ValueType type, long expireAtMillis) {
-    return Header.ofParts(type, Encoding.ELEMENTS, expireAtMillis, generation, size, NO_VALUE);
+  /** @param own the fields that the type always has */
+  public Header header(ValueType type, long expireAtMillis, byte... own) {
+    removals = removals.withoutSwept(tx, key, generation);
+    byte[] all = removals.last() == 0 ? own : removals.writeTo(new ByteWriter().raw(own)).toByteArray();
+    return Header.ofParts(type, Encoding.ELEMENTS, expireAtMillis, generation, size, all);
+  }
+
+  /** True if walks may have to step over rows of a large removal. */
+  public boolean hasHidden() { return removals.hidesRows(); }
+
+  /** Removes the members of a sorted set that lie in a range of places, without writing their rows. */
+  public void hide(KeyRange places, long count) {
+    removals = removals.with(tx, key, generation, ValueType.ZSET, places, Removal.ALL);
+    size -= count;
+  }
+
+  /**
+   * Removes about so many random members of a set in one walk, without writing their rows.
+   *
+   * @return how many it has removed: at most {@code count}, and seldom more than a few square roots of it below
+   */
+  public long hideRandom(long count, RandomGenerator random, Consumer<Slice> taken) {
+    byte[] selector = Removal.sample(random.nextLong(), (double) count / size);
+    byte[] until = NO_VALUE;
+    long hidden = 0;
+    try (Cursor cursor = from(0)) {
+      while (until.length == 0 && cursor.next()) {
+        byte[] place = RedisKeys.withinPart(key, cursor.key());
+        if (!Removal.isSampled(selector, place)) continue;
+        taken.accept(name(cursor));
+        if (++hidden == count) until = Arrays.copyOf(place, place.length + 1);
+      }
+    }
+    removals = removals.with(tx, key, generation, ValueType.SET, new KeyRange(NO_VALUE, until), selector);
+    size -= hidden;
+    worn = size <= MOVED_MAX;
+    return hidden;
   }
 
   /** The element's record, or null. */
   public byte[] get(byte[] name) {
-    return tx.get(keyOf(name));
+    return record(keyOf(name));
   }
+
+  private byte[] record(byte[] element) { return removals.visible(key, element, tx.get(element)); }
 
   /** Where its record lies. */
   byte[] keyOf(byte[] name) {
@@ -103,21 +146,21 @@ public final class Elements {
   /** Adds an element without a value; false when it is there already. */
   public boolean add(byte[] name) {
     byte[] element = keyOf(name);
-    if (tx.get(element) != null) return false;
-    tx.put(element, NO_VALUE);
+    if (record(element) != null) return false;
+    tx.put(element, removals.stamped(NO_VALUE));
     resize(1);
     return true;
   }
 
   /** Puts an element that is known to be new. */
   public void append(byte[] name, byte[] record) {
-    tx.put(keyOf(name), record);
+    tx.put(keyOf(name), removals.stamped(record));
     resize(1);
   }
 
   public boolean remove(byte[] name) {
     byte[] element = keyOf(name);
-    if (tx.get(element) == null) return false;
+    if (record(element) == null) return false;
     tx.delete(element);
     resize(-1);
     worn |= size <= MOVED_MAX && isChosen(element, Math.max(DEAD_MIN, DEAD_PER_ELEMENT * size));
@@ -147,6 +190,7 @@ public final class Elements {
       }
     }
     generation = tx.uniqueId();
+    removals = Removals.NONE;
     lastName = null;
     for (OverlayCursor.Entry each : living) {
       byte[] moved = RedisKeys.moved(each.key(), key, key, generation);
@@ -158,7 +202,7 @@ public final class Elements {
 
   /** Puts another record in the place of an element's that is known to be there. */
   public void replace(byte[] name, byte[] record) {
-    tx.put(keyOf(name), record);
+    tx.put(keyOf(name), removals.stamped(record));
   }
 
   /** Removes an element that is known to be there. */
@@ -201,7 +245,8 @@ public final class Elements {
       while (cursor.next()) {
         long position = RedisKeys.positionOf(key, cursor.key());
         if (shown >= count && position != last) return last + 1;
-        visitor.element(name(cursor), value(cursor));
+        byte[] record = removals.visible(key, cursor.key(), cursor.value());
+        if (record != null) visitor.element(name(cursor), Slice.of(record));
         shown++;
         last = position;
       }
@@ -276,7 +321,7 @@ public final class Elements {
   }
 
   private Cursor from(long position) {
-    return tx.scan(RedisKeys.elementsFrom(key, generation, position), Direction.FORWARD);
+    return removals.visible(key, tx.scan(RedisKeys.elementsFrom(key, generation, position), Direction.FORWARD));
   }
 
   private Element element(Cursor cursor) {

@@ -94,13 +94,14 @@ public final class KeyChange {
   /** True: {@link #elements} lacks rows that the copy needs, and the value may be larger than memory. */
   public boolean isStaged() { return staged; }
 
-  /** The rows of {@link #elements}, or all of a value that {@link #isStaged}, one at a time. */
+  /** The rows of {@link #elements}, or all of a value that {@link #isStaged}, one at a time. A hidden row counts as deleted. */
   public void eachElement(BiConsumer<byte[], byte[]> visitor) {
+    Removals removals = Removals.of(after);
     if (!staged) {
-      elements().forEach(visitor);
+      elements().forEach((row, stored) -> visitor.accept(row, removals.visible(key, row, stored)));
       return;
     }
-    try (Cursor rows = is.scan(RedisKeys.elements(key, after.generation()), Direction.FORWARD)) {
+    try (Cursor rows = removals.visible(key, is.scan(RedisKeys.elements(key, after.generation()), Direction.FORWARD))) {
       while (rows.next()) visitor.accept(rows.key(), rows.value());
     }
   }
@@ -125,18 +126,28 @@ public final class KeyChange {
     pieces.flush();
   }
 
-  public Pieces inPieces(String command) { return new Pieces(command); }
+  /** @param fixed the arguments that follow the key in each piece */
+  public Pieces inPieces(String command, Object... fixed) { return new Pieces(command, List.of(fixed)); }
 
   /** Emits a command on the key whenever it has enough words, and never between the two of a pair. */
   public final class Pieces {
     private final String command;
     private final List<Object> words = new ArrayList<>();
+    private final List<Object> fixed;
     private long bytes;
+    private long count;
 
-    private Pieces(String command) { this.command = command; }
+    private Pieces(String command, List<Object> fixed) {
+      this.command = command;
+      this.fixed = fixed;
+    }
+
+    /** Of all words so far. */
+    public long count() { return count; }
 
     public void add(Object word) {
       words.add(word);
+      count++;
       if (word instanceof Slice slice) bytes += slice.length();
       if (words.size() >= WORDS_MAX || bytes >= BYTES_TARGET && words.size() % 2 == 0) flush();
     }
@@ -145,10 +156,16 @@ public final class KeyChange {
     public boolean isEmpty() { return words.isEmpty(); }
 
     public void flush() {
-      if (!words.isEmpty()) emit(command, key.name(), words);
+      if (!words.isEmpty()) emit(command, key.name(), fixed, words);
       words.clear();
       bytes = 0;
     }
+  }
+
+    /** The large removals that the commit adds to a value that keeps its parts, oldest first. */
+  public List<Removal> removals() {
+    Removals all = Removals.of(after);
+    return all.hidesRows() && hasSameParts() ? all.after(Removals.of(before).last()).pending() : List.of();
   }
 
   /** Last of all. */

@@ -24,6 +24,7 @@ import java.util.List;
  * d | db u16 | slot u16 | position u32 | esc(key) | 04 | generation u64 | from sized | until   the same for a range of its elements
  * d | db u16 | slot u16 | position u32 | esc(key) | 05 | name                                  record of a transaction over several regions
  * d | db u16 | slot u16 | position u32 | esc(key) | 06 | generation u64                        stage record: no header names these rows yet
+ * d | db u16 | slot u16 | position u32 | esc(key) | 07 | generation u64 | number u64           task of a large removal: only reminded of
  * m | name                                                                                     the keyspace's own records
  * </pre>
  *
@@ -46,6 +47,7 @@ public final class RedisKeys {
   private static final byte GARBAGE = 4;
   private static final byte TRANSACTION = 5;
   private static final byte STAGE = 6;
+  private static final byte REMOVAL = 7;
   /** Tag, db, slot, position. */
   private static final int FIXED = 1 + 2 + 2 + 4;
   /** So many bytes of a key say its place in its database. */
@@ -168,6 +170,28 @@ public final class RedisKeys {
     return part(key, STAGE, generation).start();
   }
 
+  /** Names the sweep of a generation's {@link Removals} up to a number; nothing is stored under it. */
+  static byte[] removalTask(Key key, long generation, long number) {
+    return new ByteWriter().raw(part(key, REMOVAL, generation).start()).u64(number).toByteArray();
+  }
+
+  /** Of {@link Removals.SweepProgress}: a rank node of level 0, so that it is deleted with its generation. */
+  public static byte[] sweepProgress(Key key, long generation) {
+    return rankNode(key, generation, 0, false, new byte[0]);
+  }
+
+  /** What follows the generation in the key of a part or a task. */
+  public static byte[] withinPart(Key key, byte[] part) {
+    return Arrays.copyOfRange(part, key.header().length + GENERATION, part.length);
+  }
+
+  /** The elements whose keys end within a range of {@link #withinPart}. */
+  public static KeyRange elements(Key key, long generation, KeyRange within) {
+    KeyRange all = elements(key, generation);
+    return new KeyRange(new ByteWriter().raw(all.start()).raw(within.start()).toByteArray(),
+        within.unbounded() ? all.end() : new ByteWriter().raw(all.start()).raw(within.end()).toByteArray());
+  }
+
   static boolean isStage(byte[] bytes) { return bytes[0] == DATA && bytes[OrderedBytes.endOf(bytes, FIXED)] == STAGE; }
 
   private static KeyRange part(Key key, byte tag, long generation) {
@@ -233,7 +257,7 @@ public final class RedisKeys {
   }
 
   /** Of a part, or a garbage task. */
-  static long generationOf(byte[] part) {
+  public static long generationOf(byte[] part) {
     return new ByteReader(part, OrderedBytes.endOf(part, FIXED) + 1, GENERATION).u64();
   }
 

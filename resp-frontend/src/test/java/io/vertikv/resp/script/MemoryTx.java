@@ -63,6 +63,7 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
   private long skippedMax = Long.MAX_VALUE;
   private int clusterVersion = Feature.NEWEST;
   private SharedSettings settings = SharedSettings.NONE;
+  private long bytesAtOnceMax = Long.MAX_VALUE;
   private byte[] held;
   private boolean awaits;
   private volatile BiConsumer<byte[], Touch> observer = (_, _) -> {};
@@ -118,7 +119,9 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
   }
 
   @Override
-  public long bytesAtOnceMax() { return Long.MAX_VALUE; }
+  public long bytesAtOnceMax() { return bytesAtOnceMax; }
+
+  public void bytesAtOnceMax(long bytes) { bytesAtOnceMax = bytes; }
 
   @Override
   public List<OverlayCursor.Entry> writtenIn(KeyRange range) {

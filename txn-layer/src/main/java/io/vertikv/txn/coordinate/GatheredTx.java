@@ -609,10 +609,44 @@ final class GatheredTx extends BufferedTx {
     UnitRows rows = rowsAt(start, range.start());
     KeyRange known = range.intersect(new KeyRange(range.start(), rows.knownUntil(range.start())));
     if (known.equals(range)) return rows.cursor(range, direction);
+    if (direction == Direction.FORWARD) return new PageByPage(start, rows.cursor(known, direction), known.end(), range);
     KeyRange rest = new KeyRange(known.end(), range.end());
-    // Whoever gets as far as the rest misses it.
-    return new ChainedCursor(direction == Direction.FORWARD ? List.of(known, rest) : List.of(rest, known),
+    return new ChainedCursor(List.of(rest, known),
         piece -> piece == known ? rows.cursor(known, direction) : storedIn(rest, direction));
+  }
+
+  /** A forward scan within a unit that misses the next page when it gets there. It keeps no earlier page from eviction. */
+  private final class PageByPage implements Cursor {
+    private final byte[] unit;
+    private Cursor page;
+    private KeyRange rest;
+
+    PageByPage(byte[] unit, Cursor first, byte[] firstEnd, KeyRange range) {
+      this.unit = unit;
+      page = first;
+      rest = new KeyRange(firstEnd, range.end());
+    }
+
+    @Override
+    public boolean next() {
+      while (!page.next()) {
+        if (rest.isEmpty()) return false;
+        UnitRows rows = rowsAt(unit, rest.start());
+        KeyRange known = rest.intersect(new KeyRange(rest.start(), rows.knownUntil(rest.start())));
+        page = rows.cursor(known, Direction.FORWARD);
+        rest = new KeyRange(known.end(), rest.end());
+      }
+      return true;
+    }
+
+    @Override
+    public byte[] key() { return page.key(); }
+
+    @Override
+    public byte[] value() { return page.value(); }
+
+    @Override
+    public void close() { page.close(); }
   }
 
   private Cursor walk(KeyRange range, Direction direction) {

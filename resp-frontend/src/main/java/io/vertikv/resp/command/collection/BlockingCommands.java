@@ -14,9 +14,9 @@ import io.vertikv.resp.type.ValueType;
 import io.vertikv.resp.type.list.ListEnd;
 import io.vertikv.resp.type.list.RedisList;
 import io.vertikv.resp.type.zset.RedisZset;
-import io.vertikv.resp.type.zset.ScoredMember;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Pops that wait when they find nothing, as {@link Wait} says. */
@@ -109,9 +109,9 @@ public final class BlockingCommands {
     for (int i = 1; i < args.count() - 1; i++) {
       RedisZset zset = RedisZset.of(tx, args.key(i));
       if (zset.size() == 0) continue;
-      ScoredMember taken = SortedSetCommands.take(zset, direction, 1).getFirst();
-      return RespReply.array(RespReply.bulk(args.bytes(i)), SortedSetCommands.bulk(taken.member()),
-          RespReply.decimal(taken.score()));
+      List<RespReply> reply = new ArrayList<>(List.of(RespReply.bulk(args.bytes(i))));
+      SortedSetCommands.take(zset, direction, 1, (member, score) -> SortedSetCommands.addPair(reply, member, score));
+      return RespReply.array(reply);
     }
     return RespReply.NIL_ARRAY;
   }

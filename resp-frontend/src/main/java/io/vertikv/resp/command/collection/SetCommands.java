@@ -4,6 +4,7 @@ import static io.vertikv.resp.command.CommandSpec.Group.SET;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.ScanArgs;
@@ -43,6 +44,7 @@ public final class SetCommands {
           .doc(SET, "1.0.0", "O(1)", "Counts the members of a set."),
       CommandSpec.write("SPOP", -2, Keys.at(1), SetCommands::spop).uses(KeyUse.READ_DELETE).tips(Tip.NONDETERMINISTIC)
           .syntax("key [count]").fast()
+          .with(Trait.REMOVES_MANY)
           .doc(SET, "1.0.0", "O(N) with N members returned.", "Removes and returns random members of a set."),
       CommandSpec.read("SRANDMEMBER", -2, Keys.at(1), SetCommands::srandmember).tips(Tip.NONDETERMINISTIC)
           .syntax("key [count]")
@@ -120,10 +122,10 @@ public final class SetCommands {
       EventKind.GENERIC.tell(tx, "del", args.key(1));
       return all;
     }
-    List<Slice> taken = set.distinct(count, tx.random());
-    for (Slice member : taken) set.remove(member.toByteArray());
+    List<RespReply> taken = args.replyItems();
+    set.pop(count, tx.random(), member -> taken.add(bulk(member)));
     set.save("spop");
-    return RespReply.set(bulks(args, taken));
+    return RespReply.set(taken);
   }
 
   private static RespReply srandmember(Tx tx, Args args) {

@@ -4,6 +4,7 @@ import static io.vertikv.resp.command.CommandSpec.Group.SORTED_SET;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.Parse;
@@ -58,16 +59,19 @@ public final class SortedSetCommands {
       CommandSpec.write("ZPOPMIN", -2, Keys.at(1), (tx, args) -> pop(tx, args, Direction.FORWARD))
           .uses(KeyUse.READ_DELETE).syntax("key [count]")
           .fast()
+          .with(Trait.REMOVES_MANY)
           .doc(SORTED_SET, "5.0.0", "O(M*log N) with N members, M of them popped.",
               "Removes and returns the members with the lowest scores."),
       CommandSpec.write("ZPOPMAX", -2, Keys.at(1), (tx, args) -> pop(tx, args, Direction.BACKWARD))
           .uses(KeyUse.READ_DELETE)
           .syntax("key [count]")
           .fast()
+          .with(Trait.REMOVES_MANY)
           .doc(SORTED_SET, "5.0.0", "O(M*log N) with N members, M of them popped.",
               "Removes and returns the members with the highest scores."),
       CommandSpec.write("ZMPOP", -4, Keys.counted(1, 0), (tx, args) -> zmpop(tx, args, 1)).uses(KeyUse.READ_DELETE)
           .syntax("numkeys key... <MIN | MAX> [COUNT count]")
+          .with(Trait.REMOVES_MANY)
           .doc(SORTED_SET, "7.0.0", "O(K+M*log N) with K keys, N members and M of them popped.",
               "Pops the lowest or highest members from the first non-empty sorted set."),
       CommandSpec.read("ZRANDMEMBER", -2, Keys.at(1), SortedSetCommands::zrandmember).tips(Tip.NONDETERMINISTIC)
@@ -172,16 +176,13 @@ public final class SortedSetCommands {
     RedisZset zset = RedisZset.of(tx, args.key(1));
     if (zset.size() == 0 || count == 0) return RespReply.EMPTY_ARRAY;
     List<RespReply> taken = args.replyItems();
-    for (ScoredMember m : take(zset, direction, count)) addPair(taken, m.member(), m.score());
+    take(zset, direction, count, (member, score) -> addPair(taken, member, score));
     return counted ? RespReply.pairs(taken) : RespReply.array(taken);
   }
 
-  static List<ScoredMember> take(RedisZset zset, Direction direction, long count) {
-    List<ScoredMember> taken = zset
-        .gather(visitor -> zset.range(0, Math.min(count, zset.size()) - 1, direction, visitor));
-    zset.remove(taken);
+  static void take(RedisZset zset, Direction direction, long count, ScoredMember.Visitor taken) {
+    zset.pop(direction, count, taken);
     zset.save(direction == Direction.FORWARD ? "zpopmin" : "zpopmax");
-    return taken;
   }
 
   /** @param numkeys where that stands */
@@ -191,9 +192,8 @@ public final class SortedSetCommands {
       RedisZset zset = RedisZset.of(tx, args.key(i));
       if (zset.size() == 0) continue;
       List<RespReply> taken = args.replyItems();
-      for (ScoredMember m : take(zset, options.second() ? Direction.BACKWARD : Direction.FORWARD, options.count())) {
-        taken.add(RespReply.array(bulk(m.member()), RespReply.decimal(m.score())));
-      }
+      take(zset, options.second() ? Direction.BACKWARD : Direction.FORWARD, options.count(),
+          (member, score) -> taken.add(RespReply.array(bulk(member), RespReply.decimal(score))));
       return RespReply.array(RespReply.bulk(args.bytes(i)), RespReply.array(taken));
     }
     return RespReply.NIL_ARRAY;

@@ -4,6 +4,7 @@ import static io.vertikv.resp.command.CommandSpec.Group.SORTED_SET;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.Parse;
@@ -17,7 +18,6 @@ import io.vertikv.resp.type.zset.ZsetRange;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Ranges of sorted sets, by rank, by score and by member: answered, counted, stored, removed. */
 final class SortedSetRangeCommands {
@@ -52,14 +52,17 @@ final class SortedSetRangeCommands {
           .doc(SORTED_SET, "2.8.9", COUNT, "Counts the members of one score between two strings."),
       CommandSpec.write("ZREMRANGEBYRANK", 4, Keys.at(1), SortedSetRangeCommands::removeByRank).uses(KeyUse.DELETE)
           .syntax("key start stop")
+          .with(Trait.REMOVES_MANY)
           .doc(SORTED_SET, "2.0.0", REMOVAL, "Removes the members between two ranks."),
       CommandSpec.write("ZREMRANGEBYSCORE", 4, Keys.at(1),
           (tx, args) -> remove(tx, args, ScoreBounds.byScore(args, 2, 3), "zremrangebyscore")).uses(KeyUse.DELETE)
           .syntax("key min max")
+          .with(Trait.REMOVES_MANY)
           .doc(SORTED_SET, "1.2.0", REMOVAL, "Removes the members between two scores."),
       CommandSpec.write("ZREMRANGEBYLEX", 4, Keys.at(1),
           (tx, args) -> remove(tx, args, ScoreBounds.byMember(args, 2, 3), "zremrangebylex")).uses(KeyUse.DELETE)
           .syntax("key min:string max:string")
+          .with(Trait.REMOVES_MANY)
           .doc(SORTED_SET, "2.8.9", REMOVAL, "Removes the members of one score between two strings."));
 
   private SortedSetRangeCommands() {}
@@ -102,22 +105,16 @@ final class SortedSetRangeCommands {
     RedisZset zset = RedisZset.of(tx, args.key(1));
     long first = Parse.first(from, zset.size());
     long last = Parse.last(to, zset.size());
-    return remove(zset, first > last ? 0 : last - first + 1,
-        visitor -> zset.range(first, last, Direction.FORWARD, visitor),
-        "zremrangebyrank");
+    if (first > last) return RespReply.integer(0);
+    zset.removeRanks(first, last);
+    zset.save("zremrangebyrank");
+    return RespReply.integer(last - first + 1);
   }
 
   private static RespReply remove(Tx tx, Args args, ZsetRange range, String event) {
     RedisZset zset = RedisZset.of(tx, args.key(1));
-    return remove(zset, zset.count(range), visitor -> zset.range(range, Direction.FORWARD, 0, -1, visitor), event);
-  }
-
-  /** @param walk shows so many members */
-  private static RespReply remove(RedisZset zset, long count, Consumer<ScoredMember.Visitor> walk, String event) {
-    if (count == 0) return RespReply.integer(0);
-    if (count == zset.size()) zset.clear();
-    else zset.remove(zset.gather(walk));
-    zset.save(event);
+    long count = zset.remove(range);
+    if (count > 0) zset.save(event);
     return RespReply.integer(count);
   }
 }

@@ -5,6 +5,7 @@ import io.vertikv.resp.type.Encoding;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.Removals;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
@@ -33,7 +34,7 @@ abstract class CollectionType extends CoreType {
     KeyRange all = RedisKeys.elements(key, header.generation());
     PartBuilder part = new PartBuilder(header.type());
     byte[] from = new ByteWriter().raw(all.start()).raw(position).toByteArray();
-    try (Cursor rows = tx.scan(new KeyRange(from, all.end()), Direction.FORWARD)) {
+    try (Cursor rows = Removals.of(header).visible(key, tx.scan(new KeyRange(from, all.end()), Direction.FORWARD))) {
       while (rows.next()) {
         byte[] row = rows.key();
         if (!part.takes(elementsIn(rows.value()), (long) row.length + rows.value().length))

@@ -4,8 +4,13 @@ import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.KeyChange;
 import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.Removal;
+import io.vertikv.resp.type.Removals;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.ValueType;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,6 +44,8 @@ abstract class MemberType extends CollectionType {
   @Override
   public final void describe(KeyChange change) {
     change.removeUnlessContinued();
+    List<Removal> removals = change.removals();
+    if (!removals.isEmpty() && emitRemovals(change, removals) == change.before().size()) change.replaced();
     Map<Slice, Member> old = new LinkedHashMap<>();
     if (change.before() != null && !change.hasSameParts()) eachInline(change.was(), change.key(), old::put);
     KeyChange.Pieces added = change.inPieces(addCommand);
@@ -53,13 +60,26 @@ abstract class MemberType extends CollectionType {
     KeyChange.Pieces removed = change.inPieces(removeCommand);
     old.keySet().forEach(removed::add);
     if (change.hasSameParts()) {
-      change.elements().forEach((row, record) -> {
+      change.eachElement((row, record) -> {
         if (record == null) removed.add(name(change, row));
       });
     }
     removed.flush();
     emitExpiries(change, expiring);
     change.emitExpiry();
+  }
+
+  /** Removes from the copy what these removals hide of the old value, and returns the number of those members. */
+  long emitRemovals(KeyChange change, List<Removal> removals) {
+    Key key = change.key();
+    Removals next = new Removals(tag(), removals.getLast().number(), removals);
+    KeyChange.Pieces names = change.inPieces(removeCommand);
+    KeyRange all = RedisKeys.elements(key, change.before().generation());
+    try (Cursor rows = Removals.of(change.before()).visible(key, change.was().scan(all, Direction.FORWARD))) {
+      while (rows.next()) if (next.visible(key, rows.key(), rows.value()) == null) names.add(name(change, rows.key()));
+    }
+    names.flush();
+    return names.count();
   }
 
   private void eachWritten(KeyChange change, BiConsumer<Slice, Member> visitor) {

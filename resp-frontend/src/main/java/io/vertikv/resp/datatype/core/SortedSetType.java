@@ -9,14 +9,17 @@ import io.vertikv.resp.rdb.PartBuilder;
 import io.vertikv.resp.rdb.RdbValue;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Key;
+import io.vertikv.resp.type.KeyChange;
 import io.vertikv.resp.type.Numbers;
 import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.Removal;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.resp.type.zset.ElementsZset;
 import io.vertikv.resp.type.zset.RankTree;
 import io.vertikv.resp.type.zset.RedisZset;
 import io.vertikv.resp.type.zset.ScoredMember;
+import io.vertikv.resp.type.zset.ZsetDiff;
 import io.vertikv.txn.Tx;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -67,6 +70,9 @@ public final class SortedSetType extends MemberType {
       zset.put(each.member(), zset.score(each.member()), each.score());
     zset.save();
   }
+
+  @Override
+  long emitRemovals(KeyChange change, List<Removal> removals) { return ZsetDiff.emitRemovals(change, removals); }
 
   @Override
   Member member(Slice name, byte[] record) { return scored(name, ElementsZset.decode(record)); }

@@ -5,6 +5,7 @@ import io.vertikv.resp.type.Encoding;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.Removals;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.resp.type.zset.ElementsZset;
 import io.vertikv.resp.type.zset.ScoredMembers;
@@ -28,6 +29,8 @@ final class MemberMerge implements StagedWrite.Builder {
 
   private record Head(Member member, Source source) {}
 
+  /** A row of a large removal. */
+  private static final Member HIDDEN = new Member(new byte[0], 0);
   private static final Comparator<Member> BY_ROW = Comparator.comparing(Member::row, Arrays::compareUnsigned);
 
   private final StoredCombination wanted;
@@ -54,11 +57,14 @@ final class MemberMerge implements StagedWrite.Builder {
   private Source large(int index, Header header) {
     Key key = wanted.terms().get(index).key();
     StagedWrite.Input input = rows.open(RedisKeys.elements(key, header.generation()));
+    Removals removals = Removals.of(header);
     return new Source(index, header.size(), () -> {
       OverlayCursor.Entry row = input.next();
       if (row == null) return null;
+      byte[] record = removals.visible(key, row.key(), row.value());
+      if (record == null) return HIDDEN;
       return new Member(RedisKeys.moved(row.key(), key, wanted.target(), generation),
-          header.type() == ValueType.ZSET ? ElementsZset.decode(row.value()) : 1);
+          header.type() == ValueType.ZSET ? ElementsZset.decode(record) : 1);
     });
   }
 
@@ -72,11 +78,13 @@ final class MemberMerge implements StagedWrite.Builder {
 
   @Override
   public byte[] advance() {
-    for (Source source : taken) {
+    taken.removeIf(source -> {
       Member next = source.members.get();
-      if (next != null) heads.add(new Head(next, source));
-    }
-    taken.clear();
+      if (next != null && next != HIDDEN) heads.add(new Head(next, source));
+      return next != HIDDEN;
+    });
+    // An input gives only one row for each call.
+    if (!taken.isEmpty()) return null;
     if (!heads.isEmpty()) {
       combine(heads.element().member.row);
       return null;

@@ -5,6 +5,7 @@ import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.Removals;
 import io.vertikv.resp.type.string.RedisString;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.version.Feature;
@@ -46,8 +47,12 @@ public final class ValueCopy {
 
   /** Replaces whatever the target holds by the source's value, which is of this type; the two are not the same key. */
   public static void run(Tx tx, DataType type, KeyEntry source, KeyEntry target) {
-    if (source.header().encoding().hasParts()) new ValueCopy(tx, type, source, target).run();
-    else target.write(source.header());
+    if (source.header().encoding().hasParts()) {
+      new ValueCopy(tx, type, source, target).run();
+      if (target.exists()) Removals.afterCopy(tx, target);
+    } else {
+      target.write(source.header());
+    }
   }
 
   static boolean mayStage(Tx tx) {

@@ -1,6 +1,7 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Group;
 import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.Databases;
@@ -166,7 +167,9 @@ final class CommandRun implements OperationRun, ReplyMeter {
     return route.command.is(Trait.OVERWRITES) && (args.count() == 3 || route.command.keys().step() == 2);
   }
 
-  boolean mayComputeMuch() { return route.command.doc().group() == Group.MODULE; }
+  boolean mayComputeMuch() {
+    return route.command.doc().group() == Group.MODULE || route.command.is(CommandSpec.Trait.REMOVES_MANY);
+  }
 
   /** Besides scripts and functions, FUNCTION LOAD and RESTORE compile and run Lua. */
   @Override

@@ -2,6 +2,7 @@ package io.vertikv.resp.type.generic;
 
 import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.Removals;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
@@ -25,7 +26,8 @@ public final class ValueRows {
    */
   public static byte[] walk(Tx tx, KeyEntry entry, byte[] from, BooleanSupplier pauses, RowVisitor visitor) {
     KeyRange all = RedisKeys.elements(entry.key(), entry.header().generation());
-    try (Cursor rows = tx.scan(from.length == 0 ? all : new KeyRange(from, all.end()), Direction.FORWARD)) {
+    KeyRange rest = from.length == 0 ? all : new KeyRange(from, all.end());
+    try (Cursor rows = Removals.of(entry.header()).visible(entry.key(), tx.scan(rest, Direction.FORWARD))) {
       while (rows.next()) {
         if (pauses.getAsBoolean()) return rows.key();
         if (!visitor.row(RedisKeys.subOf(entry.key(), rows.key()), rows.value())) break;

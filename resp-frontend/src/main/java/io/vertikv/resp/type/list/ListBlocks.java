@@ -5,6 +5,8 @@ import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.Packed;
 import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.Removal;
+import io.vertikv.resp.type.Removals;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.store.bytes.ByteReader;
@@ -22,7 +24,7 @@ import java.util.List;
  * without a scan:
  *
  * <pre>
- * the header's own part:  head number u64 | tail number u64 | head count varint | tail count varint
+ * the header's own part:  head number u64 | tail number u64 | head count varint | tail count varint | {@link Removals}
  * </pre>
  *
  * Numbers start in the middle of their range and leave gaps: at the ends a list grows by {@link #GAP} a block (enough for
@@ -37,6 +39,9 @@ final class ListBlocks {
   /** When blocks move apart, the least gap that they get. */
   private static final long ROOM = 1L << 10;
   private static final int OWN_BYTES_MAX = 36;
+  /** Of a walk backwards: see {@link Backwards}. */
+  private static final long WINDOW_BYTES = 1 << 20;
+  private static final long FIRST_WINDOW = 4 * GAP;
 
   private final Tx tx;
   private final KeyEntry entry;
@@ -49,6 +54,7 @@ final class ListBlocks {
   private long tail;
   private int headCount;
   private int tailCount;
+  private Removals removals = Removals.NONE;
   /** The block that the header names was deleted: the next one is looked up when the header is written. */
   private boolean headLost;
   private boolean tailLost;
@@ -73,7 +79,7 @@ final class ListBlocks {
     tail = own.u64();
     headCount = (int) own.varint();
     tailCount = (int) own.varint();
-    own.expectEnd();
+    removals = Removals.read(ValueType.LIST, own);
   }
 
   long size() { return size; }
@@ -103,7 +109,7 @@ final class ListBlocks {
         return inline != null ? new ListBlock(MIDDLE, inline) : block(from == ListEnd.HEAD ? head : tail);
       }
       if (inline != null) return null;
-      if (cursor == null) cursor = tx.scan(from == ListEnd.HEAD ? behind(head) : before(tail), from.inwards());
+      if (cursor == null) cursor = inwards(from, from == ListEnd.HEAD ? head : tail);
       if (!cursor.next()) return null;
       return ListBlock.decode(RedisKeys.numberOf(entry.key(), cursor.key()), cursor.value());
     }
@@ -139,7 +145,7 @@ final class ListBlocks {
       old = Packed.EMPTY;
     }
     if (ListBlock.fits(old, ordered)) {
-      tx.put(key(number), ListBlock.encode(old, end, ordered));
+      tx.put(key(number), removals.stamped(ListBlock.encode(old, end, ordered)));
       grown(end, number, old.count() + ordered.length);
       return;
     }
@@ -199,6 +205,32 @@ final class ListBlocks {
     }
   }
 
+  /**
+   * Removes elements from all blocks between an end and a number, without writing those blocks.
+   *
+   * @param through  the number, which is included
+   * @param selector see {@link Removal}
+   * @param count    how many elements that removes
+   */
+  void hide(ListEnd end, long through, byte[] selector, long count) {
+    KeyRange places = end == ListEnd.HEAD
+        ? new KeyRange(Removal.ALL, new ByteWriter().u64(through + 1).toByteArray())
+        : new KeyRange(new ByteWriter().u64(through).toByteArray(), Removal.ALL);
+    removals = removals.with(tx, entry.key(), generation, ValueType.LIST, places, selector);
+    size -= count;
+    if (selector.length > 0) {
+      // Either end may have lost some or all of its elements.
+      head--;
+      tail++;
+    } else if (end == ListEnd.HEAD) {
+      head = through;
+    } else {
+      tail = through;
+    }
+    headLost |= selector.length > 0 || end == ListEnd.HEAD;
+    tailLost |= selector.length > 0 || end == ListEnd.TAIL;
+  }
+
   /** Puts other elements in the place of all, under a new generation: the old blocks become garbage in one go. */
   void replaceAll(Packed elements) {
     size = elements.count();
@@ -241,7 +273,7 @@ final class ListBlocks {
 
   /** The distance at which so many new blocks may follow this one, which is not the tail. */
   private long room(long number, int blocks) {
-    long next = lookUp(behind(number), Direction.FORWARD).number();
+    long next = lookUp(ListEnd.HEAD, number).number();
     long step = Long.divideUnsigned(next - number, blocks + 1);
     return step > 0 ? step : spread(number, blocks);
   }
@@ -250,7 +282,7 @@ final class ListBlocks {
   private long spread(long number, int blocks) {
     List<ListBlock> moved = new ArrayList<>();
     long step = GAP;
-    try (Cursor cursor = tx.scan(behind(number), Direction.FORWARD)) {
+    try (Cursor cursor = inwards(ListEnd.HEAD, number)) {
       while (cursor.next()) {
         long next = RedisKeys.numberOf(entry.key(), cursor.key());
         long even = Long.divideUnsigned(next - number, moved.size() + blocks + 1);
@@ -274,6 +306,7 @@ final class ListBlocks {
   /** From the header to blocks, once. */
   private void convert() {
     generation = tx.uniqueId();
+    removals = Removals.NONE;
     lastKey = null;
     List<Packed> pieces = ListBlock.cut(inline, ListEnd.HEAD);
     inline = null;
@@ -298,18 +331,19 @@ final class ListBlocks {
     } else {
       findEnds();
       ByteWriter own = new ByteWriter(OWN_BYTES_MAX).u64(head).u64(tail).varint(headCount).varint(tailCount);
+      removals.withoutSwept(tx, entry.key(), generation).writeTo(own);
       entry.write(Header.ofParts(ValueType.LIST, Encoding.ELEMENTS, expireAtMillis, generation, size, Slice.of(own)));
     }
   }
 
   private void findEnds() {
     if (headLost) {
-      ListBlock first = lookUp(behind(head), Direction.FORWARD);
+      ListBlock first = lookUp(ListEnd.HEAD, head);
       head = first.number();
       headCount = first.count();
     }
     if (tailLost) {
-      ListBlock last = lookUp(before(tail), Direction.BACKWARD);
+      ListBlock last = lookUp(ListEnd.TAIL, tail);
       tail = last.number();
       tailCount = last.count();
     }
@@ -317,20 +351,20 @@ final class ListBlocks {
     tailLost = false;
   }
 
-  private ListBlock lookUp(KeyRange range, Direction direction) {
-    try (Cursor cursor = tx.scan(range, direction)) {
+  private ListBlock lookUp(ListEnd from, long number) {
+    try (Cursor cursor = inwards(from, number)) {
       if (!cursor.next()) throw new IllegalStateException("list " + entry.key() + " lacks a block");
       return ListBlock.decode(RedisKeys.numberOf(entry.key(), cursor.key()), cursor.value());
     }
   }
 
   private ListBlock block(long number) {
-    byte[] bytes = tx.get(key(number));
+    byte[] bytes = removals.visible(entry.key(), key(number), tx.get(key(number)));
     if (bytes == null) throw new IllegalStateException("list " + entry.key() + " lacks block " + number);
     return ListBlock.decode(number, bytes);
   }
 
-  private void put(long number, Packed elements) { tx.put(key(number), ListBlock.encode(elements)); }
+  private void put(long number, Packed elements) { tx.put(key(number), removals.stamped(ListBlock.encode(elements))); }
 
   private byte[] key(long number) {
     if (lastKey == null || lastNumber != number) lastKey = RedisKeys.numbered(entry.key(), generation, number);
@@ -338,11 +372,55 @@ final class ListBlocks {
     return lastKey;
   }
 
-  private KeyRange behind(long number) {
-    return new KeyRange(key(number + 1), RedisKeys.elements(entry.key(), generation).end());
+  /** The blocks that follow a number, seen from an end, up to the other end. */
+  private Cursor inwards(ListEnd from, long number) {
+    return removals.visible(entry.key(), from == ListEnd.HEAD
+        ? tx.scan(new KeyRange(key(number + 1), key(tail + 1)), Direction.FORWARD)
+        : new Backwards(number));
   }
 
-  private KeyRange before(long number) {
-    return new KeyRange(RedisKeys.elements(entry.key(), generation).start(), key(number));
+  /** A transaction over several regions reads the whole range of a backward scan, so this one takes a window at a time. */
+  private final class Backwards implements Cursor {
+    private final long first = head;
+    /** Of the present window. */
+    private long start;
+    private long width = FIRST_WINDOW;
+    private long bytes;
+    private Cursor window;
+    private byte[] block;
+
+    Backwards(long before) {
+      start = before;
+      open();
+    }
+
+    private void open() {
+      long end = start;
+      start = Long.compareUnsigned(end - first, width) > 0 ? end - width : first;
+      window = tx.scan(new KeyRange(ListBlocks.this.key(start), ListBlocks.this.key(end)), Direction.BACKWARD);
+      bytes = 0;
+    }
+
+    @Override
+    public boolean next() {
+      while (!window.next()) {
+        if (start == first) return false;
+        window.close();
+        width = bytes < WINDOW_BYTES ? Math.min(width, Long.MAX_VALUE / 2) * 2 : Math.max(1, width / 2);
+        open();
+      }
+      block = window.value();
+      bytes += block.length;
+      return true;
+    }
+
+    @Override
+    public byte[] key() { return window.key(); }
+
+    @Override
+    public byte[] value() { return block; }
+
+    @Override
+    public void close() { window.close(); }
   }
 }

@@ -3,7 +3,10 @@ package io.vertikv.resp.type.list;
 import io.vertikv.resp.type.KeyChange;
 import io.vertikv.resp.type.Packed;
 import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.Removal;
+import io.vertikv.resp.type.Removals;
 import io.vertikv.resp.type.Slice;
+import io.vertikv.resp.type.ValueType;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -15,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
  * The commands for a {@link KeyChange} that leaves a list. The blocks that were written become splices. One at an end knows its place from the header;
@@ -28,11 +32,15 @@ public final class ListDiff {
 
   private final KeyChange change;
   private final byte[] name;
+  private final Removals removals;
+  /** What is hidden of the old blocks, once the copy has got the commit's large removals. */
+  private Removals ofOld = Removals.NONE;
   private long size;
 
   private ListDiff(KeyChange change) {
     this.change = change;
     this.name = change.key().name();
+    this.removals = Removals.of(change.after());
   }
 
   public static void describe(KeyChange change) {
@@ -55,7 +63,7 @@ public final class ListDiff {
     size = old.size();
     if (!change.after().encoding().hasParts()) return new Splice(0, old, Packed.of(change.after()).slices());
     List<Slice> all = new ArrayList<>();
-    change.elements().values().forEach(block -> all.addAll(elements(block)));
+    change.elements().forEach((key, block) -> all.addAll(elements(removals.visible(change.key(), key, block))));
     return new Splice(0, old, all);
   }
 
@@ -65,20 +73,65 @@ public final class ListDiff {
 
   private List<Splice> ofBlocks() {
     size = change.before().size();
-    NavigableMap<byte[], byte[]> blocks = change.elements();
+    ofOld = Removals.of(change.before());
+    change.removals().forEach(this::emitRemoval);
+    NavigableMap<byte[], byte[]> blocks = removals.last() == 0 ? change.elements() : visiblyChanged();
     Map<Bytes, Long> indexes = indexes(blocks);
+    if (size == 0) change.replaced();
     List<Splice> splices = new ArrayList<>();
     StoredElements removed = null;
     for (Map.Entry<byte[], byte[]> block : blocks.entrySet()) {
       long index = indexes.get(Bytes.of(block.getKey()));
       if (removed == null || splices.getLast().end() != index) {
-        removed = new StoredElements(change.was());
+        removed = new StoredElements(this::old);
         splices.add(new Splice(index, removed, new ArrayList<>()));
       }
       removed.addBlock(block.getKey());
       splices.getLast().added.addAll(elements(block.getValue()));
     }
     return splices;
+  }
+
+  private byte[] old(byte[] key) { return ofOld.visible(change.key(), key, change.was().get(key)); }
+
+  private Cursor old(KeyRange range, Direction direction) {
+    return ofOld.visible(change.key(), change.was().scan(range, direction));
+  }
+
+  /** Without the blocks that only the sweep has written. */
+  private NavigableMap<byte[], byte[]> visiblyChanged() {
+    NavigableMap<byte[], byte[]> blocks = new TreeMap<>(Arrays::compareUnsigned);
+    change.elements().forEach((key, stored) -> {
+      byte[] block = removals.visible(change.key(), key, stored);
+      if (!Arrays.equals(block, old(key))) blocks.put(key, block);
+    });
+    return blocks;
+  }
+
+  /** A removal reaches from one end to some block, so on the old list it is one LTRIM or LREM. */
+  private void emitRemoval(Removal removal) {
+    boolean selects = removal.selector().length > 0;
+    long count = 0;
+    Slice element = null;
+    KeyRange range = RedisKeys.elements(change.key(), change.after().generation(), removal.places());
+    try (Cursor blocks = old(range, Direction.FORWARD)) {
+      while (blocks.next()) {
+        if (!selects) {
+          count += count(blocks.value());
+          continue;
+        }
+        for (Slice each : elements(blocks.value())) {
+          if (element == null && removal.selects(each)) element = each;
+          if (each.equals(element)) count++;
+        }
+      }
+    }
+    ofOld = ofOld.and(ValueType.LIST, removal);
+    size -= count;
+    if (count == 0) return;
+    boolean atTail = removal.places().unbounded();
+    if (selects) change.emit("LREM", name, atTail ? -count : count, element);
+    else change.emit("LTRIM", name, atTail ? 0 : count, atTail ? -count - 1 : -1);
   }
 
   /** Where each of these blocks begins in the old list, or would. No block outside of both old and new ends has stayed as it was. */
@@ -94,11 +147,11 @@ public final class ListDiff {
     Map<Bytes, Long> indexes = new HashMap<>();
     long index = size;
     for (byte[] key : blocks.tailMap(key(tail), true).descendingKeySet())
-      indexes.put(Bytes.of(key), index -= count(change.was().get(key)));
+      indexes.put(Bytes.of(key), index -= count(old(key)));
     index = 0;
     for (byte[] key : blocks.headMap(key(head), true).keySet()) {
       indexes.put(Bytes.of(key), index);
-      index += count(change.was().get(key));
+      index += count(old(key));
     }
     List<byte[]> between = blocks.keySet().stream().filter(key -> !indexes.containsKey(Bytes.of(key))).toList();
     if (between.isEmpty()) return indexes;
@@ -111,7 +164,7 @@ public final class ListDiff {
 
   private void countFromHead(byte[] head, List<byte[]> keys, Map<Bytes, Long> indexes) {
     long index = 0;
-    try (Cursor old = change.was().scan(new KeyRange(head, keys.getLast()), Direction.FORWARD)) {
+    try (Cursor old = old(new KeyRange(head, keys.getLast()), Direction.FORWARD)) {
       boolean more = old.next();
       for (byte[] key : keys) {
         for (; more && Arrays.compareUnsigned(old.key(), key) < 0; more = old.next()) index += count(old.value());
@@ -122,7 +175,7 @@ public final class ListDiff {
 
   private void countFromTail(byte[] behindTail, List<byte[]> keys, Map<Bytes, Long> indexes) {
     long index = size;
-    try (Cursor old = change.was().scan(new KeyRange(keys.getFirst(), behindTail), Direction.BACKWARD)) {
+    try (Cursor old = old(new KeyRange(keys.getFirst(), behindTail), Direction.BACKWARD)) {
       boolean more = old.next();
       for (byte[] key : keys.reversed()) {
         for (; more && Arrays.compareUnsigned(old.key(), key) >= 0; more = old.next()) index -= count(old.value());

@@ -6,7 +6,11 @@ import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.Packed;
+import io.vertikv.resp.type.Removal;
+import io.vertikv.resp.type.Removals;
+import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.ValueType;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -61,18 +65,30 @@ public final class RedisList {
   public void pop(ListEnd end, long count, ElementVisitor taken) {
     long left = Math.min(count, size());
     boolean all = left == size();
+    long bytesLeft = Removals.bytesAtOnceMax(tx);
+    long hidden = 0;
+    long through = 0;
     try (ListBlocks.Walk walk = blocks.walk(end)) {
       while (left > 0) {
         ListBlock block = required(walk.next());
         int here = (int) Math.min(left, block.count());
         int from = end == ListEnd.HEAD ? 0 : block.count() - here;
         if (taken != ElementVisitor.NONE) block.visit(end, from, from + here, taken);
-        if (!all) blocks.replace(block, block.without(end, here));
+        if (bytesLeft < 0 && here == block.count()) {
+          hidden += here;
+          through = block.number();
+        } else if (!all) {
+          blocks.replace(block, block.without(end, here));
+          bytesLeft -= bytesOf(block);
+        }
         left -= here;
       }
     }
     if (all) blocks.clear();
+    else if (hidden > 0) blocks.hide(end, through, Removal.ALL, hidden);
   }
+
+  private long bytesOf(ListBlock block) { return Removals.rowBytes(entry.key(), block.elements().sizeBytes()); }
 
   /** A slice of the element at an index that is within the list. */
   public void get(long index, ElementVisitor visitor) {
@@ -145,7 +161,7 @@ public final class RedisList {
   /** Keeps the elements from one index to another, both within the list and included. */
   public void trim(long from, long to) {
     long kept = to - from + 1;
-    if (kept < size() - kept && !blocks.isInline()) {
+    if (kept < size() - kept && !blocks.isInline() && isSmall(from, to)) {
       // Fewer to write again than blocks to delete, or nearly: the old blocks become garbage as a whole.
       List<byte[]> elements = new ArrayList<>();
       range(from, to, (array, offset, length) -> {
@@ -156,8 +172,36 @@ public final class RedisList {
       return;
     }
     long behind = size() - 1 - to;
-    if (from > 0) pop(ListEnd.HEAD, from, ElementVisitor.NONE);
-    if (behind > 0) pop(ListEnd.TAIL, behind, ElementVisitor.NONE);
+    if (from > 0) drop(ListEnd.HEAD, from);
+    if (behind > 0) drop(ListEnd.TAIL, behind);
+  }
+
+  /** Whether the elements from one index to another, both included, can be written at once. */
+  private boolean isSmall(long from, long to) {
+    long bytesLeft = Removals.bytesAtOnceMax(tx);
+    if (bytesLeft == Long.MAX_VALUE) return true;
+    ListEnd end = from < size() - to ? ListEnd.HEAD : ListEnd.TAIL;
+    long skipped = end == ListEnd.HEAD ? from : size() - 1 - to;
+    try (ListBlocks.Walk walk = blocks.walk(end)) {
+      for (long passed = 0; bytesLeft >= 0 && passed <= skipped + to - from;) {
+        ListBlock block = required(walk.next());
+        passed += block.count();
+        if (passed > skipped) bytesLeft -= bytesOf(block);
+      }
+    }
+    return bytesLeft >= 0;
+  }
+
+  /** Removes fewer elements than there are from an end. It reads those or the others, whichever are fewer. */
+  private void drop(ListEnd end, long count) {
+    if (count <= size() / 2 || blocks.isInline() || !tx.supports(Feature.LARGE_REMOVALS)) {
+      pop(end, count, ElementVisitor.NONE);
+      return;
+    }
+    Place kept = locate(end == ListEnd.HEAD ? count : size() - 1 - count);
+    int here = end == ListEnd.HEAD ? kept.index : kept.block.count() - 1 - kept.index;
+    if (here > 0) blocks.replace(kept.block, kept.block.without(end, here));
+    if (count > here) blocks.hide(end, kept.block.number() + (end == ListEnd.HEAD ? -1 : 1), Removal.ALL, count - here);
   }
 
   /** Removes all elements. */
@@ -166,14 +210,25 @@ public final class RedisList {
   /** Removes the first so many elements, seen from an end, that are equal to this one; returns how many there were. */
   public long remove(ListEnd from, long count, byte[] element) {
     long removed = 0;
+    long bytesLeft = Removals.bytesAtOnceMax(tx);
+    long hidden = 0;
+    long through = 0;
     try (ListBlocks.Walk walk = blocks.walk(from)) {
       for (ListBlock block = walk.next(); block != null && removed < count; block = walk.next()) {
         BitSet matches = matches(block, from, count - removed, element);
         if (matches.isEmpty()) continue;
         removed += matches.cardinality();
-        blocks.replace(block, block.without(matches));
+        // The block in which the count is reached may have more such elements.
+        if (bytesLeft < 0 && removed < count) {
+          hidden += matches.cardinality();
+          through = block.number();
+        } else {
+          blocks.replace(block, block.without(matches));
+          bytesLeft -= bytesOf(block);
+        }
       }
     }
+    if (hidden > 0) blocks.hide(from, through, Removal.equalTo(Slice.of(element)), hidden);
     return removed;
   }
 

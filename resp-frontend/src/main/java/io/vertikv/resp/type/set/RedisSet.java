@@ -8,6 +8,7 @@ import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.Numbers;
 import io.vertikv.resp.type.Packed;
+import io.vertikv.resp.type.Removals;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.ValueType;
 import io.vertikv.resp.type.walk.RandomIndices;
@@ -15,6 +16,7 @@ import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -30,6 +32,7 @@ import java.util.random.RandomGenerator;
  * Changes become visible in the header with {@link #save}.
  */
 public final class RedisSet {
+  private static final int SAMPLED_COUNT_MIN = 32;
   private final Tx tx;
   private final KeyEntry entry;
   /** Exactly one of the three is not null. */
@@ -144,6 +147,24 @@ public final class RedisSet {
     if (removed && integers != null) integers = integers.without(Numbers.toLong(member, 0, member.length));
     changed |= removed;
     return removed;
+  }
+
+  /** Removes so many random members, fewer than it has, and shows them. */
+  public void pop(long count, RandomGenerator random, Consumer<Slice> taken) {
+    long left = count;
+    if (elements != null && isLarge(count, random)) left -= elements.hideRandom(count, random, taken);
+    changed = true;
+    if (left == 0) return;
+    for (Slice member : distinct(left, random)) {
+      remove(member.toByteArray());
+      taken.accept(member);
+    }
+  }
+
+  /** Judged by one member; a few are not worth that read. */
+  private boolean isLarge(long count, RandomGenerator random) {
+    return count >= SAMPLED_COUNT_MIN
+        && Removals.rowBytes(entry.key(), any(random).length()) > Removals.bytesAtOnceMax(tx) / count;
   }
 
   /** Removes the whole set, in the same time whatever its size. */

@@ -2,12 +2,13 @@ package io.vertikv.resp.type.zset;
 
 import io.vertikv.resp.type.Element;
 import io.vertikv.resp.type.Elements;
-import io.vertikv.resp.type.Encoding;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.Removals;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.ValueType;
+import io.vertikv.resp.type.walk.RandomIndices;
 import io.vertikv.resp.type.zset.ZsetRange.Kind;
 import io.vertikv.resp.type.zset.ZsetRange.LexBound;
 import io.vertikv.resp.type.zset.ZsetRange.LexRange;
@@ -27,6 +28,9 @@ import java.util.random.RandomGenerator;
  * the order of their scores, in a {@link RankTree}. The header's own part is the height of the tree, u8.
  */
 public final class ElementsZset implements ZsetBody {
+  /** The sweep reads all members, so the removal of a smaller share of them must be larger to be worth it. */
+  private static final int SWEPT_SHARE = 16;
+  private static final int SMALL_SHARE_FACTOR = 4;
   private final Tx tx;
   private final Key key;
   private final Elements elements;
@@ -44,10 +48,7 @@ public final class ElementsZset implements ZsetBody {
   }
 
   static ElementsZset of(Tx tx, Key key, Header header) {
-    ByteReader own = header.own();
-    int height = own.u8();
-    own.expectEnd();
-    return new ElementsZset(tx, key, Elements.of(tx, key, header), height);
+    return new ElementsZset(tx, key, Elements.of(tx, key, header), header.own().u8());
   }
 
   /** A copy of a body that has become too large for its header. */
@@ -101,6 +102,42 @@ public final class ElementsZset implements ZsetBody {
     order().remove(RedisKeys.place(score, member));
   }
 
+  /** Whether the members between two ranks, the second not included, are too many to be removed one by one. */
+  boolean isLarge(long from, long to) {
+    long bytesLeft = Removals.bytesAtOnceMax(tx);
+    if (bytesLeft == Long.MAX_VALUE) return false;
+    if (to - from < size() / SWEPT_SHARE) bytesLeft *= SMALL_SHARE_FACTOR;
+    bytesLeft -= (to - from) * Removals.rowBytes(key, 0);
+    for (ZsetWalk walk = order().walk(from, to, Direction.FORWARD); bytesLeft >= 0 && walk.next();)
+      bytesLeft -= 2L * walk.member().length();
+    return bytesLeft < 0;
+  }
+
+  /** Removes those members in O(log N), and leaves their rows to the sweep. */
+  void cut(long from, long to) {
+    changed = true;
+    elements.hide(order().cut(from, to), to - from);
+  }
+
+  /** The members between two ranks, the second not included, without keeping their blocks. */
+  ZsetWalk pass(long from, long to, Direction direction) {
+    return order().pass(from, to, direction);
+  }
+
+  /** The rank of the first member of a range that has so many; negative: others lie between them. */
+  long firstRank(ZsetRange range, long count) {
+    Ranks ranks = ranks(range);
+    if (ranks != null) return ranks.from;
+    long first = -1;
+    long rank = 0;
+    for (ZsetWalk all = pass(0, size(), Direction.FORWARD); (first < 0 || rank < first + count) && all.next(); rank++) {
+      boolean early = range.startsBehind(all.member(), all.score());
+      if (first >= 0 && early) return -1;
+      if (first < 0 && !early) first = rank;
+    }
+    return first;
+  }
+
   @Override
   public ZsetWalk walk(ZsetRange range, Direction direction, long offset) {
     Ranks ranks = ranks(range);
@@ -118,7 +155,7 @@ public final class ElementsZset implements ZsetBody {
   @Override
   public ZsetWalk pass(ScoreRange range) {
     Ranks ranks = ranks(range);
-    return order().pass(ranks.from, ranks.to);
+    return pass(ranks.from, ranks.to, Direction.FORWARD);
   }
 
   @Override
@@ -126,7 +163,8 @@ public final class ElementsZset implements ZsetBody {
     Ranks ranks = ranks(range);
     if (ranks != null) return Math.max(0, ranks.to - ranks.from);
     long count = 0;
-    for (ZsetWalk walk = walk(range, Direction.FORWARD, 0); walk.next();) count++;
+    for (ZsetWalk walk = new Filtered(pass(0, size(), Direction.FORWARD), range, Direction.FORWARD); walk.next();)
+      count++;
     return count;
   }
 
@@ -213,7 +251,12 @@ public final class ElementsZset implements ZsetBody {
 
   @Override
   public void each(ScoredMember.Visitor visitor) {
-    elements.each((member, record) -> visitor.member(member, decode(record.toByteArray())));
+    if (!elements.hasHidden()) {
+      elements.each((member, record) -> visitor.member(member, decode(record.toByteArray())));
+      return;
+    }
+    for (ZsetWalk all = pass(0, size(), Direction.FORWARD); all.next();)
+      visitor.member(Slice.of(all.member().toByteArray()), all.score());
   }
 
   @Override
@@ -223,12 +266,24 @@ public final class ElementsZset implements ZsetBody {
 
   @Override
   public List<ScoredMember> distinct(long count, RandomGenerator random) {
-    return scored(elements.distinct(Math.toIntExact(Math.min(count, size())), random));
+    int wanted = Math.toIntExact(Math.min(count, size()));
+    if (!elements.hasHidden()) return scored(elements.distinct(wanted, random));
+    tx.execution().keep((long) wanted * ScoredMember.KEPT_BYTES);
+    return at(RandomIndices.distinct(size(), wanted, random));
+  }
+
+  /** The tree has no hidden members to step over. */
+  private List<ScoredMember> at(long[] ranks) {
+    List<ScoredMember> found = new ArrayList<>(ranks.length);
+    for (long rank : ranks) found.add(order().at(rank));
+    return found;
   }
 
   @Override
   public List<ScoredMember> repeated(int count, RandomGenerator random) {
-    return scored(elements.repeated(count, random));
+    if (!elements.hasHidden()) return scored(elements.repeated(count, random));
+    tx.execution().keep((long) count * ScoredMember.KEPT_BYTES);
+    return at(random.longs(count, 0, size()).toArray());
   }
 
   private static List<ScoredMember> scored(List<Element> drawn) {
@@ -243,7 +298,6 @@ public final class ElementsZset implements ZsetBody {
   @Override
   public Header header(long expireAtMillis) {
     order().save();
-    byte[] own = {(byte) order().height()};
-    return Header.ofParts(ValueType.ZSET, Encoding.ELEMENTS, expireAtMillis, elements.generation(), size(), own);
+    return elements.header(ValueType.ZSET, expireAtMillis, (byte) order().height());
   }
 }

@@ -285,7 +285,8 @@ final class RankNode implements RankPart {
     return all;
   }
 
-  private void become(List<Child> all) {
+  /** The first of them begins where this node does. */
+  void become(List<Child> all) {
     RankNode next = of(level, all);
     bounds = next.bounds;
     counts = next.counts;

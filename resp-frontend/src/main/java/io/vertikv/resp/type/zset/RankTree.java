@@ -1,12 +1,17 @@
 package io.vertikv.resp.type.zset;
 
+import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.zset.RankNode.Child;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A large sorted set's members in the order of their scores, with ranks: a counted B+ tree, whose leaves are
@@ -131,6 +136,64 @@ public final class RankTree {
     }
   }
 
+  /**
+   * Removes the members from one rank on, up to another. Parts that lose all their members are detached without being
+   * read, and their records stay: see {@link #detached}.
+   *
+   * @return a range of places that had these members and no others
+   */
+  KeyRange cut(long from, long to) {
+    KeyRange places = new KeyRange(from == 0 ? LOWEST : boundBefore(from), to == total() ? LOWEST : boundBefore(to));
+    cut(root, from, to);
+    return places;
+  }
+
+  private byte[] boundBefore(long rank) { return ScoreBlock.between(placeAt(rank - 1), placeAt(rank)); }
+
+  private byte[] placeAt(long rank) {
+    ScoredMember found = at(rank);
+    return RedisKeys.place(found.score(), found.member().toByteArray());
+  }
+
+  private void cut(RankNode node, long from, long to) {
+    List<Child> kept = new ArrayList<>();
+    long first = 0;
+    for (int i = 0; i < node.children(); first += node.count(i++)) {
+      long begin = Math.max(from - first, 0);
+      long end = Math.min(to - first, node.count(i));
+      // The first child begins where its node does, so it stays even when it is empty.
+      if (i > 0 && first >= from && first + node.count(i) <= to) continue;
+      if (begin < end) {
+        switch (load(node, i)) {
+          case ScoreBlock block -> block.cut((int) begin, (int) end);
+          case RankNode below -> cut(below, begin, end);
+        }
+      }
+      kept.add(new Child(node.lower(i), node.count(i) - Math.max(0, end - begin), node.loaded(i)));
+    }
+    node.become(kept);
+  }
+
+  /** Tells which score blocks and rank nodes of a large sorted set are no longer part of its tree. */
+  public static Predicate<byte[]> detached(Tx tx, Key key, Header header) {
+    RankTree tree = of(tx, key, header.generation(), header.own().u8());
+    KeyRange blocks = RedisKeys.scores(key, header.generation());
+    return row -> {
+      byte[] name = RedisKeys.withinPart(key, row);
+      if (blocks.contains(row)) return !tree.has(0, name);
+      // Level 0 is the sweep's own record.
+      return name[0] != 0 && !tree.has(name[0], Arrays.copyOfRange(name, 2, name.length));
+    };
+  }
+
+  /** Whether a part with this lower bound is reached from the root. Blocks have level 0. */
+  private boolean has(int level, byte[] lower) {
+    if (level >= root.level()) return level == root.level() && lower.length == 0;
+    RankNode node = root;
+    while (node.level() > level + 1) node = (RankNode) load(node, node.child(lower));
+    return Arrays.equals(node.lower(node.child(lower)), lower);
+  }
+
   /** How many members lie before a place, which is at least a score. */
   long before(byte[] place) {
     RankNode node = root;
@@ -152,9 +215,16 @@ public final class RankTree {
     return new Walk(from, to, direction, true);
   }
 
-  /** The same going up, without keeping the blocks that it reads. */
-  ZsetWalk pass(long from, long to) {
-    return new Walk(from, to, Direction.FORWARD, false);
+  /** The same without keeping the blocks that it reads. */
+  ZsetWalk pass(long from, long to, Direction direction) {
+    return new Walk(from, to, direction, false);
+  }
+
+  /** The member of a rank that is within the set. */
+  ScoredMember at(long rank) {
+    Walk walk = new Walk(rank, rank + 1, Direction.FORWARD, true);
+    walk.next();
+    return walk.member;
   }
 
   private final class Walk implements ZsetWalk {

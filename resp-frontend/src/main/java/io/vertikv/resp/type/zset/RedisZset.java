@@ -99,6 +99,37 @@ public final class RedisZset implements ScoredMembers {
     for (ScoredMember m : members) body.remove(m.member().toByteArray(), m.score());
   }
 
+  /** Removes the members between two ranks, both within the set and included, however many they are. */
+  public void removeRanks(long from, long to) {
+    if (to - from + 1 == size()) clear();
+    else if (body instanceof ElementsZset large && large.isLarge(from, to + 1)) large.cut(from, to + 1);
+    else remove(gather(visitor -> range(from, to, Direction.FORWARD, visitor)));
+  }
+
+  /** Removes the members of a range, and returns their number. */
+  public long remove(ZsetRange range) {
+    long count = count(range);
+    long first = count > 0 && body instanceof ElementsZset large ? large.firstRank(range, count) : -1;
+    if (first >= 0) removeRanks(first, first + count - 1);
+    else if (count > 0) remove(gather(visitor -> range(range, Direction.FORWARD, 0, -1, visitor)));
+    return count;
+  }
+
+  /** Removes up to so many members, at least one, from the start of a direction, and shows them in that order. */
+  public void pop(Direction direction, long count, ScoredMember.Visitor taken) {
+    long popped = Math.min(count, size());
+    long from = direction == Direction.FORWARD ? 0 : size() - popped;
+    if (popped > 1 && body instanceof ElementsZset large && large.isLarge(from, from + popped)) {
+      for (ZsetWalk walk = large.pass(from, from + popped, direction); walk.next();)
+        taken.member(walk.member(), walk.score());
+      removeRanks(from, from + popped - 1);
+      return;
+    }
+    List<ScoredMember> members = gather(visitor -> range(0, popped - 1, direction, visitor));
+    remove(members);
+    for (ScoredMember each : members) taken.member(each.member(), each.score());
+  }
+
   /** Removes all members, in the same time however many there are. */
   public void clear() {
     body = new InlineZset(Packed.EMPTY);

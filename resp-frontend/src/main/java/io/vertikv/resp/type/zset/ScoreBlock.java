@@ -109,11 +109,25 @@ final class ScoreBlock implements RankPart {
     become(rest, total - 1);
   }
 
+  /** Removes the members from one index on, up to another. */
+  void cut(int from, int to) {
+    int begin = skip(FIRST, from);
+    int end = skip(begin, to - from);
+    byte[] rest = Arrays.copyOf(bytes, bytes.length - (end - begin));
+    System.arraycopy(bytes, end, rest, begin, bytes.length - end);
+    become(rest, total - (to - from));
+  }
+
+  private int skip(int from, int members) {
+    int at = from;
+    for (int i = 0; i < members; i++) at = next(at);
+    return at;
+  }
+
   /** Moves the second half of the members to a new block. */
   ScoreBlock halve() {
     int left = total / 2;
-    int last = FIRST;
-    for (int i = 1; i < left; i++) last = next(last);
+    int last = skip(FIRST, left - 1);
     int cut = next(last);
     byte[] bound = between(place(last), place(cut));
     ScoreBlock right = empty(bound);
@@ -126,7 +140,7 @@ final class ScoreBlock implements RankPart {
   }
 
   /** The shortest place behind the first and not behind the second. */
-  private static byte[] between(byte[] first, byte[] second) {
+  static byte[] between(byte[] first, byte[] second) {
     return Arrays.copyOf(second, Arrays.mismatch(first, second) + 1);
   }
 

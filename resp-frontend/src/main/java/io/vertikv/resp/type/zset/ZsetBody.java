@@ -31,7 +31,7 @@ sealed interface ZsetBody permits InlineZset, ElementsZset {
   /** How many lie before a member that is known to be there with this score. */
   long rank(byte[] member, double score);
 
-  /** In the order of storage. */
+  /** In any order. */
   void each(ScoredMember.Visitor visitor);
 
   /** As {@code Elements.scan}. */
