@@ -12,7 +12,7 @@ public interface RegionAccess {
    */
   KeyRange range();
 
-  /** A forward {@link Tx#scan} that may give up in a long run of deleted rows, or among many unapplied ones, with {@link io.vertikv.store.engine.NotInMemory#TOMBSTONES}. */
+  /** A forward {@link Tx#scan} that may give up after many deleted rows in all, or among many unapplied ones, with {@link io.vertikv.store.engine.NotInMemory#TOMBSTONES}. */
   Cursor scanBounded(KeyRange range);
 
   /**

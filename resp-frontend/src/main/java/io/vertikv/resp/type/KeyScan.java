@@ -5,20 +5,23 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
+import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /**
  * A walk over the headers of a database, in the order of their places: slot, then position in the slot. A place is a
  * number that says where to go on, today or after a restart: keys come and go, their places stay.
  *
- * <p>Small values lie header by header, and the walk is one step each. Between two headers there may be the parts of a
- * large value, or parts that wait for the garbage collection: after {@link #STEPS_MAX} of them the walk seeks.
+ * <p>Small values lie header by header, and the walk is one step each. Between two headers the walk seeks past the parts of a
+ * large value, and after {@link #STEPS_MAX} parts that wait for the garbage collection.
  */
 public final class KeyScan implements AutoCloseable {
   /** All places are below: 14 bits of slot, 32 of position. */
   public static final long PLACES = (long) KeyHash.SLOTS << 32;
   /** A seek costs about as much as so many steps. */
   private static final int STEPS_MAX = 8;
+  /** A page ends after so many rows that are no headers, such as the parts of deleted values. */
+  private static final int GARBAGE_ROWS_MAX = 4096;
   private static final int FAIR_STEPS = 16;
   /** How often a random key may turn out to be dead before the walk goes on to the next living one. */
   private static final int RANDOM_TRIES = 16;
@@ -28,6 +31,7 @@ public final class KeyScan implements AutoCloseable {
   private Cursor cursor;
   private byte[] at;
   private Header header;
+  private int garbageRows;
 
   private KeyScan(Tx tx, KeyRange range) { this(tx, range.end(), tx.scan(range, Direction.FORWARD)); }
 
@@ -46,7 +50,12 @@ public final class KeyScan implements AutoCloseable {
 
   /** Once {@link #next} has said false: where the walk goes on, or 0 if nothing is left. */
   public long nextPlace() {
-    return cursor instanceof PageCursor page ? page.nextPosition() : 0;
+    if (!(cursor instanceof PageCursor page)) return 0;
+    if (page.nextPosition() != 0 || !page.wasSlow()) return page.nextPosition();
+    // The call would go on in the next region, and do as much work there.
+    KeyRange region = tx.region().range();
+    boolean endsInDatabase = !region.unbounded() && Arrays.compareUnsigned(region.end(), end) < 0;
+    return endsInDatabase && beginsPlace(region.end()) ? placeOf(region.end()) : 0;
   }
 
   /** Headers from a place on, which is below {@link #PLACES}. */
@@ -66,7 +75,7 @@ public final class KeyScan implements AutoCloseable {
 
   /** The place of any key of a database, or of the beginning of one. */
   public static long placeOf(byte[] key) {
-    byte[] whole = java.util.Arrays.copyOf(key, Math.max(key.length, RedisKeys.PLACE_BYTES));
+    byte[] whole = Arrays.copyOf(key, Math.max(key.length, RedisKeys.PLACE_BYTES));
     return (long) RedisKeys.slotOf(whole) << 32 | RedisKeys.positionOf(whole);
   }
 
@@ -82,6 +91,9 @@ public final class KeyScan implements AutoCloseable {
 
   /** To the next header, of a living key or a dead one. */
   public boolean next() {
+    // Any number of deleted parts may follow the header of a large value.
+    if (header != null && header.encoding().hasParts()) skipParts();
+    header = null;
     int steps = 0;
     while (cursor.next()) {
       at = cursor.key();
@@ -89,6 +101,7 @@ public final class KeyScan implements AutoCloseable {
         header = Header.decode(cursor.value());
         return true;
       }
+      if (++garbageRows == GARBAGE_ROWS_MAX && cursor instanceof PageCursor page) page.end();
       if (++steps == STEPS_MAX) {
         skipParts();
         steps = 0;

@@ -259,7 +259,7 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
   @Override
   public Cursor scanBounded(KeyRange range) { return scan(range, Direction.FORWARD, skippedMax); }
 
-  private Cursor scan(KeyRange range, Direction direction, long skippedInStepMax) {
+  private Cursor scan(KeyRange range, Direction direction, long skippedInAllMax) {
     // Keys that have a version and no value stand for the engine's tombstones.
     NavigableMap<byte[], ?> keys = skippedMax == Long.MAX_VALUE ? data : versions;
     NavigableMap<byte[], ?> part = range.unbounded()
@@ -268,7 +268,7 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
     List<Map.Entry<byte[], byte[]>> copy = new ArrayList<>();
     part.forEach((key, value) -> copy.add(new SimpleEntry<>(key, keys == data ? (byte[]) value : data.get(key))));
     copy.forEach(row -> observer.accept(row.getKey(), Touch.READ));
-    return new MapCursor((direction == Direction.FORWARD ? copy : copy.reversed()).iterator(), skippedInStepMax);
+    return new MapCursor((direction == Direction.FORWARD ? copy : copy.reversed()).iterator(), skippedInAllMax);
   }
 
   /** What commands have done since {@link #resetWork}. */
@@ -284,7 +284,7 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   public void resetWork() { work = new Work(); }
 
-  /** From here on cursors step over deleted rows, and a bounded one gives up after so many in a row. */
+  /** From here on cursors step over deleted rows, and a bounded one gives up after so many in all. */
   public void skipAtMost(long rows) {
     skippedMax = rows;
   }
@@ -297,19 +297,20 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   private final class MapCursor implements Cursor {
     private final Iterator<Map.Entry<byte[], byte[]>> entries;
-    private final long skippedInStepMax;
+    private final long skippedInAllMax;
+    private long skipped;
     private Map.Entry<byte[], byte[]> at;
 
-    MapCursor(Iterator<Map.Entry<byte[], byte[]>> entries, long skippedInStepMax) {
+    MapCursor(Iterator<Map.Entry<byte[], byte[]>> entries, long skippedInAllMax) {
       this.entries = entries;
-      this.skippedInStepMax = skippedInStepMax;
+      this.skippedInAllMax = skippedInAllMax;
     }
 
     @Override
     public boolean next() {
       work.rows++;
-      for (long skipped = 0; entries.hasNext(); skipped++, work.skipped++) {
-        if (skipped > skippedInStepMax) throw NotInMemory.TOMBSTONES;
+      for (; entries.hasNext(); skipped++, work.skipped++) {
+        if (skipped > skippedInAllMax) throw NotInMemory.TOMBSTONES;
         at = entries.next();
         if (at.getValue() != null) return true;
       }

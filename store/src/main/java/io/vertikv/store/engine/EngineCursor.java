@@ -16,6 +16,12 @@ public interface EngineCursor extends AutoCloseable {
 
   boolean previous();
 
+  /**
+   * From here on a move may throw {@link NotInMemory#TOMBSTONES} once all moves together have stepped over many deleted
+   * entries. Without this, a tier limits only each single move. An engine that keeps no deleted entries does nothing.
+   */
+  default void limitDeleted() {}
+
   /** The entry's key and value; owned by the caller; valid only after a move that returned true. */
   byte[] key();
 

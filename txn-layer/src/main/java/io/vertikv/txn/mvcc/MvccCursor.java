@@ -24,6 +24,9 @@ public final class MvccCursor implements Cursor {
     this.records = reader.cursor(Family.WRITE, range, tier);
   }
 
+  /** See {@link EngineCursor#limitDeleted}. */
+  public void limitDeleted() { records.limitDeleted(); }
+
   @Override
   public boolean next() {
     if (started) return direction == Direction.FORWARD ? records.next() : records.previous();

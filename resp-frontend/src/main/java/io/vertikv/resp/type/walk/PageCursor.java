@@ -12,14 +12,12 @@ import java.util.function.ToLongFunction;
 /**
  * The rows of one call of SCAN, HSCAN, SSCAN or ZSCAN. Like Redis over empty buckets, it ends early instead of stepping over any number of deleted rows.
  *
- * <p>The engine can give up in a long run of tombstones, but cannot say where. So the cursor narrows its window of positions until the engine gets through,
- * and widens it behind that. The page ends at the start of the next wide window that fails. A single obstacle, such as the parts of a deleted collection,
- * is passed within one call.
+ * <p>The engine can give up after many tombstones, but cannot say where. So the cursor narrows its window of positions until the engine gets through,
+ * and widens it behind that. The page ends in the next wide window that fails. A single obstacle, such as the parts of a deleted collection,
+ * is passed within one call. A page cannot end within a position, so one position is read whatever it holds.
  */
 public final class PageCursor implements Cursor {
   private static final int FANOUT = 8;
-  /** A window of this part of all positions is read whatever it holds: what shares a position or a hash tag cannot be split usefully. */
-  private static final int WINDOWS_MAX = 4096;
   /** What a failed attempt costs, in the rows of {@link io.vertikv.txn.Execution#spend}. */
   private static final int FAILURE_ROWS = 1024;
 
@@ -42,6 +40,8 @@ public final class PageCursor implements Cursor {
   private Cursor rows;
   /** The last row of this window, or where it goes on; null: it is read from its start. */
   private byte[] passed;
+  /** The page ends with the present position. */
+  private boolean ending;
   private boolean ended;
 
   public PageCursor(Tx tx, Layout layout, long from) {
@@ -54,7 +54,7 @@ public final class PageCursor implements Cursor {
   @Override
   public boolean next() {
     while (!ended) {
-      boolean bounded = width > layout.positions / WINDOWS_MAX;
+      boolean bounded = width > 1;
       try {
         if (rows == null) rows = bounded ? tx.region().scanBounded(window()) : tx.scan(window(), Direction.FORWARD);
         if (rows.next()) {
@@ -81,19 +81,36 @@ public final class PageCursor implements Cursor {
     close();
     passed = null;
     position = windowEnd();
-    ended = position == layout.positions;
-    while (width < layout.positions && position % (width * FANOUT) == 0) width *= FANOUT;
+    ended = ending || position == layout.positions;
+    while (width * FANOUT < layout.positions && position % (width * FANOUT) == 0) width *= FANOUT;
   }
 
   private void narrow() {
     close();
     tx.execution().spend(FAILURE_ROWS);
-    // A page never ends within a position, so not in a window of which rows were returned.
-    ended = passed == null && width >= failedWidth;
+    if (width >= failedWidth) {
+      end();
+      return;
+    }
     if (passed != null) position = layout.positionOf.applyAsLong(passed);
     failedWidth = width;
-    width /= FANOUT;
+    // All narrower windows are powers of the fanout, so each lies within the next wider one.
+    long narrower = 1;
+    while (narrower * FANOUT < width) narrower *= FANOUT;
+    width = narrower;
   }
+
+  /** Ends the page after the rows of the position that it has reached. */
+  public void end() {
+    close();
+    ended = passed == null;
+    ending = true;
+    if (passed != null) position = layout.positionOf.applyAsLong(passed);
+    width = 1;
+  }
+
+  /** True if it has met many deleted rows. */
+  public boolean wasSlow() { return failedWidth != Long.MAX_VALUE; }
 
   /** Goes on behind this key, which has the position of the current row. */
   public void skipPast(byte[] key) {

@@ -6,6 +6,7 @@ import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.engine.ReadTier;
 import java.util.Arrays;
+import org.rocksdb.PerfContext;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -37,6 +38,9 @@ final class RocksCursor implements EngineCursor {
   private byte[] key;
   /** The last key that was sought or read; only a hint for compactions, since its owner may change it. */
   private byte[] passed;
+  /** Null: see {@link #limitDeleted}. */
+  private PerfContext counters;
+  private long deletedMax;
 
   /** Takes the caller's place in the gate over. */
   RocksCursor(RocksReads reads, Family family, KeyRange range, ReadTier tier, Gate gate) throws RocksDBException {
@@ -86,6 +90,12 @@ final class RocksCursor implements EngineCursor {
     if (place != Place.AT_ENTRY) return false;
     iterator.prev();
     return arrived(false);
+  }
+
+  @Override
+  public void limitDeleted() {
+    counters = reads.counters();
+    deletedMax = counters.getInternalDeleteSkippedCount() + RocksReads.SKIPPED_MAX;
   }
 
   @Override
@@ -144,6 +154,10 @@ final class RocksCursor implements EngineCursor {
     if (bounded.isReusable()) {
       key = readKey();
       if (!range.contains(key)) return false;
+    }
+    if (counters != null && counters.getInternalDeleteSkippedCount() > deletedMax) {
+      reads.gaveUp(family, new RocksTombstones.Obstacle(ahead(forward), forward));
+      throw NotInMemory.TOMBSTONES;
     }
     place = Place.AT_ENTRY;
     return true;

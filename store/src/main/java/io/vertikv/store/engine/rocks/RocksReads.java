@@ -7,6 +7,8 @@ import io.vertikv.store.engine.ReadTier;
 import java.util.List;
 import java.util.Map;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.PerfContext;
+import org.rocksdb.PerfLevel;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -16,7 +18,7 @@ import org.rocksdb.Snapshot;
 final class RocksReads implements AutoCloseable {
   private static final long SCAN_READAHEAD_BYTES = 2 << 20;
   /** A step of a cursor that passes more deleted or replaced entries takes as long as a disk would, and ends as it would there. */
-  private static final long SKIPPED_MAX = 4096;
+  static final long SKIPPED_MAX = 4096;
 
   private final RocksDB db;
   private final List<ColumnFamilyHandle> families;
@@ -91,6 +93,12 @@ final class RocksReads implements AutoCloseable {
 
   BoundedIterator freshIterator(Family family, KeyRange range, ReadTier tier) {
     return BoundedIterator.fresh(db, families.get(family.ordinal()), options(tier), range);
+  }
+
+  /** The counters of the calling thread's reads. They are switched on for that thread, at an increment for each entry. */
+  PerfContext counters() {
+    db.setPerfLevel(PerfLevel.ENABLE_COUNT);
+    return db.getPerfContext();
   }
 
   /** A cursor gave up among deleted entries. Only clients' data counts: the other families are walked in the background. */

@@ -103,7 +103,7 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   protected byte[] stored(byte[] key) {
     require(key);
     if (!unreadable.isEmpty() && unreadable.containsKey(key)) stopAt(key);
-    PendingRows.Row row = pending.all().get(key);
+    PendingRows.Row row = pending.get(key);
     return row != null ? row.value() : MvccReader.newest(engine, key, ReadTier.DISK).value();
   }
 
@@ -164,7 +164,8 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
     List<OverlayCursor.Entry> over = new ArrayList<>();
     part(scanTier == ReadTier.DISK ? pending.all() : pending.few(range), range)
         .forEach((key, row) -> over.add(new OverlayCursor.Entry(key, row.value())));
-    Cursor below = new MvccCursor(engine, range, direction, scanTier);
+    MvccCursor below = new MvccCursor(engine, range, direction, scanTier);
+    if (scanTier == ReadTier.DISK_BOUNDED) below.limitDeleted();
     return over.isEmpty()
         ? below
         : new OverlayCursor(direction == Direction.FORWARD ? over : over.reversed(), below, direction);
@@ -220,7 +221,7 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   @Override
   public Version version(byte[] key) {
     require(key);
-    PendingRows.Row row = pending.all().get(key);
+    PendingRows.Row row = pending.get(key);
     if (row != null) return row.version();
     // Only the number: WATCH keeps a version for long, and would keep the value with it.
     long commitTs = MvccReader.newest(engine, key, ReadTier.DISK).commitTs();

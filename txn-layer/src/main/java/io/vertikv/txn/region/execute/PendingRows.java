@@ -15,7 +15,11 @@ final class PendingRows {
   /** @param value null: deleted */
   record Row(byte[] key, byte[] value, Version version) {}
 
+  /** So many searches through the list cost less than sorting it. */
+  private static final int SEARCHES_MAX = 8;
+
   private final List<Row> rows;
+  private int searches;
   /** Null: not yet needed. */
   private NavigableMap<byte[], Row> sorted;
   /** The last range with too many rows. Its parts are asked for next, and all its rows are among the candidates. */
@@ -35,13 +39,20 @@ final class PendingRows {
     return sorted;
   }
 
+  /** Null: the key has none. */
+  Row get(byte[] key) {
+    if (sorted != null || ++searches > SEARCHES_MAX) return all().get(key);
+    for (Row row : rows.reversed()) if (Arrays.equals(row.key, key)) return row;
+    return null;
+  }
+
   /**
    * At least those of the range, without sorting many.
    *
    * @throws NotInMemory {@link NotInMemory#TOMBSTONES} if the range has too many
    */
   NavigableMap<byte[], Row> few(KeyRange range) {
-    if (sorted != null || rows.size() <= PendingIndex.SORTED_AT_ONCE) return all();
+    if (rows.size() <= PendingIndex.SORTED_AT_ONCE) return all();
     if (!crowded.contains(range)) {
       crowded = KeyRange.ALL;
       candidates = rows;

@@ -695,9 +695,11 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   public KeyRange range() { return bounds.range(); }
 
   @Override
-  public Cursor scan(KeyRange wanted, Direction direction) {
+  public Cursor scan(KeyRange wanted, Direction direction) { return scan(wanted, direction, false); }
+
+  private Cursor scan(KeyRange wanted, Direction direction, boolean bounded) {
     KeyRange range = bounds.range().intersect(wanted);
-    if (onlyReads) return scanOfRead(range, direction);
+    if (onlyReads) return scanOfRead(range, direction, bounded);
     locks.pass(range);
     needEngine();
     if (scannedMax != Long.MAX_VALUE && index.hasManyUnsorted(range)) takeTime();
@@ -705,17 +707,22 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     List<KeyState> pending = index.in(range);
     List<OverlayCursor.Entry> entries = new ArrayList<>(pending.size());
     for (KeyState state : pending) entries.add(new OverlayCursor.Entry(state.key, state.value));
-    Cursor below = counted(new MvccCursor(engine, range, direction, ReadTier.MEMORY));
+    Cursor below = counted(stored(range, direction, bounded));
     if (entries.isEmpty()) return below;
     return new OverlayCursor(direction == Direction.FORWARD ? entries : entries.reversed(), below, direction);
   }
 
   /** R2 and R6 apply to the part of the range that the scan reaches. */
-  private Cursor scanOfRead(KeyRange range, Direction direction) {
+  private Cursor scanOfRead(KeyRange range, Direction direction, boolean bounded) {
     if (index.hasManyUnsorted(range)) takeTime();
     index.sort(range);
-    return counted(new ReadingCursor(index, range, direction, new MvccCursor(engine, range, direction, ReadTier.MEMORY),
-        scanDependencies));
+    return counted(new ReadingCursor(index, range, direction, stored(range, direction, bounded), scanDependencies));
+  }
+
+  private Cursor stored(KeyRange range, Direction direction, boolean bounded) {
+    MvccCursor cursor = new MvccCursor(engine, range, direction, ReadTier.MEMORY);
+    if (bounded) cursor.limitDeleted();
+    return cursor;
   }
 
   private final class ScanDependencies implements ReadingCursor.Dependencies {
@@ -921,7 +928,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   /** A scan on the loop reads only memory and counts its rows. */
   @Override
-  public Cursor scanBounded(KeyRange range) { return scan(range, Direction.FORWARD); }
+  public Cursor scanBounded(KeyRange range) { return scan(range, Direction.FORWARD, true); }
 
   @Override
   public boolean hasTime() { return false; }
