@@ -12,6 +12,7 @@ import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -36,6 +37,8 @@ class LargeRemovalsOnNodesTest {
       "EVAL return(redis.call('ZREMRANGEBYSCORE','copy',10,18000)+redis.call('INCR','other')) 0",
       "LTRIM queue 5000 15000; RPUSH queue x; LPUSH queue y; LREM list -4000 " + PADDING + "; RENAME list renamed",
       "MULTI; LREM renamed 0 " + PADDING + "; INCR other; RPOP queue 5000; LMPOP 2 none queue LEFT COUNT 10; EXEC",
+      "MULTI; XGROUP DELCONSUMER stream g " + PADDING + "; INCR other; EXEC; XPENDING stream g",
+      "XTRIM stream MAXLEN 0 DELREF; XPENDING stream h; XGROUP DESTROY stream h; XGROUP DESTROY stream g",
       "EVAL return(#redis.call('LRANGE','renamed',-3,-1)+redis.call('LREM','same',19990,ARGV[1])) 0 " + PADDING);
 
   private static void fill(RespWire wire) throws IOException {
@@ -46,7 +49,10 @@ class LargeRemovalsOnNodesTest {
       add(wire, "RPUSH queue", from, i -> i + PADDING);
       add(wire, "RPUSH list", from, i -> i % 2 == 0 ? PADDING : i + PADDING);
       add(wire, "RPUSH same", from, _ -> PADDING);
+      replies(wire, String.join("; ", Collections.nCopies(500, "XADD stream 1-* f v")));
     }
+    for (String group : List.of("g", "h"))
+      replies(wire, "XGROUP CREATE stream " + group + " 0; XREADGROUP GROUP " + group + " " + PADDING + " STREAMS stream >");
   }
 
   private static void add(RespWire wire, String begin, int from, IntFunction<String> words) throws IOException {

@@ -43,6 +43,8 @@ final class IdNodes {
   private long recentNumber;
   /** The same of blocks; null: none. */
   private IdBlock recentBlock;
+  /** A block that loses its items one by one is not written before it is deleted, so it takes no memory of the command. */
+  private boolean recentIsUnwritten;
 
   /** @param group see {@link StreamKeys#node} */
   IdNodes(Tx tx, StreamKeys keys, long group, long tree) {
@@ -62,6 +64,7 @@ final class IdNodes {
       tx.execution().spend(1);
       return recentBlock;
     }
+    flush();
     ByteReader in = read(0, child);
     recentBlock = IdBlock.readFrom(in);
     recentNumber = child.number();
@@ -104,13 +107,21 @@ final class IdNodes {
     return bytes;
   }
 
+  /** Complete with {@link #flush}. */
   Child put(long number, IdBlock block) {
-    ByteWriter head = block.writeHeadTo(new ByteWriter(HEAD_BYTES_MAX).u8(VERSION));
-    tx.put(key(0, number), block
-        .writeItemsTo(new ByteWriter(head.length() + block.sizeBytes()).raw(head.buffer(), 0, head.length())).finish());
+    if (number != recentNumber) flush();
     recentBlock = block;
     recentNumber = number;
+    recentIsUnwritten = true;
     return new Child(block.lastId(), block.count(), number);
+  }
+
+  void flush() {
+    if (!recentIsUnwritten) return;
+    recentIsUnwritten = false;
+    ByteWriter head = recentBlock.writeHeadTo(new ByteWriter(HEAD_BYTES_MAX).u8(VERSION));
+    ByteWriter out = new ByteWriter(head.length() + recentBlock.sizeBytes()).raw(head.buffer(), 0, head.length());
+    tx.put(key(0, recentNumber), recentBlock.writeItemsTo(out).finish());
   }
 
   Child put(int level, long number, List<Child> children) {
@@ -163,7 +174,10 @@ final class IdNodes {
     return new Child(end.getLast().last(), count, node.number());
   }
 
-  void delete(int level, long number) { tx.delete(key(level, number)); }
+  void delete(int level, long number) {
+    if (level == 0 && number == recentNumber) recentIsUnwritten = false;
+    tx.delete(key(level, number));
+  }
 
   /** Those from one number to before another are deleted in the background. */
   void abandon(int level, long from, long until) {

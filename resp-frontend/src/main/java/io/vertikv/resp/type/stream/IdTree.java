@@ -56,8 +56,9 @@ final class IdTree {
 
   ByteWriter writeTo(ByteWriter out) { return tail.writeItemsTo(writeHeadTo(out)); }
 
-  /** All but the items of the tail, which are to follow. */
+  /** All but the items of the tail, which are to follow. This completes all changes. */
   ByteWriter writeHeadTo(ByteWriter out) {
+    nodes.flush();
     out.varint(nextNumber).varint(root == null ? 0 : rootLevel + 1);
     if (root != null) root.writeTo(out);
     return tail.writeHeadTo(out);

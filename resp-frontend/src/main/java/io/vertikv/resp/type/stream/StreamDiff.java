@@ -25,23 +25,49 @@ public final class StreamDiff {
 
   /** What an id takes in a map, beside its value. */
   private static final int ITEM_BYTES = 96;
-  private static final int IDS_MAX = 1024;
+  /** What the commit does to one tree. Its old blocks are read one at a time: a small commit can delete gigabytes. */
+  private final class Touched {
+    /** The items that are new or have another value. */
+    final NavigableMap<StreamId, Slice> put = new TreeMap<>();
+    /** Null: nothing was removed. */
+    private final IdTree old;
+    private final IdTree tree;
+    private final NavigableMap<byte[], byte[]> blocks;
 
-  /**
-   * Items of a tree that were in a block that has changed, and that are in one now.
-   *
-   * @param were has null for the value of an item that has changed or is gone
-   */
-  private record Touched(NavigableMap<StreamId, Slice> were, NavigableMap<StreamId, Slice> are) {
-    static Touched none() { return new Touched(new TreeMap<>(), new TreeMap<>()); }
-
-    NavigableMap<StreamId, Slice> put() {
-      NavigableMap<StreamId, Slice> put = new TreeMap<>(are);
-      put.entrySet().removeIf(item -> item.getValue().equals(were.get(item.getKey())));
-      return put;
+    /** @param old null: the tree is new, and the caller reads its items itself */
+    Touched(IdTree old, IdTree tree, long group) {
+      this.old = old;
+      this.tree = tree;
+      blocks = change.rows(after.keys().blocks(group));
+      if (old == null) return;
+      collectPut(tree.tail());
+      for (byte[] block : blocks.values()) if (block != null) collectPut(IdNodes.decode(block));
     }
 
-    List<StreamId> removed() { return were.keySet().stream().filter(id -> !are.containsKey(id)).toList(); }
+    private void collectPut(IdBlock block) {
+      IdTree.Lookup was = old.lookup();
+      for (IdBlock.Reader item = block.reader(); item.next();)
+        if (!item.value().equals(was.get(item.id()))) keep(put, item.id(), item.value());
+    }
+
+    /** Adds the ids from this one on that the tree has lost. */
+    void addRemoved(StreamId from, KeyChange.Pieces ids) {
+      if (old == null) return;
+      for (byte[] key : blocks.keySet()) {
+        byte[] block = change.was().get(key);
+        if (block != null) addRemoved(IdNodes.decode(block), from, ids);
+      }
+      addRemoved(old.tail(), from, ids);
+    }
+
+    private void addRemoved(IdBlock block, StreamId from, KeyChange.Pieces ids) {
+      IdTree.Lookup was = old.lookup();
+      IdTree.Lookup is = tree.lookup();
+      IdBlock.Reader item = block.reader();
+      // Blocks that were trimmed long ago are deleted in the background, so the old tree may lack their items too.
+      for (boolean more = item.seek(from); more; more = item.next())
+        if (is.get(item.id()) == null && was.get(item.id()) != null) ids.add(item.id());
+    }
   }
 
   /**
@@ -70,8 +96,8 @@ public final class StreamDiff {
   }
 
   private void emit() {
-    Touched entries = before == null ? Touched.none() : touched(before.entries(), after.entries(), StreamKeys.ENTRIES);
-    NavigableMap<StreamId, Slice> added = entries.put();
+    Touched entries = new Touched(before == null ? null : before.entries(), after.entries(), StreamKeys.ENTRIES);
+    NavigableMap<StreamId, Slice> added = entries.put;
     // XSETID has taken the last id back, and the same ids were given again.
     if (before != null && !added.isEmpty() && !added.firstKey().isAfter(before.lastId())) {
       change.remove();
@@ -80,9 +106,7 @@ public final class StreamDiff {
       return;
     }
     List<GroupChange> groups = groups();
-    List<StreamId> gone = new ArrayList<>(entries.removed());
-    // Blocks that were trimmed long ago are deleted in the background.
-    gone.removeIf(id -> before.get(id) == null);
+    List<StreamId> gone = new ArrayList<>();
     StreamId lastId = before == null ? StreamId.MIN : before.lastId();
     Consumer<StreamId> needed = id -> {
       if (!id.isAfter(lastId) || added.containsKey(id) || before == null && after.get(id) != null) return;
@@ -90,7 +114,7 @@ public final class StreamDiff {
       gone.add(id);
     };
     for (GroupChange group : groups) {
-      group.pending.are.keySet().forEach(needed);
+      group.pending.put.keySet().forEach(needed);
       if (group.before == null) eachPending(group.after, entry -> needed.accept(entry.id()));
     }
     List<IdempotentAdd> remembered = remembered();
@@ -103,7 +127,7 @@ public final class StreamDiff {
     for (IdempotentAdd add : remembered)
       if (before == null || added.containsKey(add.entry()) || before.get(add.entry()) != null)
         change.emit("XIDMPRECORD", name, add.producer(), add.idempotentId(), add.entry());
-    emitRemovals(added, gone);
+    emitRemovals(entries, gone);
     groups.forEach(this::emitPosition);
   }
 
@@ -144,8 +168,9 @@ public final class StreamDiff {
     if (!producersChanged() || after.producers().group() == 0) return List.of();
     StreamProducers is = after.producers();
     IdTree old = before != null && before.producers().group() == is.group() ? before.producers().tree() : null;
-    return touched(old, is.tree(), is.group()).put().entrySet().stream()
-        .map(item -> IdempotentAdd.of(item.getKey(), item.getValue())).toList();
+    NavigableMap<StreamId, Slice> put = new Touched(old, is.tree(), is.group()).put;
+    if (old == null) is.tree().walk(StreamId.MIN, StreamId.MAX, Direction.FORWARD, (id, value) -> keep(put, id, value));
+    return put.entrySet().stream().map(item -> IdempotentAdd.of(item.getKey(), item.getValue())).toList();
   }
 
   private void emitLimits() {
@@ -159,37 +184,7 @@ public final class StreamDiff {
     change.emit("XCFGSET", name, "IDMP-DURATION", is.durationSeconds(), "IDMP-MAXSIZE", is.idsMax());
   }
 
-  /** @param old null: all is new */
-  private Touched touched(IdTree old, IdTree tree, long group) {
-    Touched touched = Touched.none();
-    if (old == null) {
-      tree.walk(StreamId.MIN, StreamId.MAX, Direction.FORWARD, (id, value) -> keep(touched.are, id, value));
-      return touched;
-    }
-    NavigableMap<byte[], byte[]> blocks = change.rows(after.keys().blocks(group));
-    collectNew(tree.tail(), touched);
-    for (byte[] block : blocks.values()) if (block != null) collectNew(IdNodes.decode(block), touched);
-    collectOld(old.tail(), touched);
-    for (byte[] key : blocks.keySet()) {
-      byte[] was = change.was().get(key);
-      if (was != null) collectOld(IdNodes.decode(was), touched);
-    }
-    return touched;
-  }
-
-  private void collectNew(IdBlock block, Touched into) {
-    for (IdBlock.Reader reader = block.reader(); reader.next();) keep(into.are, reader.id(), reader.value());
-  }
-
-  /** Keeps no reference to the block: a small commit can delete gigabytes of them. */
-  private void collectOld(IdBlock block, Touched into) {
-    for (IdBlock.Reader reader = block.reader(); reader.next();) {
-      Slice now = into.are.get(reader.id());
-      keep(into.were, reader.id(), reader.value().equals(now) ? now : null);
-    }
-  }
-
-  /** Those that have changed and are there; the others are destroyed. */
+    /** Those that have changed and are there; the others are destroyed. */
   private List<GroupChange> groups() {
     KeyRange range = after.keys().groups();
     List<byte[]> names = before == null
@@ -205,7 +200,7 @@ public final class StreamDiff {
       }
       if (is != null)
         changed.add(new GroupChange(was, is,
-            was == null ? Touched.none() : touched(was.pendingTree(), is.pendingTree(), is.number())));
+            new Touched(was == null ? null : was.pendingTree(), is.pendingTree(), is.number())));
     }
     return changed;
   }
@@ -229,12 +224,12 @@ public final class StreamDiff {
       if (entry.isReleased()) released.add(entry);
       else emitPending(of, entry);
     };
-    group.pending.put().forEach((id, stored) -> put.accept(PendingEntry.of(id, stored)));
+    group.pending.put.forEach((id, stored) -> put.accept(PendingEntry.of(id, stored)));
     if (group.before == null) eachPending(group.after, put);
     released.stream().sorted(PendingEntry.BY_TURN).forEach(entry -> emitPending(of, entry));
-    List<StreamId> acknowledged = group.pending.removed();
-    for (int from = 0; from < acknowledged.size(); from += IDS_MAX)
-      change.emit("XACK", name, of, acknowledged.subList(from, Math.min(acknowledged.size(), from + IDS_MAX)));
+    KeyChange.Pieces acknowledged = change.inPieces("XACK", of);
+    group.pending.addRemoved(StreamId.MIN, acknowledged);
+    acknowledged.flush();
     for (byte[] consumer : left) change.emit("XGROUP", "DELCONSUMER", name, of, consumer);
   }
 
@@ -253,13 +248,18 @@ public final class StreamDiff {
         "JUSTID");
   }
 
-  private void emitRemovals(NavigableMap<StreamId, Slice> added, List<StreamId> gone) {
+  private void emitRemovals(Touched entries, List<StreamId> placeholders) {
+    NavigableMap<StreamId, Slice> added = entries.put;
     StreamId least = before != null && before.size() > 0 ? before.firstId() : added.isEmpty() ? null : added.firstKey();
     if (least != null && after.size() == 0) change.emit("XTRIM", name, "MAXLEN", 0);
     else if (least != null && after.firstId().isAfter(least)) change.emit("XTRIM", name, "MINID", after.firstId());
-    gone.removeIf(id -> after.size() == 0 || after.firstId().isAfter(id));
-    change.emitAll("XDEL", gone);
-    boolean follows = before != null && gone.isEmpty() && after.maxDeletedId().equals(before.maxDeletedId())
+    KeyChange.Pieces gone = change.inPieces("XDEL");
+    if (after.size() > 0) {
+      entries.addRemoved(after.firstId(), gone);
+      for (StreamId id : placeholders) if (!after.firstId().isAfter(id)) gone.add(id);
+    }
+    gone.flush();
+    boolean follows = before != null && gone.count() == 0 && after.maxDeletedId().equals(before.maxDeletedId())
         && after.entriesAdded() == before.entriesAdded() + added.size()
         && after.lastId().equals(added.isEmpty() ? before.lastId() : added.lastKey());
     if (!follows)
