@@ -1,5 +1,7 @@
 package io.vertikv.proof.sim.work;
 
+import io.vertikv.resp.type.GarbageCollection;
+import io.vertikv.resp.type.Removals;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.OrderedBytes;
@@ -29,8 +31,8 @@ public record StoredReminder(String key, long dueMillis) {
 
   public boolean expires() { return dueMillis >= Tx.DUE_MILLIS_MIN; }
 
-  /** The value was deleted, and its parts are to be removed. */
+  /** The value or many of its elements were deleted, and their rows are to be removed. */
   public boolean isOfDeletedParts() {
-    return dueMillis == 1;
+    return dueMillis == GarbageCollection.DUE_MILLIS || dueMillis == Removals.DUE_MILLIS;
   }
 }

@@ -10,6 +10,7 @@ import io.vertikv.proof.check.online.ConfigWorkload;
 import io.vertikv.proof.check.online.CopyWorkload;
 import io.vertikv.proof.check.online.FilterWorkload;
 import io.vertikv.proof.check.online.JsonWorkload;
+import io.vertikv.proof.check.online.LargeRemovalWorkload;
 import io.vertikv.proof.check.online.LargeValueWorkload;
 import io.vertikv.proof.check.online.LongReadWorkload;
 import io.vertikv.proof.check.online.SnapshotWorkload;
@@ -115,6 +116,8 @@ public final class RespClients implements SimTraffic {
     if (cluster.stagesValues())
       online
           .add(new OnlineClients(cluster, random, new LargeValueWorkload(violation, FaultProfile.WORK_BYTES_MAX / 3)));
+    if (cluster.stagesValues())
+      online.add(new OnlineClients(cluster, random, new LargeRemovalWorkload(violation, FaultProfile.WORK_BYTES_MAX)));
     // Only with pipelines are replies limited to a few pages. The seeds of planted bugs are pinned without this workload.
     if (drops && profile.pipelines() && !cluster.programs().present())
       online.add(new OnlineClients(cluster, random, new LongReadWorkload(violation,
