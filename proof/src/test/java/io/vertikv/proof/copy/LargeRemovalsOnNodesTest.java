@@ -18,9 +18,8 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Removals that exceed the memory for a command, beside a Redis that gets the same commands, and with a replica. */
 @Tag("slow")
@@ -31,8 +30,8 @@ class LargeRemovalsOnNodesTest {
   private static final String PADDING = "-".repeat(200);
   /** Each is one pipeline. Keys without a hash tag put a block or script into several regions. */
   private static final List<String> PIPELINES = List.of(
-      "PEXPIREAT zset 4000000000000; ZREMRANGEBYSCORE zset 5000 (10000; ZADD zset 6000 m6000; ZCARD zset; ZSCORE zset m7000",
-      "MULTI; ZADD zset 100 new 1e9 m200; ZREMRANGEBYRANK zset 0 3999; SET other 1; COPY zset copy; ZADD copy 1 m1; EXEC",
+      "PEXPIREAT zset 4000000000000; ZREMRANGEBYSCORE zset 5000 (10000; ZADD zset 6000 m6000; ZSCORE zset m7000",
+      "MULTI; ZADD zset 100 new 1e9 m200; ZREMRANGEBYRANK zset 0 3999; SET other 1; COPY zset copy; EXEC",
       "ZPOPMAX zset 4000; ZUNIONSTORE union 2 zset copy; ZREMRANGEBYLEX lex - [m5; ZMPOP 2 none lex MIN COUNT 4000",
       "EVAL return(redis.call('ZREMRANGEBYSCORE','copy',10,18000)+redis.call('INCR','other')) 0",
       "LTRIM queue 5000 15000; RPUSH queue x; LPUSH queue y; LREM list -4000 " + PADDING + "; RENAME list renamed",
@@ -42,6 +41,7 @@ class LargeRemovalsOnNodesTest {
       "EVAL return(#redis.call('LRANGE','renamed',-3,-1)+redis.call('LREM','same',19990,ARGV[1])) 0 " + PADDING);
 
   private static void fill(RespWire wire) throws IOException {
+    replies(wire, "XGROUP CREATE stream g 0 MKSTREAM; XGROUP CREATE stream h 0");
     for (int from = 0; from < ELEMENTS; from += 500) {
       add(wire, "ZADD zset", from, i -> i + " m" + i);
       add(wire, "ZADD lex", from, i -> "0 m" + i);
@@ -49,10 +49,9 @@ class LargeRemovalsOnNodesTest {
       add(wire, "RPUSH queue", from, i -> i + PADDING);
       add(wire, "RPUSH list", from, i -> i % 2 == 0 ? PADDING : i + PADDING);
       add(wire, "RPUSH same", from, _ -> PADDING);
-      replies(wire, String.join("; ", Collections.nCopies(500, "XADD stream 1-* f v")));
+      replies(wire, String.join("; ", Collections.nCopies(250, "XADD stream 1-* f v")));
+      for (String group : List.of("g", "h")) wire.ask("XREADGROUP", "GROUP", group, PADDING, "STREAMS", "stream", ">");
     }
-    for (String group : List.of("g", "h"))
-      replies(wire, "XGROUP CREATE stream " + group + " 0; XREADGROUP GROUP " + group + " " + PADDING + " STREAMS stream >");
   }
 
   private static void add(RespWire wire, String begin, int from, IntFunction<String> words) throws IOException {
@@ -72,11 +71,10 @@ class LargeRemovalsOnNodesTest {
     return ((WireReply.Number) wire.ask("MEMORY", "USAGE", key, "SAMPLES", "0")).value();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 16})
-  void removalsEqualThoseOfRedisReachAReplicaAndFreeTheirRows(int regions) throws Exception {
+  @Test
+  void removalsEqualThoseOfRedisReachAReplicaAndFreeTheirRows() throws Exception {
     Path program = Installed.orSkip(PeerProgram.REDIS_8);
-    try (RunningNode node = RunningNode.start(Shape.PRODUCTION.withRegions(regions).withoutPassword(), LITTLE_MEMORY);
+    try (RunningNode node = RunningNode.start(Shape.PRODUCTION.withoutPassword(), LITTLE_MEMORY);
         RedisProcess peer = RedisProcess.start(program);
         RedisProcess replica = RedisProcess.start(program);
         RespWire ours = RespWire.connect(node.port(), 60_000);

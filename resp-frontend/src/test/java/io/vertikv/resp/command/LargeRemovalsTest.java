@@ -245,8 +245,8 @@ class LargeRemovalsTest {
     if (header == null || !header.encoding().hasParts()) return;
     Removals removals = Removals.of(header);
     tx.data().forEach((row, stored) -> {
-      if (RedisKeys.elements(KEY, header.generation()).contains(row))
-        assertArrayEquals(removals.after(removals.last()).visible(KEY, row, stored), removals.visible(KEY, row, stored));
+      if (!RedisKeys.elements(KEY, header.generation()).contains(row)) return;
+      assertArrayEquals(removals.after(removals.last()).visible(KEY, row, stored), removals.visible(KEY, row, stored));
     });
   }
 
@@ -353,8 +353,10 @@ class LargeRemovalsTest {
     new Removals.SweepProgress(1, 2, new byte[]{3}).write(tx, KEY, 5);
     assertTrue(hex.formatHex(tx.data().firstKey()).endsWith("03" + "0000000000000005" + "0000"));
     assertEquals("01010203", hex.formatHex(tx.data().firstEntry().getValue()));
-    Removals set = Removals.NONE.with(tx, KEY, 6, ValueType.SET, KeyRange.ALL, hex.parseHex("00000000000000013fffffffffffffff"));
+    byte[] half = hex.parseHex("0000000000000001" + "3fffffffffffffff");
+    Removals set = Removals.NONE.with(tx, KEY, 6, ValueType.SET, KeyRange.ALL, half);
     assertEquals(List.of(0, 1, 6, 7, 12, 14), IntStream.range(0, 16)
-        .filter(i -> set.visible(KEY, RedisKeys.element(KEY, 6, Numbers.text(i)), new byte[0]) == null).boxed().toList());
+        .filter(i -> set.visible(KEY, RedisKeys.element(KEY, 6, Numbers.text(i)), new byte[0]) == null)
+        .boxed().toList());
   }
 }

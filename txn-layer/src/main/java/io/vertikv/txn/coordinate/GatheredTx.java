@@ -502,6 +502,7 @@ final class GatheredTx extends BufferedTx {
 
   // ---- large values
 
+  /** @param ofOperation null: the operations only learn which values are large */
   void stageIn(Stages ofOperation, long aboveBytes) {
     stages = ofOperation;
     bytesAtOnceMax = aboveBytes;

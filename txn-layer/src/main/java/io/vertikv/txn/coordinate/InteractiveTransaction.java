@@ -59,6 +59,7 @@ final class InteractiveTransaction implements OpenTransaction {
     this.id = new TransactionId(tx.nowMillis(), home.random().nextLong());
     this.locks = new AcquiredLocks(home, id, tx::busy);
     if (home.supports(Feature.RANGE_TRANSACTIONS)) tx.readRanges();
+    if (home.work() != null) tx.stageIn(null, home.work().bytesAtOnceMax());
     tx.begin();
   }
 
