@@ -82,6 +82,9 @@ final class TranscriptComparer {
     boolean queued = left.equals(Value.of('+', "QUEUED"));
     TestCommand command = ScriptedCommand.unwrapped(request);
     ReplyEquivalence likeness = queued ? ReplyEquivalence.EXACT : likeness(command);
+    // In a script, SORT orders a set even if BY names no key. Only equal texts of ALPHA may come in any order.
+    if (likeness == ReplyEquivalence.SORTED && !command.equals(request) && !command.has("ALPHA"))
+      likeness = ReplyEquivalence.EXACT;
     return likeness.alike(command, left, right);
   }
 

@@ -29,6 +29,7 @@ public final class Args {
   /** Routing, looking ahead and the handler all need it. Null: not yet made. */
   private Key firstKey;
   private ScriptListener listener;
+  private boolean fromScript;
 
   /** Takes ownership of both arrays. */
   public Args(byte[] buffer, int[] bounds, int count, int db) {
@@ -110,6 +111,11 @@ public final class Args {
 
   /** Null unless it is a script that runs. */
   public ScriptListener listener() { return listener; }
+
+  /** Marks the arguments of a command that a script is about to run. */
+  public void markFromScript() { fromScript = true; }
+
+  public boolean isFromScript() { return fromScript; }
 
   /** Where the items of a reply go that is as long as the data. */
   public List<RespReply> replyItems() {

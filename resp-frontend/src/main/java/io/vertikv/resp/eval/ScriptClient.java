@@ -6,6 +6,7 @@ import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Flag;
 import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.command.Errors;
+import io.vertikv.resp.command.raw.RawRangeCommands;
 import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.Publication;
@@ -134,6 +135,7 @@ final class ScriptClient {
   RespReply runOnData(BoundCommand route, Args args) {
     CommandSpec command = route.command;
     command.scope().require(tx, args);
+    args.markFromScript();
     AccessCounts tally = tx.execution().tally();
     Consumer<byte[]> tracking = tally.readListener();
     if (tracking != null && command.is(Flag.READONLY)) command.keys().each(args, i -> tracking.accept(args.bytes(i)));
@@ -150,6 +152,7 @@ final class ScriptClient {
       tx.execution().rollbackTo(savepoint);
       tally.events().undoAfter(events);
     }
+    if (tracking != null) RawRangeCommands.scannedKeys(args, reply, tracking);
     if (swapped != null) queueEvents();
     return reply;
   }

@@ -4,6 +4,7 @@ import io.vertikv.resp.command.Args;
 import io.vertikv.resp.session.client.ReadsInFlight;
 import io.vertikv.resp.session.client.ScriptReads;
 import io.vertikv.resp.tracking.Tracker;
+import io.vertikv.resp.tracking.Tracking;
 import io.vertikv.resp.tracking.TrackingLoop;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.region.Origin;
@@ -141,7 +142,7 @@ public final class SessionTracking implements Tracker {
     }
     for (Bytes each : operation.reads().keys()) {
       List<Bytes> key = List.of(each);
-      if (!isValid(each, operation) && !changed.contains(key)) to.tell(key);
+      if (!(isValid(each, operation) && Tracking.announces(each)) && !changed.contains(key)) to.tell(key);
     }
     for (ScriptReads each : operation.scriptReads()) {
       if (each.areTooMany()) tell(null);
@@ -149,10 +150,12 @@ public final class SessionTracking implements Tracker {
     }
   }
 
-  /** A key that a script has read without naming it. A change that came while the script was under way found it in no table. */
+  /** A key that a script or a scan has read without naming it. A change that came while the read was under way found it in no table. */
   private void enterLate(Bytes key, TrackedOperation operation) {
     if (hearsPrefixes() && prefixes.stream().noneMatch(key::startsWith)) return;
-    if (operation.submittedAt() == NEVER || loop.mayHaveChanged(key, operation.changesBefore())) to.tell(List.of(key));
+    if (operation.submittedAt() == NEVER || !Tracking.announces(key)
+        || loop.mayHaveChanged(key, operation.changesBefore()))
+      to.tell(List.of(key));
     else if (!hearsPrefixes()) loop.hasRead(this, key, operation.submittedAt());
   }
 

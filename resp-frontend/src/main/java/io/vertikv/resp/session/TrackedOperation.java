@@ -36,7 +36,7 @@ public final class TrackedOperation {
 
   long changesBefore() { return changesBefore; }
 
-  /** Of its scripts, once it has completed. */
+  /** Of its scripts and scans, once it has completed. */
   public List<ScriptReads> scriptReads() { return scriptReads; }
 
   public boolean writes() { return writes; }

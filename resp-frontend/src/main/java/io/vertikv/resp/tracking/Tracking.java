@@ -1,6 +1,8 @@
 package io.vertikv.resp.tracking;
 
+import io.vertikv.resp.type.RawKeys;
 import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.type.raw.SqlRange;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
@@ -18,6 +20,8 @@ import java.util.function.LongSupplier;
  * there are none, regions are not listened to. Any thread.
  */
 public final class Tracking {
+  private static final List<KeyRange> ANNOUNCED_RAW = RawKeys.ALL.without(List.of(SqlRange.STORED));
+
   private final TrackingFigures figures;
   private final List<TrackingLoop> loops = new CopyOnWriteArrayList<>();
   private CommittedChanges regions = new CommittedChanges();
@@ -47,6 +51,9 @@ public final class Tracking {
   public boolean isKnown() {
     return known.getAsBoolean();
   }
+
+  /** False for SQL's raw keys: they contain the values of indexed columns, and BCAST would show them to any user. */
+  public static boolean announces(Bytes key) { return !SqlRange.contains(key.array()); }
 
   void add(TrackingLoop loop) { loops.add(loop); }
 
@@ -87,8 +94,13 @@ public final class Tracking {
         return;
       }
       Set<Bytes> names = new LinkedHashSet<>();
-      for (byte[] each : keys) if (RedisKeys.isOfKey(each)) names.add(Bytes.of(RedisKeys.keyOf(each).name()));
+      for (byte[] each : keys) {
+        if (RedisKeys.isOfKey(each)) names.add(Bytes.of(RedisKeys.keyOf(each).name()));
+        else if (RawKeys.isRaw(each) && !SqlRange.STORED.contains(each)) names.add(Bytes.of(RawKeys.keyOf(each)));
+      }
       if (!names.isEmpty()) tell(new ChangedKeys(origin, List.copyOf(names)));
+      if (!ranges.isEmpty() && ranges.stream().anyMatch(each -> ANNOUNCED_RAW.stream().anyMatch(each::overlaps)))
+        tell(ChangedKeys.PERHAPS);
     }
 
     /** SWAPDB. Redis tells nobody. */

@@ -110,10 +110,7 @@ public enum Feature {
   REPLICA_COUNT_CHANGES(13),
 
   /** Leaders take restored keys above {@code maxmemory}. */
-  RESTORES(13),
-
-  /** Changes of raw keys reach clients that cache them. */
-  TRACKED_RAW_KEYS(13);
+  RESTORES(13);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -85,8 +85,9 @@ public final class SortCommands {
     EventKind.tellMisses(tx, true);
     KeyEntry entry = KeyEntry.of(tx, args.key(1));
     ValueType type = entry.exists() ? entry.header().type() : ValueType.LIST;
-    // A set has no order of its own: what is kept of it shall be the same wherever it is computed.
-    if (!options.sorts() && type == ValueType.SET && options.storeAt() > 0) options = options.byElements();
+    // A set has no order of its own: what is stored, or given to a script, must be the same wherever it is computed.
+    if (!options.sorts() && type == ValueType.SET && (options.storeAt() > 0 || args.isFromScript()))
+      options = options.byElements();
     List<Slice> sorted;
     if (!entry.exists()) sorted = List.of();
     else if (type == ValueType.LIST) sorted = ofList(tx, args, options);

@@ -40,8 +40,11 @@ record SortOptions(SortPattern by, boolean descending, boolean alphabetic, long 
         skip = args.integer(++i);
         limit = args.integer(++i);
       } else if (stores && args.is(i, "STORE") && behind >= 1) storeAt = ++i;
-      else if (args.is(i, "BY") && behind >= 1) by = SortPattern.of(args, ++i);
-      else if (args.is(i, "GET") && behind >= 1) gets.add(SortPattern.of(args, ++i));
+      else if (args.is(i, "BY") && behind >= 1) {
+        SortPattern next = SortPattern.of(args, ++i);
+        // As in Redis, a later BY does not undo a constant one.
+        if (by == null || !by.isConstant()) by = next;
+      } else if (args.is(i, "GET") && behind >= 1) gets.add(SortPattern.of(args, ++i));
       else throw CommandError.SYNTAX;
     }
     return new SortOptions(by, descending, alphabetic, skip, limit, gets, storeAt);

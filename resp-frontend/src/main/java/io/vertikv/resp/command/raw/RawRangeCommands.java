@@ -19,7 +19,9 @@ import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
@@ -111,6 +113,18 @@ public final class RawRangeCommands {
         bytes += scan.value().length();
       }
       return page(scan.beyond(), RespReply.array(found));
+    }
+  }
+
+  /** Visits the keys in a reply of RAW.SCAN, which its arguments do not name. Does nothing for any other command. */
+  public static void scannedKeys(Args args, RespReply reply, Consumer<byte[]> each) {
+    if (!args.is(0, "RAW.SCAN") || !(reply instanceof RespReply.Array(List<RespReply> page))
+        || !(page.getLast() instanceof RespReply.Array(List<RespReply> found)))
+      return;
+    int step = ScanOptions.of(args).keysOnly() ? 1 : 2;
+    for (int i = 0; i < found.size(); i += step) {
+      RespReply.Bulk key = (RespReply.Bulk) found.get(i);
+      each.accept(Arrays.copyOfRange(key.array(), key.offset(), key.offset() + key.length()));
     }
   }
 

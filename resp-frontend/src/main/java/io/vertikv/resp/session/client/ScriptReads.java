@@ -8,7 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The keys that one run of a script has read with read-only commands, for a client that caches. Filled where the script runs, and read on the session's
+ * The keys that one run of a script has read with read-only commands, or that a RAW.SCAN has returned, for a client that caches. Filled where the script runs, and read on the session's
  * loop after the outcome has come.
  *
  * <pre>

@@ -8,6 +8,7 @@ import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.command.Scope;
 import io.vertikv.resp.command.generic.DumpCommands;
+import io.vertikv.resp.command.raw.RawRangeCommands;
 import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
@@ -100,6 +101,10 @@ final class CommandRun implements OperationRun, ReplyMeter {
   /** It has completed. */
   void reportReads(TrackedOperation to) {
     if (scriptReads != null) to.scriptReads().add(scriptReads);
+    if (!route.onRange || to == null || to.reads().keys().isEmpty()) return;
+    ScriptReads scanned = new ScriptReads();
+    RawRangeCommands.scannedKeys(args, reply, scanned::add);
+    to.scriptReads().add(scanned);
   }
 
   @Override

@@ -11,7 +11,7 @@ public final class SqlRange {
   private static final KeyRange KEYS = new KeyRange(Tuple.of("sql").pack().getBytes(),
       Tuple.of("sql").packEnd().getBytes());
   /** Where they are stored. */
-  static final KeyRange STORED = RawKeys.range(KEYS.start(), KEYS.end());
+  public static final KeyRange STORED = RawKeys.range(KEYS.start(), KEYS.end());
   static final CommandError NOT_DELETED = new CommandError("NOPERM the range contains keys of SQL, which need "
       + "+sql.login. Delete the ranges before \"\\x02sql\\x00\" and from \"\\x02sql\\x00\\xff\" instead");
   private static final byte[] VERSION = Tuple.of("sql", "version").pack().getBytes();
