@@ -30,6 +30,7 @@ public final class LargeRemovalWorkload implements OnlineWorkload {
         table.insert(words, i .. pad)
       end
       expect('ZADD', redis.call('ZADD', key, unpack(words)), 40 - had)
+      for i = 1, #words, 2 do expect('a new score', redis.call('ZSCORE', key, words[i + 1]), tostring(words[i])) end
       redis.call('ZADD', key, turn + 1, 'turn')
       expect('ZREMRANGEBYSCORE', redis.call('ZREMRANGEBYSCORE', key, 0, 29), 30)
       expect('ZRANGE', #redis.call('ZRANGE', key, 0, -1), 11)
@@ -38,8 +39,10 @@ public final class LargeRemovalWorkload implements OnlineWorkload {
       local had = redis.call('LRANGE', key, 0, -1)
       for i = 1, #had do expect('an element', had[i]:match('%d+'), tostring(i + 16)) end
       expect('the length', #had, #had == 0 and 0 or 4)
-      for i = 1, 20 do redis.call('RPUSH', key, i .. pad .. pad, pad) end
-      expect('LREM', redis.call('LREM', key, 0, pad), 20)
+      for i = 1, 20 do redis.call('RPUSH', key, i .. pad .. pad, pad, pad) end
+      expect('LREM', redis.call('LREM', key, 0, pad), 40)
+      redis.call('LPUSH', key, pad)
+      expect('the first element', redis.call('LINDEX', key, 0), pad)
       redis.call('LTRIM', key, -14, -1)
       expect('LPOP', #redis.call('LPOP', key, 10), 10)
       """;
