@@ -117,7 +117,7 @@ public final class RespClients implements SimTraffic {
       online
           .add(new OnlineClients(cluster, random, new LargeValueWorkload(violation, FaultProfile.WORK_BYTES_MAX / 3)));
     if (cluster.stagesValues())
-      online.add(new OnlineClients(cluster, random, new LargeRemovalWorkload(violation, FaultProfile.WORK_BYTES_MAX)));
+      online.add(new OnlineClients(cluster, random, new LargeRemovalWorkload(violation)));
     // Only with pipelines are replies limited to a few pages. The seeds of planted bugs are pinned without this workload.
     if (drops && profile.pipelines() && !cluster.programs().present())
       online.add(new OnlineClients(cluster, random, new LongReadWorkload(violation,
