@@ -37,7 +37,7 @@ public final class SequenceFunctions {
 
   static long next(Sequence sequence) {
     StoredCounters.Counter counter = counter(sequence);
-    long value = writer().counters().next(counter);
+    long value = writer().counters().next(counter, StatementScope.current().transaction);
     writer().currentValues().putLast(counter.id(), value);
     return value;
   }

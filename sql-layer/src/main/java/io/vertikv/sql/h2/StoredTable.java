@@ -119,7 +119,7 @@ final class StoredTable extends TableBase {
     StatementScope scope = StatementScope.current();
     scope.nextRow();
     if (scope.conflicts != null && scope.conflicts.updatesInstead(this, session, row)) return;
-    if (hasRowIds()) row.setKey(scope.context.counters().rowId(layout));
+    if (hasRowIds()) row.setKey(scope.context.counters().rowId(layout, scope.transaction));
     change(changes -> changes.add(this, null, row));
   }
 

@@ -44,7 +44,8 @@ public final class SqlServer extends VerticleBase {
    */
   public SqlServer(SqlOptions options, Function<ClientOptions, Future<VertikvClient>> store, RandomGenerator random) {
     int budget = Math.clamp(options.memoryBytes(), MessageInbox.MESSAGE_BYTES_MAX, Integer.MAX_VALUE);
-    shared = new Shared(options, store, random, new CatalogCache(), new StoredCounters(), new Semaphore(budget));
+    shared = new Shared(options, store, random, new CatalogCache(), new StoredCounters(random),
+        new Semaphore(budget));
   }
 
   @Override

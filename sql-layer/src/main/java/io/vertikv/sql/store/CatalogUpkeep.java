@@ -73,6 +73,7 @@ public final class CatalogUpkeep {
           || !waits.await(raw.compareAndSet(mark.key(), mark.value(), Buffer.buffer()))))
         continue;
       waits.await(raw.deleteRange(SqlKeys.entries(id)));
+      StoredCounters.revokeBlocks(raw, waits, id);
       waits.await(raw.deleteAll(List.of(SqlKeys.counter(id), mark.key())));
     }
   }

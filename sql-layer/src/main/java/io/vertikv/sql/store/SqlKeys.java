@@ -15,6 +15,7 @@ import java.util.List;
  * ("sql", "version")                      a hash of the catalog, which every transaction reads
  * ("sql", "catalog", kind, schema, name)  a {@link CatalogEntry}
  * ("sql", "counter", id)                  the next number of a sequence or of a table's row ids; id 0 counts the ids
+ * ("sql", "counter", id, process)         which block of that counter a process has, see {@link StoredCounters}
  * ("sql", "build", id)                    a lease, while a session builds this index or loads this table
  * ("sql", "garbage", id)                  the keys of this id are still to be deleted
  * ("sql", id, column, ...)                a row or an index entry, see {@link IndexLayout}
@@ -31,6 +32,13 @@ final class SqlKeys {
   private SqlKeys() {}
 
   static Buffer counter(long id) { return ROOT.with("counter", id).pack(); }
+
+  static Buffer block(long counterId, long process) { return ROOT.with("counter", counterId, process).pack(); }
+
+  /** The blocks of all processes, without the counter. */
+  static RawRange blocks(long counterId) {
+    return new RawRange(block(counterId, Long.MIN_VALUE), ROOT.with("counter", counterId).packEnd());
+  }
 
   static Buffer garbage(long id) { return GARBAGE.with(id).pack(); }
 

@@ -48,6 +48,7 @@ public final class StoreTransaction {
   private final ReadCache cache = new ReadCache();
   private final Deque<Unchecked> unchecked = new ArrayDeque<>();
   private final Set<Long> usedTables = new HashSet<>();
+  private final Set<Long> usedCounters = new HashSet<>();
   private long writtenBytes;
   private long keysRead;
   private int longestValue = 1;
@@ -74,6 +75,9 @@ public final class StoreTransaction {
   void use(TableLayout table) { usedTables.add(table.rows().id()); }
 
   public boolean hasUsed(TableLayout table) { return usedTables.contains(table.rows().id()); }
+
+  /** True the first time for each counter. */
+  boolean beginsToUse(StoredCounters.Counter counter) { return usedCounters.add(counter.id()); }
 
   long writtenBytes() { return writtenBytes; }
 

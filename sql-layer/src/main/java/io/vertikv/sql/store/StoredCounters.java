@@ -1,18 +1,34 @@
 package io.vertikv.sql.store;
 
+import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawClient;
+import io.vertikv.client.Scan;
 import io.vertikv.sql.error.SqlState;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.random.RandomGenerator;
 
-/** Hands out numbers from blocks that this process has reserved, outside of any transaction. Any thread. */
+/**
+ * Hands out numbers from blocks that this process has reserved, outside of any transaction. Any thread.
+ *
+ * <p>A restore or a deletion can set a counter back while the process runs. So each reservation also stores a mark that
+ * no other has, in the same commit, and a transaction reads that mark before it takes its first number. Any state of the
+ * store that has the mark also has the reservation.
+ */
 public final class StoredCounters {
   private static final Counter IDS = new Counter(0, "ids", 1, 1, 1, Long.MAX_VALUE, false, 1);
   private static final int ROW_ID_BLOCK = 4_096;
   /** Blocks of dropped tables are not noticed, so all are given up at this number. */
   private static final int BLOCKS_MAX = 100_000;
+  /** So that the marks of ended processes go. An older block is given up. */
+  private static final long MARK_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   /** @param block how many numbers are reserved at once */
   public record Counter(long id, String name, long start, long step, long min, long max, boolean cycles, long block) {}
@@ -20,9 +36,16 @@ public final class StoredCounters {
   private static final class Block {
     private long next;
     private long left;
+    /** Null: the block has only one number. */
+    private Buffer mark;
   }
 
   private final Map<Long, Block> blocks = new ConcurrentHashMap<>();
+  private final AtomicLong reservations = new AtomicLong();
+  private final long process;
+
+  /** @param random names this process among all that ever use the cluster */
+  public StoredCounters(RandomGenerator random) { process = random.nextLong(); }
 
   /** The counters as one connection reaches them. */
   public final class Access {
@@ -39,22 +62,38 @@ public final class StoredCounters {
       return reserve(IDS, 1).next;
     }
 
-    public long rowId(TableLayout table) {
-      return next(new Counter(table.rows().id(), "row ids", 1, 1, 1, Long.MAX_VALUE, false, ROW_ID_BLOCK));
+    public long rowId(TableLayout table, StoreTransaction transaction) {
+      return next(new Counter(table.rows().id(), "row ids", 1, 1, 1, Long.MAX_VALUE, false, ROW_ID_BLOCK), transaction);
     }
 
-    public long next(Counter counter) {
+    /** @param transaction that takes the number; a later restore makes it fail */
+    public long next(Counter counter, StoreTransaction transaction) {
       if (blocks.size() > BLOCKS_MAX) blocks.clear();
       Block block = blocks.computeIfAbsent(counter.id, _ -> new Block());
+      if (transaction.beginsToUse(counter)) giveUpIfRevoked(counter, block);
       synchronized (block) {
         if (block.left == 0) {
           Block reserved = reserve(counter, counter.block);
           block.next = reserved.next;
           block.left = reserved.left;
+          block.mark = reserved.mark;
         }
         block.left--;
         block.next += counter.step;
         return block.next - counter.step;
+      }
+    }
+
+    /** Other threads go on taking numbers while the mark is read, and may reserve the next block. */
+    private void giveUpIfRevoked(Counter counter, Block block) {
+      Buffer mark;
+      synchronized (block) {
+        if (block.left == 0) return;
+        mark = block.mark;
+      }
+      if (mark.equals(waits.await(raw.get(SqlKeys.block(counter.id, process))))) return;
+      synchronized (block) {
+        if (mark.equals(block.mark)) block.left = 0;
       }
     }
 
@@ -73,8 +112,10 @@ public final class StoredCounters {
           first = BigInteger.valueOf(counter.step > 0 ? counter.min : counter.max);
         }
         BigInteger count = end.subtract(first).divide(step).add(BigInteger.ONE).min(BigInteger.valueOf(wanted));
-        if (waits.await(raw.compareAndSet(key, stored, Buffer.buffer(first.add(count.multiply(step)).toString())))) {
+        Buffer mark = count.longValueExact() == 1 ? null : Buffer.buffer(Long.toString(reservations.incrementAndGet()));
+        if (advance(counter, stored, Buffer.buffer(first.add(count.multiply(step)).toString()), mark)) {
           Block block = new Block();
+          block.mark = mark;
           block.next = first.longValueExact();
           block.left = count.longValueExact();
           return block;
@@ -82,7 +123,16 @@ public final class StoredCounters {
       }
     }
 
-    /** Other processes use up their blocks first. @param used the next number is the one after the value */
+    /** False: the counter has changed meanwhile. @param mark null: none is stored */
+    private boolean advance(Counter counter, Buffer from, Buffer to, Buffer mark) {
+      Buffer key = SqlKeys.counter(counter.id);
+      if (mark == null) return waits.await(raw.compareAndSet(key, from, to));
+      return waits.await(raw.run(both -> both.get(key).compose(stored -> Objects.equals(stored, from)
+          ? both.put(key, to).compose(_ -> both.put(SqlKeys.block(counter.id, process), mark, MARK_MILLIS)).map(true)
+          : Future.succeededFuture(false))));
+    }
+
+    /** Transactions that have taken a number go on with their block. @param used the next number is the one after the value */
     public void set(Counter counter, long value, boolean used) {
       if (value < counter.min || value > counter.max)
         throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE
@@ -90,9 +140,16 @@ public final class StoredCounters {
       BigInteger next = BigInteger.valueOf(value).add(BigInteger.valueOf(used ? counter.step : 0));
       waits.await(raw.put(SqlKeys.counter(counter.id), Buffer.buffer(next.toString())));
       giveUpBlock(counter.id);
+      revokeBlocks(raw, waits, counter.id);
     }
 
     public void giveUpBlock(long counterId) { blocks.remove(counterId); }
+  }
+
+  /** Makes all processes give up their blocks of a counter. */
+  static void revokeBlocks(RawClient raw, Waits waits, long counterId) {
+    List<KeyValue> marks = waits.await(raw.scan(Scan.of(SqlKeys.blocks(counterId)).keysOnly()));
+    if (!marks.isEmpty()) waits.await(raw.deleteAll(marks.stream().map(KeyValue::key).toList()));
   }
 
   public Access through(RawClient raw, Waits waits) { return new Access(raw, waits); }
