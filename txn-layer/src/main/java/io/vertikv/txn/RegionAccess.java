@@ -1,5 +1,6 @@
 package io.vertikv.txn;
 
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.lease.RetentionLeases;
 import java.util.Optional;
@@ -55,6 +56,17 @@ public interface RegionAccess {
    * @throws IllegalStateException if the operation does not read at a timestamp
    */
   Cursor changes(ChangePosition from, long afterTs);
+
+  /**
+   * Lets a read at a timestamp go on although ranges were deleted since: they appear empty. {@link #settings} stay
+   * unreadable after they have changed. If the lease does not keep all other versions this throws: let it pass.
+   *
+   * @return false: no deleted range is missing
+   * @throws IllegalStateException if the operation does not read at a timestamp
+   */
+  default boolean ignoreDeletions(Bytes lease) {
+    throw new IllegalStateException("only a read at a timestamp can ignore deletions");
+  }
 
   /** Empty in a transaction over several regions or at a past timestamp. */
   Optional<LeaderDuties> leader();

@@ -62,7 +62,7 @@ public final class Rules {
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT,
         "would end the test, or change the server for other clients", "SHUTDOWN",
         "CLIENT|KILL", "CLIENT|PAUSE", "CLIENT|UNPAUSE", "CONFIG|SET", "CONFIG|REWRITE", "CONFIG|STORED",
-        "CONFIG|UNSET", "DEBUG");
+        "CONFIG|STORE", "CONFIG|UNSET", "PLACEMENT|SET", "ALLOW-OOM", "DEBUG");
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT,
         "long, and of the server's own commands: the scripts compare them",
         "COMMAND",
@@ -104,7 +104,7 @@ public final class Rules {
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "timestamps and regions differ by design",
         "RETENTION|CREATE", "RETENTION|RENEW",
         "RETENTION|DROP", "RETENTION|LIST", "CHANGES", "SNAPSHOT|CURSORS", "SNAPSHOT|SCAN", "RETENTION|HELP",
-        "SNAPSHOT|HELP");
+        "SNAPSHOT|HELP", "SNAPSHOT|DATABASES", "SNAPSHOT|SCAN-KEPT", "PLACEMENT|GET", "PLACEMENT|HELP");
     return Map.copyOf(rules);
   }
 

@@ -2,6 +2,7 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.resp.admin.cluster.ClusterHandlers;
 import io.vertikv.resp.admin.copy.CopyCommands;
+import io.vertikv.resp.admin.copy.PlacementCommands;
 import io.vertikv.resp.admin.copy.ReplicationCommands;
 import io.vertikv.resp.admin.sentinel.SentinelCommands;
 import io.vertikv.resp.session.SessionCommand;
@@ -28,6 +29,7 @@ public final class AdminCommands {
     all.putAll(ReplicationCommands.code());
     all.put("ROLE", sentinel.role(all.get("ROLE")));
     all.putAll(CopyCommands.code());
+    all.putAll(PlacementCommands.code(facts.placement()));
     all.put("DEBUG", DebugCommand::run);
     all.put("MODULE|LIST", (session, args) -> BuiltInModules.list());
     all.put("MODULE|HELP", SessionCommand.help("MODULE <subcommand>. Subcommands are:", "LIST",

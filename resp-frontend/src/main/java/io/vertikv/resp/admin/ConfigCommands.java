@@ -35,7 +35,7 @@ public final class ConfigCommands {
   private static final CommandError PROTECTION_NOT_STORED = new CommandError(
       "ERR 'protected-mode yes' cannot be stored: a restarted node would be open until it has read the value. "
           + "Set acl.protected-mode in the node's settings");
-  private static final CommandError PASSWORD_NOT_UNSET = new CommandError(
+  private static final CommandError PASSWORD_OF_USER = new CommandError(
       "ERR 'requirepass' is stored with the default user. Change it with CONFIG SET or ACL SETUSER");
   private static final SessionCommand HELP = SessionCommand.help(
       "CONFIG <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
@@ -47,6 +47,8 @@ public final class ConfigCommands {
       "    Reset statistics reported by the INFO command.",
       "REWRITE",
       "    Store what SET has changed at this node, for all nodes.",
+      "STORE <directive> <value> [<directive> <value> ...]",
+      "    Store these values for all nodes.",
       "STORED",
       "    Return the stored directives and their values.",
       "UNSET <directive> [<directive> ...]",
@@ -86,7 +88,7 @@ public final class ConfigCommands {
   /** By the names of the table. */
   public Map<String, SessionCommand> handlers() {
     return Map.of("CONFIG|GET", this::get, "CONFIG|SET", this::set, "CONFIG|REWRITE", this::rewrite,
-        "CONFIG|STORED", this::stored, "CONFIG|UNSET", this::unset,
+        "CONFIG|STORE", this::storeGiven, "CONFIG|STORED", this::stored, "CONFIG|UNSET", this::unset,
         "CONFIG|RESETSTAT", ConfigCommands::resetStatistics, "CONFIG|HELP", HELP);
   }
 
@@ -166,14 +168,43 @@ public final class ConfigCommands {
         && !session.frontEnd().access().definesDefault();
     if (unstored.isEmpty() && !ofUser) return RespReply.OK;
     requireStoring(session);
-    if ("yes".equals(unstored.get(Directives.PROTECTED_MODE))
-        && values.configured(Directives.PROTECTED_MODE).equals("no"))
-      throw PROTECTION_NOT_STORED;
+    requireProtectedStart(unstored);
     return store(session, unstored, answer -> {
       values.rewritten(unstored);
       if (ofUser) AclCommands.setDefaultPassword(session, password, answer);
       else answer.reply(RespReply.OK);
     });
+  }
+
+  private void requireProtectedStart(Map<String, String> toStore) {
+    if ("yes".equalsIgnoreCase(toStore.get(Directives.PROTECTED_MODE))
+        && values.configured(Directives.PROTECTED_MODE).equals("no"))
+      throw PROTECTION_NOT_STORED;
+  }
+
+  /** Unlike SET and REWRITE, it does not store what other clients have changed at this node. */
+  private RespReply storeGiven(Session session, Args args) {
+    if (args.count() % 2 != 0) throw CommandError.SYNTAX;
+    requireRightToSet(session, "STORE");
+    Map<String, String> given = new TreeMap<>();
+    for (int i = 2; i < args.count(); i += 2) {
+      Directive directive = named("STORE", args.text(i));
+      if (directive.name().equals(Directives.PASSWORD)) throw PASSWORD_OF_USER;
+      try {
+        directive.parse(session.frontEnd(), args.text(i + 1));
+      } catch (Directive.Refused refused) {
+        throw refused(directive.name(), refused.getMessage());
+      }
+      if (directive.scope() != Directive.Scope.NONE) given.put(directive.name(), args.text(i + 1));
+    }
+    requireProtectedStart(given);
+    return store(session, given, answer -> answer.reply(RespReply.OK));
+  }
+
+  /** Rules from a Redis that forbid CONFIG SET cannot name this subcommand. */
+  private static void requireRightToSet(Session session, String subcommand) {
+    if (!session.frontEnd().access().grants(session.login().user(), Access.Right.CHANGE))
+      throw new CommandError("NOPERM CONFIG " + subcommand + " needs the permission to run 'config|set'");
   }
 
   private RespReply stored(Session session, Args args) {
@@ -194,10 +225,8 @@ public final class ConfigCommands {
       Directive directive = named("UNSET", args.text(i));
       if (directive.scope() != Directive.Scope.NONE) names.add(directive.name());
     }
-    if (names.contains(Directives.PASSWORD)) throw PASSWORD_NOT_UNSET;
-    // Rules from a Redis that forbid CONFIG SET cannot name this subcommand.
-    if (!session.frontEnd().access().grants(session.login().user(), Access.Right.CHANGE))
-      throw new CommandError("NOPERM CONFIG UNSET needs the permission to run 'config|set'");
+    if (names.contains(Directives.PASSWORD)) throw PASSWORD_OF_USER;
+    requireRightToSet(session, "UNSET");
     Map<String, String> before = values.unstored();
     return change(session, stored -> stored.without(names), answer -> {
       values.unset(names, before);

@@ -58,6 +58,8 @@ public final class ServerCommands {
       admin("SET", -4).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).syntax("(parameter value)...").doc(SERVER, "2.0.0",
           OPTIONS,
           "Changes the configuration of the running server."),
+      admin("STORE", -4).syntax("(parameter value)...").doc(SERVER, "VertiKV", OPTIONS,
+          "Stores these parameters for all nodes."),
       admin("STORED", 2).doc(SERVER, "VertiKV", "O(N) with N stored parameters",
           "Returns the parameters that are stored for all nodes."),
       admin("UNSET", -3).tips(Tip.ALL_NODES, Tip.ALL_SUCCEEDED).syntax("parameter...").doc(SERVER, "VertiKV", OPTIONS,

@@ -1,5 +1,6 @@
 package io.vertikv.resp.admin;
 
+import io.vertikv.resp.admin.copy.PlacementCommands;
 import io.vertikv.resp.cluster.ClusterMap;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,8 @@ public interface ServerFacts {
   ClusterMap cluster();
 
   UnixSocket unixSocket();
+
+  PlacementCommands.Pages placement();
 
   /** The names under which Sentinel clients ask for this cluster. Never changes. */
   List<String> sentinelMasters();

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * What is asked of one region's leader, by commands that go through all regions. Each may be done twice.
@@ -32,10 +33,12 @@ import java.util.Locale;
  * 8 changes  as 5, but a large commit is left out
  * 9 measure  ts u64 ({@link CommitTask})
  * 10 page    {@link CommitCursor} | bytes varint
+ * 11 map
+ * 12 kept    {@link SnapshotCursor} | lease sized | count varint | stored database u16*
  * </pre>
  */
 public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, RegionTask.Drop, RegionTask.ListLeases,
-    RegionTask.ReadChanges, RegionTask.Scan, KeyCounts, CommitTask {
+    RegionTask.ReadChanges, RegionTask.Scan, RegionTask.ReadDatabases, RegionTask.ScanKept, KeyCounts, CommitTask {
   int LEASES_MAX = 64;
   CommandError NO_LEASE = new CommandError(
       "NOLEASE there is no such lease: it was dropped, has lapsed, or exceeded disk.lease-max");
@@ -67,6 +70,8 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
       case 7 -> new KeyCounts(in.u16());
       case 9 -> new CommitTask.Measure(in.u64());
       case 10 -> new CommitTask.Page(CommitCursor.readFrom(in), in.varint());
+      case 11 -> new ReadDatabases();
+      case 12 -> ScanKept.readFrom(in);
       default -> throw new MalformedBytes("a task of unknown kind " + kind);
     };
   }
@@ -192,9 +197,49 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
   /** As of a timestamp: a {@link SnapshotPage}. */
   record Scan(SnapshotCursor cursor) implements RegionTask {
     @Override
-    public RespReply run(Tx tx, byte[] from) { return SnapshotPage.read(tx, cursor); }
+    public RespReply run(Tx tx, byte[] from) {
+      return RespReply.array(SnapshotPage.read(tx, cursor, RedisChanges.storedDatabases(tx.region().settings())));
+    }
 
     @Override
     public void writeTo(ByteWriter out) { cursor.writeTo(out.u8(6)); }
+  }
+
+  /** As of a timestamp: the stored database behind each number, as far as SWAPDB has changed any. */
+  record ReadDatabases() implements RegionTask {
+    @Override
+    public RespReply run(Tx tx, byte[] from) {
+      return RespReply.array(
+          IntStream.of(RedisChanges.storedDatabases(tx.region().settings())).mapToObj(RespReply::integer).toList());
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) { out.u8(11); }
+  }
+
+  /**
+   * As of a timestamp: a {@link SnapshotPage} without the ranges that were deleted since, and whether any may be missing.
+   *
+   * @param databases of {@link ReadDatabases}; the region forgets them at the next SWAPDB
+   */
+  record ScanKept(SnapshotCursor cursor, Bytes lease, List<Integer> databases) implements RegionTask {
+    private static ScanKept readFrom(ByteReader in) {
+      ScanKept scan = new ScanKept(SnapshotCursor.readFrom(in), Bytes.of(in.sized()), new ArrayList<>());
+      for (long left = in.varint(); left > 0; left--) scan.databases.add(in.u16());
+      return scan;
+    }
+
+    @Override
+    public RespReply run(Tx tx, byte[] from) {
+      boolean partial = tx.region().ignoreDeletions(lease);
+      List<RespReply> page = SnapshotPage.read(tx, cursor, databases.stream().mapToInt(Integer::intValue).toArray());
+      return RespReply.array(page.getFirst(), page.getLast(), RespReply.integer(partial ? 1 : 0));
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) {
+      cursor.writeTo(out.u8(12)).sized(lease.array()).varint(databases.size());
+      for (int database : databases) out.u16(database);
+    }
   }
 }

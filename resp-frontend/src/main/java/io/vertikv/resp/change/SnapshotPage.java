@@ -41,20 +41,20 @@ final class SnapshotPage {
   /** Null: the page has room. */
   private SnapshotCursor next;
 
-  private SnapshotPage(Tx tx, SnapshotCursor start) {
+  private SnapshotPage(Tx tx, SnapshotCursor start, int[] stored) {
     this.tx = new WithoutExpiry(tx);
     this.start = start;
     range = tx.region().range().intersect(start.rest());
-    stored = RedisChanges.storedDatabases(tx.region().settings());
+    this.stored = stored;
   }
 
-  /** The next cursor or null, and the commands. */
-  static RespReply read(Tx tx, SnapshotCursor start) {
-    SnapshotPage page = new SnapshotPage(tx, start);
+  /** The next cursor or null, and the commands. @param stored see {@link RedisChanges#storedDatabases} */
+  static List<RespReply> read(Tx tx, SnapshotCursor start, int[] stored) {
+    SnapshotPage page = new SnapshotPage(tx, start, stored);
     for (byte[] from = page.range.start(); from != null && page.range.contains(from);) from = page.scan(from);
     if (page.next == null && !Arrays.equals(page.range.end(), start.rest().end()))
       page.next = SnapshotCursor.at(page.from(page.range.end()));
-    return RespReply.array(page.next == null ? RespReply.NIL : page.next.toReply(), RespReply.array(page.commands));
+    return List.of(page.next == null ? RespReply.NIL : page.next.toReply(), RespReply.array(page.commands));
   }
 
   private KeyRange from(byte[] key) { return new KeyRange(key, start.rest().end()); }

@@ -31,6 +31,8 @@ public final class SessionState {
   private final Lane lane = new Lane();
   /** READONLY. */
   private boolean readsReplicas;
+  /** ALLOW-OOM. */
+  private boolean allowsOom;
   /** CLIENT STALE-READS; 0: off. */
   private long staleNanosMax;
   /** Operations that are not answered and that only the leader may answer. */
@@ -143,6 +145,11 @@ public final class SessionState {
   }
 
   public Lane lane() { return lane; }
+
+  /** Its commands neither wait for eviction nor are refused above {@code maxmemory}. */
+  public boolean allowsOom() { return allowsOom; }
+
+  public void allowsOom(boolean wanted) { allowsOom = wanted; }
 
   public void readsReplicas(boolean wanted) { readsReplicas = wanted; }
 

@@ -1,9 +1,11 @@
 package io.vertikv.resp.server;
 
 import io.vertikv.resp.admin.ServerFacts;
+import io.vertikv.resp.admin.copy.PlacementCommands;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.cluster.ClusterMap.Range;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.KeyHash;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +22,11 @@ public record TestFacts(CompletableFuture<Void> asked, ClusterMap cluster) imple
 
   @Override
   public UnixSocket unixSocket() { return new UnixSocket("", 0); }
+
+  @Override
+  public PlacementCommands.Pages placement() {
+    return (_, _, _, then) -> then.accept(RespReply.error("ERR this server has no placement"));
+  }
 
   @Override
   public List<String> sentinelMasters() { return List.of("mymaster"); }

@@ -3,6 +3,7 @@ package io.vertikv.server.admin;
 import io.vertikv.placement.host.PlacementAnswer;
 import io.vertikv.placement.host.PlacementClient;
 import io.vertikv.placement.host.PlacementRequest;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.loop.Loop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -30,6 +31,14 @@ public final class PlacementPages {
     loop.execute(() -> client.ask(new PlacementRequest.Question(question), PATIENCE_MILLIS,
         answer -> promise.complete(told(answer))));
     return promise.future();
+  }
+
+  /** Answers PLACEMENT at the Redis port. */
+  public void reply(boolean change, String page, Map<String, String> parameters, Consumer<RespReply> then) {
+    ask(change, page, parameters).onSuccess(answer -> then.accept(answer.status() == 200
+        ? RespReply.bulk(answer.body().encode())
+        : RespReply.error((answer.status() == 503 ? "TRYAGAIN " : "ERR ")
+            + answer.body().getString("error", "").replaceAll("\\p{Cntrl}", " "))));
   }
 
   /** Reads a page. Call it on the loop, where the answer comes too, perhaps before this returns. */

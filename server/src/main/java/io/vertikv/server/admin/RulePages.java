@@ -87,7 +87,8 @@ final class RulePages {
     Demand last = rule.demands().getLast();
     List<LabelConstraint> on = last.role() == DemandRole.LEADER ? List.of() : last.constraints();
     List<LabelConstraint> leader = rule.leader() == null ? List.of() : rule.leader().constraints();
-    return new JsonObject().put("rule", rule.id()).put("keys", new RuleRange(rule.start(), rule.end()).text())
+    RuleRange range = new RuleRange(rule.start(), rule.end());
+    return new JsonObject().put("rule", rule.id()).put("keys", range.text()).put("range", range.parameters())
         .put("priority", rule.priority()).put("replicas", rule.replicas()).put("on", text(on.stream()))
         .put("leader", text(leader.stream().filter(each -> !on.contains(each))));
   }

@@ -7,6 +7,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.split.KeyUnits;
+import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -91,6 +92,19 @@ record RuleRange(Bytes start, Bytes end) {
     byte[] to = end.length() == 0 ? new byte[0] : RawKeys.keyOf(end.array());
     if (Arrays.equals(KeyRange.prefix(from).end(), to)) return "raw prefix " + shown(from);
     return "raw from " + shown(from) + (to.length == 0 ? "" : " to " + shown(to));
+  }
+
+  /** The parameters from which {@link #of} makes this range again. */
+  JsonObject parameters() {
+    if (isAll()) return JsonObject.of("all", "true");
+    if (!RawKeys.isRaw(start.array()))
+      return JsonObject.of("slots",
+          RedisKeys.firstSlotFrom(start.array()) + "-" + (RedisKeys.firstSlotFrom(end.array()) - 1));
+    return JsonObject.of("from", escaped(start), "to", end.length() == 0 ? "" : escaped(end));
+  }
+
+  private static String escaped(Bytes place) {
+    return HexFormat.of().withPrefix("\\x").formatHex(RawKeys.keyOf(place.array()));
   }
 
   private static String shown(byte[] key) { return KeyUnits.printable(key, SHOWN_BYTES_MAX); }

@@ -39,6 +39,8 @@ record ConsoleRules(CommandCatalog catalog, long limitMillis) {
       entry("shutdown", "stops this node"),
       entry("debug", "is meant for tests, and can stall this node"),
       entry("config|set", "changes a setting"),
+      entry("config|store", "changes a setting on all nodes"),
+      entry("placement|set", "changes where data is stored"),
       entry("client|kill", "disconnects clients"),
       entry("client|pause", "holds back the commands of clients, including those of this console"),
       entry("acl|setuser", "changes a user on all nodes, which can lock out clients and this console"),

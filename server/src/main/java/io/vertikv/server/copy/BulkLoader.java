@@ -62,7 +62,7 @@ public final class BulkLoader implements Closeable {
   }
 
   /** A longer one would end the connection. */
-  static long wordBytesMax(ClusterLink link) throws IOException {
+  public static long wordBytesMax(ClusterLink link) throws IOException {
     return Long
         .parseLong(ReplyParts.text(ReplyParts.items(link.call("CONFIG", "GET", "proto-max-bulk-len")).getLast()));
   }

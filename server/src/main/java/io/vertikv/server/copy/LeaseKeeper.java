@@ -44,18 +44,18 @@ public final class LeaseKeeper implements Closeable {
   }
 
   /** In place of one of the name. */
-  public static LeaseKeeper create(RespLink.Opener cluster, String name, Duration lasts, RetentionLease.Kind kind)
+  public static LeaseKeeper create(RespLink.Opener cluster, String name, Duration lasts, RetentionLease.Kind... kinds)
       throws IOException {
     try (ClusterLink link = new ClusterLink(cluster)) {
-      return keep(cluster, name, create(link, name, lasts, kind));
+      return keep(cluster, name, create(link, name, lasts, kinds));
     }
   }
 
   /** The same without a keeper; returns its timestamp. */
-  public static long create(ClusterLink link, String name, Duration lasts, RetentionLease.Kind kind)
+  public static long create(ClusterLink link, String name, Duration lasts, RetentionLease.Kind... kinds)
       throws IOException {
     WriteCommand create = WriteCommand.of(WriteCommand.NO_DATABASE, "RETENTION", "CREATE", name, lasts.toSeconds(),
-        kind);
+        List.of(kinds));
     boolean[] again = {find(link, name).isPresent()};
     return link.patiently(() -> {
       if (again[0]) link.call("RETENTION", "DROP", name);

@@ -1,5 +1,6 @@
 package io.vertikv.server.copy;
 
+import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.reply.RespReply;
 import java.io.IOException;
 import java.util.Set;
@@ -22,6 +23,12 @@ public final class Refusal extends IOException {
   }
 
   public boolean isPassing() { return isPassing(RespReply.error(getMessage())); }
+
+  /** The node, or another node of its cluster, is too old for the command. */
+  public boolean isUnknownCommand() {
+    return getMessage().startsWith("ERR unknown command") || getMessage().startsWith("ERR unknown subcommand")
+        || getMessage().equals(Errors.UNKNOWN_TO_SOME.text());
+  }
 
   /** @param code such as TOOOLD */
   public boolean is(String code) { return getMessage().startsWith(code + " "); }

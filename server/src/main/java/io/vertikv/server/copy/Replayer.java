@@ -25,7 +25,10 @@ import java.util.stream.Stream;
  * committed with it. For one thread.
  */
 public final class Replayer implements Closeable {
-  private static final int BATCH_COMMANDS_MAX = 1_000;
+  /** A batch ends with the transaction that brings it to this number. */
+  public static final int BATCH_COMMANDS_MAX = 1_000;
+  /** About the most words of a batch: each counts for at least 16 of {@link #TRANSACTION_BYTES_MAX}. */
+  public static final int BATCH_WORDS_MAX = 1 << 20;
   private static final int BATCH_COMMANDS_MIN = 16;
   /** Over several regions a batch runs anew for each page that it misses, so one that takes long is better cut. */
   private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(150);

@@ -17,6 +17,21 @@ public final class RespLink implements Closeable {
   @FunctionalInterface
   public interface Opener {
     RespLink open() throws IOException;
+
+    /** Its connections write above {@code maxmemory}, unless the node is too old or the user lacks the right. */
+    default Opener allowingOom() {
+      return () -> {
+        RespLink link = open();
+        try {
+          link.call("ALLOW-OOM");
+        } catch (IOException failure) {
+          if (failure instanceof Refusal refusal && (refusal.isUnknownCommand() || refusal.is("NOPERM"))) return link;
+          link.close();
+          throw failure;
+        }
+        return link;
+      };
+    }
   }
 
   private final RespInput in;

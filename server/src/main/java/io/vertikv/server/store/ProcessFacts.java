@@ -3,6 +3,7 @@ package io.vertikv.server.store;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocatorMetric;
 import io.vertikv.resp.admin.ServerFacts;
+import io.vertikv.resp.admin.copy.PlacementCommands;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.server.config.choice.ClusterMode;
 import io.vertikv.server.node.LogLevels;
@@ -40,10 +41,12 @@ public final class ProcessFacts implements ServerFacts {
   private final Supplier<ClusterMap> cluster;
   private final boolean clustered;
   private final IntSupplier clusterVersion;
+  private final PlacementCommands.Pages placement;
 
   public ProcessFacts(NodeContext context, LongSupplier engineBytes, LongSupplier logBytes,
       Supplier<Replication> replication, Supplier<ClusterMap> cluster, boolean clustered,
-      IntSupplier clusterVersion) {
+      IntSupplier clusterVersion, PlacementCommands.Pages placement) {
+    this.placement = placement;
     this.replication = replication;
     this.cluster = cluster;
     this.clustered = clustered;
@@ -122,6 +125,9 @@ public final class ProcessFacts implements ServerFacts {
   public UnixSocket unixSocket() {
     return new UnixSocket(context.config().unixSocket().path(), context.config().unixSocket().mode());
   }
+
+  @Override
+  public PlacementCommands.Pages placement() { return placement; }
 
   @Override
   public List<String> sentinelMasters() { return context.config().server().sentinelMasters(); }

@@ -232,7 +232,8 @@ public final class StoreService implements Service {
   /** For INFO and similar commands. */
   public ServerFacts facts() {
     return new ProcessFacts(context, disk::engineBytes, disk::logBytes, gauges::replication, slots::map,
-        !member.isAlone() && context.config().server().clusterMode().reportsCluster(), version::number);
+        !member.isAlone() && context.config().server().clusterMode().reportsCluster(), version::number,
+        new PlacementPages(loop, core.placement().client())::reply);
   }
 
   /** Tells the other nodes where this one serves clients. */

@@ -109,8 +109,8 @@ public enum Feature {
   /** The number of replicas grows with the stores, and a lower number takes effect after a delay. */
   REPLICA_COUNT_CHANGES(13),
 
-  /** Leaders take restored keys above {@code maxmemory}. */
-  RESTORES(13);
+  /** A snapshot can be read after range deletions and changes of settings, without the deleted ranges. */
+  PARTIAL_SNAPSHOTS(13);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

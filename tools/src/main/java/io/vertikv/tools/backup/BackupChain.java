@@ -23,8 +23,8 @@ final class BackupChain {
   private final Report report;
   /** Null: the storage has to be asked. */
   private ChainEnd end;
-  /** Of the last set of changes that this process wrote; null: there is none. */
-  private List<String> users;
+  /** The last set of changes that this process wrote; null: there is none. */
+  private BackupManifest last;
 
   /** @param kept how long the lease of a new chain lasts */
   BackupChain(BackupWriter writer, BackupStorage storage, ClusterLink link, Duration kept, Report report) {
@@ -96,14 +96,15 @@ final class BackupChain {
 
   private boolean storeChanges() throws IOException {
     BackupManifest changes = writer.changes(link, end);
-    boolean idle = changes.parts().isEmpty() && changes.users().equals(users)
+    boolean idle = changes.parts().isEmpty() && last != null && changes.users().equals(last.users())
+        && changes.settings().equals(last.settings())
         && BackupSet.time(changes.untilTs()).isBefore(BackupSet.time(end.untilTs()).plus(IDLE_MAX));
     if (!idle) {
       changes.writeTo(storage);
-      if (users == null || changes.count() > 0)
+      if (last == null || changes.count() > 0)
         report.say("changes " + changes.id() + ": " + Report.count(changes.count()) + " commands until "
             + BackupSet.time(changes.untilTs()) + ", " + Table.size(changes.bytes()));
-      users = changes.users();
+      last = changes;
       end = new ChainEnd(end.chain(), changes.untilTs());
     }
     return writer.release(link, end, changes.untilTs());

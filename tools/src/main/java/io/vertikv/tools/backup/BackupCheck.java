@@ -1,17 +1,13 @@
 package io.vertikv.tools.backup;
 
-import io.vertikv.resp.rdb.BadPayload;
-import io.vertikv.resp.rdb.KeyPart;
-import io.vertikv.resp.rdb.RdbPayload;
-import io.vertikv.resp.type.WriteCommand;
-import io.vertikv.server.copy.BulkLoader;
-import io.vertikv.server.copy.PastReader;
+import io.vertikv.server.config.LimitsConfig;
 import io.vertikv.tools.load.Report;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** {@code backup verify}: reads everything, as a restore would. */
 final class BackupCheck {
@@ -23,6 +19,7 @@ final class BackupCheck {
     if (RestorePlan.fullOnes(all).isEmpty()) throw new IOException(storage + " has no complete full backup");
     List<String> faults = new ArrayList<>();
     Map<String, Long> reached = new HashMap<>();
+    Map<String, Long> wordBytesMax = new HashMap<>();
     List<String> withFull = RestorePlan.fullOnes(all).stream().map(BackupSet::chain).toList();
     for (BackupSet set : all) {
       if (!set.isComplete()) {
@@ -37,13 +34,14 @@ final class BackupCheck {
             .add("the changes from " + BackupSet.time(before) + " to " + BackupSet.time(set.fromTs()) + " are missing");
       reached.merge(set.chain(), set.untilTs(), Math::max);
       try {
-        read(set, storage);
+        if (set.full()) wordBytesMax.put(set.chain(), BackupManifest.of(set, storage).source().wordBytesMax());
+        tooLong(read(set, storage, report), wordBytesMax.getOrDefault(set.chain(), 0L))
+            .ifPresent(fault -> faults.add(set.id() + ": " + fault));
       } catch (StorageOutage outage) {
         throw outage;
       } catch (IOException fault) {
         faults.add(fault.getMessage());
       }
-      report.progress(set::id);
     }
     faults.forEach(report::warn);
     if (!faults.isEmpty()) throw new IOException("faults in " + storage + ": " + faults.size());
@@ -52,20 +50,19 @@ final class BackupCheck {
   }
 
   /** @throws DamagedBackup a restore would fail on this complete set */
-  static void read(BackupSet set, BackupStorage storage) throws IOException {
-    BackupManifest.of(set, storage).read(storage, commit -> check(commit, set));
+  static BackupContents read(BackupSet set, BackupStorage storage, Report report) throws IOException {
+    BackupContents contents = new BackupContents(storage, report);
+    contents.read(set, BackupManifest.of(set, storage), Long.MAX_VALUE);
+    return contents;
   }
 
-  private static void check(PastReader.Commit commit, BackupSet set) throws IOException {
-    if (commit.ts() < set.fromTs() || commit.ts() > set.untilTs())
-      throw new DamagedBackup(set.id() + " holds a commit of another time");
-    for (WriteCommand command : commit.commands()) {
-      KeyPart part = KeyPart.of(command);
-      try {
-        if (part != null) RdbPayload.decode(part.payload(), Integer.MAX_VALUE);
-      } catch (BadPayload bad) {
-        throw new DamagedBackup(set.id() + ": " + BulkLoader.shown(command) + " is no value: " + bad.getMessage(), bad);
-      }
-    }
+  /** @param wordBytesMax of the cluster that was backed up; 0: not known */
+  private static Optional<String> tooLong(BackupContents contents, long wordBytesMax) {
+    BackupContents.Need longest = contents.wordBytes();
+    if (longest.amount() > LimitsConfig.BULK_BYTES_HARD)
+      return Optional.of(longest.by() + " has an argument of " + longest.amount() + " bytes, which no cluster takes");
+    if (wordBytesMax == 0 || longest.amount() <= wordBytesMax) return Optional.empty();
+    return Optional.of(longest.by() + " can only be restored with a limits.bulk-length of " + longest.amount()
+        + " or more, and its cluster has " + wordBytesMax);
   }
 }

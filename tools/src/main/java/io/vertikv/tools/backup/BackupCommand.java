@@ -66,7 +66,7 @@ public final class BackupCommand implements Callable<Integer> {
               + "write a full backup and keep the changes from then on.") boolean incremental,
       @Mixin Reading reading, @Mixin ClusterOptions options) {
     return Report.of(spec.commandLine(), report -> {
-      RespLink.Opener cluster = options.connect();
+      RespLink.Opener cluster = options.connect().allowingOom();
       try (BackupStorage storage = where.open(report); ClusterLink link = new ClusterLink(cluster)) {
         BackupChain chain = reading.chain(cluster, link, storage, report);
         if (incremental) chain.increment();
@@ -83,7 +83,7 @@ public final class BackupCommand implements Callable<Integer> {
       @Mixin Reading reading, @Mixin ClusterOptions options) {
     return Report.of(spec.commandLine(), report -> {
       if (seconds < 1) throw new IllegalArgumentException("--interval must be at least 1");
-      RespLink.Opener cluster = options.connect();
+      RespLink.Opener cluster = options.connect().allowingOom();
       try (BackupStorage storage = where.open(report); ClusterLink link = new ClusterLink(cluster)) {
         reading.chain(cluster, link, storage, report).archive(Duration.ofSeconds(seconds));
       }
@@ -107,9 +107,9 @@ public final class BackupCommand implements Callable<Integer> {
       if (!set.isComplete() || !set.full()) continue;
       RestorePlan plan = RestorePlan.from(set, all, Long.MAX_VALUE);
       try {
-        table.row(set.id(), BackupSet.time(set.fromTs()), Table.size(set.bytes()), BackupSet.time(plan.untilTs()),
+        table.row(set.id(), BackupSet.time(set.untilTs()), Table.size(set.bytes()), BackupSet.time(plan.untilTs()),
             plan.changes().size(), Table.size(plan.changes().stream().mapToLong(BackupSet::bytes).sum()),
-            BackupManifest.of(set, storage).cluster());
+            BackupManifest.of(set, storage).source().cluster());
         plan.gap(all, Long.MAX_VALUE).ifPresent(gap -> report.warn("after " + set.id() + ", " + gap));
       } catch (DamagedBackup damage) {
         table.row(set.id(), BackupSet.time(set.fromTs()), Table.size(set.bytes()), "damaged");

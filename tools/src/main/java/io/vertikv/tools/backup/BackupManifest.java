@@ -11,41 +11,65 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a {@link BackupSet} holds.
  *
- * @param cluster the id of the cluster that a full backup was taken from; empty: it is not known, or this is a set of changes
+ * @param source of a full backup; {@link Source#UNKNOWN} for a set of changes
  * @param parts in the order in which they are restored
+ * @param catchUp of a full backup: the commits after its snapshot, up to {@code untilTs}; see {@link SnapshotCatchUp}
  * @param users lines of ACL LIST
  */
-record BackupManifest(String id, long untilTs, String cluster, List<Part> parts, List<String> users) {
-  /** @param name in the set's folder. @param count keys of a full backup, else commands */
+record BackupManifest(String id, long untilTs, Source source, List<Part> parts, List<Part> catchUp, List<String> users,
+    ClusterSettings settings) {
+  /** @param name in the set's folder. @param count keys of a snapshot, else commands */
   record Part(String name, long bytes, long count, String sha256) {}
 
-  private static final int VERSION = 1;
+  /**
+   * The cluster that was backed up. A restore does not depend on this, so it is outside of the checksum, and older programs may ignore it.
+   *
+   * @param cluster its id; empty: not known
+   * @param wordBytesMax its {@code limits.bulk-length}; 0: not known
+   */
+  record Source(String cluster, long wordBytesMax) {
+    static final Source UNKNOWN = new Source("", 0);
+  }
+
+  /** Has settings or a catch-up. A program that knows only version 1 would leave those out. */
+  private static final int VERSION = 2;
 
   long count() { return parts.stream().mapToLong(Part::count).sum(); }
 
-  long bytes() { return parts.stream().mapToLong(Part::bytes).sum(); }
+  long bytes() { return files().stream().mapToLong(Part::bytes).sum(); }
+
+  List<Part> files() { return Stream.concat(parts.stream(), catchUp.stream()).toList(); }
+
+  private int version() { return catchUp.isEmpty() && settings.equals(ClusterSettings.NONE) ? 1 : VERSION; }
 
   void writeTo(BackupStorage storage) throws IOException {
-    JsonArray files = new JsonArray();
-    for (Part part : parts)
-      files.add(new JsonObject().put("name", part.name).put("bytes", part.bytes).put("count", part.count).put("sha256",
-          part.sha256));
-    JsonObject json = new JsonObject().put("version", VERSION).put("id", id).put("until", untilTs)
+    JsonObject json = new JsonObject().put("version", version()).put("id", id).put("until", untilTs)
         .put("time", BackupSet.time(untilTs).toString())
-        .put("parts", files).put("users", new JsonArray(users)).put("sha256", checksum());
-    if (!cluster.isEmpty()) json.put("cluster", cluster);
+        .put("parts", json(parts)).put("users", new JsonArray(users)).put("sha256", checksum());
+    if (version() == VERSION) json.put("catchUp", json(catchUp)).put("settings", settings.toJson());
+    if (!source.cluster.isEmpty()) json.put("cluster", source.cluster);
+    if (source.wordBytesMax > 0) json.put("bulkLength", source.wordBytesMax);
     storage.put(BackupSet.manifestName(id, untilTs), json.encodePrettily().getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Of what it says, not of its text: that may be saved again by an editor. Without the cluster, which older programs do not read. */
+  private static JsonArray json(List<Part> parts) {
+    JsonArray files = new JsonArray();
+    for (Part part : parts)
+      files.add(JsonObject.of("name", part.name, "bytes", part.bytes, "count", part.count, "sha256", part.sha256));
+    return files;
+  }
+
+  /** Of what it says, not of its text: that may be saved again by an editor. */
   private String checksum() {
     List<Object> said = new ArrayList<>(List.of(id, untilTs));
-    for (Part part : parts) Collections.addAll(said, part.name, part.bytes, part.count, part.sha256);
+    files().forEach(part -> Collections.addAll(said, part.name, part.bytes, part.count, part.sha256));
     said.addAll(users);
+    if (version() == VERSION) Collections.addAll(said, catchUp.size(), settings.toJson().encode());
     return Digest.SHA_256
         .hex(said.stream().map(Object::toString).collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8));
   }
@@ -58,16 +82,13 @@ record BackupManifest(String id, long untilTs, String cluster, List<Part> parts,
       JsonObject json = new JsonObject(text);
       if (json.getInteger("version", 0) > VERSION)
         throw new DamagedBackup(name + " was written by a later version of VertiKV");
-      List<Part> parts = json.getJsonArray("parts", new JsonArray()).stream().map(JsonObject.class::cast)
-          .map(part -> new Part(
-              part.getString("name", ""), part.getLong("bytes", 0L), part.getLong("count", 0L),
-              part.getString("sha256", "")))
-          .toList();
-      BackupManifest manifest = new BackupManifest(set.id(), set.untilTs(), json.getString("cluster", ""), parts,
-          json.getJsonArray("users", new JsonArray()).stream().map(String::valueOf).toList());
+      BackupManifest manifest = new BackupManifest(set.id(), set.untilTs(),
+          new Source(json.getString("cluster", ""), json.getLong("bulkLength", 0L)), parts(json, "parts"),
+          parts(json, "catchUp"), json.getJsonArray("users", new JsonArray()).stream().map(String::valueOf).toList(),
+          ClusterSettings.fromJson(json.getJsonObject("settings", new JsonObject())));
       if (!manifest.checksum().equals(json.getString("sha256")))
         throw new DamagedBackup(name + " is damaged: its checksum is wrong");
-      for (Part part : parts)
+      for (Part part : manifest.files())
         if (!set.files().contains(set.id() + "/" + part.name))
           throw new DamagedBackup(set.id() + "/" + part.name + " is missing");
       return manifest;
@@ -76,9 +97,20 @@ record BackupManifest(String id, long untilTs, String cluster, List<Part> parts,
     }
   }
 
+  private static List<Part> parts(JsonObject json, String name) {
+    return json.getJsonArray(name, new JsonArray()).stream().map(JsonObject.class::cast)
+        .map(part -> new Part(part.getString("name", ""), part.getLong("bytes", 0L), part.getLong("count", 0L),
+            part.getString("sha256", "")))
+        .toList();
+  }
+
   /** Reads and checks each part. */
-  void read(BackupStorage storage, PastReader.Sink each) throws IOException {
-    for (Part part : parts) {
+  void read(BackupStorage storage, PastReader.Sink each) throws IOException { read(parts, storage, each); }
+
+  void readCatchUp(BackupStorage storage, PastReader.Sink each) throws IOException { read(catchUp, storage, each); }
+
+  private void read(List<Part> files, BackupStorage storage, PastReader.Sink each) throws IOException {
+    for (Part part : files) {
       byte[] content = storage.get(id + "/" + part.name);
       if (!Digest.SHA_256.hex(content).equals(part.sha256))
         throw new DamagedBackup(id + "/" + part.name + " is damaged: its checksum is wrong");

@@ -34,7 +34,7 @@ final class BackupOrigins {
 
   private static String named(BackupSet full, BackupStorage storage) throws IOException {
     try {
-      return BackupManifest.of(full, storage).cluster();
+      return BackupManifest.of(full, storage).source().cluster();
     } catch (DamagedBackup reportedWhenItIsRead) {
       return "";
     }

@@ -85,11 +85,8 @@ final class BackupPrune {
   private void verify(RestorePlan plan, List<BackupSet> sets, long untilTs) throws IOException {
     String gap = plan.gap(sets, untilTs).orElse(null);
     if (gap != null) throw new DamagedBackup(gap);
-    BackupCheck.read(plan.full(), storage);
-    for (BackupSet set : plan.changes()) {
-      BackupCheck.read(set, storage);
-      report.progress(set::id);
-    }
+    BackupCheck.read(plan.full(), storage, report);
+    for (BackupSet set : plan.changes()) BackupCheck.read(set, storage, report);
   }
 
   private static boolean isNeeded(BackupSet set, List<BackupSet> kept, long horizonTs) {

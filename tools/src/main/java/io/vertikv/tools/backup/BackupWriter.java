@@ -2,18 +2,21 @@ package io.vertikv.tools.backup;
 
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.server.copy.BackupMarks;
+import io.vertikv.server.copy.BulkLoader;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.LeaseKeeper;
 import io.vertikv.server.copy.PastReader;
 import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.server.copy.RespLink;
+import io.vertikv.store.version.Feature;
 import io.vertikv.tools.ctl.Table;
 import io.vertikv.tools.load.Report;
 import io.vertikv.txn.lease.RetentionLease;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,7 +30,6 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Writes the sets of a storage from a running cluster. A failover costs a pause; whatever else fails leaves a set without a manifest. */
 final class BackupWriter {
-  /** A flush ends a snapshot; the next one has little to read. */
   private static final int ATTEMPTS = 3;
 
   /**
@@ -42,6 +44,8 @@ final class BackupWriter {
   private final int threads;
   private final ReadThrottle throttle;
   private final Report report;
+  /** An archive names each only once. */
+  private final Set<String> leftOut = new HashSet<>();
 
   BackupWriter(RespLink.Opener cluster, BackupStorage storage, int threads, ReadThrottle throttle, Report report) {
     this.cluster = cluster;
@@ -83,30 +87,47 @@ final class BackupWriter {
 
   /** Returns its timestamp. */
   long full(ClusterLink link, String chain) throws IOException {
+    boolean mayKeepChanges = NodeInfo.of(link).clusterVersion() >= Feature.PARTIAL_SNAPSHOTS.since();
+    boolean keepsChanges = mayKeepChanges;
     for (int attempt = 1;; attempt++) {
-      try (LeaseKeeper snapshot = LeaseKeeper.create(cluster, LeaseKeeper.newName("backup-snapshot"), LeaseKeeper.SHORT,
-          RetentionLease.Kind.SNAPSHOT)) {
-        String id = BackupSet.newId(snapshot.ts(), true, chain);
-        BackupManifest manifest = new BackupManifest(id, snapshot.ts(), clusterId(link),
-            scanRegions(link, id, snapshot.ts()), users(link));
-        requireParts(manifest);
-        manifest.writeTo(storage);
-        markBackedUp(link, snapshot.ts());
-        report.say("full backup " + id + ": " + Report.count(manifest.count()) + " keys as of "
-            + BackupSet.time(snapshot.ts()) + ", "
-            + Table.size(manifest.bytes()) + ", after " + report.seconds() + " s");
-        return snapshot.ts();
-      } catch (Refusal refusal) {
-        if (!refusal.is("TOOOLD") || attempt == ATTEMPTS) throw refusal;
-        report.warn("the snapshot has ended, and the backup begins again: " + refusal.getMessage());
+      try (BackupSnapshot snapshot = keepsChanges
+          ? BackupSnapshot.withChanges(cluster, link)
+          : BackupSnapshot.plain(cluster)) {
+        return full(link, chain, snapshot);
+      } catch (Refusal | SnapshotCatchUp.SourceFlushed ended) {
+        if (ended instanceof Refusal refusal && !refusal.is("TOOOLD") || attempt == ATTEMPTS) throw ended;
+        // A node may have dropped the lease for its size, which is smaller without the changes.
+        if (ended instanceof Refusal) keepsChanges = mayKeepChanges && !keepsChanges;
+        report.warn("the snapshot has ended, and the backup begins again: " + ended.getMessage());
       }
     }
+  }
+
+  private long full(ClusterLink link, String chain, BackupSnapshot snapshot) throws IOException {
+    String id = BackupSet.newId(snapshot.ts(), true, chain);
+    BackupManifest.Source source = new BackupManifest.Source(clusterId(link), BulkLoader.wordBytesMax(link));
+    List<RespReply> cursors = ReplyParts.items(link.call("SNAPSHOT", "CURSORS"));
+    List<BackupManifest.Part> parts = scanRegions(id, snapshot, cursors);
+    SnapshotCatchUp catchUp = new SnapshotCatchUp(snapshot.ts());
+    if (snapshot.isPartial()) readChanges(link, snapshot.ts(), link.now(), catchUp::survey);
+    PartFile later = new PartFile(storage, id, cursors.size(), false);
+    readChanges(link, snapshot.ts(), catchUp.untilTs(), commit -> later.add(catchUp.needed(commit)));
+    BackupManifest manifest = new BackupManifest(id, catchUp.untilTs(), source, parts, later.finish(),
+        RestoredUsers.lines(link), settings(link));
+    requireParts(manifest);
+    manifest.writeTo(storage);
+    markBackedUp(link, manifest.untilTs());
+    report.say("full backup " + id + ": " + Report.count(manifest.count()) + " keys"
+        + (manifest.catchUp().isEmpty() ? "" : " and the changes up to the last deletion of a range,") + " as of "
+        + BackupSet.time(manifest.untilTs()) + ", " + Table.size(manifest.bytes()) + ", after " + report.seconds()
+        + " s");
+    return manifest.untilTs();
   }
 
   /** A prune takes a backup that has run for more than a day for one that was broken off. */
   private void requireParts(BackupManifest manifest) throws IOException {
     Set<String> present = storage.list().keySet();
-    for (BackupManifest.Part part : manifest.parts())
+    for (BackupManifest.Part part : manifest.files())
       if (!present.contains(manifest.id() + "/" + part.name()))
         throw new IOException(manifest.id() + "/" + part.name() + " was deleted while the backup ran");
   }
@@ -129,8 +150,8 @@ final class BackupWriter {
     }
   }
 
-  private List<BackupManifest.Part> scanRegions(ClusterLink link, String id, long ts) throws IOException {
-    List<RespReply> cursors = ReplyParts.items(link.call("SNAPSHOT", "CURSORS"));
+  private List<BackupManifest.Part> scanRegions(String id, BackupSnapshot snapshot, List<RespReply> cursors)
+      throws IOException {
     AtomicInteger done = new AtomicInteger();
     AtomicLong bytes = new AtomicLong();
     ExecutorService pool = Executors.newFixedThreadPool(threads, Thread.ofPlatform().daemon().name("backup").factory());
@@ -140,7 +161,7 @@ final class BackupWriter {
         PartFile file = new PartFile(storage, id, regions.size(), true);
         regions.add(pool.submit(() -> {
           try (ClusterLink own = new ClusterLink(cluster)) {
-            PastReader.snapshot(own, ts, ReplyParts.text(cursor), page -> {
+            snapshot.scan(own, ReplyParts.text(cursor), page -> {
               int read = file.add(page);
               bytes.addAndGet(read);
               throttle.pass(read);
@@ -164,22 +185,31 @@ final class BackupWriter {
     }
   }
 
-  private static List<String> users(ClusterLink link) throws IOException {
-    List<String> users = new ArrayList<>();
-    for (RespReply line : ReplyParts.items(link.call("ACL", "LIST"))) users.add(ReplyParts.text(line));
-    return users;
+  private ClusterSettings settings(ClusterLink link) throws IOException {
+    return ClusterSettings.of(link, what -> { if (leftOut.add(what)) report.lost(what); });
   }
 
   /** Stores the parts of all that was committed from the chain's end until now. They count once the manifest is written. */
   BackupManifest changes(ClusterLink link, ChainEnd from) throws IOException {
     String id = BackupSet.newId(from.untilTs, false, from.chain);
     PartFile file = new PartFile(storage, id, 0, false);
-    PastReader.Changes changes = PastReader.Changes.upTo(from.untilTs);
-    for (long now = link.now(); changes.untilTs() < now || changes.endsWithinCommit();) {
+    long reached = readChanges(link, from.untilTs, link.now(), file::add);
+    return new BackupManifest(id, reached, BackupManifest.Source.UNKNOWN, file.finish(), List.of(),
+        RestoredUsers.lines(link), settings(link));
+  }
+
+  /** Reads the commits after one timestamp, at least up to another. Returns the timestamp that it has reached. */
+  private long readChanges(ClusterLink link, long afterTs, long untilTs, PastReader.Sink each) throws IOException {
+    PastReader.Changes changes = PastReader.Changes.upTo(afterTs);
+    while (changes.untilTs() < untilTs || changes.endsWithinCommit()) {
       changes = PastReader.changes(link, changes.untilTs(), changes.cursor());
-      for (PastReader.Commit commit : changes.commits()) throttle.pass(file.add(commit));
+      for (PastReader.Commit commit : changes.commits()) {
+        each.accept(commit);
+        throttle.pass(commit.commands().stream().flatMap(command -> command.words().stream())
+            .mapToLong(word -> word.length).sum());
+      }
     }
-    return new BackupManifest(id, changes.untilTs(), "", file.finish(), users(link));
+    return changes.untilTs();
   }
 
   /**

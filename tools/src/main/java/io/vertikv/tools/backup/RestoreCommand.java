@@ -6,6 +6,8 @@ import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.BulkLoader;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.LeaseKeeper;
+import io.vertikv.server.copy.PastReader;
+import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.copy.Replayer;
 import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.server.copy.RespLink;
@@ -18,6 +20,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -29,7 +32,6 @@ import picocli.CommandLine.Spec;
 @Command(name = "restore", sortOptions = false, header = "Restore backups into a running, empty cluster of any size.")
 public final class RestoreCommand implements Callable<Integer> {
   private static final int CONNECTIONS = 4;
-  private static final String DEFAULT_USER = "default";
 
   @Spec
   private CommandLine.Model.CommandSpec spec;
@@ -45,8 +47,12 @@ public final class RestoreCommand implements Callable<Integer> {
       description = "Restore this full backup without later changes, instead of --at.")
   private String id;
 
-  @Option(names = "--replace", description = "First remove all keys and functions that the cluster has.")
+  @Option(names = "--replace",
+      description = "Check that the cluster would take the backup, and then remove all its keys and functions first.")
   private boolean replaces;
+
+  @Option(names = "--keep-settings", description = "Print the backup's settings instead of applying them.")
+  private boolean keepsSettings;
 
   @Mixin
   private ClusterOptions options;
@@ -63,7 +69,7 @@ public final class RestoreCommand implements Callable<Integer> {
         List<BackupSet> all = BackupSet.atLeastOneIn(storage);
         RestorePlan plan = plan(all, wanted);
         if (id == null) warnOfAlternatives(storage, all, plan, wanted, report);
-        restore(storage, plan, Math.min(wanted, plan.untilTs()), options.connect(), report);
+        restore(storage, plan, Math.min(wanted, plan.untilTs()), options.connect().allowingOom(), report);
       }
     });
   }
@@ -105,27 +111,57 @@ public final class RestoreCommand implements Callable<Integer> {
     BackupManifest full = BackupManifest.of(plan.full(), storage);
     List<BackupManifest> changes = new ArrayList<>();
     for (BackupSet set : plan.changes()) changes.add(BackupManifest.of(set, storage));
-    if (replaces) {
-      // What is there is given up only for something that can be read.
-      full.read(storage, _ -> {});
-      for (BackupManifest each : changes) each.read(storage, _ -> {});
-    }
+    BackupManifest last = changes.isEmpty() ? full : changes.getLast();
     try (ClusterLink link = new ClusterLink(cluster)) {
-      if (replaces) clear(link);
-      else if (!isEmpty(cluster, link)) throw new IOException("the cluster has keys. Nothing was done; see --replace");
+      RestoreCheck.requireNotFollowing(link);
+      if (!replaces && !isEmpty(cluster, link))
+        throw new IOException("the cluster has keys. Nothing was done; see --replace");
+      Optional<WriteCommand> functions = Optional.empty();
+      if (replaces) {
+        BackupContents contents = new BackupContents(storage, report);
+        contents.read(plan.full(), full, ts);
+        for (int i = 0; i < changes.size(); i++) contents.read(plan.changes().get(i), changes.get(i), ts);
+        refuse(RestoreCheck.obstacles(cluster, link, contents, full.bytes(), new RestoredUsers(link, last.users()),
+            new RestoredSettings(link, last.settings(), keepsSettings)), report);
+        functions = contents.functions();
+      }
+      // The lease stops expiry and eviction, on whose absence the changes rely. Its creation shows that all regions take writes.
       try (LeaseKeeper lease = LeaseKeeper.create(cluster, LeaseKeeper.newName("restore"), LeaseKeeper.SHORT,
           RetentionLease.Kind.EXPIRED)) {
-        load(storage, full, cluster, report);
-        replay(storage, changes, full.untilTs(), ts, cluster, report);
-        lease.check();
-        restoreUsers(link, changes.isEmpty() ? full : changes.getLast(), report);
-      } catch (IOException failure) {
-        throw new IOException(
-            failure.getMessage() + ". The cluster has only a part of the data: restore again, with --replace", failure);
+        if (functions.isPresent()) tryFunctions(link, functions.get(), report);
+        try {
+          if (replaces) clear(link);
+          load(storage, full, cluster, report);
+          replay(storage, full, changes, ts, cluster, report);
+          lease.check();
+          new RestoredUsers(link, last.users()).apply(report);
+          new RestoredSettings(link, last.settings(), keepsSettings).apply(report);
+        } catch (IOException failure) {
+          throw new IOException(
+              failure.getMessage() + ". The cluster has only a part of the data: restore again, with --replace",
+              failure);
+        }
       }
     }
     report.say("restored as of " + BackupSet.time(ts) + ", timestamp " + ts + ": " + progress() + ", after "
         + report.seconds() + " s");
+  }
+
+  private static void refuse(List<String> obstacles, Report report) throws IOException {
+    obstacles.forEach(report::warn);
+    if (!obstacles.isEmpty())
+      throw new IOException("the cluster would not take all of the backup. Nothing was deleted. "
+          + "A restore without --replace, into an empty cluster, loads what it can");
+  }
+
+  /** Only loading them shows whether the cluster takes the libraries. If it does not, its own stay. */
+  private static void tryFunctions(ClusterLink link, WriteCommand restore, Report report) throws IOException {
+    try {
+      link.call(restore);
+    } catch (Refusal refusal) {
+      if (refusal.isPassing()) throw refusal;
+      refuse(List.of("the functions: " + refusal.getMessage()), report);
+    }
   }
 
   private static boolean isEmpty(RespLink.Opener cluster, ClusterLink link) throws IOException {
@@ -159,41 +195,27 @@ public final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  private void replay(BackupStorage storage, List<BackupManifest> changes, long afterTs, long untilTs,
-      RespLink.Opener cluster, Report report)
-      throws IOException {
+  private void replay(BackupStorage storage, BackupManifest full, List<BackupManifest> changes, long untilTs,
+      RespLink.Opener cluster, Report report) throws IOException {
     try (Replayer replayer = new Replayer(cluster, LeaseKeeper.newName("restore"), report::lost)) {
-      long[] reached = {afterTs};
+      full.readCatchUp(storage, commit -> repeat(commit, replayer, report));
+      long reachedTs = full.untilTs();
       for (BackupManifest set : changes) {
-        // Sets may overlap, and a large commit is stored in several pages.
-        long replayedTs = reached[0];
+        // Sets may overlap.
+        long replayedTs = reachedTs;
         set.read(storage, commit -> {
-          if (commit.ts() <= replayedTs || commit.ts() > untilTs) return;
-          reached[0] = commit.ts();
-          replayer.add(commit.commands(), commit.ts() + "+" + commands);
-          commands += commit.commands().size();
-          report.progress(this::progress);
+          if (commit.ts() > replayedTs && commit.ts() <= untilTs) repeat(commit, replayer, report);
         });
+        reachedTs = set.untilTs();
       }
       replayer.finish();
     }
   }
 
-  /** The default user stays as it is, and so does the one who restores: either change could end the work, or lock its operator out. */
-  private static void restoreUsers(ClusterLink link, BackupManifest last, Report report) throws IOException {
-    String self = ReplyParts.text(link.call("ACL", "WHOAMI"));
-    List<RespReply> present = ReplyParts.items(link.call("ACL", "LIST"));
-    for (String line : last.users()) {
-      List<String> words = List.of(line.split(" "));
-      if (!words.get(1).equals(DEFAULT_USER) && !words.get(1).equals(self))
-        link.call("ACL", "SETUSER", words.get(1), "reset", words.subList(2, words.size()));
-      else if (!isAmong(line, present))
-        report.warn("the user " + words.get(1) + " stays as it is here; in the backup it is: " + line);
-    }
-  }
-
-  private static boolean isAmong(String line, List<RespReply> lines) throws IOException {
-    for (RespReply each : lines) if (ReplyParts.text(each).equals(line)) return true;
-    return false;
+  /** A large commit is stored in several pages, so its timestamp alone is no checkpoint. */
+  private void repeat(PastReader.Commit commit, Replayer replayer, Report report) throws IOException {
+    replayer.add(commit.commands(), commit.ts() + "+" + commands);
+    commands += commit.commands().size();
+    report.progress(this::progress);
   }
 }

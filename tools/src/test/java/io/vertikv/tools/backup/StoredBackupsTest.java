@@ -45,7 +45,8 @@ class StoredBackupsTest {
     String id = BackupSet.newId(ts(from), full, chain);
     PartFile file = new PartFile(storage, id, 0, full);
     file.add(new PastReader.Commit(ts(until), List.of(WriteCommand.of(0, "RAW.SET", "k", until))));
-    new BackupManifest(id, ts(until), cluster, file.finish(), List.of()).writeTo(storage);
+    new BackupManifest(id, ts(until), new BackupManifest.Source(cluster, 0), file.finish(), List.of(), List.of(),
+        ClusterSettings.NONE).writeTo(storage);
     return id;
   }
 

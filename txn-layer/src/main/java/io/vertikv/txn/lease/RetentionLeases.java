@@ -39,6 +39,13 @@ public record RetentionLeases(List<RetentionLease> all) {
     return from;
   }
 
+  /** The same for the leases that {@linkplain RetentionLease#outlastsDeletions outlast deletions}. */
+  public long keptDespiteDeletionsFrom() {
+    long from = Long.MAX_VALUE;
+    for (int i = 0; i < all.size(); i++) if (all.get(i).outlastsDeletions()) from = Math.min(from, all.get(i).fromTs());
+    return from;
+  }
+
   public Optional<RetentionLease> find(Bytes name) {
     return all.stream().filter(lease -> lease.name().equals(name)).findFirst();
   }

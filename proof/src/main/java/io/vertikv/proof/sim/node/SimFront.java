@@ -123,7 +123,8 @@ public final class SimFront {
     @Override
     public List<CommandSpec> commands(Databases databases) {
       return ServerCommands.table(databases).stream()
-          .filter(command -> command.name().matches("SWAPDB|ACL|CONFIG|RETENTION|CHANGES|SNAPSHOT|WAITAOF")).toList();
+          .filter(command -> command.name().matches("SWAPDB|ACL|CONFIG|RETENTION|CHANGES|SNAPSHOT|ALLOW-OOM|WAITAOF"))
+          .toList();
     }
 
     @Override

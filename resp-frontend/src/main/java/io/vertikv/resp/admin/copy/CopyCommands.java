@@ -23,10 +23,12 @@ import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.lease.RetentionLease;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,6 +44,9 @@ public final class CopyCommands {
   private static final long COMMITS = 1_000;
   private static final long COMMITS_MAX = 10_000;
   private static final long BLOCK_MILLIS_MAX = 60_000;
+  private static final int DATABASES_MAX = 0xFFFF;
+  private static final CommandError BAD_DATABASES = new CommandError(
+      "ERR the databases must be the reply of SNAPSHOT DATABASES");
   private static final CommandError BAD_NAME = new CommandError(
       "ERR the name of a lease has 1 to " + NAME_BYTES_MAX + " bytes");
   private static final CommandError BAD_SECONDS = new CommandError(
@@ -63,8 +68,12 @@ public final class CopyCommands {
       "SNAPSHOT <subcommand> [<arg> ...]. Subcommands are:",
       "CURSORS",
       "    Return a cursor for each region, to scan them in parallel.",
+      "DATABASES <timestamp>",
+      "    Return the order of the databases at <timestamp>, for SCAN-KEPT.",
       "SCAN <timestamp> <cursor>",
       "    Return the next cursor, and commands that restore keys as they were at <timestamp>.",
+      "SCAN-KEPT <timestamp> <cursor> <lease> [<database> ...]",
+      "    The same without the ranges that were deleted since, and 1 if any may be missing.",
       "HELP",
       "    Print this help.");
 
@@ -86,10 +95,17 @@ public final class CopyCommands {
       CommandSpec.session("SNAPSHOT", -2).containing(List.of(
           admin("CURSORS", 2).doc(SERVER, SINCE, PER_REGION,
               "Returns a cursor for each region, to scan them in parallel."),
+          admin("DATABASES", 3).needing(Feature.PARTIAL_SNAPSHOTS, _ -> true).syntax("timestamp").doc(SERVER, SINCE,
+              "O(N) with N databases", "Returns the order of the databases at the timestamp, for SNAPSHOT SCAN-KEPT."),
           help(),
           admin("SCAN", 4).checking(Subject.ALL_KEYS).syntax("timestamp cursor").doc(SERVER, SINCE,
               "O(N) with N keys and elements returned",
-              "Returns the next cursor, and commands that restore some keys as they were at the timestamp.")))
+              "Returns the next cursor, and commands that restore some keys as they were at the timestamp."),
+          admin("SCAN-KEPT", -5).needing(Feature.PARTIAL_SNAPSHOTS, _ -> true).checking(Subject.ALL_KEYS)
+              .syntax("timestamp cursor lease [database...]").doc(SERVER, SINCE,
+                  "O(N) with N keys and elements returned",
+                  "Does SNAPSHOT SCAN without the ranges that were deleted since, "
+                      + "and also returns whether any may be missing.")))
           .doc(SERVER, SINCE, "Depends on subcommand.", "A container for commands that read a snapshot of all data."),
       CommandSpec.write(KeyPart.COMMAND, 5, Keys.at(1), RestorePartCommand::run).uses(KeyUse.OVERWRITE)
           .in(Category.KEYSPACE).denyOom()
@@ -111,26 +127,37 @@ public final class CopyCommands {
       .doc(SERVER, SINCE, "O(N) with N keys and elements",
           "Creates the keys of a batch, up to the end of the first key's region, and returns their number.");
 
-  public static final List<CommandSpec> TABLE = Stream.concat(WITH_RETENTION.stream(), Stream.of(RESTORE_KEYS))
-      .toList();
+  private static final CommandSpec ALLOW_OOM = admin("ALLOW-OOM", 1).doc(SERVER, SINCE, "O(1)",
+      "Lets the connection write above maxmemory, until RESET.");
+
+  public static final List<CommandSpec> TABLE = Stream
+      .concat(WITH_RETENTION.stream(), Stream.of(RESTORE_KEYS, ALLOW_OOM, PlacementCommands.COMMAND)).toList();
 
   private CopyCommands() {}
 
-  private static CommandSpec admin(String name, int arity) {
+  static CommandSpec admin(String name, int arity) {
     return CommandSpec.session(name, arity).with(Flag.ADMIN, Flag.NOSCRIPT, Flag.NO_MULTI);
   }
 
-  private static CommandSpec help() {
+  static CommandSpec help() {
     return CommandSpec.session("HELP", 2).with(Flag.LOADING, Flag.STALE).doc(SERVER, SINCE, "O(1)",
         "Lists the subcommands.");
   }
 
   public static Map<String, SessionCommand> code() {
-    return Map.of("RETENTION|CREATE", CopyCommands::create, "RETENTION|RENEW", CopyCommands::renew, "RETENTION|DROP",
+    Map<String, SessionCommand> code = new HashMap<>(Map.of("ALLOW-OOM", CopyCommands::allowOom,
+        "SNAPSHOT|DATABASES", CopyCommands::databases, "SNAPSHOT|SCAN-KEPT", CopyCommands::scanKept));
+    code.putAll(Map.of("RETENTION|CREATE", CopyCommands::create, "RETENTION|RENEW", CopyCommands::renew, "RETENTION|DROP",
         CopyCommands::drop,
         "RETENTION|LIST", (session, args) -> RegionTour.begin(session, tour -> tour.first(new RegionTask.ListLeases())),
         "CHANGES", CopyCommands::changes, "SNAPSHOT|CURSORS", CopyCommands::cursors, "SNAPSHOT|SCAN",
-        CopyCommands::scan, "RETENTION|HELP", RETENTION_HELP, "SNAPSHOT|HELP", SNAPSHOT_HELP);
+        CopyCommands::scan, "RETENTION|HELP", RETENTION_HELP, "SNAPSHOT|HELP", SNAPSHOT_HELP));
+    return code;
+  }
+
+  private static RespReply allowOom(Session session, Args args) {
+    session.state().allowsOom(true);
+    return RespReply.OK;
   }
 
   /**
@@ -157,9 +184,11 @@ public final class CopyCommands {
     throw CommandError.SYNTAX;
   }
 
-  private static Bytes name(Args args) {
-    if (args.length(2) == 0 || args.length(2) > NAME_BYTES_MAX) throw BAD_NAME;
-    return Bytes.of(args.bytes(2));
+  private static Bytes name(Args args) { return name(args, 2); }
+
+  private static Bytes name(Args args, int at) {
+    if (args.length(at) == 0 || args.length(at) > NAME_BYTES_MAX) throw BAD_NAME;
+    return Bytes.of(args.bytes(at));
   }
 
   private static RespReply renew(Session session, Args args) {
@@ -217,5 +246,25 @@ public final class CopyCommands {
     return RegionTour.begin(session,
         tour -> tour.at(ts,
             _ -> tour.one(cursor.rest().start(), ts, new RegionTask.Scan(cursor))));
+  }
+
+  private static RespReply databases(Session session, Args args) {
+    long ts = Parse.atLeastOne(args, 2, BAD_TIMESTAMP);
+    return RegionTour.begin(session,
+        tour -> tour.at(ts, _ -> tour.one(KeyRange.ALL.start(), ts, new RegionTask.ReadDatabases())));
+  }
+
+  private static RespReply scanKept(Session session, Args args) {
+    long ts = Parse.atLeastOne(args, 2, BAD_TIMESTAMP);
+    SnapshotCursor cursor = SnapshotCursor.parse(args.text(3));
+    if (args.count() - 5 > DATABASES_MAX) throw BAD_DATABASES;
+    List<Integer> databases = new ArrayList<>();
+    for (int i = 5; i < args.count(); i++) {
+      long stored = Parse.atLeastZero(args, i, BAD_DATABASES);
+      if (stored >= DATABASES_MAX) throw BAD_DATABASES;
+      databases.add((int) stored);
+    }
+    RegionTask scan = new RegionTask.ScanKept(cursor, name(args, 4), databases);
+    return RegionTour.begin(session, tour -> tour.at(ts, _ -> tour.one(cursor.rest().start(), ts, scan)));
   }
 }

@@ -106,7 +106,7 @@ final class Dispatcher implements Dispatch {
 
   @Override
   public void admitted(Session session, BoundCommand route, Args args) {
-    if (!credit.isLimited() || session.isInternal()) start(session, route, args);
+    if (!credit.isLimited() || session.isInternal() || session.state().allowsOom()) start(session, route, args);
     else if (takeCredit(session, route, args)) startUnlessFull(session, route, args);
     else session.holdBack(args);
   }

@@ -96,6 +96,7 @@ public final class ConnectionHandlers {
     session.state().select(0);
     session.state().readsReplicas(false);
     session.state().readsStale(0);
+    session.state().allowsOom(false);
     session.speak(2);
     session.delivery().wish().turnOn();
     session.client().reset();

@@ -176,6 +176,8 @@ public final class RegionApplier implements RegionWrite.Visitor {
    */
   private long safePoint(RetentionLeases leases, long commitTs, long nowTs) {
     long leased = leases.at(Timestamps.millis(nowTs)).keptFrom(RetentionLease.Kind.SNAPSHOT);
+    // Readers of these leases ignore the floors, so only a log entry may end them, and not this node's clock.
+    leased = Math.min(leased, leases.keptDespiteDeletionsFrom());
     return Math.min(commitTs, Math.min(leased, safePoint.at(nowTs)));
   }
 
@@ -230,6 +232,9 @@ public final class RegionApplier implements RegionWrite.Visitor {
     LOG.error("the disk has no room for the versions that entry {} of region {} replaces: its snapshots end", index,
         region);
     loseHistory(state.commitTs, true);
+    // A reader that ignores deletions does not look at the floors of the history, but at that of the changes.
+    if (state.leases.keptDespiteDeletionsFrom() != Long.MAX_VALUE)
+      recorder.dropUpTo(state.commitTs, record.range(), out);
   }
 
   private void divide(DueDivision division) {

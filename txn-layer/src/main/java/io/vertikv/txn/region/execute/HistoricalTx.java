@@ -1,6 +1,7 @@
 package io.vertikv.txn.region.execute;
 
 import io.vertikv.placement.time.Timestamps;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.ReadTier;
@@ -39,6 +40,7 @@ final class HistoricalTx extends BufferedTx {
   private final AppliedState state;
   private final long ts;
   private final RandomGenerator random;
+  private boolean ignoresDeletions;
 
   /** @param state as the engine has it */
   HistoricalTx(EngineReader engine, Region region, AppliedState state, long ts, RandomGenerator random) {
@@ -56,7 +58,17 @@ final class HistoricalTx extends BufferedTx {
   }
 
   private void requireHistory(boolean ofRawKeys) {
-    if (ts < (ofRawKeys ? state.rawHistoryFloor : state.historyFloor)) throw new Gone();
+    if (!ignoresDeletions && ts < (ofRawKeys ? state.rawHistoryFloor : state.historyFloor)) throw new Gone();
+  }
+
+  /** While the region has such a lease and its changes, only deleted ranges and new settings raise the floors above it. */
+  @Override
+  public boolean ignoreDeletions(Bytes lease) {
+    if (ts < state.changesFloor
+        || state.leases.find(lease).filter(kept -> kept.outlastsDeletions() && kept.fromTs() <= ts).isEmpty())
+      throw new Gone();
+    ignoresDeletions = true;
+    return ts < state.historyFloor;
   }
 
   @Override
@@ -88,7 +100,7 @@ final class HistoricalTx extends BufferedTx {
   /** The newest ones. Each key that can still be read at the timestamp had the same place then. */
   @Override
   protected SharedSettings agreed() {
-    requireHistory(true);
+    if (ts < state.rawHistoryFloor) throw new Gone();
     return state.settings;
   }
 
