@@ -20,6 +20,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
@@ -436,7 +437,8 @@ class MergeTest {
   }
 
   private List<String> changes(long region, String from, long afterTs) {
-    return readAt(region, stores.clock.next(), tx -> tx.region().changes(bytes(from), afterTs));
+    return readAt(region, stores.clock.next(),
+        tx -> tx.region().changes(ChangePosition.before(bytes(from)), afterTs));
   }
 
   private List<String> readAt(long region, long ts, Function<Tx, Cursor> open) {
