@@ -39,7 +39,7 @@ class JsonFeedTest {
           JSON.ARRAPPEND j $["a"][1] 3
           JSON.SET j $["a"][1][1] 34
           JSON.SET j $["a"][1] [2]
-          JSON.SET j $["a"][1] [2,5,6]
+          JSON.ARRAPPEND j $["a"][1] 5 6
           JSON.SET j $["o"] {"\\n":2}
           JSON.SET j $["b"] 7
           PEXPIREAT j 4000000000000

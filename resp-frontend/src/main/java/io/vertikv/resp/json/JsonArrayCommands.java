@@ -48,7 +48,17 @@ final class JsonArrayCommands {
   static RespReply append(JsonCall call) {
     List<JsonValue> values = call.valuesFrom(3);
     int height = height(values);
-    return call.change(call.path(2), Kind.ARRAY, NO_ARRAY, false, array -> {
+    JsonPath path = call.path(2);
+    JsonDocument document = call.document(1);
+    ArrayEnds.End end = document.endOf(path);
+    if (end != null) {
+      JsonCall.checkDepth(path.definite().depth(), height);
+      document.append(end, values);
+      document.tell("json.arrappend");
+      RespReply length = RespReply.integer(end.elements() + values.size());
+      return path.isLegacy() ? length : RespReply.array(length);
+    }
+    return call.change(document, path, Kind.ARRAY, NO_ARRAY, false, array -> {
       JsonCall.checkDepth(array, height);
       array.appendElements(values);
       return RespReply.integer(array.size());

@@ -35,8 +35,10 @@ record JsonCall(Tx tx, Args args, JsonWork work) {
   }
 
   /** @throws CommandError if a new child of this height would lie too deep */
-  static void checkDepth(JsonValue parent, int height) {
-    if (parent.depth() + 1 + height > CanonicalText.DEPTH_MAX) throw TOO_DEEP;
+  static void checkDepth(JsonValue parent, int height) { checkDepth(parent.depth(), height); }
+
+  static void checkDepth(int parentDepth, int height) {
+    if (parentDepth + 1 + height > CanonicalText.DEPTH_MAX) throw TOO_DEEP;
   }
 
   JsonDocument document(int at) { return new JsonDocument(tx, KeyEntry.of(tx, args.key(require(at))), work); }
@@ -112,7 +114,11 @@ record JsonCall(Tx tx, Args args, JsonWork work) {
    */
   RespReply change(JsonPath path, Kind kind, CommandError none, boolean ordered,
       Function<JsonValue, RespReply> change) {
-    JsonDocument document = document(1);
+    return change(document(1), path, kind, none, ordered, change);
+  }
+
+  RespReply change(JsonDocument document, JsonPath path, Kind kind, CommandError none, boolean ordered,
+      Function<JsonValue, RespReply> change) {
     List<JsonValue> matches = path.select(document.root());
     List<Integer> order = new ArrayList<>();
     for (int i = 0; i < matches.size(); i++) if (matches.get(i).is(kind)) order.add(i);

@@ -45,19 +45,24 @@ final class JsonRdb {
   static Slice read(int version, ModuleInput in, JsonWork work) { return new JsonRdb(in, work).read(version); }
 
   private Slice read(int version) {
+    if (version == TEXT_VERSION || version == INDEXED_TEXT_VERSION) return text(version);
     JsonOutput out = JsonOutput.document(work);
     switch (version) {
       case TREE_VERSION -> node(out, 0);
       case CBOR_VERSION -> JsonCbor.convert(string(CBOR_BYTES_MAX), out);
-      case TEXT_VERSION, INDEXED_TEXT_VERSION -> out.put(Slice.of(string()));
       default -> throw BadPayload.unsupported("JSON of encoding version " + version);
     }
+    return out.text();
+  }
+
+  private Slice text(int version) {
+    Slice text = Slice.of(string());
     if (version == INDEXED_TEXT_VERSION && in.unsigned() != 0) {
       // Two names of a search index, which Redis ignores too.
       string();
       string();
     }
-    return out.text();
+    return text;
   }
 
   private void node(JsonOutput out, int depth) {

@@ -40,7 +40,7 @@ public final class JsonType implements ModuleType {
   public List<CommandSpec> commands() { return JsonCommands.TABLE; }
 
   @Override
-  public long rows(Header header) { return Math.ceilDiv(header.size(), JsonDocument.SEGMENT_BYTES); }
+  public long rows(Header header) { return Math.ceilDiv(header.size(), JsonRows.ROW_BYTES_MAX); }
 
   @Override
   public void describe(KeyChange change) { JsonDiff.describe(change); }
@@ -53,7 +53,7 @@ public final class JsonType implements ModuleType {
   @Override
   public void writePiece(Tx tx, Key key, long index, byte[] bytes) {
     if (index != 0) throw BadPayload.content("a JSON document has only one part");
-    store(tx, key, text(bytes));
+    store(tx, key, text(bytes), JsonWork.of(tx.execution()));
   }
 
   /** Does not go through {@link #cut}, which would parse twice, and without counting the work. */
@@ -61,14 +61,13 @@ public final class JsonType implements ModuleType {
   public void create(Tx tx, Key key, RdbValue value) {
     if (value instanceof RdbValue.OfModule whole) {
       JsonWork work = JsonWork.of(tx.execution());
-      ModuleInput.readWhole(whole, in -> store(tx, key, JsonRdb.read(whole.id().version(), in, work)));
+      ModuleInput.readWhole(whole, in -> store(tx, key, JsonRdb.read(whole.id().version(), in, work), work));
     } else {
       ModuleType.super.create(tx, key, value);
     }
   }
 
-  private static void store(Tx tx, Key key, Slice text) {
-    JsonWork work = JsonWork.of(tx.execution());
+  private static void store(Tx tx, Key key, Slice text, JsonWork work) {
     JsonDocument document = new JsonDocument(tx, KeyEntry.of(tx, key), work);
     try {
       document.replace(JsonInput.parse(text, work));

@@ -103,7 +103,7 @@ public enum Feature {
   /** A command removes any number of elements from a collection. */
   LARGE_REMOVALS(13),
 
-  /** An array of a JSON document grows without being read. */
+  /** The header of a JSON document lists its rows and the ends of its arrays, so that an append rewrites one row. */
   JSON_APPENDS(13),
 
   /** The number of replicas grows with the stores, and a lower number takes effect after a delay. */

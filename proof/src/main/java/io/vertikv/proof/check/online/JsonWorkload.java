@@ -19,7 +19,8 @@ public final class JsonWorkload implements OnlineWorkload {
   private static final String APPEND_TO_BOTH = """
       for i, key in ipairs(KEYS) do
         if redis.call('EXISTS', key) == 0 then
-          redis.call('JSON.SET', key, '$', '{"pad":"' .. string.rep('x', (i - 1) * 16360) .. '","log":[]}')
+          local pad = string.rep('x', (i - 1) * 16360)
+          redis.call('JSON.SET', key, '$', '{"pad":"' .. pad .. '","log":[],"end":"' .. pad .. '"}')
         end
         redis.call('JSON.ARRAPPEND', key, '$.log', ARGV[1])
       end

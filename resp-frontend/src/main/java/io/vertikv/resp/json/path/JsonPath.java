@@ -10,6 +10,8 @@ import java.util.List;
 /** A path of one command. As in Redis, a syntax error is thrown only when the path is used, and some commands ignore it. */
 public final class JsonPath {
   private static final int BYTES_MAX = 64 << 10;
+  /** Of a name in a {@linkplain #plainStep plain step}, so that a path of the greatest depth is not too long. */
+  public static final int STEP_BYTES_MAX = 256;
   /** Of the parsed path. */
   private static final int MEMORY_PER_BYTE = 48;
   private static final CommandError TOO_LONG = new CommandError(
@@ -19,6 +21,13 @@ public final class JsonPath {
 
   /** @param newName null: the value itself; otherwise a member that is to be added to it */
   public record Target(JsonValue value, String newName) {}
+
+  /**
+   * A path that names one value, and still names it after any append.
+   *
+   * @param steps in the one spelling that the change feed uses, without the {@code $}
+   */
+  public record Definite(String steps, int depth) {}
 
   private final String text;
   private final JsonWork work;
@@ -58,6 +67,26 @@ public final class JsonPath {
   public boolean isRoot() { return text.equals("$") || text.equals("."); }
 
   public boolean isValid() { return syntaxError == null; }
+
+  /** Null unless the path consists of {@linkplain #plainStep plain} names and indexes from the start, and is short. */
+  public Definite definite() {
+    if (!isValid() || !selectors.stream().allMatch(PathSelector::isSingular)) return null;
+    StringBuilder steps = new StringBuilder();
+    for (PathSelector selector : selectors) {
+      String step = null;
+      if (selector instanceof PathSelector.Names(List<String> names)) step = plainStep(names.getFirst());
+      else if (selector instanceof PathSelector.Indexes(List<Integer> at) && at.getFirst() >= 0)
+        step = "[" + at.getFirst() + "]";
+      if (step == null || steps.append(step).length() > STEP_BYTES_MAX) return null;
+    }
+    return new Definite(steps.toString(), selectors.size());
+  }
+
+  /** The step to a member; null if the name needs an escape, or begins with a space, which a path would drop. */
+  public static String plainStep(String name) {
+    boolean plain = !name.startsWith(" ") && name.chars().noneMatch(c -> c < ' ' || c == '"' || c == '\\');
+    return plain ? "[\"" + name + "\"]" : null;
+  }
 
   /** The matches in Redis' order. A value may occur more than once. */
   public List<JsonValue> select(JsonValue root) {

@@ -39,7 +39,7 @@ public final class CanonicalText {
 
   public static boolean opens(byte b) { return b == '[' || b == '{'; }
 
-  static boolean closes(byte b) { return b == ']' || b == '}'; }
+  public static boolean closes(byte b) { return b == ']' || b == '}'; }
 
   /** The levels of arrays and objects in a value; 0 for a scalar. */
   static int height(Slice value) {

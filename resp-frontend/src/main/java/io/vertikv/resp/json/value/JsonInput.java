@@ -16,7 +16,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Checks JSON text from outside, and rewrites it as {@link CanonicalText} without building a tree. */
+/**
+ * Checks JSON text from outside, and rewrites it as {@link CanonicalText} without building a tree. Text that is
+ * canonical already is not copied.
+ */
 public final class JsonInput {
   private static final CommandError NOT_UTF8 = new CommandError("Couldn't parse as UTF-8 string");
   /** The decoded text, and the copies of its longest string. */
@@ -55,6 +58,7 @@ public final class JsonInput {
    */
   public static JsonValue parse(Slice text, FloatPrecision precision, JsonWork work) {
     if (text.length() > CanonicalText.BYTES_MAX) throw JsonOutput.DOCUMENT_TOO_LARGE;
+    if (precision == null && CanonicalCheck.accepts(text, work.apart())) return new JsonValue(text, work);
     work.keep((long) MEMORY_PER_BYTE * text.length());
     CharBuffer chars = decode(text);
     JsonSyntaxErrors errors = new JsonSyntaxErrors(chars);

@@ -37,6 +37,9 @@ public final class JsonWork {
     return new JsonWork(_ -> {}, _ -> {});
   }
 
+  /** Reports to the same execution, and has limits of its own. For work that is linear in the command's arguments. */
+  JsonWork apart() { return new JsonWork(spend, keep); }
+
   public void step(long count) {
     long rows = (steps + count) / STEPS_PER_ROW - steps / STEPS_PER_ROW;
     steps += count;
@@ -52,6 +55,16 @@ public final class JsonWork {
     keptBytes += bytes;
     if (keptBytes > MEMORY_BYTES_MAX) throw TOO_LARGE;
     scan(bytes);
+    report();
+  }
+
+  /** Fails as a command would that keeps so many bytes in all. Nothing is filled, so it takes no time. */
+  public void requireRoom(long bytes) {
+    keptBytes = Math.max(keptBytes, bytes);
+    report();
+  }
+
+  private void report() {
     if (keptBytes - reportedBytes <= UNREPORTED_BYTES_MAX) return;
     keep.accept(keptBytes - reportedBytes);
     reportedBytes = keptBytes;
