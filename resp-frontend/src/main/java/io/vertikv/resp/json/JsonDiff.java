@@ -21,12 +21,8 @@ final class JsonDiff {
   private static final int REREAD_BYTES_MAX = 256_000_000;
   /** About the bytes of a command besides its path and value. */
   private static final int COMMAND_BYTES = 32;
-  /** What following a path may cost the copy, in bytes of memory. It must be able to run every command. */
-  private static final int PATH_COST_MAX = 24_000_000;
-  private static final int ELEMENT_COST = 80;
-  private static final int MEMBER_COST = 160;
-  /** A path scans each container that it enters. At this rate the cost also bounds its steps. */
-  private static final int SCANNED_BYTES_PER_COST = 16;
+  /** The copy scans each container that a path enters, and must stay within the steps of a command. */
+  private static final int SCANNED_BYTES_MAX = 256_000_000;
   private static final int APPENDED_VALUES_MAX = 1_024;
 
   /**
@@ -34,10 +30,10 @@ final class JsonDiff {
    *
    * @param steps from the value that is being compared; in the end, from the root
    */
-  private record Edit(boolean appends, String steps, int from, int to, int growth, long cost) {
-    Edit under(String step) { return new Edit(appends, step + steps, from, to, growth, cost); }
+  private record Edit(boolean appends, String steps, int from, int to, int growth, long scannedBytes) {
+    Edit under(String step) { return new Edit(appends, step + steps, from, to, growth, scannedBytes); }
 
-    Edit costing(long more) { return new Edit(appends, steps, from, to, growth, cost + more); }
+    Edit scanning(int bytes) { return new Edit(appends, steps, from, to, growth, scannedBytes + bytes); }
 
     int bytes() { return COMMAND_BYTES + steps.length() + to - from; }
   }
@@ -126,7 +122,9 @@ final class JsonDiff {
       done = compareChildren();
       was = containerEnd(before, was);
       is = containerEnd(after, is);
-      done &= areWorthSending(edits.subList(firstEdit, edits.size()), is - start);
+      int bytes = is - start;
+      if (edits.size() > firstEdit) edits.subList(firstEdit, edits.size()).replaceAll(edit -> edit.scanning(bytes));
+      done &= areWorthSending(edits.subList(firstEdit, edits.size()), bytes);
     } else {
       done = skipValues();
     }
@@ -137,25 +135,22 @@ final class JsonDiff {
 
   private static boolean areWorthSending(List<Edit> edits, int containerBytes) {
     if (edits.isEmpty()) return true;
-    return edits.stream().allMatch(edit -> edit.cost <= PATH_COST_MAX)
+    return edits.stream().allMatch(edit -> edit.scannedBytes <= SCANNED_BYTES_MAX)
         && (edits.size() == 1 || edits.stream().mapToLong(Edit::bytes).sum() < containerBytes);
   }
 
   /** Stays inside the two containers. False: the container has to be set as a whole. */
   private boolean compareChildren() {
     boolean isArray = after.at(is) == '[';
-    int start = is++;
-    was++;
+    skipPunctuation();
     int firstEdit = edits.size();
-    long cost = 0;
     for (int index = 0; hasChild(before, was); index++) {
       if (!hasChild(after, is)) return false;
-      if (index > 0) skipSeparators();
+      if (index > 0) skipPunctuation();
       int nameAt = is;
       if (!isArray && !skipValues()) return false;
       int nameEnd = is;
-      if (!isArray) skipSeparators();
-      cost += isArray ? ELEMENT_COST : MEMBER_COST + nameEnd - nameAt;
+      if (!isArray) skipPunctuation();
       int childEdit = edits.size();
       compareValues();
       if (edits.size() == childEdit) continue;
@@ -164,8 +159,6 @@ final class JsonDiff {
       edits.subList(childEdit, edits.size()).replaceAll(edit -> edit.under(step));
     }
     if (!isArray && !addMembers(firstEdit)) return false;
-    long entered = cost + (is - start) / SCANNED_BYTES_PER_COST;
-    if (edits.size() > firstEdit) edits.subList(firstEdit, edits.size()).replaceAll(edit -> edit.costing(entered));
     if (hasChild(after, is)) addElements();
     return true;
   }
@@ -206,7 +199,7 @@ final class JsonDiff {
     return true;
   }
 
-  private void skipSeparators() {
+  private void skipPunctuation() {
     was++;
     is++;
   }

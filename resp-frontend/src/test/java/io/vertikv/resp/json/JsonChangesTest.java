@@ -95,11 +95,27 @@ class JsonChangesTest {
 
   @Test
   @Tag("slow")
-  void noPathEntersAnArrayThatTheCopyCouldNotSplit() {
+  void theCopyFollowsAPathIntoAnArrayThatItCouldNotSplit() {
     store.run("JSON.SET", "k", "$", "{\"a\":" + zeros(4_000_000) + "}");
     commit();
     store.run("JSON.SET", "k", "$.a", "[1" + zeros(4_000_000).substring(2));
-    assertTrue(commit().getFirst().startsWith("JSON.SET k $[\"a\"] [1,0,"));
+    assertEquals(List.of("JSON.SET k $[\"a\"][0] 1"), commit());
+  }
+
+  /** The padding makes the containers large, which changes how their children are found. */
+  @Test
+  void commandsDoTheSameInLargeContainersAsInSmallOnes() {
+    String document = "{\"a\":[%1$s,[1],{\"a\":[2]},3],\"\\n\":{\"p\":%1$s,\"a\":[],\"n\":4},\"n\":5}";
+    for (String command : List.of("JSON.NUMINCRBY k $.a[3,1,3] 1", "JSON.DEL k $.a[1]", "JSON.DEL k $.a", "JSON.DEL k $.*.a",
+        "JSON.SET k $.new 1", "JSON.SET k $.a[4] 1", "JSON.SET k $.a[-1] 1", "JSON.SET k $.a[2].b 1",
+        "JSON.MSET k $.a[1] 1 k $.b 2 k $.a[3] 3 k $.a [] k $.a[2] 4", "JSON.ARRAPPEND k $[?@[1]] 6",
+        "JSON.ARRAPPEND k $..[1] 6", "JSON.ARRINSERT k $[?@[3]==3] 1 6", "JSON.ARRPOP k $[?@[3]==3]",
+        "JSON.MERGE k $ {\"\\n\":{\"x\":{\"y\":1},\"a\":null,\"z\":null,\"n\":6},\"b\":1,\"c\":2}")) {
+      store.run("JSON.SET", "k", "$", document.formatted(string(40_000)));
+      copy.run("JSON.SET", "k", "$", document.formatted("\"pad\""));
+      assertArrayEquals(outcome(copy, command.split(" ")), outcome(store, command.split(" ")), command);
+      assertEquals(copy.text("JSON.GET", "k"), store.text("JSON.GET", "k").replace(string(40_000), "\"pad\""), command);
+    }
   }
 
   @Test

@@ -31,10 +31,9 @@ sealed interface PathSelector {
     @Override
     public void select(JsonValue from, PathMatches out) {
       out.work().step(indexes.size());
-      List<JsonValue> elements = from.elements();
       for (int index : indexes) {
-        int position = position(index, elements);
-        if (position < elements.size()) out.add(elements.get(position));
+        JsonValue element = from.element(index >= 0 ? index : position(index, from.elements()));
+        if (element != null) out.add(element);
       }
     }
 

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 /**
  * A value at its place in a document, for the time of one command. It starts as a slice of {@link CanonicalText}, and an array or object is split
  * into its children only when they are asked for. So a command pays a scan and a copy for the parts that its path does not enter.
+ * A large container is not even split for one child, so a path of names and indexes takes little memory in any document.
  *
  * <p>Values change in place. A value that is put into a document is copied, and the copies share its text. Any method may throw the errors of
  * {@link JsonWork}, and those that change a value require the right {@link Kind}.
@@ -35,19 +36,28 @@ public final class JsonValue {
   private static final int INDEX_ENTRY_BYTES = 40;
   /** Larger objects get an index of their names. */
   private static final int SEARCHED_MEMBERS_MAX = 16;
+  /** In a larger container, single children are looked for in the text, up to so many times. */
+  private static final int SPLIT_BYTES_MAX = 32 << 10;
+  private static final int SEARCHES_MAX = 6;
+
+  /** The one child that was taken from a container that is not split, and where it lies in the container's text. */
+  private record Entered(JsonValue child, int from, int to) {}
 
   private final JsonWork work;
   private final JsonValue parent;
   private final String name;
   private int position;
-  /** If {@link #stale}, only its first byte is valid. */
+  /** If {@link #stale}, it lacks the changes of the children. */
   private Slice text;
-  /** Something in {@link #children} has changed. */
+  /** Something in {@link #children} or {@link #entered} has changed. */
   private boolean stale;
   /** Null: not split yet. */
   private List<JsonValue> children;
   /** Null: not built yet. */
   private Map<String, JsonValue> index;
+  /** Null: no child was taken, or it is split. */
+  private Entered entered;
+  private int searches;
 
   /** A root. */
   public JsonValue(Slice canonical, JsonWork work) { this(canonical, work, null, null); }
@@ -139,7 +149,7 @@ public final class JsonValue {
     JsonValue container = parent.current();
     if (container == null) return null;
     if (name != null) return container.member(name);
-    return position < container.elements().size() ? container.elements().get(position) : null;
+    return container.element(position);
   }
 
   // ---- children
@@ -165,10 +175,20 @@ public final class JsonValue {
     return is(Kind.ARRAY) ? children() : List.of();
   }
 
+  /** Null if it has no such element, or is not an array. */
+  public JsonValue element(int wanted) {
+    if (!is(Kind.ARRAY)) return null;
+    if (entered != null && entered.child.position == wanted) return entered.child;
+    if (isSearched()) return search(null, wanted);
+    return wanted < children().size() ? children.get(wanted) : null;
+  }
+
   /** Null if it has no such member, or is not an object. */
   public JsonValue member(String wanted) {
     work.scan(wanted.length());
     if (!is(Kind.OBJECT)) return null;
+    if (entered != null && entered.child.name.equals(wanted)) return entered.child;
+    if (isSearched()) return search(wanted, -1);
     if (children().size() <= SEARCHED_MEMBERS_MAX) {
       for (JsonValue child : children) if (child.name.equals(wanted)) return child;
       return null;
@@ -179,6 +199,29 @@ public final class JsonValue {
       for (JsonValue child : children) index.put(child.name, child);
     }
     return index.get(wanted);
+  }
+
+  private boolean isSearched() {
+    return children == null && entered == null && text.length() > SPLIT_BYTES_MAX && searches < SEARCHES_MAX;
+  }
+
+  /** Enters the member of this name, or without a name the element at this position. Null: there is none. */
+  private JsonValue search(String wantedName, int wantedPosition) {
+    work.scan(text.length());
+    searches++;
+    Slice quoted = wantedName == null ? null : JsonOutput.reply(work).quoted(wantedName).text();
+    byte[] bytes = text.array();
+    for (int at = text.offset() + 1, count = 0; at < lastOffset(); count++) {
+      int from = quoted == null ? at : CanonicalText.end(bytes, at) + 1;
+      int to = CanonicalText.end(bytes, from);
+      if (quoted == null ? count == wantedPosition : quoted.equals(new Slice(bytes, at, from - 1 - at))) {
+        entered = new Entered(new JsonValue(new Slice(bytes, from, to - from), work, this, wantedName), from, to);
+        entered.child.position = count;
+        return entered.child;
+      }
+      at = to + 1;
+    }
+    return null;
   }
 
   private void split() {
@@ -197,6 +240,8 @@ public final class JsonValue {
       addChild(childName, new Slice(bytes, at, end - at));
       at = end + 1;
     }
+    if (entered != null) children.set(entered.child.position, entered.child);
+    entered = null;
   }
 
   private JsonValue addChild(String childName, Slice childText) {
@@ -218,12 +263,17 @@ public final class JsonValue {
     stale = false;
     children = null;
     index = null;
+    entered = null;
     if (parent != null) parent.childrenChanged();
   }
 
   /** Sets a member; a new one goes to the end. Returns the member. */
   public JsonValue put(String memberName, JsonValue value) {
     JsonValue member = member(memberName);
+    if (member == null && isSearched()) {
+      set(withoutLastByte().next().quoted(memberName).ascii(":0}").text());
+      member = member(memberName);
+    }
     if (member == null) member = addChild(memberName, value.text());
     member.set(value);
     return member;
@@ -231,7 +281,7 @@ public final class JsonValue {
 
   /** As in Redis, the last member takes the position of the removed one. */
   public void removeMember(JsonValue member) {
-    JsonValue last = children.getLast();
+    JsonValue last = children().getLast();
     last.position = member.position;
     children.set(member.position, last);
     children.removeLast();
@@ -252,8 +302,8 @@ public final class JsonValue {
 
   /** Does not split the array. */
   public void appendElements(List<JsonValue> values) {
-    if (children != null) {
-      insert(children.size(), values);
+    if (children != null || entered != null) {
+      insert(children().size(), values);
       return;
     }
     JsonOutput out = withoutLastByte();
@@ -316,6 +366,12 @@ public final class JsonValue {
   private void write(JsonOutput out) {
     if (!stale) {
       out.put(text);
+      return;
+    }
+    if (entered != null) {
+      out.put(text.array(), text.offset(), entered.from - text.offset());
+      entered.child.write(out);
+      out.put(text.array(), entered.to, lastOffset() + 1 - entered.to);
       return;
     }
     out.put(firstByte());
