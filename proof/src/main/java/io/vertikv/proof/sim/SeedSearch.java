@@ -3,6 +3,7 @@ package io.vertikv.proof.sim;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -10,9 +11,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongFunction;
+import java.util.function.Consumer;
 
 /**
  * Runs one seed after the other, on several threads, until one fails, none is left or the time is up. Each run has its thread
@@ -22,19 +22,22 @@ final class SeedSearch {
   /** A run that did not hold. */
   record Failure(SimPlan plan, SimResult result) {}
 
-  private final LongFunction<SimPlan> plans;
-  private final long end;
+  private final Iterator<SimPlan> plans;
   private final long untilNanos;
-  private final AtomicLong next;
   private final AtomicReference<Failure> failure = new AtomicReference<>();
   private final SimTotals totals = new SimTotals();
+  /** Null: the first failure ends the search. */
+  private Consumer<Failure> failures;
 
   /** @param untilNanos by {@link System#nanoTime}: no seed is begun after it */
-  SeedSearch(LongFunction<SimPlan> plans, long first, long count, long untilNanos) {
+  SeedSearch(Iterator<SimPlan> plans, long untilNanos) {
     this.plans = plans;
-    this.next = new AtomicLong(first);
-    this.end = first + count;
     this.untilNanos = untilNanos;
+  }
+
+  /** Before the run: failures do not end the search. The listener gets each, without its trace, on the seed's thread. */
+  void goOn(Consumer<Failure> listener) {
+    failures = listener;
   }
 
   Optional<Failure> run(int threads) throws InterruptedException {
@@ -51,17 +54,24 @@ final class SeedSearch {
   /** Of the runs that held. */
   SimTotals totals() { return totals; }
 
+  /** Null: the search is over. */
+  private synchronized SimPlan next() {
+    boolean over = failure.get() != null && failures == null || System.nanoTime() - untilNanos >= 0;
+    return over || !plans.hasNext() ? null : plans.next();
+  }
+
   private SimTotals part() {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long startedNanos = threads.getCurrentThreadCpuTime();
     SimTotals mine = new SimTotals();
-    while (failure.get() == null && System.nanoTime() - untilNanos < 0) {
-      long seed = next.getAndIncrement();
-      if (seed >= end) break;
-      SimPlan plan = plans.apply(seed);
-      SimResult result = SimRun.run(plan);
-      if (result.held()) mine.add(result);
-      else failure.compareAndSet(null, new Failure(plan, result));
+    for (SimPlan plan = next(); plan != null; plan = next()) {
+      SimResult result = failures == null ? SimRun.run(plan) : SimRun.once(plan);
+      if (result.held()) {
+        mine.add(result);
+      } else {
+        failure.compareAndSet(null, new Failure(plan, result));
+        if (failures != null) failures.accept(new Failure(plan, result));
+      }
     }
     mine.took(threads.getCurrentThreadCpuTime() - startedNanos);
     return mine;

@@ -2,11 +2,17 @@ package io.vertikv.proof.sim;
 
 import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.profile.SimFeature;
 import java.io.PrintWriter;
 import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -44,6 +50,16 @@ public final class SimCommand extends TrialCommand {
       description = "In every seed, run transactions over ranges while regions split, merge and move.")
   private boolean ranges;
 
+  @Option(names = "--with", paramLabel = "FEATURE", split = ",",
+      description = "Features that every seed has, by their names in the report.")
+  private List<String> with = List.of();
+
+  @Option(names = "--without", paramLabel = "FEATURE", split = ",", description = "Features that no seed draws.")
+  private List<String> without = List.of();
+
+  @Option(names = "--go-on", description = "Do not stop at a seed that fails; print one line for each.")
+  private boolean goOn;
+
   @Option(names = "--mutation", paramLabel = "NAME",
       description = "Break the code in a named way and count the seeds until it is noticed; "
           + "\"all\": each in turn, \"list\": show them.")
@@ -55,6 +71,8 @@ public final class SimCommand extends TrialCommand {
     check(minutes == null || minutes > 0, "--minutes = " + minutes + ": must be more than 0");
     checkAtLeast("--threads", threads, 1);
     checkAtLeast("--steps", steps, 1);
+    features("--with", with);
+    features("--without", without);
     long first = seedOrNew(seed);
     return mutation == null ? explore(first, out) : sabotage(first, out);
   }
@@ -65,14 +83,18 @@ public final class SimCommand extends TrialCommand {
     out.printf("from seed %d on%n", first);
     out.flush();
     SeedSearch search = search(Mutation.NONE, first, count);
+    if (goOn) search.goOn(broken -> {
+      out.printf("seed %d: VIOLATION: %s%n", broken.plan().seed(), broken.result().violation());
+      out.flush();
+    });
     Optional<SeedSearch.Failure> failure = search.run(threads);
-    failure.ifPresent(broken -> report(broken.plan(), broken.result(), out));
+    if (!goOn) failure.ifPresent(broken -> report(broken.plan(), broken.result(), out));
     out.println(search.totals().text());
     return failure.isEmpty();
   }
 
   private boolean once(long seed, PrintWriter out) {
-    SimPlan plan = new SimPlan(seed, steps, Mutation.NONE, text, ranges);
+    SimPlan plan = plan(seed, Mutation.NONE);
     SimResult result = SimRun.run(plan);
     report(plan, result, out);
     return result.held();
@@ -80,8 +102,20 @@ public final class SimCommand extends TrialCommand {
 
   private SeedSearch search(Mutation broken, long first, long count) {
     long nanos = minutes == null ? TimeUnit.DAYS.toNanos(FOREVER_DAYS) : (long) (minutes * 60 * NANOS_PER_SECOND);
-    return new SeedSearch(seed -> new SimPlan(seed, steps, broken, text, ranges), first, count,
+    return new SeedSearch(LongStream.range(first, first + count).mapToObj(seed -> plan(seed, broken)).iterator(),
         System.nanoTime() + nanos);
+  }
+
+  private SimPlan plan(long seed, Mutation broken) {
+    return new SimPlan(seed, steps, broken, text, ranges, features("--with", with), features("--without", without));
+  }
+
+  private Set<SimFeature> features(String option, List<String> names) {
+    Set<SimFeature> all = EnumSet.allOf(SimFeature.class);
+    Set<SimFeature> named = all.stream().filter(each -> names.contains(each.option())).collect(Collectors.toSet());
+    check(named.size() == Set.copyOf(names).size(),
+        option + " = " + String.join(",", names) + ": must be among " + SimFeature.options(all));
+    return named;
   }
 
   private void report(SimPlan plan, SimResult result, PrintWriter out) {
@@ -89,6 +123,7 @@ public final class SimCommand extends TrialCommand {
     out.printf(Locale.ROOT, "seed %d: %s; trace %016x, %d steps, %.2f virtual seconds, %d commits, %d acknowledged%n",
         plan.seed(), result.held() ? "everything held" : "VIOLATION: " + result.violation(), result.traceHash(),
         result.steps(), result.virtualNanos() / NANOS_PER_SECOND, result.committed(), result.acknowledged());
+    out.println("features: " + SimFeature.options(plan.profile().swarm().present()));
     if (!result.held()) out.println("again: " + plan.command());
   }
 

@@ -1,34 +1,64 @@
 package io.vertikv.proof.sim;
 
+import io.vertikv.proof.sim.kernel.SimRandom;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.profile.Focus;
+import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.sim.profile.Swarm;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * What makes a run what it is.
  *
- * @param steps events before everything heals
- * @param text  keep the last lines of the trace, for people
- * @param ranges the run is given to transactions over ranges, whatever the seed would draw
+ * @param steps   events before everything heals
+ * @param text    keep the last lines of the trace, for people
+ * @param ranges  the run is given to transactions over ranges, whatever the seed would draw
+ * @param with    features that the run has, whatever the seed would draw
+ * @param without features that it lacks
  */
-public record SimPlan(long seed, long steps, Mutation mutation, boolean text, boolean ranges) {
+public record SimPlan(long seed, long steps, Mutation mutation, boolean text, boolean ranges, Set<SimFeature> with,
+    Set<SimFeature> without) {
   public static final long STEPS = 20_000;
 
   public SimPlan {
     if (steps < 1) throw new IllegalArgumentException("steps must be at least 1: " + steps);
   }
 
+  public SimPlan(long seed, long steps, Mutation mutation, boolean text, boolean ranges) {
+    this(seed, steps, mutation, text, ranges, Set.of(), Set.of());
+  }
+
   public SimPlan(long seed, long steps, Mutation mutation, boolean text) { this(seed, steps, mutation, text, false); }
 
-  public static SimPlan of(long seed) { return new SimPlan(seed, STEPS, Mutation.NONE, false); }
+  public static SimPlan of(long seed, SimFeature... with) {
+    return new SimPlan(seed, STEPS, Mutation.NONE, false, false, Set.of(with), Set.of());
+  }
 
-  SimPlan withText() { return new SimPlan(seed, steps, mutation, true, ranges); }
+  SimPlan withText() { return new SimPlan(seed, steps, mutation, true, ranges, with, without); }
 
-  FaultProfile.Need need() { return ranges ? FaultProfile.Need.RANGES : mutation.needs(); }
+  /** Draws the features and knobs, which costs next to nothing. */
+  FaultProfile profile() {
+    SimRandom random = new SimRandom(seed);
+    Focus focus = ranges ? Focus.RANGE_TRANSACTIONS : mutation.focus();
+    Set<SimFeature> wanted = new HashSet<>(with);
+    wanted.addAll(mutation.needs());
+    // Transactions over ranges also meet moving replicas and the change feed, which a focused run does not draw.
+    if (ranges && random.of("ranges with moves").nextInt(3) > 0) wanted.add(SimFeature.REPLICA_MOVES);
+    if (ranges && random.of("ranges with feed").nextInt(3) == 0) wanted.add(SimFeature.CHANGE_FEED);
+    Swarm swarm = new Swarm(random, focus, wanted, without, ranges || mutation != Mutation.NONE);
+    return new FaultProfile(random, swarm, focus);
+  }
 
   /** The command that does it again. */
   public String command() {
     String sabotage = mutation == Mutation.NONE ? "" : " --mutation " + mutation.option();
     return "bin/vertikv trial sim --seed " + seed + (steps == STEPS ? "" : " --steps " + steps) + sabotage
-        + (ranges ? " --ranges" : "");
+        + (ranges ? " --ranges" : "") + option("with", with) + option("without", without);
+  }
+
+  private static String option(String name, Set<SimFeature> features) {
+    return features.isEmpty() ? "" : " --" + name + " " + SimFeature.options(features);
   }
 }

@@ -1,16 +1,19 @@
 package io.vertikv.proof.sim;
 
+import io.vertikv.proof.sim.profile.SimFeature;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * How a run ended.
  *
  * @param violation empty: everything held
  * @param happened  how often, by what the trace calls it
+ * @param acted     the features that had an effect before the cluster was healed
  * @param trace     the last lines, when the plan asked for them
  */
 public record SimResult(long traceHash, long steps, long virtualNanos, long committed, long acknowledged, long reads,
-    long unknown, String violation, Map<String, Long> happened, List<String> trace) {
+    long unknown, String violation, Map<String, Long> happened, Set<SimFeature> acted, List<String> trace) {
   public boolean held() { return violation.isEmpty(); }
 }

@@ -22,13 +22,9 @@ import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.sim.work.StoredReminder;
-import io.vertikv.proof.sim.workload.BoundedCache;
-import io.vertikv.proof.sim.workload.Broadcasts;
-import io.vertikv.proof.sim.workload.Caches;
-import io.vertikv.proof.sim.workload.RespClients;
-import io.vertikv.proof.sim.workload.SimClients;
-import io.vertikv.proof.sim.workload.SimTraffic;
+import io.vertikv.proof.sim.workload.Workloads;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineCursor;
@@ -38,7 +34,6 @@ import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.random.RandomGenerator;
 
 /**
  * One run: trouble for a number of steps, all checks after each; then everything heals, and within bounded virtual time
@@ -48,6 +43,8 @@ public final class SimRun {
   private static final long HEALING_NANOS = 20_000 * SimScheduler.MILLI;
   /** A rule has two boundaries, and a region with many inherited request ids waits before each split. */
   private static final long RULE_SPLITS_NANOS = 2 * RequestLimits.DEFAULT.keptMillis() * SimScheduler.MILLI;
+  /** To find out whether the cluster is at rest costs more than a step. */
+  private static final int STEPS_PER_LOOK = 16;
   private static final int FRAMES_MAX = 12;
 
   private final SimPlan plan;
@@ -55,46 +52,40 @@ public final class SimRun {
   private final SimTrace trace;
   private final SimCluster cluster;
   private final List<Check> checks;
-  private final SimTraffic clients;
+  private final Workloads clients;
   private final SimNemesis nemesis;
   private final MachineFaults accidents;
   private final PlacementFaults placement;
   private final ReplicaCount replicas;
-  private final Broadcasts broadcasts;
-  private final Caches caches;
 
   private SimRun(SimPlan plan) {
     this.plan = plan;
     SimRandom random = new SimRandom(plan.seed());
     time = new SimScheduler(random.of("ties"));
     trace = new SimTrace(time, plan.text());
-    cluster = new SimCluster(random, time, trace, plan.mutation(), plan.need());
+    cluster = new SimCluster(random, time, trace, plan.mutation(), plan.profile());
     checks = new ArrayList<>(Checks.all(cluster.ledger()));
     checks.add(new KnownToAll());
     checks.add(new StoreLives());
     checks.add(new HeldRangesStay());
     checks.addAll(PlacementChecks.all(cluster.profile().placement()));
-    clients = newClients(random.of("clients"));
+    clients = new Workloads(cluster);
+    checks.add(_ -> clients.check());
     nemesis = new SimNemesis(cluster, random.of("nemesis"));
     accidents = new MachineFaults(cluster, random.of("accidents"));
     placement = new PlacementFaults(cluster, random.of("placement trouble"));
     replicas = new ReplicaCount(cluster);
-    broadcasts = new Broadcasts(cluster, random.of("broadcasting clients"));
-    caches = new Caches(cluster, random.of("caching clients"));
-  }
-
-  private SimTraffic newClients(RandomGenerator random) {
-    if (cluster.sizeLimit().bytes() == 0)
-      return cluster.profile().front() ? new RespClients(cluster, random) : new SimClients(cluster, random);
-    BoundedCache cache = new BoundedCache(cluster, random);
-    checks.add(_ -> cache.check());
-    return cache;
   }
 
   /** Runs the plan; one that fails is run again to get its trace. */
   public static SimResult run(SimPlan plan) {
-    SimResult result = SilentLog.during(() -> new SimRun(plan).run());
-    return result.held() || plan.text() ? result : SilentLog.during(() -> new SimRun(plan.withText()).run());
+    SimResult result = once(plan);
+    return result.held() || plan.text() ? result : once(plan.withText());
+  }
+
+  /** Runs the plan once, whatever comes of it. */
+  public static SimResult once(SimPlan plan) {
+    return SilentLog.during(() -> new SimRun(plan).run());
   }
 
   private SimResult run() {
@@ -105,7 +96,7 @@ public final class SimRun {
       accidents.leave();
       placement.leave();
       cluster.heal();
-      broadcasts.calm();
+      clients.heal();
       settle();
     } catch (SimViolation broken) {
       violation = broken.getMessage();
@@ -117,7 +108,7 @@ public final class SimRun {
     Ledger ledger = cluster.ledger();
     SimResult result = new SimResult(trace.hash(), time.steps(), time.nowNanos(), ledger.committed(),
         clients.acknowledged(),
-        clients.reads(), clients.unknown(), violation, trace.counts(), trace.lines());
+        clients.reads(), clients.unknown(), violation, trace.counts(), cluster.profile().swarm().acted(), trace.lines());
     for (SimNode node : cluster.nodes()) if (node.up()) node.store().close();
     return result;
   }
@@ -145,7 +136,6 @@ public final class SimRun {
       step();
     }
     clients.stop();
-    caches.stop();
     rest(until);
     if (cluster.bringBack()) rest(time.nowNanos() + HEALING_NANOS);
     Verdict verdict = clients.judge(cluster.ledger().reference().engine());
@@ -171,12 +161,11 @@ public final class SimRun {
 
   /** Until nothing is left to be done. */
   private void rest(long until) {
-    while (!clients.idle() || !broadcasts.allHeard() || !broadcasts.allCounted() || !replicas.restored()
-        || keepsHistory() || !same() || !cluster.programs().risen()
+    while (!clients.idle() || !replicas.restored() || keepsHistory() || !same() || !cluster.programs().risen()
         || !tidied() || !StoreLives.unfinished(cluster).isEmpty()) {
       if (time.nowNanos() >= until && (cluster.rule().isEmpty() || time.nowNanos() >= until + RULE_SPLITS_NANOS))
         throw new SimViolation("not well again: " + complaint());
-      step();
+      for (int i = 0; i < STEPS_PER_LOOK; i++) step();
     }
   }
 
@@ -186,7 +175,8 @@ public final class SimRun {
 
   /** Without a retention or a lease, nothing needs replaced versions once the snapshots have ended. */
   private boolean keepsHistory() {
-    if (!cluster.profile().snapshots() || cluster.profile().region().retentionMillis() > 0) return false;
+    if (!cluster.has(SimFeature.SNAPSHOTS) || cluster.has(SimFeature.RETENTION) || cluster.has(SimFeature.CHANGE_FEED))
+      return false;
     for (SimNode node : cluster.living()) {
       try (EngineCursor versions = node.store().held().cursor(Family.HISTORY, KeyRange.ALL, ReadTier.DISK)) {
         if (versions.next()) return true;
@@ -196,9 +186,7 @@ public final class SimRun {
   }
 
   private String complaint() {
-    if (!clients.idle()) return "a client still waits";
-    if (!broadcasts.allHeard()) return "a subscriber does not hear what is published";
-    if (!broadcasts.allCounted()) return "PUBLISH does not count the subscribers of all stores";
+    if (!clients.idle()) return clients.complaint();
     if (!replicas.restored()) return replicas.complaint();
     if (!StoreLives.unfinished(cluster).isEmpty()) return StoreLives.unfinished(cluster);
     if (same() && keepsHistory()) return "replaced versions are left";

@@ -11,6 +11,7 @@ final class SimTotals {
   private static final double NANOS_PER_SECOND = 1e9;
 
   private final Map<String, Long> happened = new TreeMap<>();
+  private final FeaturePairs pairs = new FeaturePairs();
   private long seeds;
   private long steps;
   private long nanos;
@@ -22,6 +23,7 @@ final class SimTotals {
 
   void add(SimResult result) {
     seeds++;
+    pairs.add(result.acted());
     steps += result.steps();
     nanos += result.virtualNanos();
     committed += result.committed();
@@ -33,6 +35,7 @@ final class SimTotals {
 
   void add(SimTotals other) {
     seeds += other.seeds;
+    pairs.add(other.pairs);
     steps += other.steps;
     nanos += other.nanos;
     committed += other.committed;
@@ -44,6 +47,8 @@ final class SimTotals {
   }
 
   long seeds() { return seeds; }
+
+  FeaturePairs pairs() { return pairs; }
 
   /** How often, by what traces call it. */
   Map<String, Long> happened() {
@@ -57,9 +62,9 @@ final class SimTotals {
     return String.format(Locale.ROOT,
         "%d seeds held: %d steps, %.2f virtual hours, %d commits, %d writes acknowledged, "
             + "%d reads, %d of unknown outcome; %.1f s of CPU: %.0f seeds and %.2f virtual hours a CPU minute%n"
-            + "%s%nwhat happened: %s",
+            + "%s%nwhat happened: %s%n%s",
         seeds, steps, nanos / NANOS_PER_HOUR, committed, acknowledged, reads, unknown,
         cpuNanos / NANOS_PER_SECOND, seeds / minutes, nanos / NANOS_PER_HOUR / minutes,
-        RangeWorkload.summary(what -> happened.getOrDefault(what.label(), 0L)), happened);
+        RangeWorkload.summary(what -> happened.getOrDefault(what.label(), 0L)), happened, pairs.text());
   }
 }

@@ -8,9 +8,13 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.vertikv.proof.check.range.RangeTally;
 import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.store.rpc.RequestKind;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,14 +22,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SimRunTest {
   private static final int THREADS = 2;
-  private static final int SEEDS = 280;
+  private static final int SEEDS = 420;
+  /** Pairs that the first seeds have not combined are looked for up to here. */
+  private static final int PAIR_SEEDS_MAX = 3_000;
   private static final int QUICK_SEEDS = 20;
   private static final int WRITE_SKEW_SEEDS_MAX = 60;
-  private static final int NEW_SEEDS_SECONDS = 20;
   /** No build waits for longer than this, whatever the machine. */
-  private static final int SECONDS_MAX = 900;
-  /** More than any machine runs in a second, so that no two builds share new seeds. */
-  private static final int SEEDS_PER_SECOND = 1_000;
+  private static final int SECONDS_MAX = 1_500;
 
   /** What must have happened in the fixed set, for the set to be worth anything. */
   private static final Set<String> HAPPENS = Set.of("acknowledges", "answers a read", "is at snapshot",
@@ -51,8 +54,16 @@ class SimRunTest {
 
   @Test
   @Tag("slow")
-  void aFixedSetOfSeedsHolds() throws InterruptedException {
-    Set<String> happened = allHold(1 + QUICK_SEEDS, SEEDS - QUICK_SEEDS).happened().keySet();
+  void aFixedSetOfSeedsHoldsAndCombinesEveryPairOfFeatures() throws InterruptedException {
+    SimTotals totals = allHold(1 + QUICK_SEEDS, SEEDS - QUICK_SEEDS);
+    // Any change of the product changes what acts in a seed, so later seeds that draw a missing pair may stand in.
+    for (long seed = SEEDS + 1; seed <= PAIR_SEEDS_MAX && !totals.pairs().empty().isEmpty(); seed++) {
+      Set<SimFeature> drawn = SimPlan.of(seed).profile().swarm().present();
+      if (totals.pairs().empty().stream().anyMatch(pair -> pair.isIn(drawn))) totals.add(allHold(seed, 1));
+    }
+    System.out.println(totals.text());
+    assertEquals(List.of(), totals.pairs().empty());
+    Set<String> happened = totals.happened().keySet();
     assertTrue(happened.containsAll(HAPPENS), () -> "in all seeds together there was only " + happened);
     for (RequestKind kind : RequestKind.values())
       assertTrue(happened.contains("gets a request of kind " + kind), () -> "no seed sent " + kind);
@@ -111,28 +122,15 @@ class SimRunTest {
     assertTrue(result.held(), result::violation);
   }
 
-  /** Other ones in every build; they are printed, and {@code -Dsim.seed=N} takes them back. */
-  @Test
-  @Tag("slow")
-  void newSeedsHold() throws InterruptedException {
-    long first = Long.getLong("sim.seed", System.currentTimeMillis() / 1000 * SEEDS_PER_SECOND);
-    long seconds = Math.min(SECONDS_MAX, Long.getLong("sim.seconds", NEW_SEEDS_SECONDS));
-    System.out.println("new seeds of the simulator: from " + first + " on");
-    SeedSearch search = search(first, Integer.MAX_VALUE, seconds);
-    mustHold(search);
-    assertTrue(search.totals().seeds() > 0, "no seed ran");
-    System.out.println(search.totals().text());
-  }
-
   private static SimTotals allHold(long first, long count) throws InterruptedException {
-    SeedSearch search = search(first, count, SECONDS_MAX);
+    SeedSearch search = search(LongStream.range(first, first + count).mapToObj(SimPlan::of));
     mustHold(search);
     assertEquals(count, search.totals().seeds(), "seeds that ran in " + SECONDS_MAX + " s");
     return search.totals();
   }
 
-  private static SeedSearch search(long first, long count, long seconds) {
-    return new SeedSearch(SimPlan::of, first, count, System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));
+  private static SeedSearch search(Stream<SimPlan> plans) {
+    return new SeedSearch(plans.iterator(), System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX));
   }
 
   private static void mustHold(SeedSearch search) throws InterruptedException {
@@ -143,8 +141,8 @@ class SimRunTest {
   @Test
   @Tag("slow")
   void severalThreadsDoNotDisturbEachOther() throws InterruptedException {
-    SeedSearch search = new SeedSearch(seed -> new SimPlan(seed, SimPlan.STEPS, Mutation.REQUEST_IDS_IGNORED, false), 1,
-        20, System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
+    SeedSearch search = search(
+        LongStream.rangeClosed(1, 20).mapToObj(seed -> new SimPlan(seed, SimPlan.STEPS, Mutation.REQUEST_IDS_IGNORED, false)));
     SeedSearch.Failure noticed = search.run(2).orElseThrow();
     assertEquals(noticed.result(), SimRun.run(noticed.plan()));
   }

@@ -3,12 +3,14 @@ package io.vertikv.proof.sim.fault;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
+import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.sim.profile.Swarm;
 import java.util.random.RandomGenerator;
 
 /**
  * What happens to machines rather than to stores: somebody sets the wall clock, the disk of the log has no room
  * or fails a write, a bit of a
- * store that is down is not what was written. Drawn apart from {@link SimNemesis}, each kind in about half of the runs.
+ * store that is down is not what was written.
  */
 public final class MachineFaults {
   private static final int LOOK_MILLIS_MAX = 40;
@@ -29,16 +31,15 @@ public final class MachineFaults {
   public MachineFaults(SimCluster cluster, RandomGenerator random) {
     this.cluster = cluster;
     this.random = random;
-    clocksSet = sometimes(0.1);
-    logsFull = sometimes(0.05);
+    Swarm swarm = cluster.profile().swarm();
+    clocksSet = swarm.rate(SimFeature.CLOCK_JUMPS, 0.1);
+    logsFull = swarm.rate(SimFeature.FULL_LOGS, 0.05);
     roomAgain = 0.02 + random.nextDouble() * 0.3;
-    writesFailing = sometimes(0.01);
-    bitsFlipped = sometimes(0.5);
+    writesFailing = swarm.rate(SimFeature.WRITE_FAILURES, 0.01);
+    bitsFlipped = swarm.rate(SimFeature.BIT_FLIPS, 0.5);
     repaired = 0.01 + random.nextDouble() * 0.2;
     later();
   }
-
-  private double sometimes(double most) { return random.nextBoolean() ? 0 : random.nextDouble() * most; }
 
   /** None any more. */
   public void leave() {
@@ -57,12 +58,14 @@ public final class MachineFaults {
     if (chance(clocksSet)) setClock(node);
     if (chance(logsFull)) {
       cluster.trace().note(node.id(), "has no room for its log", 0, 0);
+      cluster.acts(SimFeature.FULL_LOGS);
       node.device().full(true);
     } else if (chance(roomAgain)) {
       node.device().full(false);
     }
     if (node.up() && chance(writesFailing)) {
       cluster.trace().note(node.id(), "is going to fail a write", 0, 0);
+      cluster.acts(SimFeature.WRITE_FAILURES);
       node.device().failNextWrite();
     }
     if (node.damaged() && chance(repaired)) node.repair();
@@ -73,6 +76,7 @@ public final class MachineFaults {
     long most = chance(0.5) ? NEAR_MILLIS : FAR_MILLIS;
     long byMillis = random.nextLong(2 * most + 1) - most;
     node.clock().set(byMillis);
+    cluster.acts(SimFeature.CLOCK_JUMPS);
     cluster.trace().note(node.id(), byMillis < 0 ? "has its clock set back" : "has its clock set forward", byMillis, 0);
   }
 

@@ -1,16 +1,17 @@
 package io.vertikv.proof.sim.fault;
 
-import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.ids.IdOutcome;
 import io.vertikv.placement.ids.RequestKey;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.PlacementProfile;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.store.group.GroupMembers;
 import io.vertikv.store.group.RaftGroup;
 import java.util.HashSet;
@@ -36,12 +37,14 @@ public final class PlacementFaults {
   private final PlacementProfile profile;
   private final Set<Long> ids = new HashSet<>();
   private final Set<SimStore> stopping = new HashSet<>();
+  private final double upgrades;
   private boolean gone;
 
   public PlacementFaults(SimCluster cluster, RandomGenerator random) {
     this.cluster = cluster;
     this.random = random;
     profile = cluster.profile().placement();
+    upgrades = cluster.profile().swarm().rate(SimFeature.UPGRADE, 0.6);
     if (profile.present()) later();
   }
 
@@ -71,7 +74,15 @@ public final class PlacementFaults {
     if (!up.isEmpty() && random.nextInt(LOOKS_BEFORE_TRANSFER) == 0)
       up.get(random.nextInt(up.size())).store().placement().transferLeaders(anyStore());
     if (profile.losesAStore() && random.nextInt(LOOKS_BEFORE_LOSS) == 0) loseOne();
-    if (cluster.mutation() == Mutation.NONE && random.nextInt(LOOKS_BEFORE_STOP) == 0) stop(cluster.node(anyStore()));
+    if (cluster.has(SimFeature.GRACEFUL_STOPS) && random.nextInt(LOOKS_BEFORE_STOP) == 0) stop(cluster.node(anyStore()));
+    if (chance(upgrades)) upgrade(cluster.node(anyStore()));
+  }
+
+  /** A rolling upgrade, so that many runs go on at the newest version while there are still faults. */
+  private void upgrade(SimNode node) {
+    if (!node.up() || !cluster.programs().earlier(node.id())) return;
+    cluster.crash(node, false);
+    cluster.restart(node);
   }
 
   private void stop(SimNode node) {
@@ -83,8 +94,9 @@ public final class PlacementFaults {
   private void hand(SimNode node, long to) {
     RaftGroup group = node.store().replicas().oracle().group();
     long peer = group.addresses().peerOn(to, group.membership());
-    if (group.leads() && peer != 0 && group.transferLeader(peer))
-      cluster.trace().note(node.id(), "hands placement to", to, 0);
+    if (!group.leads() || peer == 0 || !group.transferLeader(peer)) return;
+    cluster.acts(SimFeature.ORACLE_OUTAGES);
+    cluster.trace().note(node.id(), "hands placement to", to, 0);
   }
 
   /** An operator gives it one more replica. */
@@ -128,7 +140,7 @@ public final class PlacementFaults {
     SimNode lost = all.get(random.nextInt(all.size()));
     cluster.lose(lost);
     // During an upgrade the lost store would keep the version below that of names.
-    if (cluster.mutation() == Mutation.NONE && !cluster.programs().present() && random.nextInt(4) != 0)
+    if (cluster.mutation() == Mutation.NONE && cluster.programs().isUpgraded() && random.nextInt(4) != 0)
       cluster.returnEmpty(lost);
   }
 

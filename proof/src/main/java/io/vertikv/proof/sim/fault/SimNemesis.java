@@ -7,6 +7,7 @@ import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.sim.work.WorkUnits;
 import io.vertikv.proof.sim.workload.FlushedDatabases;
 import io.vertikv.raft.membership.Membership;
@@ -51,7 +52,7 @@ public final class SimNemesis {
     this.cluster = cluster;
     this.random = random;
     profile = cluster.profile();
-    loopMove = chance(0.5) ? LOOP_MOVE : 0;
+    loopMove = profile.has(SimFeature.LOOP_MOVES) ? LOOP_MOVE : 0;
     later();
   }
 
@@ -71,6 +72,7 @@ public final class SimNemesis {
   private void look() {
     for (SimNode node : cluster.nodes())
       if (!node.up() && !node.refuses() && !node.lost() && chance(profile.restart)) cluster.restart(node);
+    if (profile.has(SimFeature.RETENTION) && cluster.ledger().committed() > 0) cluster.acts(SimFeature.RETENTION);
     if (chance(profile.heal)) cluster.network().heal();
     List<SimNode> up = cluster.nodes().stream().filter(SimNode::up).toList();
     if (up.isEmpty()) return;
@@ -87,11 +89,17 @@ public final class SimNemesis {
     if (chance(profile.partition)) partition(one);
     if (chance(profile.pause))
       pause(one, random.nextLong(3 * profile.electionMillis * SimScheduler.MILLI));
-    if (chance(profile.crash)) crash(chance(profile.blackout) ? up : List.of(one));
+    if (!chance(profile.crash)) return;
+    boolean all = chance(profile.blackout);
+    cluster.acts(SimFeature.CRASHES);
+    if (all) cluster.acts(SimFeature.BLACKOUTS);
+    if (profile.has(SimFeature.STORMS)) cluster.acts(SimFeature.STORMS);
+    crash(all ? up : List.of(one));
   }
 
   private void pause(SimNode one, long nanos) {
     cluster.trace().note(one.id(), "is paused", nanos / SimScheduler.MILLI, 0);
+    cluster.acts(SimFeature.PAUSES);
     one.store().pause(nanos);
   }
 
@@ -99,14 +107,19 @@ public final class SimNemesis {
     if (chance(profile.flush)) one.store().flush();
     if (chance(profile.chill)) one.store().engine().chill();
     if (chance(profile.compact)) one.store().compact(chance(profile.pressed));
-    if (profile.front() && chance(profile.fullDisk())) {
+    if (chance(profile.fullDisk())) {
+      cluster.acts(SimFeature.FULL_DISKS);
       one.diskFull(!one.diskFull());
       cluster.trace().note(one.id(), one.diskFull() ? "has a full disk" : "has room again", 0, 0);
     }
-    if (chance(profile.slowDisk)) one.diskSpeed(SLOW_DISK_MICROS);
+    if (chance(profile.slowDisk)) {
+      cluster.acts(SimFeature.SLOW_DISKS);
+      one.diskSpeed(SLOW_DISK_MICROS);
+    }
     if (chance(0.05)) one.diskSpeed(USUAL_DISK_MICROS);
     if (chance(profile.syncFailure)) {
       cluster.trace().note(one.id(), "is going to fail a sync", 0, 0);
+      cluster.acts(SimFeature.SYNC_FAILURES);
       one.device().failNextSync();
     }
   }
@@ -116,6 +129,7 @@ public final class SimNemesis {
     List<SimReplica> all = List.copyOf(store.replicas().all());
     if (all.isEmpty()) return;
     long leader = all.get(random.nextInt(all.size())).group().leaderStore();
+    if (leader != 0) cluster.acts(SimFeature.FALSE_SUSPICIONS);
     if (profile.deposes()) deposeWithAll(leader);
     else store.disconnected(leader);
   }
@@ -130,6 +144,7 @@ public final class SimNemesis {
     long store = leader.store().id();
     RaftGroup group = leader.group();
     if (chance(profile.transfer) && transfer(leader, up.get(random.nextInt(up.size())).id())) {
+      cluster.acts(SimFeature.LEADER_TRANSFERS);
       cluster.trace().note(store, "gives leadership away", group.term(), 0);
     }
     if (chance(loopMove)) leader.store().moveToAnotherLoop(leader, random);
@@ -188,9 +203,9 @@ public final class SimNemesis {
 
   /** What is asked for in one command lies on one side of it. */
   private byte[] cut() {
-    if (profile.ranges() && random.nextInt(3) > 0)
+    if (profile.has(SimFeature.RANGES) && random.nextInt(3) > 0)
       return RawKeys.placeBefore(RoundKeys.anyCut(random).getBytes(StandardCharsets.US_ASCII));
-    boolean flushed = profile.flushes() && random.nextBoolean();
+    boolean flushed = profile.has(SimFeature.FLUSHES) && random.nextBoolean();
     int db = flushed ? FlushedDatabases.any(random) : cluster.database(random);
     if (profile.front()) return RedisKeys.slot(db, random.nextInt(KeyHash.SLOTS)).start();
     return WorkUnits.any(random);
@@ -207,8 +222,9 @@ public final class SimNemesis {
     long store = 1 + random.nextInt(cluster.nodes().size());
     boolean many = leader.group().membership().peers().size() > cluster.profile().founders();
     GroupMembers.Progress made = chance(0.5) || !many ? members.add(store) : members.remove(store);
-    if (made instanceof GroupMembers.Progress.Working)
-      cluster.trace().note(leader.store().id(), "moves a replica", store, 0);
+    if (!(made instanceof GroupMembers.Progress.Working)) return;
+    cluster.acts(SimFeature.REPLICA_MOVES);
+    cluster.trace().note(leader.store().id(), "moves a replica", store, 0);
   }
 
   /** A learner becomes a voter and a voter leaves, in one change; true when it is proposed. */
@@ -245,6 +261,7 @@ public final class SimNemesis {
     }
     if (group.proposeMembership(List.of(steps),
         group.addresses()) instanceof ProposeOutcome.Proposed(long at, long term)) {
+      cluster.acts(SimFeature.DEMOTIONS);
       cluster.trace().note(0, "membership changes", at, term);
     }
   }

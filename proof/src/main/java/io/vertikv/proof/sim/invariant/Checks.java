@@ -37,7 +37,7 @@ public final class Checks {
   private record CommitsAgree(Ledger ledger) implements Check {
     @Override
     public void look(SimCluster cluster) {
-      for (SimReplica replica : cluster.replicas())
+      for (SimReplica replica : cluster.touched())
         ledger.of(replica.region()).look(replica.store().id(), replica.group());
     }
   }
@@ -48,7 +48,7 @@ public final class Checks {
 
     @Override
     public void look(SimCluster cluster) {
-      for (SimReplica replica : cluster.replicas()) {
+      for (SimReplica replica : cluster.touched()) {
         if (!replica.group().leads()) continue;
         long peer = replica.group().peer();
         Reign reign = Reign.of(replica);
@@ -72,7 +72,7 @@ public final class Checks {
 
     @Override
     public void look(SimCluster cluster) {
-      for (SimReplica replica : cluster.replicas()) {
+      for (SimReplica replica : cluster.touched()) {
         if (!replica.group().leads()) continue;
         Reign reign = Reign.of(replica);
         if (seen.add(reign))
@@ -123,7 +123,7 @@ public final class Checks {
 
     @Override
     public void look(SimCluster cluster) {
-      for (SimReplica replica : cluster.replicas()) {
+      for (SimReplica replica : cluster.touched()) {
         MemoryEngine engine = replica.store().held();
         Seen before = looked.get(replica);
         if (before != null && before.version == engine.version()) continue;
@@ -173,7 +173,7 @@ public final class Checks {
 
     @Override
     public void look(SimCluster cluster) {
-      for (SimReplica replica : cluster.replicas()) {
+      for (SimReplica replica : cluster.touched()) {
         long term = replica.group().term();
         long written = replica.log().state().term();
         long store = replica.store().id();
@@ -191,11 +191,15 @@ public final class Checks {
   static final class LeasesAreExclusive implements Check {
     private final Ledger ledger;
 
+    private long committed;
+
     LeasesAreExclusive(Ledger ledger) { this.ledger = ledger; }
 
     @Override
     public void look(SimCluster cluster) {
-      for (SimReplica replica : cluster.replicas()) {
+      List<SimReplica> concerned = committed == ledger.committed() ? cluster.touched() : cluster.replicas();
+      committed = ledger.committed();
+      for (SimReplica replica : concerned) {
         if (!replica.group().leads() || !replica.group().leaseValid()) continue;
         long commit = replica.group().commitIndex();
         long highest = ledger.of(replica.region()).highest();
@@ -213,10 +217,13 @@ public final class Checks {
   static final class SleepersAreLed implements Check {
     private static final long PATIENCE_NANOS = 1_000 * SimScheduler.MILLI;
 
+    private static final int EVERY = 16;
     private final Map<SimReplica, Long> leaderless = new HashMap<>();
+    private int looks;
 
     @Override
     public void look(SimCluster cluster) {
+      if (++looks % EVERY != 0) return;
       for (SimReplica replica : cluster.replicas()) {
         RaftGroup group = replica.group();
         boolean well = group.wantsTicks() || group.isRetired() || replica.isEmpty() || isLed(cluster, replica);

@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.invariant;
 
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.resp.type.RedisUnits;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -26,7 +27,7 @@ public final class HeldRangesStay implements Check {
 
   @Override
   public void look(SimCluster cluster) {
-    if (!cluster.profile().ranges() || committed == cluster.ledger().committed()) return;
+    if (!cluster.has(SimFeature.RANGES) || committed == cluster.ledger().committed()) return;
     committed = cluster.ledger().committed();
     Map<Bytes, Bytes> rows = new HashMap<>();
     Map<Bytes, List<KeyRange>> records = new HashMap<>();

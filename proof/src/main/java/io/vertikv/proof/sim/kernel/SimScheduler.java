@@ -17,6 +17,7 @@ public final class SimScheduler {
   private final RandomGenerator ties;
   private long nowNanos;
   private Loop running;
+  private Loop lastTurn;
   private long steps;
 
   public SimScheduler(RandomGenerator ties) { this.ties = ties; }
@@ -41,6 +42,7 @@ public final class SimScheduler {
     Event event = events.remove();
     nowNanos = event.atNanos;
     steps++;
+    lastTurn = null;
     event.task.run();
     return event.acts;
   }
@@ -50,8 +52,14 @@ public final class SimScheduler {
     return running;
   }
 
+  /** The loop whose turn the last event was; null if it was another event. */
+  public Loop lastTurn() {
+    return lastTurn;
+  }
+
   public void runAs(Loop loop, Runnable turn) {
     running = loop;
+    lastTurn = loop;
     try {
       turn.run();
     } finally {

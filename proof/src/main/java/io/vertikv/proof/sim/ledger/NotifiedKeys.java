@@ -2,6 +2,8 @@ package io.vertikv.proof.sim.ledger;
 
 import io.vertikv.proof.sim.kernel.SimTrace;
 import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.sim.profile.Swarm;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.LoopChannels;
 import io.vertikv.resp.pubsub.Message;
@@ -27,11 +29,15 @@ public final class NotifiedKeys {
   private static final Bytes CHANNEL = Bytes.utf8("__keyevent@0__:set");
 
   private final SimTrace trace;
+  private final Swarm swarm;
   private final Set<String> told = new LinkedHashSet<>();
   private final Set<String> heardByClusterClient = new HashSet<>();
   private final List<String> again = new ArrayList<>();
 
-  public NotifiedKeys(SimTrace trace) { this.trace = trace; }
+  public NotifiedKeys(SimTrace trace, Swarm swarm) {
+    this.trace = trace;
+    this.swarm = swarm;
+  }
 
   /** From here on this store tells, and hears what all do. @param regions publishes, ears listens */
   public void listen(FrontEnd frontEnd, Loop ears) {
@@ -70,6 +76,7 @@ public final class NotifiedKeys {
       String key = key(message);
       if (!key.startsWith(PREFIX)) return;
       told.add(key);
+      swarm.acts(SimFeature.KEYSPACE_EVENTS);
       if (!heard.add(key)) again.add(key);
       trace.note(0, "hears of a key", heard.size(), 0);
     }

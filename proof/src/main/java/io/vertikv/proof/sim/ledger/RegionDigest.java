@@ -13,7 +13,7 @@ import java.util.Arrays;
 
 /**
  * All that an engine holds of a region, as one number: newest versions, reminders, and the region's own records. Replicas
- * that have applied the same must agree in it. What it leaves out is the history with its floors, whose old end each replica drops in its
+ * that have applied the same must agree in it. What it leaves out is the history and the change log with their floors, whose old ends each replica drops in its
  * own time, and the group's records, of which the membership is written ahead.
  */
 public final class RegionDigest {
@@ -49,6 +49,7 @@ public final class RegionDigest {
     AppliedState state = AppliedState.read(engine, region, ReadTier.DISK);
     state.historyFloor = 0;
     state.rawHistoryFloor = 0;
+    state.changesFloor = 0;
     return state.encode();
   }
 

@@ -1,9 +1,46 @@
 package io.vertikv.proof.sim.mutation;
 
+import static io.vertikv.proof.sim.profile.SimFeature.BANK;
+import static io.vertikv.proof.sim.profile.SimFeature.BIT_FLIPS;
+import static io.vertikv.proof.sim.profile.SimFeature.BLACKOUTS;
+import static io.vertikv.proof.sim.profile.SimFeature.CHANGE_FEED;
+import static io.vertikv.proof.sim.profile.SimFeature.CLIENT_CACHES;
+import static io.vertikv.proof.sim.profile.SimFeature.CLOCK_JUMPS;
+import static io.vertikv.proof.sim.profile.SimFeature.COUNTERS;
+import static io.vertikv.proof.sim.profile.SimFeature.CRASHES;
+import static io.vertikv.proof.sim.profile.SimFeature.DEMOTIONS;
+import static io.vertikv.proof.sim.profile.SimFeature.DRAINS;
+import static io.vertikv.proof.sim.profile.SimFeature.DUPLICATES;
+import static io.vertikv.proof.sim.profile.SimFeature.FRONT_END;
+import static io.vertikv.proof.sim.profile.SimFeature.KEYSPACE_EVENTS;
+import static io.vertikv.proof.sim.profile.SimFeature.LARGE_VALUES;
+import static io.vertikv.proof.sim.profile.SimFeature.LEADER_TRANSFERS;
+import static io.vertikv.proof.sim.profile.SimFeature.LIBRARIES;
+import static io.vertikv.proof.sim.profile.SimFeature.MESSAGE_LOSS;
+import static io.vertikv.proof.sim.profile.SimFeature.ORACLE_OUTAGES;
+import static io.vertikv.proof.sim.profile.SimFeature.OVERWRITES;
+import static io.vertikv.proof.sim.profile.SimFeature.PARTITIONS;
+import static io.vertikv.proof.sim.profile.SimFeature.PAUSES;
+import static io.vertikv.proof.sim.profile.SimFeature.PIPELINES;
+import static io.vertikv.proof.sim.profile.SimFeature.PLACEMENT;
+import static io.vertikv.proof.sim.profile.SimFeature.POWER_CUTS;
+import static io.vertikv.proof.sim.profile.SimFeature.PREDICATES;
+import static io.vertikv.proof.sim.profile.SimFeature.QUEUES;
+import static io.vertikv.proof.sim.profile.SimFeature.REGIONS;
+import static io.vertikv.proof.sim.profile.SimFeature.REORDERING;
+import static io.vertikv.proof.sim.profile.SimFeature.REPLICA_MOVES;
+import static io.vertikv.proof.sim.profile.SimFeature.STORED_CONFIG;
+import static io.vertikv.proof.sim.profile.SimFeature.STREAMS;
+import static io.vertikv.proof.sim.profile.SimFeature.SYNC_FAILURES;
+import static io.vertikv.proof.sim.profile.SimFeature.UPGRADE;
+import static io.vertikv.proof.sim.profile.SimFeature.USERS;
+import static io.vertikv.proof.sim.profile.SimFeature.WATCHES;
+
 import io.vertikv.placement.host.RegionReplica;
 import io.vertikv.placement.tso.PlacementReplica;
 import io.vertikv.placement.tso.TimestampSource;
-import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.profile.Focus;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.raft.RaftConfig;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.resp.command.CommandSpec;
@@ -29,61 +66,56 @@ import io.vertikv.txn.route.RouteConfig;
 import io.vertikv.txn.route.wire.OperationReader;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * Named ways to break the code, each put in at a port, for the test of the tests: a simulator that does not notice proves
- * nothing. Production code has no switch for any of them.
+ * nothing. Production code has no switch for any of them. Each names the features that it needs to show; all its runs have them.
  */
 public enum Mutation {
   /** The code as it ships. */
-  NONE {
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.ANY; }
-  },
+  NONE,
   /** Term and vote never reach the disk. */
-  HARD_STATE_NOT_WRITTEN {
+  HARD_STATE_NOT_WRITTEN(CRASHES) {
     @Override
     public LogSink sink(LogSink sink, SegmentedLog log) { return Sabotage.withoutHardState(sink); }
   },
   /** The term reaches the disk, the vote does not. */
-  VOTE_NOT_WRITTEN {
+  VOTE_NOT_WRITTEN(Focus.ELECTIONS) {
     @Override
     public LogSink sink(LogSink sink, SegmentedLog log) { return Sabotage.withoutVote(sink); }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.ELECTIONS; }
   },
   /** Votes and acceptances leave before the log is synced. */
-  ACKNOWLEDGES_BEFORE_SYNC {
+  ACKNOWLEDGES_BEFORE_SYNC(POWER_CUTS, BLACKOUTS) {
     @Override
     public LogSink sink(LogSink sink, SegmentedLog log) { return Sabotage.acknowledgingAtOnce(sink); }
   },
   /** What a leader has overruled stays behind the entries that replaced it. */
-  OVERRULED_TAIL_KEPT {
+  OVERRULED_TAIL_KEPT(CRASHES, PARTITIONS) {
     @Override
     public LogSink sink(LogSink sink, SegmentedLog log) { return Sabotage.keepingTails(sink, log); }
   },
   /** The disk says that it has synced, and has not. */
-  SYNC_DOES_NOTHING {
+  SYNC_DOES_NOTHING(POWER_CUTS, BLACKOUTS) {
     @Override
     public LogDevice device(LogDevice device) { return new SabotagedDevice(device, SabotagedDevice.Sync.SKIPPED); }
   },
   /** A failed sync is taken for a successful one. */
-  SYNC_ERROR_IGNORED {
+  SYNC_ERROR_IGNORED(SYNC_FAILURES, POWER_CUTS) {
     @Override
     public LogDevice device(LogDevice device) {
       return new SabotagedDevice(device, SabotagedDevice.Sync.ERRORS_IGNORED);
     }
   },
   /** A leader commits entries of older terms by counting replicas (paper, figure 8). */
-  OLD_TERMS_COMMITTED_BY_COUNTING {
+  OLD_TERMS_COMMITTED_BY_COUNTING(Focus.ELECTIONS) {
     @Override
     public Transport transport(Transport transport, long self, MutatedReplica.Finder cluster) {
       return new EagerCommits(transport, self, cluster);
     }
   },
   /** Clients hear yes as soon as the leader has run their write. */
-  ANSWERS_BEFORE_COMMIT {
+  ANSWERS_BEFORE_COMMIT(CRASHES, PARTITIONS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return HastyOperation.of(operation, replica, HastyOperation.Haste.WRITES_WITHOUT_GATE);
@@ -97,24 +129,18 @@ public enum Mutation {
     }
   },
   /** A leader answers reads without lease or read index (R9). */
-  READS_WITHOUT_ASKING {
+  READS_WITHOUT_ASKING(Focus.ISOLATED_LEADERS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return HastyOperation.of(operation, replica, HastyOperation.Haste.READS_WITHOUT_PROOF);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.PARTITIONS; }
   },
   /** The lease is looked at now and then, and so before a read rather than after it (R9). */
-  LEASE_CHECKED_BEFORE_READING {
+  LEASE_CHECKED_BEFORE_READING(Focus.ISOLATED_LEADERS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return HastyOperation.of(operation, replica, HastyOperation.Haste.READS_PROVEN_BEFORE);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.PARTITIONS; }
   },
   /** A follower answers reads without asking the leader how far it must be. */
   FOLLOWER_READS_WITHOUT_ASKING {
@@ -122,32 +148,29 @@ public enum Mutation {
     public Freshness freshness() { return Freshness.STALE; }
   },
   /** What was pending when leadership was lost is still read (R3). */
-  PENDING_LAYER_KEPT {
+  PENDING_LAYER_KEPT(PARTITIONS) {
     @Override
     public boolean hidesLostLeadership() { return true; }
   },
   /** A request that is sent again is done again. */
-  REQUEST_IDS_IGNORED {
+  REQUEST_IDS_IGNORED(DUPLICATES, MESSAGE_LOSS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return HastyOperation.of(operation, replica, HastyOperation.Haste.WITHOUT_ID);
     }
   },
   /** A restart, or a snapshot, forgets which requests were done. */
-  REQUESTS_FORGOTTEN {
+  REQUESTS_FORGOTTEN(CRASHES, MESSAGE_LOSS) {
     @Override
     public boolean hidesRequests() { return true; }
   },
   /** A new leader serves before the opening entry of its term is applied (R4). */
-  SERVES_BEFORE_OPENING_ENTRY {
+  SERVES_BEFORE_OPENING_ENTRY(Focus.ELECTIONS) {
     @Override
     public boolean servesBeforeItsOpeningEntry() { return true; }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.ELECTIONS; }
   },
   /** Leases without a margin, on clocks that differ. */
-  LEASE_WITHOUT_DRIFT_MARGIN {
+  LEASE_WITHOUT_DRIFT_MARGIN(Focus.ISOLATED_LEADERS) {
     @Override
     public RaftConfig raft(RaftConfig c) {
       return new RaftConfig(c.electionTimeoutMillis(), c.heartbeatMillis(), 0, c.appendBytesMax(), c.inflightMax(),
@@ -157,20 +180,14 @@ public enum Mutation {
 
     @Override
     public double clockError(double within) { return 0.4; }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.PARTITIONS; }
   },
   /** Clocks that differ by more than the margin of the leases allows for: no defect of the code, and it must show. */
-  CLOCKS_BEYOND_THE_BOUND {
+  CLOCKS_BEYOND_THE_BOUND(Focus.ISOLATED_LEADERS) {
     @Override
     public double clockError(double within) { return 0.4; }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.PARTITIONS; }
   },
   /** The applied index is not in the same write as the data. */
-  APPLIED_INDEX_WRITTEN_LATER {
+  APPLIED_INDEX_WRITTEN_LATER(CRASHES) {
     @Override
     public boolean writesAppliedIndexLater() { return true; }
   },
@@ -180,33 +197,27 @@ public enum Mutation {
     public boolean losesNewestRow() { return true; }
   },
   /** The log is cut below what is applied rather than what is flushed. */
-  LOG_CUT_BEFORE_FLUSH {
+  LOG_CUT_BEFORE_FLUSH(CRASHES) {
     @Override
     public boolean cutsBeforeFlush() { return true; }
   },
   /** The log is reset to a snapshot that a crash can still take away. */
-  LOG_RESET_BEFORE_SNAPSHOT_IS_DURABLE {
+  LOG_RESET_BEFORE_SNAPSHOT_IS_DURABLE(Focus.CRASHED_SPLITS) {
     @Override
     public boolean resetsLogBeforeFlush() { return true; }
   },
   /** Who sleeps is not told that the store of its leader is gone. */
-  SLEEPERS_LEFT_ALONE {
+  SLEEPERS_LEFT_ALONE(Focus.SLEEP) {
     @Override
     public boolean leavesSleepersAlone() { return true; }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.SLEEP; }
   },
   /** A restart believes in the founders of the group. */
-  MEMBERSHIP_FORGOTTEN {
+  MEMBERSHIP_FORGOTTEN(CRASHES, DEMOTIONS) {
     @Override
     public boolean forgetsMembership() { return true; }
   },
   /** A router sends again what has no name and may have been done. */
-  ROUTER_RETRIES_WITHOUT_NAMES {
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
-
+  ROUTER_RETRIES_WITHOUT_NAMES(COUNTERS, MESSAGE_LOSS) {
     @Override
     public RouteConfig route(RouteConfig config) { return config.withRequestIds(false); }
 
@@ -214,617 +225,385 @@ public enum Mutation {
     public Transport requests(Transport transport) { return FrontSabotage.forgettingThatItSent(transport); }
   },
   /** The answers of a store are matched to its questions by their order, although some overtake others. */
-  STALE_ANSWER_TAKEN {
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
-
+  STALE_ANSWER_TAKEN(REORDERING, FRONT_END) {
     @Override
     public Transport requests(Transport transport) { return FrontSabotage.answeringInOrder(transport); }
   },
   /** What a client has watched does not travel with its block. */
-  WATCHES_LEFT_BEHIND {
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
-
+  WATCHES_LEFT_BEHIND(WATCHES) {
     @Override
     public OperationReader reader(OperationReader reader) { return FrontSabotage.withoutWatches(reader); }
   },
   /** A session that may read replicas is answered without asking the leader how far this one must be. */
-  REPLICA_SESSIONS_READ_STALE {
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
-
+  REPLICA_SESSIONS_READ_STALE(FRONT_END) {
     @Override
     public Freshness freshness() { return Freshness.STALE; }
   },
   /** The region does again what a router has sent again. */
-  ROUTED_IDS_IGNORED {
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
-
+  ROUTED_IDS_IGNORED(COUNTERS, MESSAGE_LOSS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return HastyOperation.of(operation, replica, HastyOperation.Haste.WITHOUT_ID);
     }
   },
   /** Sessions hear yes as soon as the leader has run their write. */
-  SESSIONS_ANSWER_BEFORE_COMMIT {
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
-
+  SESSIONS_ANSWER_BEFORE_COMMIT(CRASHES, PARTITIONS, FRONT_END) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return HastyOperation.of(operation, replica, HastyOperation.Haste.WRITES_WITHOUT_GATE);
     }
   },
   /** Of clients at other nodes that wait for an element, the last one gets the first. */
-  YOUNGEST_SERVED_FIRST {
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.QUEUES; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
-
+  YOUNGEST_SERVED_FIRST(QUEUES) {
     @Override
     public OperationReader reader(OperationReader reader) { return FrontSabotage.makingTheYoungestTheOldest(reader); }
   },
   /** A node runs libraries of functions for a while after they were replaced. */
-  LIBRARIES_KEPT {
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.LIBRARIES; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
-
+  LIBRARIES_KEPT(LIBRARIES) {
     @Override
     public CommandSpec command(CommandSpec command) { return FrontSabotage.answeringAsBefore(command); }
   },
   /** A script is run again, and what its first run wrote stays. */
-  SCRIPT_RUN_TWICE {
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.ANY; }
-
+  SCRIPT_RUN_TWICE(PIPELINES, REGIONS) {
     @Override
     public CommandSpec command(CommandSpec command) { return FrontSabotage.runningTwice(command); }
   },
   /** A large value is renamed as it was committed, without what the same script has added. */
-  OWN_WRITES_NOT_STAGED {
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
-
+  OWN_WRITES_NOT_STAGED(REGIONS, LARGE_VALUES) {
     @Override
     public CommandSpec command(CommandSpec command) { return FrontSabotage.forgettingOwnWrites(command); }
   },
   /** What happens to keys is told as soon as it has been run. */
-  EVENTS_BEFORE_COMMIT {
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.EVENTS; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
-
+  EVENTS_BEFORE_COMMIT(KEYSPACE_EVENTS, CRASHES, PARTITIONS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return HastyOperation.of(operation, replica, HastyOperation.Haste.EVENTS_AT_ONCE);
     }
   },
   /** Who takes over a region does not say that its last leader may have left out something. */
-  CACHES_NOT_WARNED_OF_NEW_LEADERS {
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.CACHES; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
-
+  CACHES_NOT_WARNED_OF_NEW_LEADERS(Focus.DEPOSED_LEADERS, CLIENT_CACHES) {
     @Override
     public CommittedChanges changes(CommittedChanges changes) { return FrontSabotage.withoutDoubts(changes); }
   },
   /** A snapshot does not carry which requests were done. */
-  SNAPSHOT_WITHOUT_REQUESTS {
+  SNAPSHOT_WITHOUT_REQUESTS(PARTITIONS) {
     @Override
     public boolean snapshotsLackRequests() { return true; }
   },
   /** A log is used as far as it can be read. */
-  DAMAGE_IGNORED {
+  DAMAGE_IGNORED(BIT_FLIPS) {
     @Override
     public boolean ignoresDamage() { return true; }
   },
   /** A restart forgets the region's clock, and a new leader goes by its own. */
-  REGION_CLOCK_FORGOTTEN {
+  REGION_CLOCK_FORGOTTEN(CRASHES, CLOCK_JUMPS) {
     @Override
     public boolean hidesClock() { return true; }
   },
   /** A region that splits off knows nothing of the requests that were done in the one it was part of. */
-  SPLIT_WITHOUT_REQUESTS {
+  SPLIT_WITHOUT_REQUESTS(REGIONS) {
     @Override
     public boolean splitsForgetRequests() { return true; }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
   },
   /** A split that a crash took out of the engine is left to whatever the parent is sent next. */
-  SPLIT_FORGOTTEN {
+  SPLIT_FORGOTTEN(Focus.CRASHED_SPLITS) {
     @Override
     public boolean forgetsSplits() { return true; }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.CRASHED_SPLITS; }
   },
   /** A region is merged though one of its replicas has not logged the freeze. */
-  MERGE_WITHOUT_ALL_REPLICAS {
+  MERGE_WITHOUT_ALL_REPLICAS(Focus.CONSTANT_MERGES, PARTITIONS) {
     @Override
     public MergeHost merges(MergeHost host) { return new MergeSabotage(host, MergeSabotage.Fault.ALWAYS_COMMITS); }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
   },
   /** Regions merge although their replicas are on different stores. */
-  MERGE_ACROSS_STORES {
+  MERGE_ACROSS_STORES(Focus.CONSTANT_MERGES, REPLICA_MOVES) {
     @Override
     public MergeHost merges(MergeHost host) { return new MergeSabotage(host, MergeSabotage.Fault.CLAIMS_FOUNDERS); }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
   },
   /** A frozen region thaws when the left one does not answer. */
-  THAW_WITHOUT_ANSWER {
+  THAW_WITHOUT_ANSWER(Focus.CONSTANT_MERGES, MESSAGE_LOSS) {
     @Override
     public MergeHost merges(MergeHost host) { return new MergeSabotage(host, MergeSabotage.Fault.THAWS_UNASKED); }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
   },
   /** A store applies a merge without waiting for its right replica, or closing it. */
-  MERGED_REPLICA_LEFT_OPEN {
+  MERGED_REPLICA_LEFT_OPEN(Focus.CONSTANT_MERGES) {
     @Override
     public MergeHost merges(MergeHost host) { return new MergeSabotage(host, MergeSabotage.Fault.RIGHT_LEFT_OPEN); }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
   },
   /** The merged region does not know the requests that the right one has carried out. */
-  MERGE_WITHOUT_REQUESTS {
+  MERGE_WITHOUT_REQUESTS(Focus.CONSTANT_MERGES) {
     @Override
     public void beforeMerge(long right, EngineBatch out) {
       out.deleteRange(Family.META, RegionKeys.requests(right));
       out.delete(Family.META, RegionKeys.floors(right));
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
   },
   /** The merged region has the timestamp, clock, floors and counters of the left one alone. */
-  MERGE_WITHOUT_APPLIED_STATE {
+  MERGE_WITHOUT_APPLIED_STATE(Focus.CONSTANT_MERGES) {
     @Override
     public void beforeMerge(long right, EngineBatch out) { out.delete(Family.META, RegionKeys.appliedState(right)); }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
   },
   /** The log of a merged region is deleted while a crash can still undo the merge. */
-  MERGED_LOG_DELETED_BEFORE_FLUSH {
+  MERGED_LOG_DELETED_BEFORE_FLUSH(Focus.CONSTANT_MERGES, CRASHES) {
     @Override
     public boolean skipsFlushAfter(EngineBatch batch) { return Sabotage.hasOnlyStonesOfMerges(batch); }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
   },
   /** A replica that has missed the merge of its region never asks. */
-  MERGED_REPLICAS_KEPT {
+  MERGED_REPLICAS_KEPT(Focus.CONSTANT_MERGES, REPLICA_MOVES, CRASHES) {
     @Override
     public boolean keepsMergedReplicas() { return true; }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
   },
   /** A snapshot from after a merge is installed beside the replicas that it covers. */
-  SNAPSHOT_OVER_OPEN_REPLICAS {
+  SNAPSHOT_OVER_OPEN_REPLICAS(Focus.CONSTANT_MERGES, PARTITIONS) {
     @Override
     public boolean snapshotsIgnoreCoveredReplicas() { return true; }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.MERGES; }
   },
   /** Nobody tells a replica that it was removed. */
-  DEPARTED_NEVER_TOLD {
+  DEPARTED_NEVER_TOLD(REGIONS, REPLICA_MOVES, PARTITIONS) {
     @Override
     public boolean tellsNobodyThatHeLeft() { return true; }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
   },
   /** A leader does not see to it that its new peers come into being. */
-  NEW_PEERS_NEVER_MADE {
+  NEW_PEERS_NEVER_MADE(REGIONS, REPLICA_MOVES) {
     @Override
     public boolean makesNoPeers() { return true; }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
   },
   /** A coordinator takes a conflict for consent. */
-  CONFLICTS_IGNORED {
+  CONFLICTS_IGNORED(REGIONS, BANK) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return StepSabotage.of(operation, StepSabotage.Fault.ALWAYS_PREPARED);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
   },
   /** What a transaction over several regions has prepared can be read and written by all (R6). */
-  UNITS_NOT_HELD {
+  UNITS_NOT_HELD(REGIONS, BANK) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return StepSabotage.of(operation, StepSabotage.Fault.NOTHING_HELD);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
   },
   /** Who locks does not wait for those who have locked before. */
-  LOCKS_NOT_AWAITED {
+  LOCKS_NOT_AWAITED(REGIONS, BANK) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return StepSabotage.of(operation, StepSabotage.Fault.NOT_AWAITED);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
   },
   /** Who has gone through all keys does not mind whether others have written since. */
-  CLOSURES_IGNORED {
+  CLOSURES_IGNORED(REGIONS, PREDICATES) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return StepSabotage.of(StepSabotage.of(operation, StepSabotage.Fault.NEVER_CLOSED),
           StepSabotage.Fault.CLOSURE_BELIEVED);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.PREDICATES; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
   },
   /** A read over several regions takes one round, however new its versions are. */
-  READ_MARKS_IGNORED {
+  READ_MARKS_IGNORED(REGIONS, OVERWRITES) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return StepSabotage.of(operation, StepSabotage.Fault.ALWAYS_STABLE);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
   },
   /** A new leader does not know what transactions over several regions hold (R4). */
-  HOLDS_FORGOTTEN {
+  HOLDS_FORGOTTEN(REGIONS, BANK, LEADER_TRANSFERS) {
     @Override
     public boolean hidesTransactions() { return true; }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
   },
   /** A transaction of which nothing is heard is rolled back where it is found, and nobody else is asked. */
-  SILENT_TRANSACTIONS_ROLLED_BACK {
+  SILENT_TRANSACTIONS_ROLLED_BACK(REGIONS, BANK) {
     @Override
     public boolean rollsBackAlone() { return true; }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.REGIONS; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
   },
   /** A prewrite, or a commit in one region, does not check the ranges that were read. */
-  RANGES_NOT_CHECKED {
+  RANGES_NOT_CHECKED(Focus.RANGE_TRANSACTIONS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return RangeSabotage.without(operation, Prewrite.class, "isUnchanged", true);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
   },
   /** A transaction that has only read does not check its ranges. */
-  READERS_RANGES_NOT_CHECKED {
+  READERS_RANGES_NOT_CHECKED(Focus.RANGE_TRANSACTIONS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return RangeSabotage.without(operation, CheckRanges.class, "isUnchanged", true);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
   },
   /** A command outside a transaction writes into a range, and the leader does not note it. */
-  PLAIN_WRITES_NOT_WATCHED {
+  PLAIN_WRITES_NOT_WATCHED(Focus.RANGE_TRANSACTIONS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return RangeSabotage.writingAsStep(operation);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
   },
   /** A commit in one region writes into a range, and the leader does not note it. */
-  COMMITS_AT_ONCE_NOT_WATCHED {
+  COMMITS_AT_ONCE_NOT_WATCHED(Focus.RANGE_TRANSACTIONS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return RangeSabotage.without(operation, Prewrite.class, "commitAtOnce", null);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
   },
   /** A leader confirms a range that was read before an election, a split or a merge. */
-  OTHER_ERAS_CONFIRMED {
+  OTHER_ERAS_CONFIRMED(Focus.RANGE_TRANSACTIONS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return RangeSabotage.confirmingOtherEras(operation);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
   },
   /** A leader confirms a range of which a part has left in a split. */
-  SPLIT_RANGES_CONFIRMED {
+  SPLIT_RANGES_CONFIRMED(Focus.RANGE_TRANSACTIONS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return RangeSabotage.confirmingOtherRegions(operation);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
   },
   /** A range that is read again at the commit seems to be as it was. */
-  SECOND_READS_FIND_NO_CHANGE {
+  SECOND_READS_FIND_NO_CHANGE(Focus.RANGE_TRANSACTIONS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return RangeSabotage.repeatingRows(operation, replica);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
   },
   /** Other clients may write in the ranges of a prepared transaction. */
-  RANGES_NOT_HELD {
+  RANGES_NOT_HELD(Focus.RANGE_TRANSACTIONS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return RangeSabotage.without(operation, Prewrite.class, "holdRanges", null);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
   },
   /** A new leader does not know the ranges of prepared transactions. */
-  HELD_RANGES_FORGOTTEN {
+  HELD_RANGES_FORGOTTEN(Focus.RANGE_TRANSACTIONS, LEADER_TRANSFERS) {
     @Override
     public byte[] row(byte[] key, byte[] stored) { return RangeSabotage.withoutRanges(key, stored); }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
   },
   /** A scan of a snapshot does not wait for all prepared transactions. */
-  SNAPSHOT_SCANS_DO_NOT_WAIT {
+  SNAPSHOT_SCANS_DO_NOT_WAIT(Focus.RANGE_TRANSACTIONS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return RangeSabotage.namingFirstKey(operation);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
   },
   /** A commit sees whether a key exists, but not whether it was overwritten since the read or the snapshot. */
-  OVERWRITES_OVERLOOKED {
+  OVERWRITES_OVERLOOKED(Focus.RANGE_TRANSACTIONS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return RangeSabotage.withoutVersions(operation);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
   },
   /** Snapshot isolation overlooks a key that was created and deleted since the snapshot. */
-  RECENT_DELETES_FORGOTTEN {
+  RECENT_DELETES_FORGOTTEN(Focus.RANGE_TRANSACTIONS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return RangeSabotage.without(operation, Prewrite.class, "mayHaveDeleted", false);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
   },
   /** A locking read is a plain one, so snapshot isolation does not check its keys. */
-  LOCKING_READS_DO_NOT_LOCK {
+  LOCKING_READS_DO_NOT_LOCK(Focus.RANGE_TRANSACTIONS) {
     @Override
     public OpenTransaction transaction(OpenTransaction transaction) {
       return RangeSabotage.without(transaction, "lockFirst", null);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
   },
   /** A rollback to a savepoint undoes nothing. */
-  SAVEPOINTS_KEEP_WRITES {
+  SAVEPOINTS_KEEP_WRITES(Focus.RANGE_TRANSACTIONS) {
     @Override
     public OpenTransaction transaction(OpenTransaction transaction) {
       return RangeSabotage.without(transaction, "savepoint", (OpenTransaction.Savepoint) () -> {});
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.RANGES; }
   },
   /** A new leader of the placement group does not know up to where others may have given out timestamps. */
-  ORACLE_WINDOW_IGNORED {
+  ORACLE_WINDOW_IGNORED(PLACEMENT, ORACLE_OUTAGES, CLOCK_JUMPS) {
     @Override
     public List<LogEntry> oracleEntries(List<LogEntry> entries, boolean leads) {
       return leads ? entries : PlacementSabotage.withoutLimits(entries);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.PLACEMENT; }
   },
   /** Timestamps are given out without a look at the lease. */
-  ORACLE_LEASE_UNCHECKED {
+  ORACLE_LEASE_UNCHECKED(PLACEMENT, PARTITIONS, PAUSES) {
     @Override
     public PlacementReplica oracle(PlacementReplica replica) { return new PlacementSabotage.Leased(replica); }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.PLACEMENT; }
   },
   /** A loop keeps a timestamp that the home loop has fetched for it, and uses it for a later need. */
-  RELAYED_TIMESTAMP_KEPT {
+  RELAYED_TIMESTAMP_KEPT(PLACEMENT) {
     @Override
     public TimestampSource relay(TimestampSource source) { return new PlacementSabotage.Prefetching(source); }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.PLACEMENT; }
   },
   /** Placement takes a replica away before the one votes that is to take its place. */
-  REPLICA_REMOVED_FIRST {
+  REPLICA_REMOVED_FIRST(PLACEMENT, DRAINS) {
     @Override
     public RegionReplica region(RegionReplica region) { return new PlacementSabotage.Hasty(region); }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.PLACEMENT; }
   },
   /** Placement takes every store for one that runs the newer program. */
-  EARLIER_PROGRAMS_OVERLOOKED {
+  EARLIER_PROGRAMS_OVERLOOKED(UPGRADE) {
     @Override
     public boolean overlooksEarlierPrograms() { return true; }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.UPGRADES; }
   },
   /** What is new is written without asking for the cluster's version. */
-  CLUSTER_VERSION_NOT_ASKED {
+  CLUSTER_VERSION_NOT_ASKED(UPGRADE) {
     @Override
     public boolean asksNoVersion() { return true; }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.UPGRADES; }
   },
   /** What a consumer is given does not become pending: it is lost with a lost answer. */
-  DELIVERIES_NOT_PENDING {
+  DELIVERIES_NOT_PENDING(STREAMS) {
     @Override
     public CommandSpec command(CommandSpec command) { return FrontSabotage.withoutPendingEntries(command); }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.STREAMS; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
   },
   /** A write of a single row is missing in the log of changes. */
-  SMALL_CHANGES_NOT_LOGGED {
+  SMALL_CHANGES_NOT_LOGGED(CHANGE_FEED) {
     @Override
     public ChangeFormat format(ChangeFormat format) {
       return (write, records) -> {
         if (write.rows().size() != 1) format.describe(write, records);
       };
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.COPIES; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
   },
   /** The first snapshot takes its timestamp before the stores keep history. */
-  HISTORY_NOT_AWAITED {
+  HISTORY_NOT_AWAITED(Focus.SNAPSHOTS) {
     @Override
     public ReadTimestamps.Rounds historyRounds(ReadTimestamps.Rounds rounds) {
       return HistorySabotage.withoutWaiting(rounds);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.SNAPSHOTS; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
   },
   /** A store keeps replaced versions for other nodes, and collects them at once. */
-  OLDEST_SNAPSHOT_IGNORED {
+  OLDEST_SNAPSHOT_IGNORED(Focus.SNAPSHOTS) {
     @Override
     public RequestDispatcher.RequestHandler historyHandler(RequestDispatcher.RequestHandler handler) {
       return HistorySabotage.changing(handler, demand -> new HistoryDemand(demand.scope(), Long.MAX_VALUE));
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.SNAPSHOTS; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
   },
   /** A store that has restarted keeps no history until it hears of a demand. */
-  DEMANDS_LOST_IN_RESTART {
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.SNAPSHOTS; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
-  },
+  DEMANDS_LOST_IN_RESTART(Focus.SNAPSHOTS, CRASHES),
   /** Each region commits its part of a transaction at a timestamp of its own. */
-  COMMIT_TIMESTAMP_IGNORED {
+  COMMIT_TIMESTAMP_IGNORED(Focus.SNAPSHOTS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return StepSabotage.of(operation, StepSabotage.Fault.NOT_BACKDATED);
     }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.SNAPSHOTS; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
   },
   /** Replaced versions stay for ever if a replica has forgotten them, or has got them by a split, a merge or a move. */
-  FORGOTTEN_VERSIONS_KEPT {
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.SNAPSHOTS; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
-  },
+  FORGOTTEN_VERSIONS_KEPT(Focus.SNAPSHOTS),
   /** A node's copy of the users is written once, and never again. */
-  COPY_OF_USERS_KEPT {
+  COPY_OF_USERS_KEPT(USERS, CRASHES) {
     @Override
     public boolean keepsFirstUsers() { return true; }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.USERS; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
   },
   /** A node neither hears of stored directives nor reads them unasked. */
-  STORED_CONFIG_NOT_SHARED {
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.USERS; }
-
-    @Override
-    public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.FRONT; }
-  },
+  STORED_CONFIG_NOT_SHARED(STORED_CONFIG),
   /** A restart forgets up to where requests were forgotten. */
-  FLOORS_FORGOTTEN {
+  FLOORS_FORGOTTEN(Focus.FORGETTING) {
     @Override
     public boolean hidesFloors() { return true; }
-
-    @Override
-    public FaultProfile.Need needs() { return FaultProfile.Need.FORGETTING; }
   };
+
+  private final Focus focus;
+  @SuppressWarnings("ImmutableEnumChecker") // Set.of
+  private final Set<SimFeature> needs;
+
+  Mutation(SimFeature... needs) { this(Focus.NONE, needs); }
+
+  Mutation(Focus focus, SimFeature... needs) {
+    this.focus = focus;
+    this.needs = Set.of(needs);
+  }
 
   /** As the command line has it. */
   public String option() { return name().toLowerCase(Locale.ROOT).replace('_', '-'); }
@@ -850,9 +629,9 @@ public enum Mutation {
 
   public double clockError(double within) { return within; }
 
-  public FaultProfile.Need needs() { return FaultProfile.Need.NOTHING; }
+  public Focus focus() { return focus; }
 
-  public FaultProfile.Entrance entrance() { return FaultProfile.Entrance.REGION; }
+  public Set<SimFeature> needs() { return needs; }
 
   public RouteConfig route(RouteConfig config) { return config; }
 

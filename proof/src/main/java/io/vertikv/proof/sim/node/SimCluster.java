@@ -14,11 +14,10 @@ import io.vertikv.proof.sim.ledger.Votes;
 import io.vertikv.proof.sim.mutation.MutatedReplica;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.FaultProfile;
-import io.vertikv.proof.sim.profile.PlacementProfile;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.resp.change.RedisChanges;
-import io.vertikv.resp.evict.EvictionPolicy;
 import io.vertikv.resp.evict.SizeLimit;
 import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.raftlog.LogPoisoned;
@@ -35,9 +34,6 @@ import java.util.random.RandomGenerator;
 
 /** All machines of a run, what lies between them, and what everybody has agreed on. The first peers are numbered by their stores. */
 public final class SimCluster implements MutatedReplica.Finder {
-  /** One run of so many has only faults that snapshots must survive. */
-  private static final int RUNS_PER_SNAPSHOT_RUN = 12;
-  private static final int RUNS_PER_EVICTION_RUN = 6;
   private static final long CLOCK_ORIGIN_MAX = 1L << 45;
   private static final int LOOPS_MAX = 4;
   private static final int NOTICE_MILLIS_MAX = 5;
@@ -62,6 +58,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   private final ServiceOrder serviceOrder;
   private final List<SimNode> nodes = new ArrayList<>();
   private final List<SimReplica> replicas = new ArrayList<>();
+  private final List<SimReplica> touched = new ArrayList<>();
   private final RandomGenerator notices;
   private final RandomGenerator loops;
   private final SimPrograms programs;
@@ -70,31 +67,26 @@ public final class SimCluster implements MutatedReplica.Finder {
   private final SortedMap<Long, StoreAddress> addresses = new TreeMap<>();
   private final SimRandom random;
   private long lastId;
-  private final boolean broadcasts;
-  private final SizeLimit sizeLimit;
+  private SizeLimit sizeLimit = SizeLimit.NONE;
   /** Its store; 0: there is none. */
-  private final long gateway;
+  private long gateway;
   private final Optional<PlacementRule> rule;
   private boolean calm;
 
-  public SimCluster(SimRandom random, SimScheduler time, SimTrace trace, Mutation mutation, FaultProfile.Need need) {
+  public SimCluster(SimRandom random, SimScheduler time, SimTrace trace, Mutation mutation, FaultProfile profile) {
     this.random = random;
     this.time = time;
     this.trace = trace;
     this.mutation = mutation;
-    toldKeys = new NotifiedKeys(trace);
+    toldKeys = new NotifiedKeys(trace, profile.swarm());
     serviceOrder = new ServiceOrder(time);
-    boolean forSnapshots = mutation == Mutation.NONE && need == FaultProfile.Need.NOTHING
-        && random.of("snapshots").nextInt(RUNS_PER_SNAPSHOT_RUN) == 0;
-    profile = new FaultProfile(random.of("weather"), forSnapshots ? FaultProfile.Need.SNAPSHOTS : need,
-        forSnapshots ? FaultProfile.Entrance.FRONT : mutation.entrance(),
-        new PlacementProfile(random.of("placement"), need, mutation.entrance()));
+    this.profile = profile;
     lastId = profile.placement().present() ? IDS_OF_PLACEMENT : IDS_BEFORE;
     timestamps = new TimestampLedger(trace);
     network = new SimNetwork(time, random.of("network"), profile);
     notices = random.of("notices");
     loops = random.of("loops");
-    oracle = new SimOracle(time, random.of("oracle"), profile.oracleAway);
+    oracle = new SimOracle(time, random.of("oracle"), profile);
     SimLoop idle = new SimLoop(time, new SimClock(time, 1, 0), random.of("reference"), failure -> {});
     RandomGenerator clocks = random.of("clocks");
     for (long id = 1; id <= profile.stores; id++) {
@@ -108,25 +100,21 @@ public final class SimCluster implements MutatedReplica.Finder {
         new ReferenceStore(idle, oracle.seenFrom(idle), profile.region(), mutation.format(changeFormat(profile)),
             founders, PeerAddresses.of(homes)));
     programs = new SimPrograms(this, random.of("programs"));
-    // Drawn by itself: all other seeds do what they did without it.
-    broadcasts = mutation == Mutation.NONE && profile.front() && !profile.onlyRanges()
-        && random.of("broadcasts").nextInt(3) == 0;
-    boolean plain = mutation == Mutation.NONE && profile.placement().alone() && !programs.present();
-    gateway = plain && profile.front() && random.of("gateway").nextBoolean() ? nodes.size() + 1 : 0;
-    if (gateway != 0) {
-      add(newNode(new SimClock(time, 1, clocks.nextLong(CLOCK_ORIGIN_MAX))));
-      trace.note(gateway, "is a gateway", 0, 0);
-    }
-    rule = plain ? profile.placement().rule(random.of("rule"), profile.stores, profile.front()) : Optional.empty();
-    RandomGenerator eviction = random.of("eviction");
-    boolean mayEvict = mutation == Mutation.NONE && need == FaultProfile.Need.NOTHING && profile.front()
-        && !forSnapshots && !profile.caches() && !programs.present();
-    EvictionPolicy policy = EvictionPolicy.values()[eviction.nextInt(EvictionPolicy.values().length)];
-    sizeLimit = mayEvict && eviction.nextInt(RUNS_PER_EVICTION_RUN) == 0
-        ? new SizeLimit(SizeLimit.EVICTING_BYTES_MIN, policy)
-        : SizeLimit.NONE;
+    rule = has(SimFeature.PLACEMENT_RULE)
+        ? Optional.of(profile.placement().rule(random.of("rule"), profile.stores, profile.front()))
+        : Optional.empty();
     network.greetWith(programs::greet);
     nodes.forEach(node -> node.start(this));
+    if (has(SimFeature.GATEWAY)) programs.whenUpgraded(this::addGateway);
+  }
+
+  private void addGateway() {
+    if (calm) return;
+    SimNode node = newNode(new SimClock(time, 1, random.of("gateway's clock").nextLong(CLOCK_ORIGIN_MAX)));
+    gateway = node.id();
+    add(node);
+    trace.note(gateway, "is a gateway", 0, 0);
+    restart(node);
   }
 
   private SimNode newNode(SimClock clock) {
@@ -143,30 +131,25 @@ public final class SimCluster implements MutatedReplica.Finder {
 
   public SimScheduler time() { return time; }
 
-  /** A run with a limit has clients of its own, since the others expect their keys to stay. */
+  /** {@code maxmemory}, as every node has it. */
   public SizeLimit sizeLimit() {
     return sizeLimit;
   }
 
-  public SimTrace trace() { return trace; }
-
-  /** A client stores directives of CONFIG. Runs with other mutations go without, so that their pinned seeds stay the same. */
-  public boolean storesConfig() {
-    return profile.users() && (mutation == Mutation.NONE || mutation == Mutation.STORED_CONFIG_NOT_SHARED);
+  public void limitSize(SizeLimit limit) {
+    sizeLimit = limit;
+    for (SimNode node : nodes) if (node.up()) node.store().front().eviction().limit(_ -> limit);
   }
+
+  public SimTrace trace() { return trace; }
 
   public FaultProfile profile() { return profile; }
 
-  /** Some clients write filters, beside the observer of the change feed. No planted bug needs them. */
-  public boolean writesFilters() {
-    return profile.users() && mutation == Mutation.NONE;
-  }
+  public boolean has(SimFeature feature) { return profile.has(feature); }
 
-  /** Some clients rename a large value. */
-  public boolean stagesValues() {
-    boolean drawn = mutation == Mutation.NONE && profile.ranges() && !profile.onlyRanges()
-        && profile.regionsMax() % 4 == 0;
-    return (drawn || mutation == Mutation.OWN_WRITES_NOT_STAGED) && !programs().present();
+  /** See {@link Swarm#acts}. */
+  public void acts(SimFeature feature) {
+    profile.swarm().acts(feature);
   }
 
   public Mutation mutation() { return mutation; }
@@ -212,6 +195,13 @@ public final class SimCluster implements MutatedReplica.Finder {
   public void look() {
     replicas.clear();
     for (SimNode node : nodes) if (node.up()) replicas.addAll(node.store().replicas().all());
+    touched.clear();
+    for (SimReplica each : replicas) if (time.lastTurn() == null || time.lastTurn() == each.loop()) touched.add(each);
+  }
+
+  /** Those of {@link #replicas} that the last event may have changed: a loop's turn changes only its own. */
+  public List<SimReplica> touched() {
+    return touched;
   }
 
   /** Of all stores that ran at the last {@link #look}. */
@@ -223,11 +213,6 @@ public final class SimCluster implements MutatedReplica.Finder {
   public SimReplica replica(long store, long region) {
     SimStore there = store == 0 ? null : store(store);
     return there == null ? null : there.replicas().find(region);
-  }
-
-  /** Some clients publish, and some listen. */
-  public boolean broadcasts() {
-    return broadcasts;
   }
 
   /** The machine of a lost gateway returns as one. */
@@ -249,6 +234,7 @@ public final class SimCluster implements MutatedReplica.Finder {
 
   public void crash(SimNode node, boolean power) {
     trace.note(node.id(), power ? "loses power" : "is killed", node.incarnation(), 0);
+    if (power) acts(SimFeature.POWER_CUTS);
     node.crash(power);
     // The others' connections break; not all of them notice.
     for (SimNode other : nodes) {
@@ -291,7 +277,7 @@ public final class SimCluster implements MutatedReplica.Finder {
 
   /** One of those that clients write in at present. */
   public int database(RandomGenerator random) {
-    return profile.pipelines() ? databases[random.nextInt(databases.length)] : 0;
+    return has(SimFeature.PIPELINES) ? databases[random.nextInt(databases.length)] : 0;
   }
 
   /** @param client one that sends pipelines */
@@ -302,6 +288,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   /** It is never seen again, unless somebody brings it back. */
   public void lose(SimNode node) {
     trace.note(node.id(), "is lost", node.incarnation(), 0);
+    acts(SimFeature.LOST_STORE);
     if (node.up()) crash(node, true);
     node.lost(true);
   }
@@ -326,6 +313,7 @@ public final class SimCluster implements MutatedReplica.Finder {
     store.loop().execute(() -> store.core().placement().handOverLeaders(() -> time.after(0, () -> {
       if (node.store() != store) return;
       store.trace("has handed over its leaders", 0, 0);
+      acts(SimFeature.GRACEFUL_STOPS);
       handedOver.run();
       crash(node, false);
       if (calm) restart(node);
@@ -356,6 +344,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   /** From here on everything works: whatever is down starts, and nothing is lost any more. */
   public void heal() {
     calm = true;
+    profile.swarm().heal();
     trace.note(0, "all is well from here on", 0, 0);
     network.calm();
     oracle.calm();

@@ -2,6 +2,9 @@ package io.vertikv.proof.sim.node;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.sim.profile.Swarm;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Engine;
@@ -35,16 +38,18 @@ public final class SimEngine implements Engine {
 
   private final MemoryEngine engine;
   private final RandomGenerator random;
+  /** The share of reads of keys not yet read that find them on the disk only. */
   private final double cold;
+  private final Swarm swarm;
   private final Mutation mutation;
   private final Set<Bytes> warm = new TreeSet<>();
   private boolean skipsFlush;
 
-  /** @param cold the share of reads of keys not yet read that find them on the disk only */
-  SimEngine(MemoryEngine engine, RandomGenerator random, double cold, Mutation mutation) {
+  SimEngine(MemoryEngine engine, RandomGenerator random, FaultProfile profile, Mutation mutation) {
     this.engine = engine;
     this.random = random;
-    this.cold = cold;
+    cold = profile.cold;
+    swarm = profile.swarm();
     this.mutation = mutation;
   }
 
@@ -71,6 +76,7 @@ public final class SimEngine implements Engine {
   private void touch(byte[] key, ReadTier tier) {
     if (cold == 0 || !warm.add(Bytes.of(key)) || tier != ReadTier.MEMORY || random.nextDouble() >= cold) return;
     warm.remove(Bytes.of(key));
+    swarm.acts(SimFeature.COLD_READS);
     throw NotInMemory.INSTANCE;
   }
 

@@ -3,6 +3,7 @@ package io.vertikv.proof.sim.node;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.ledger.ServiceOrder;
 import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.resp.acl.SharedUsers;
 import io.vertikv.resp.admin.ConfigCommands;
 import io.vertikv.resp.admin.ServerCommands;
@@ -66,9 +67,9 @@ public final class SimFront {
     frontEnd.eviction().limit(_ -> cluster.sizeLimit());
     frontEnd.traceTo(cluster.traces().of(store.id(), cluster.programs()));
     frontLoop = new FrontLoop(frontEnd, loop, waits.door(core.routing().router(loop)));
-    if (cluster.profile().tells()) cluster.toldKeys().listen(frontEnd, loop);
-    if (cluster.profile().users()) store.loop().execute(() -> users.users().start(() -> {}));
-    if (cluster.storesConfig()) {
+    if (cluster.has(SimFeature.KEYSPACE_EVENTS)) cluster.toldKeys().listen(frontEnd, loop);
+    if (cluster.has(SimFeature.USERS)) store.loop().execute(() -> users.users().start(() -> {}));
+    if (cluster.has(SimFeature.STORED_CONFIG)) {
       SharedRecord<StoredConfig> record = config.open();
       if (cluster.mutation() == Mutation.STORED_CONFIG_NOT_SHARED) record.stop();
       else store.loop().execute(() -> record.start(() -> {}));
@@ -106,6 +107,8 @@ public final class SimFront {
   /** A client connects. */
   public SimConnection connect(SimConnection.Peer peer) {
     SimConnection connection = new SimConnection(cluster.time(), loop, node.frontRandom(), peer);
+    cluster.acts(SimFeature.FRONT_END);
+    if (cluster.isGateway(store.id())) cluster.acts(SimFeature.GATEWAY);
     connections.add(connection);
     connection.open(frontLoop);
     return connection;

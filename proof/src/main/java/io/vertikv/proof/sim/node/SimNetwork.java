@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.node;
 
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.profile.SimFeature;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -24,6 +25,9 @@ public final class SimNetwork {
   private final Set<Long> cuts = new TreeSet<>();
   private Greeting greeting = (one, other) -> true;
   private final long[] lastArrival = new long[STORES_MAX * STORES_MAX];
+  /** When the last message arrives that was sent without regard to order. */
+  private final long[] lastSent = new long[STORES_MAX * STORES_MAX];
+  private final long healedDelayMicros;
   private boolean calm;
 
   /** Stores tell each other what they run, and may want no connection then. */
@@ -35,6 +39,7 @@ public final class SimNetwork {
     this.time = time;
     this.random = random;
     this.profile = profile;
+    healedDelayMicros = profile.healedDelayMicros();
   }
 
   public void greetWith(Greeting rule) { greeting = rule; }
@@ -71,18 +76,26 @@ public final class SimNetwork {
 
   private void send(long from, long to, boolean doubles, Runnable arrive, Runnable lost) {
     if (!connected(from, to) || !calm && random.nextDouble() < profile.loss()) {
+      if (connected(from, to)) profile.swarm().acts(SimFeature.MESSAGE_LOSS);
+      else if (cuts.contains(link(from, to))) profile.swarm().acts(SimFeature.PARTITIONS);
       lost.run();
       return;
     }
     long delay = delayNanos();
+    int link = (int) link(from, to);
     if (profile.orderly() || !doubles && losesConnections()) {
-      int link = (int) link(from, to);
       lastArrival[link] = Math.max(lastArrival[link] + 1, time.nowNanos() + delay);
       delay = lastArrival[link] - time.nowNanos();
+    } else {
+      if (time.nowNanos() + delay < lastSent[link]) profile.swarm().acts(SimFeature.REORDERING);
+      lastSent[link] = time.nowNanos() + delay;
     }
+    if (profile.has(SimFeature.SLOW_NETWORK)) profile.swarm().acts(SimFeature.SLOW_NETWORK);
     arriveLater(from, to, delay, arrive, lost);
     boolean twice = doubles && !calm && !profile.orderly() && random.nextDouble() < profile.doubled();
-    if (twice) arriveLater(from, to, delay + random.nextLong(DOUBLE_MILLIS_MAX * SimScheduler.MILLI), arrive, lost);
+    if (!twice) return;
+    profile.swarm().acts(SimFeature.DUPLICATES);
+    arriveLater(from, to, delay + random.nextLong(DOUBLE_MILLIS_MAX * SimScheduler.MILLI), arrive, lost);
   }
 
   /** A link that is cut while a frame is under way loses it. */
@@ -94,14 +107,14 @@ public final class SimNetwork {
   }
 
   private long delayNanos() {
-    long usual = DELAY_NANOS_MIN + random.nextLong(profile.delayMicros() * SimScheduler.MICRO);
+    long usual = DELAY_NANOS_MIN + random.nextLong((calm ? healedDelayMicros : profile.delayMicros()) * SimScheduler.MICRO);
     boolean tail = !calm && random.nextInt(TAIL_ONE_OF) == 0;
     return tail ? usual * (2 + random.nextInt(TAIL_MAX - 1)) : usual;
   }
 
   /** What is lost of requests and answers was the last of its connection. */
   boolean losesConnections() {
-    return profile.pipelines();
+    return profile.keepsOrder();
   }
 
   /** What is not lost arrives within this time. */

@@ -4,6 +4,7 @@ import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.doubles.log.SimLogDevice;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.resp.acl.SharedUsers;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -90,6 +91,7 @@ public final class SimNode {
       SimViolation.check(!refusal.damage() || damaged != null, "store %s takes its log for damaged", id);
       cluster.trace().note(id, refusal.getMessage(), 0, 0);
       refuses = refusal.damage();
+      if (refuses) cluster.acts(SimFeature.BIT_FLIPS);
     }
   }
 

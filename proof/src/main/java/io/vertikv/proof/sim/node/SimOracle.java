@@ -3,6 +3,8 @@ package io.vertikv.proof.sim.node;
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.store.loop.Loop;
 import java.util.random.RandomGenerator;
 
@@ -15,15 +17,14 @@ public final class SimOracle {
 
   private final SimScheduler time;
   private final RandomGenerator random;
-  private final double away;
+  private final FaultProfile profile;
   private long lastTs;
   private boolean calm;
 
-  /** @param away the chance that a question finds it gone */
-  public SimOracle(SimScheduler time, RandomGenerator random, double away) {
+  public SimOracle(SimScheduler time, RandomGenerator random, FaultProfile profile) {
     this.time = time;
     this.random = random;
-    this.away = away;
+    this.profile = profile;
   }
 
   public void calm() { calm = true; }
@@ -44,7 +45,8 @@ public final class SimOracle {
     @Override
     public long next() {
       if (time.nowNanos() < backNanos) return 0;
-      if (calm || random.nextDouble() >= away) return fresh();
+      if (calm || random.nextDouble() >= profile.oracleAway) return fresh();
+      profile.swarm().acts(SimFeature.ORACLE_OUTAGES);
       boolean shortly = random.nextInt(4) != 0;
       backNanos = time.nowNanos() + random.nextLong((shortly ? 1 : AWAY_MILLIS_MAX) * SimScheduler.MILLI);
       return 0;

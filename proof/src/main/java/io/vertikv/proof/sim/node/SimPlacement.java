@@ -1,17 +1,18 @@
 package io.vertikv.proof.sim.node;
 
-import io.vertikv.server.core.StorePlacement;
-import io.vertikv.placement.host.StoreStanding;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.host.FlowMeter;
 import io.vertikv.placement.host.PlacementHost;
 import io.vertikv.placement.host.RegionReplica;
+import io.vertikv.placement.host.StoreStanding;
 import io.vertikv.placement.operator.Step;
 import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.topology.RegionEntry;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.server.admin.ClusterAdmin;
 import io.vertikv.server.core.NodeCore;
+import io.vertikv.server.core.StorePlacement;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.region.RegionEpoch;
 import java.util.Optional;
@@ -54,13 +55,20 @@ public final class SimPlacement {
     public String obey(Step step) {
       String doing = region.obey(step);
       boolean done = !doing.startsWith("refused") && !doing.startsWith("not now");
-      store.trace((done ? "obeys placement: " : "cannot obey placement: ") + step.getClass().getSimpleName(), id(), 0);
+      String kind = step.getClass().getSimpleName();
+      if (done && kind.equals("AddLearner")) store.acts(SimFeature.REPLICA_MOVES);
+      // A voter that leaves by a joint change becomes a learner first.
+      if (done && kind.equals("EnterJoint")) store.acts(SimFeature.DEMOTIONS);
+      store.trace((done ? "obeys placement: " : "cannot obey placement: ") + kind, id(), 0);
       return doing;
     }
   }
 
   /** Proposes the settings of the fault profile until they are stored. */
   void configure() {
+    if (host.leads()) cluster.acts(SimFeature.PLACEMENT);
+    if (host.overview().filter(overview -> !overview.record().rules().rules().isEmpty()).isPresent())
+      cluster.acts(SimFeature.PLACEMENT_RULE);
     host.overview().flatMap(overview -> cluster.profile().placement().next(overview.record().config()))
         .or(this::missingRule).ifPresent(command -> host.propose(command, outcome -> {}));
   }
@@ -84,8 +92,11 @@ public final class SimPlacement {
 
   /** What an operator wants on record; heard where the placement group is led. */
   public void propose(ClusterCommand command) {
-    if (host.leads())
-      host.propose(command, outcome -> store.trace("an operator is told " + outcome.getClass().getSimpleName(), 0, 0));
+    if (host.leads()) host.propose(command, outcome -> {
+      String said = outcome.getClass().getSimpleName();
+      if (said.equals("Decided")) cluster.acts(SimFeature.DRAINS);
+      store.trace("an operator is told " + said, 0, 0);
+    });
   }
 
   public StoreStanding standing() { return placement.standing(); }

@@ -6,11 +6,13 @@ import io.vertikv.placement.tso.PlacementReplica;
 import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.proof.sim.ledger.ServiceOrder;
 import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.server.core.CoreProbe;
+import io.vertikv.server.core.StoreGroups;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.PeerAddresses;
@@ -78,9 +80,7 @@ final class SimProbe implements CoreProbe {
       case HOLD_HISTORY -> false;
       case SCAN_FOR_GARBAGE -> mutation != Mutation.FORGOTTEN_VERSIONS_KEPT;
       case KEEP_HISTORY_IN_DOUBT -> mutation != Mutation.DEMANDS_LOST_IN_RESTART;
-      // Other workloads leave no garbage.
-      case HOUSEKEEPING -> cluster.writesFilters()
-          || cluster.stagesValues() || cluster.profile().pipelines() || cluster.sizeLimit().bytes() > 0;
+      case HOUSEKEEPING -> true;
     };
   }
 
@@ -124,7 +124,10 @@ final class SimProbe implements CoreProbe {
   public MergeHost mergeHost(MergeHost host) { return mutation.merges(new TracedMerges(host)); }
 
   @Override
-  public void starting(RegionHost.Hosted replica) { store.replicas().add(replica); }
+  public void starting(RegionHost.Hosted replica) {
+    if (replica.id() != StoreGroups.FIRST_REGION) store.acts(SimFeature.REGIONS);
+    store.replicas().add(replica);
+  }
 
   @Override
   public void silenced(long region) { store.replicas().remove(region); }
@@ -210,6 +213,7 @@ final class SimProbe implements CoreProbe {
     @Override
     public void closeRight(MergeEntry.TakeOver entry, Consumer<Runnable> closed) {
       host.closeRight(entry, release -> {
+        store.acts(SimFeature.MERGES);
         store.trace("applies the merge of", entry.right(), 0);
         EngineBatch lost = new EngineBatch();
         mutation.beforeMerge(entry.right(), lost);
@@ -254,7 +258,7 @@ final class SimProbe implements CoreProbe {
     public void flush() { hosted.executor().flush(); }
   }
 
-  /** Traces operations over several regions. Some behave as slow scripts, except under a mutation, which is found sooner without them. */
+  /** Traces operations over several regions. Some behave as slow scripts. */
   private final class Counted implements CrossRegionExecutor {
     private final CrossRegionExecutor coordinator;
 
@@ -262,7 +266,9 @@ final class SimProbe implements CoreProbe {
 
     @Override
     public void run(RegionOperation operation, Consumer<RegionFailure> end) {
-      boolean slow = mutation == Mutation.NONE && cluster.node(store.id()).frontRandom().nextInt(SLOW_EVERY) == 0;
+      boolean slow = cluster.has(SimFeature.SLOW_SCRIPTS)
+          && cluster.node(store.id()).frontRandom().nextInt(SLOW_EVERY) == 0;
+      if (slow) store.acts(SimFeature.SLOW_SCRIPTS);
       coordinator.run(slow ? new SlowOperation(operation) : operation, failure -> {
         store.trace(
             "is asked over several regions" + (failure == null ? "" : ", " + failure.getClass().getSimpleName()), 0, 0);

@@ -1,12 +1,13 @@
 package io.vertikv.proof.sim.node;
 
-import io.vertikv.placement.host.PlacementWire;
-import io.vertikv.placement.host.PlacementRequest;
 import io.vertikv.placement.cluster.StoreLife;
+import io.vertikv.placement.host.PlacementRequest;
+import io.vertikv.placement.host.PlacementWire;
 import io.vertikv.placement.version.StoreVersion;
+import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimTrace;
 import io.vertikv.proof.sim.kernel.SimViolation;
-import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.group.entry.EntryBytes;
@@ -29,6 +30,7 @@ public final class SimPrograms {
   private static final NodeVersion NEWER = new NodeVersion("newer", Feature.NEWEST);
   /** One start of so many goes back to the earlier program. */
   private static final int STEPS_BACK = 6;
+  private static final int LOOK_MILLIS = 20;
   /** Of earlier programs; behind the mark and the version. */
   private static final int STEP_KIND_MAX = 6;
   private static final int STEP_KIND_AT = 2;
@@ -68,14 +70,12 @@ public final class SimPrograms {
   private final boolean present;
   private final Map<Long, Installed> stores = new HashMap<>();
   private boolean finishing;
+  private boolean upgraded;
 
   public SimPrograms(SimCluster cluster, RandomGenerator random) {
     this.cluster = cluster;
     this.random = random;
-    FaultProfile.Need need = cluster.mutation().needs();
-    boolean open = need == FaultProfile.Need.NOTHING && cluster.mutation().entrance() == FaultProfile.Entrance.ANY;
-    present = need == FaultProfile.Need.UPGRADES
-        || cluster.profile().placement().present() && open && random.nextBoolean();
+    present = cluster.has(SimFeature.UPGRADE);
   }
 
   /** The cluster is being upgraded in this run. */
@@ -90,18 +90,39 @@ public final class SimPrograms {
     return told(other).map(program -> program.newest() >= stores.get(store).remembered).orElse(true);
   }
 
-  /** A store starts: the first time with the earlier program. */
+  /** A store starts: the first time with the earlier program, unless the upgrade is over. */
   void start(long store) {
     if (!present) return;
     Installed installed = stores.get(store);
     if (installed == null) {
-      stores.put(store, new Installed(cluster.trace(), store));
+      Installed fresh = new Installed(cluster.trace(), store);
+      // A server waits for the cluster's version before it serves.
+      if (upgraded) {
+        fresh.program = NEWER;
+        fresh.format = Feature.NEWEST;
+        fresh.remembered = Feature.NEWEST;
+      }
+      stores.put(store, fresh);
       return;
     }
     installed.running = null;
     boolean back = !finishing && random.nextInt(STEPS_BACK) == 0 && installed.format == Feature.OLDEST;
     installed.program = back ? NodeVersion.UNTOLD : NEWER;
+    cluster.acts(SimFeature.UPGRADE);
     cluster.trace().note(store, back ? "runs the earlier program" : "runs the newer program", 0, 0);
+  }
+
+  /** Runs the task once all stores know the newest cluster version: at once without an upgrade, and perhaps never. */
+  public void whenUpgraded(Runnable task) {
+    if (isUpgraded()) task.run();
+    else cluster.time().after(LOOK_MILLIS * SimScheduler.MILLI, () -> whenUpgraded(task));
+  }
+
+  /** Once true, it stays so. */
+  public boolean isUpgraded() {
+    if (!upgraded)
+      upgraded = !present || cluster.living().stream().allMatch(node -> stores.get(node.id()).remembered == Feature.NEWEST);
+    return upgraded;
   }
 
   /** Somebody upgrades what is not upgraded yet, and nobody goes back any more. */

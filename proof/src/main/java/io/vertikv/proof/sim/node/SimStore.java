@@ -6,6 +6,7 @@ import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.sim.ledger.Ledger;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.sim.work.WorkUnits;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.type.RedisUnits;
@@ -69,7 +70,7 @@ public final class SimStore {
   SimStore(SimNode node, SimCluster cluster, RandomGenerator random) {
     this.node = node;
     this.cluster = cluster;
-    engine = new SimEngine(node.engine(), random, cluster.profile().cold, cluster.mutation());
+    engine = new SimEngine(node.engine(), random, cluster.profile(), cluster.mutation());
     for (int i = cluster.drawLoops(); i > 0; i--) {
       SimLoop each = new SimLoop(cluster.time(), node.clock(), random, this::fail);
       loops.add(each);
@@ -162,6 +163,8 @@ public final class SimStore {
 
   SimPrograms programs() { return cluster.programs(); }
 
+  void acts(SimFeature feature) { cluster.acts(feature); }
+
   public void trace(String what, long first, long second) { cluster.trace().note(node.id(), what, first, second); }
 
   /** Work off the loop that ends with the incarnation. */
@@ -216,6 +219,7 @@ public final class SimStore {
   public void moveToAnotherLoop(SimReplica leader, RandomGenerator random) {
     if (loops.size() == 1) return;
     int target = (loops.indexOf(leader.loop()) + 1 + random.nextInt(loops.size() - 1)) % loops.size();
+    cluster.acts(SimFeature.LOOP_MOVES);
     trace("moves to another loop its replica of", leader.region(), 0);
     leader.loop().execute(() -> core.loops().move(leader.hosted(), target));
   }
@@ -265,8 +269,7 @@ public final class SimStore {
     if (placement != null) placement.configure();
     if (front != null && cluster.mutation().rollsBackAlone()) front.rollBackAll(core.routing().home());
     core.everySecond();
-    boolean snapshots = cluster.profile().snapshots() || cluster.profile().ranges() && !cluster.profile().copies();
-    if (snapshots) core.collectGarbage();
+    if (front != null) core.collectGarbage();
     background.schedule(SECOND_MILLIS, this::everySecond);
   }
 

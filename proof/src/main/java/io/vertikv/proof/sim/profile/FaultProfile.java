@@ -1,12 +1,38 @@
 package io.vertikv.proof.sim.profile;
 
-import io.vertikv.proof.chaos.load.WorkloadKind;
+import static io.vertikv.proof.sim.profile.SimFeature.BLACKOUTS;
+import static io.vertikv.proof.sim.profile.SimFeature.BROKEN_CONNECTIONS;
+import static io.vertikv.proof.sim.profile.SimFeature.COLD_READS;
+import static io.vertikv.proof.sim.profile.SimFeature.CRASHES;
+import static io.vertikv.proof.sim.profile.SimFeature.DEMOTIONS;
+import static io.vertikv.proof.sim.profile.SimFeature.DIRECT_REQUESTS;
+import static io.vertikv.proof.sim.profile.SimFeature.DUPLICATES;
+import static io.vertikv.proof.sim.profile.SimFeature.FALSE_SUSPICIONS;
+import static io.vertikv.proof.sim.profile.SimFeature.FRONT_END;
+import static io.vertikv.proof.sim.profile.SimFeature.FULL_DISKS;
+import static io.vertikv.proof.sim.profile.SimFeature.LEADER_TRANSFERS;
+import static io.vertikv.proof.sim.profile.SimFeature.LONG_REPLIES;
+import static io.vertikv.proof.sim.profile.SimFeature.LOST_STORE;
+import static io.vertikv.proof.sim.profile.SimFeature.MERGES;
+import static io.vertikv.proof.sim.profile.SimFeature.MESSAGE_LOSS;
+import static io.vertikv.proof.sim.profile.SimFeature.ORACLE_OUTAGES;
+import static io.vertikv.proof.sim.profile.SimFeature.PARTITIONS;
+import static io.vertikv.proof.sim.profile.SimFeature.PAUSES;
+import static io.vertikv.proof.sim.profile.SimFeature.PIPELINES;
+import static io.vertikv.proof.sim.profile.SimFeature.PLACEMENT;
+import static io.vertikv.proof.sim.profile.SimFeature.POWER_CUTS;
+import static io.vertikv.proof.sim.profile.SimFeature.REGIONS;
+import static io.vertikv.proof.sim.profile.SimFeature.REORDERING;
+import static io.vertikv.proof.sim.profile.SimFeature.REPLICA_MOVES;
+import static io.vertikv.proof.sim.profile.SimFeature.RETENTION;
+import static io.vertikv.proof.sim.profile.SimFeature.SLOW_DISKS;
+import static io.vertikv.proof.sim.profile.SimFeature.SLOW_NETWORK;
+import static io.vertikv.proof.sim.profile.SimFeature.SNAPSHOTS;
+import static io.vertikv.proof.sim.profile.SimFeature.STORMS;
+import static io.vertikv.proof.sim.profile.SimFeature.SYNC_FAILURES;
+
+import io.vertikv.proof.sim.kernel.SimRandom;
 import io.vertikv.proof.sim.kernel.SimScheduler;
-import io.vertikv.proof.sim.work.Bank;
-import io.vertikv.proof.sim.work.Counters;
-import io.vertikv.proof.sim.work.Lists;
-import io.vertikv.proof.sim.work.Registers;
-import io.vertikv.proof.sim.work.SimWorkload;
 import io.vertikv.raft.RaftConfig;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.server.config.CleaningConfig;
@@ -18,37 +44,37 @@ import io.vertikv.store.raftlog.writer.SyncMode;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.route.RouteConfig;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * How rough a run is, and every knob that the code has, drawn from the seed. Each kind of trouble is switched off in about
- * half of the runs: with all of it all the time, nothing would ever get done, and deep states are reached by few kinds.
- * Chances are for each of the nemesis's looks, a few milliseconds apart.
+ * How strong the faults of a run's {@link Swarm} are, and every knob that the code has. Each is drawn from the seed and its
+ * name. Chances are for each of the nemesis's looks, a few milliseconds apart.
  */
 public final class FaultProfile {
   /** Room for a round of housekeeping, which goes a little beyond a mebibyte. */
   private static final int ENTRY_BYTES_MAX = (1 << 20) + (1 << 16);
   /** Less than the large set of {@code PipelineModel}. */
   public static final int WORK_BYTES_MAX = 512 << 10;
+  public static final int LARGE_VALUE_BYTES = WORK_BYTES_MAX / 3;
   public static final int LONG_ELEMENT_BYTES = 8 << 10;
-  /** In runs with pipelines, a reply holds five long elements; {@code PipelineModel} expects that. */
+  /** In runs with pipelines or long replies, a reply holds five long elements; {@code PipelineModel} expects that. */
   public static final int REPLY_BYTES_MAX = 5 * LONG_ELEMENT_BYTES + LONG_ELEMENT_BYTES / 2;
   public static final int PIPELINE_CLIENTS = 2;
+  /** Workloads that see or empty a whole database need their own. */
+  public static final int DATABASES = 32;
   private static final int HEARTBEAT_MILLIS = 20;
   private static final int DRIFT_PERMILLE = 100;
   private static final int IMPATIENT_MILLIS = 500;
   /** Every batch fetches a timestamp first; if that takes longer, patient clients come too fast for a region. */
   private static final int DELAY_TO_ORACLE_MICROS_MAX = 20_000;
-  private static final int DELAY_WITH_PREDICATES_MICROS_MAX = 8_000;
+  private static final int USUAL_DELAY_MICROS_MAX = 8_000;
   /** An open transaction takes tens of round trips, and most should end between two faults. */
   private static final int DELAY_WITH_RANGES_MICROS_MAX = 2_000;
 
   public final int stores;
   public final int electionMillis;
-  public final double clockError;
+  public final double clockError = DRIFT_PERMILLE / 1000.0 * 0.45;
   public final double crash;
   public final double restart;
   public final double powerCut;
@@ -73,315 +99,132 @@ public final class FaultProfile {
   public final long patienceMillis;
   /** Between two requests of a client, at most. */
   public final int restMillis;
-  private final List<SimWorkload> workloads = new ArrayList<>();
-  private final RegionConfig region;
+
+  private final SimRandom random;
+  private final Swarm swarm;
+  private final Focus focus;
+  private final PlacementProfile placement;
   private final double loss;
   private final double doubled;
-  private final boolean orderly;
   private final long delayMicros;
-  private final RaftConfig raft;
-  private final GroupLimits limits;
-  private final RaftLogConfig log;
-  private final LogWriterConfig writer;
-  private final WriteBehind writeBehind;
-  private final boolean front;
-  private final List<WorkloadKind> kinds = new ArrayList<>();
-  private final boolean watches;
-  private final boolean flushes;
-  private final boolean loads;
   private final double reset;
   private final double fullDisk;
   private final long clientPatienceMillis;
-  private final int founders;
   private final double split;
   private final double move;
   private final double merge;
   private final int regionsMax;
-  private final RouteConfig route;
-  private final PlacementProfile placement;
-  private final boolean pipelines;
-  private final boolean queues;
-  private final boolean tells;
-  private final boolean caches;
-  private final boolean deposes;
-  private final boolean streams;
-  private final boolean users;
-  private final boolean copies;
-  private final boolean snapshots;
-  private final boolean snapshotsSurvive;
-  private final boolean ranges;
-  private final boolean onlyRanges;
+  private final RegionConfig region;
 
-  /** What some mutations need to show themselves within a bearable number of seeds. */
-  public enum Need {
-    NOTHING,
-    /** Storms, which otherwise come with one seed of eight, and entries that travel one by one. */
-    ELECTIONS,
-    /** Few requests that are remembered. */
-    FORGETTING,
-    /** Leaders that are cut off, also while they hand over, and little else. */
-    PARTITIONS,
-    /** Groups that fall asleep, and stores that stay dead for a while. */
-    SLEEP,
-    /** Regions that split and whose replicas move. */
-    REGIONS,
-    /** The same, and transactions that go through all keys. */
-    PREDICATES,
-    /** Regions that split early, and transactions over ranges of raw keys with few other clients. */
-    RANGES,
-    /** Many splits, frequent crashes of single stores, and logs that are cut without waiting for them. */
-    CRASHED_SPLITS,
-    /** Regions that split and merge all the time. */
-    MERGES,
-    /** Libraries of functions that somebody loads. */
-    LIBRARIES,
-    /** Keyspace events that somebody hears. */
-    EVENTS,
-    /** Clients that wait for elements of lists. */
-    QUEUES,
-    /** Consumers of streams. */
-    STREAMS,
-    /** Somebody who takes a snapshot, and follows the changes. */
-    COPIES,
-    /** Read-only transactions over several regions, with default settings, and only such faults as they must survive. */
-    SNAPSHOTS,
-    /** Somebody who changes users. */
-    USERS,
-    /** Clients that cache, and leaders that change all the time. */
-    CACHES,
-    /** A placement group. */
-    PLACEMENT,
-    /** The same, and stores that run an earlier program, or have run it. */
-    UPGRADES
+  public FaultProfile(SimRandom random, Swarm swarm, Focus focus) {
+    this.random = random;
+    this.swarm = swarm;
+    this.focus = focus;
+    placement = new PlacementProfile(random.of("placement"), swarm);
+    boolean storm = has(STORMS);
+    boolean cuts = focus == Focus.ISOLATED_LEADERS;
+    boolean sleep = focus == Focus.SLEEP;
+    boolean splits = focus == Focus.CRASHED_SPLITS;
+    electionMillis = 60 + (storm || cuts ? 0 : random.of("election").nextInt(140));
+    crash = storm || splits ? 0.06 : sleep ? 0.01 : swarm.rate(CRASHES, 0.02);
+    restart = storm ? 0.5 : sleep ? 0.002 : between("restart", 0.02, 0.12);
+    powerCut = swarm.rate(POWER_CUTS, 1);
+    blackout = swarm.rate(BLACKOUTS, 0.3);
+    partition = cuts ? 0.02 : swarm.rate(PARTITIONS, 0.02);
+    heal = cuts ? 0.01 : between("heal", 0.02, 0.1);
+    oneWay = cuts ? 0.7 : between("one way", 0, 0.6);
+    pause = swarm.rate(PAUSES, 0.01);
+    transfer = deposes() ? 0.2 : cuts ? 0.05 : swarm.rate(LEADER_TRANSFERS, 0.02);
+    change = placement.alone() ? 0 : swarm.rate(DEMOTIONS, 0.03);
+    campaign = deposes() || storm ? 0.1 : cuts ? 0.05 : swarm.rate(FALSE_SUSPICIONS, 0.02);
+    syncFailure = swarm.rate(SYNC_FAILURES, 0.003);
+    slowDisk = swarm.rate(SLOW_DISKS, 0.02);
+    flush = between("flush", 0.02, 0.22);
+    compact = between("compact", 0.02, 0.22);
+    pressed = splits ? 1 : between("pressed", 0, 0.5);
+    cold = swarm.rate(COLD_READS, 0.8);
+    chill = between("chill", 0, 0.05);
+    oracleAway = swarm.rate(ORACLE_OUTAGES, 0.1);
+    readsHere = oneIn("reads at followers", 2) ? 0 : between("reads here", 0, 0.7);
+    // Writes without ids are for a region with one voter, whose leader never changes, so they keep no order here.
+    requestIds = oneIn("request ids", 2) || deposes() || keepsOrder();
+    restMillis = onlyRanges() ? 3 : cuts ? 150 : sleep ? 1_000 : oneIn("rest", 4) ? 100 : 20;
+    patienceMillis = oneIn("patience", 2) ? IMPATIENT_MILLIS : 5_000;
+    clientPatienceMillis = 500 + random.of("client patience").nextInt(6_000);
+    loss = swarm.rate(MESSAGE_LOSS, 0.1);
+    doubled = storm ? 0.4 : swarm.rate(DUPLICATES, 0.1);
+    delayMicros = drawDelayMicros();
+    reset = swarm.rate(BROKEN_CONNECTIONS, 0.1);
+    fullDisk = swarm.rate(FULL_DISKS, 0.02);
+    RandomGenerator size = random.of("stores");
+    stores = (has(LOST_STORE) ? 1 : 0) + (has(REGIONS) ? 3 + size.nextInt(3) : size.nextInt(3) == 0 ? 5 : 3);
+    boolean meddles = has(REGIONS) && !placement.alone();
+    boolean merges = focus == Focus.CONSTANT_MERGES || focus == Focus.SNAPSHOTS;
+    // Transactions over several regions need them from the beginning.
+    boolean early = splits || merges || onlyRanges() || swarm.focused() && front() || oneIn("early splits", 2);
+    split = !meddles ? 0 : early ? 0.2 : between("split", 0.002, 0.022);
+    move = meddles ? swarm.rate(REPLICA_MOVES, 0.05) : 0;
+    merge = !meddles ? 0 : merges ? 0.2 : swarm.rate(MERGES, onlyRanges() ? 0.15 : 0.3);
+    regionsMax = splits ? 9 : 2 + random.of("regions at most").nextInt(8);
+    region = drawRegion(random.of("region"));
   }
 
-  /** Where clients come in. */
-  public enum Entrance {
-    /** As the seed wants it. */
-    ANY,
-    /** They ask the regions of stores. */
-    REGION,
-    /** They speak RESP to front ends. */
-    FRONT
-  }
+  private double between(String knob, double least, double most) { return random.of(knob).nextDouble(least, most); }
 
-  public FaultProfile(RandomGenerator random, Need need, Entrance entrance, PlacementProfile placement) {
-    this.placement = placement;
-    boolean storm = random.nextInt(8) == 0 && need == Need.NOTHING || need == Need.ELECTIONS;
-    boolean cuts = need == Need.PARTITIONS;
-    boolean sleep = need == Need.SLEEP;
-    boolean restless = need == Need.CACHES;
-    boolean splits = need == Need.CRASHED_SPLITS;
-    snapshotsSurvive = need == Need.SNAPSHOTS;
-    onlyRanges = need == Need.RANGES;
-    deposes = restless;
-    electionMillis = 60 + (storm || cuts ? 0 : random.nextInt(140));
-    clockError = DRIFT_PERMILLE / 1000.0 * 0.45;
-    crash = storm || splits ? 0.06 : cuts || restless ? 0 : sleep ? 0.01 : sometimes(random, 0.02);
-    restart = storm ? 0.5 : sleep ? 0.002 : 0.02 + random.nextDouble() * 0.1;
-    powerCut = random.nextDouble();
-    blackout = restless || splits ? 0 : sometimes(random, 0.3);
-    partition = cuts ? 0.02 : restless || snapshotsSurvive ? 0 : sometimes(random, 0.02);
-    heal = cuts ? 0.01 : 0.02 + random.nextDouble() * 0.08;
-    oneWay = cuts ? 0.7 : random.nextDouble() * 0.6;
-    pause = cuts || restless || snapshotsSurvive ? 0 : sometimes(random, 0.01);
-    transfer = restless ? 0.2 : cuts ? 0.05 : sometimes(random, 0.02);
-    double changes = sometimes(random, 0.03);
-    change = placement.alone() ? 0 : changes;
-    campaign = restless ? 0.1 : storm ? 0.1 : cuts ? 0.05 : sometimes(random, 0.02);
-    syncFailure = restless ? 0 : sometimes(random, 0.003);
-    slowDisk = sometimes(random, 0.02);
-    flush = 0.02 + random.nextDouble() * 0.2;
-    compact = 0.02 + random.nextDouble() * 0.2;
-    pressed = splits ? 1 : random.nextDouble() * 0.5;
-    cold = sometimes(random, 0.8);
-    chill = random.nextDouble() * 0.05;
-    oracleAway = sometimes(random, 0.1);
-    readsHere = sometimes(random, 0.7);
-    requestIds = random.nextBoolean() || restless;
-    restMillis = onlyRanges ? 3 : cuts ? 150 : sleep ? 1_000 : random.nextInt(4) == 0 ? 100 : 20;
-    patienceMillis = random.nextBoolean() ? IMPATIENT_MILLIS : 5_000;
-    loss = cuts || restless || snapshotsSurvive ? 0 : sometimes(random, 0.1);
-    doubled = storm ? 0.4 : sometimes(random, 0.1);
-    orderly = !storm && random.nextBoolean();
-    int usual = storm
-        ? 40_000
-        : cuts || snapshotsSurvive ? 500 : random.nextInt(6) == 0 ? 60_000 : random.nextBoolean() ? 500 : 8_000;
-    delayMicros = placement.present()
-        ? Math.min(usual, DELAY_TO_ORACLE_MICROS_MAX)
-        : need == Need.PREDICATES || need == Need.QUEUES || need == Need.STREAMS || need == Need.USERS || restless
-            ? Math.min(usual, DELAY_WITH_PREDICATES_MICROS_MAX)
-            : onlyRanges ? Math.min(usual, DELAY_WITH_RANGES_MICROS_MAX) : usual;
-    raft = new RaftConfig(electionMillis, HEARTBEAT_MILLIS, DRIFT_PERMILLE,
-        need == Need.ELECTIONS ? 100 : 100 + random.nextInt(2_000), need == Need.ELECTIONS ? 1 : 1 + random.nextInt(16),
-        500 + random.nextInt(20_000), 200, 1 << 20, 100, 50);
-    limits = new GroupLimits(1 + random.nextInt(8), 200 + random.nextInt(10_000), 200 + random.nextInt(20_000),
-        100 + random.nextInt(2_000), random.nextInt(60), random.nextInt(4) < 2 || cuts || sleep ? 30 : 0);
-    log = new RaftLogConfig(4_096 << random.nextInt(3), 4_096, random.nextInt(8_000), 2 + random.nextInt(3), 1_024);
-    writer = new LogWriterConfig(SyncMode.ALWAYS, 4_096 << random.nextInt(6), 4_096, 5);
-    int batchBytes = 100 + random.nextInt(3_000);
-    RegionConfig plain = new RegionConfig(random.nextInt(30_000), batchBytes, ENTRY_BYTES_MAX,
-        batchBytes + random.nextInt(6_000),
-        1 + random.nextInt(8), 1 + random.nextInt(3), random.nextInt(300) * SimScheduler.MILLI,
-        snapshotsSurvive || random.nextBoolean() ? 0 : 1 + random.nextInt(2_000), 1 + random.nextInt(50),
-        RequestLimits.DEFAULT,
-        1 + random.nextInt(10), WORK_BYTES_MAX);
-    for (SimWorkload each : List.of(new Registers(), new Counters(), new Lists(), new Bank())) {
-      if (random.nextInt(3) != 0) workloads.add(each);
-    }
-    if (workloads.isEmpty()) workloads.add(new Counters());
-    region = entrance == Entrance.REGION && need != Need.FORGETTING ? plain : forgetful(plain, random);
-    front = onlyRanges || (entrance == Entrance.ANY ? random.nextBoolean() : entrance == Entrance.FRONT);
-    for (WorkloadKind each : WorkloadKind.BASIC) if (random.nextInt(3) != 0) kinds.add(each);
-    watches = random.nextBoolean();
-    reset = sometimes(random, 0.1);
-    fullDisk = sometimes(random, 0.02);
-    clientPatienceMillis = 500 + random.nextInt(6_000);
-    boolean merges = need == Need.MERGES || snapshotsSurvive;
-    boolean several = need == Need.REGIONS || merges || splits || need == Need.PREDICATES || onlyRanges
-        || placement.present()
-        || need == Need.NOTHING && entrance == Entrance.ANY && random.nextBoolean();
-    boolean meddles = several && !placement.alone();
-    stores = (placement.losesAStore() ? 1 : 0)
-        + (several ? 3 + random.nextInt(3) : random.nextInt(3) == 0 ? 5 : 3);
-    founders = several ? 3 : stores;
-    // Transactions over several regions want them from the beginning.
-    boolean early = splits || merges || onlyRanges || need == Need.NOTHING && random.nextBoolean();
-    split = !meddles ? 0 : early ? 0.2 : 0.002 + random.nextDouble() * 0.02;
-    move = meddles && random.nextInt(3) != 0 ? random.nextDouble() * 0.05 : 0;
-    regionsMax = splits ? 9 : 2 + random.nextInt(8);
-    route = new RouteConfig(requestIds, (100 + random.nextInt(2_000)) * SimScheduler.MILLI,
-        (100 + random.nextInt(2_000)) * SimScheduler.MILLI, 1 + random.nextInt(20),
-        new RouteConfig.Limits(2 + random.nextInt(100), 1 << 20, 1 + random.nextInt(2_000), 1 << 16, 1 << 16,
-            2 + random.nextInt(100), 1 << 20, Math.max(stores - 1, 1 + random.nextInt(10))));
-    // All that goes through all keys holds up those who write, and in a slow network takes longer than anybody waits.
-    boolean all = need == Need.PREDICATES || random.nextInt(3) == 0;
-    boolean quick = delayMicros <= DELAY_WITH_PREDICATES_MICROS_MAX;
-    if (all && quick) kinds.add(WorkloadKind.PREDICATES);
-    boolean drawn = front && need == Need.NOTHING && entrance == Entrance.ANY && random.nextBoolean();
-    // Writes without names are for a region with one voter, whose leader never changes.
-    pipelines = drawn && requestIds;
-    // Drawn already: so all other seeds do what they did without it.
-    flushes = quick && !onlyRanges && regionsMax % 3 == 0 && !snapshotsSurvive;
-    loads = need == Need.LIBRARIES || quick && !onlyRanges && regionsMax % 3 == 1 && !snapshotsSurvive;
-    // Six more clients, and with them those of channels and events, leave no room in a slow network for anybody else.
-    boolean drawnToo = need == Need.NOTHING && entrance == Entrance.ANY && regionsMax % 2 == 0;
-    queues = front && quick && (drawnToo || need == Need.QUEUES);
-    tells = queues || need == Need.EVENTS;
-    boolean odd = need == Need.NOTHING && entrance == Entrance.ANY && regionsMax % 2 == 1;
-    caches = front && quick && !pipelines && odd || need == Need.CACHES;
-    streams = front && quick && (odd && regionsMax % 4 == 1 || need == Need.STREAMS);
-    users = front && quick && (odd && regionsMax % 4 == 3 || need == Need.USERS);
-    writeBehind = new WriteBehind(random.nextInt(20_000), random.nextInt(4) * random.nextInt(10) * SimScheduler.MILLI);
-    copies = front && quick && !snapshotsSurvive
-        && (onlyRanges ? regionsMax % 3 == 0 : !odd && regionsMax % 2 == 1 || need == Need.COPIES);
-    // Not beside leases: collecting garbage ends those by each store's clock, and the checks compare replicas byte for byte.
-    snapshots = snapshotsSurvive || front && quick && odd && streams;
-    boolean mayMerge = meddles && (need == Need.NOTHING || onlyRanges);
-    merge = merges ? 0.2 : mayMerge && random.nextInt(4) != 0 ? random.nextDouble() * 0.3 : 0;
-    ranges = onlyRanges
-        || front && quick && !users && need == Need.NOTHING && entrance == Entrance.ANY && random.nextBoolean();
-    if (onlyRanges) kinds.clear();
+  private boolean oneIn(String knob, int runs) { return random.of(knob).nextInt(runs) == 0; }
+
+  private long drawDelayMicros() {
+    boolean fast = focus == Focus.ISOLATED_LEADERS || swarm.snapshotsSurvive() || oneIn("delay", 2);
+    int usual = has(SLOW_NETWORK) ? 60_000 : has(STORMS) && !front() ? 40_000 : fast ? 500 : USUAL_DELAY_MICROS_MAX;
+    if (has(PLACEMENT)) return Math.min(usual, DELAY_TO_ORACLE_MICROS_MAX);
+    return onlyRanges() ? Math.min(usual, DELAY_WITH_RANGES_MICROS_MAX) : usual;
   }
 
   /**
-   * Often remembers so few requests that some are forgotten before they have ended; and where clients are patient, lets them wait so long for a lock
-   * that deadlocks can be found.
+   * Often remembers so few requests that some are forgotten before they have ended. Where clients are patient, they wait
+   * so long for a lock that deadlocks can be found.
    */
-  private RegionConfig forgetful(RegionConfig c, RandomGenerator random) {
-    RequestLimits limits = random.nextInt(3) == 0 ? RequestLimits.DEFAULT : few(random);
-    return new RegionConfig(c.versionCacheBytesMax(), c.batchBytesMax(), c.entryBytesMax(), c.unappliedBytesMax(),
-        c.runOperationsMax(), c.loadRoundsMax(), c.leaderWaitNanos() * (patienceMillis > IMPATIENT_MILLIS ? 10 : 1),
-        c.retentionMillis(), c.garbageEntriesMax(), limits, c.remindersPerEntry(), c.workBytesMax());
+  private RegionConfig drawRegion(RandomGenerator draw) {
+    boolean forgets = focus == Focus.FORGETTING || (front() || !swarm.focused()) && !oneIn("forgets requests", 3);
+    int batchBytes = 100 + draw.nextInt(3_000);
+    return new RegionConfig(draw.nextInt(30_000), batchBytes, ENTRY_BYTES_MAX, batchBytes + draw.nextInt(6_000),
+        1 + draw.nextInt(8), 1 + draw.nextInt(3),
+        draw.nextInt(300) * SimScheduler.MILLI * (patienceMillis > IMPATIENT_MILLIS ? 10 : 1),
+        (long) swarm.rate(RETENTION, 2_000), 1 + draw.nextInt(50),
+        forgets ? few(random.of("requests")) : RequestLimits.DEFAULT, 1 + draw.nextInt(10), WORK_BYTES_MAX);
   }
 
-  private static RequestLimits few(RandomGenerator random) {
-    int requests = 1 + random.nextInt(60);
-    int bytesAndMillis = 200 + random.nextInt(5_000);
-    return new RequestLimits(bytesAndMillis, requests, bytesAndMillis, 1 + random.nextInt(8));
+  private static RequestLimits few(RandomGenerator draw) {
+    int requests = 1 + draw.nextInt(60);
+    int bytesAndMillis = 200 + draw.nextInt(5_000);
+    return new RequestLimits(bytesAndMillis, requests, bytesAndMillis, 1 + draw.nextInt(8));
   }
 
-  private static double sometimes(RandomGenerator random, double most) {
-    return random.nextBoolean() ? 0 : random.nextDouble() * most;
+  public Swarm swarm() { return swarm; }
+
+  public boolean has(SimFeature feature) { return swarm.has(feature); }
+
+  public boolean front() { return has(FRONT_END); }
+
+  /** Some clients send several commands at once, and check that they run in order. */
+  public boolean keepsOrder() {
+    return has(PIPELINES);
   }
 
-  public WriteBehind writeBehind() { return writeBehind; }
-
-  public boolean front() { return front; }
-
-  public List<WorkloadKind> kinds() { return kinds; }
-
-  /** Some clients use WATCH. */
-  public boolean watches() {
-    return watches;
-  }
-
-  /** Some clients send many commands at once; their databases are split too. */
-  public boolean pipelines() {
-    return pipelines;
-  }
-
-  /** Some clients wait for elements of lists. */
-  public boolean queues() {
-    return queues;
-  }
-
-  /** Some clients add entries to streams, and read them as a group. */
-  public boolean streams() { return streams; }
-
-  /** Somebody changes a user, and others log in as him. */
-  public boolean users() { return users; }
-
-  /** A client takes a snapshot, and follows the changes. */
-  public boolean copies() { return copies; }
-
-  /** Some clients read snapshots. */
-  public boolean snapshots() { return snapshots; }
-
-  /** No fault or setting of this run may end a snapshot. */
-  public boolean snapshotsSurvive() {
-    return snapshotsSurvive;
-  }
-
-  /** The greatest age, since clocks are set by minutes. Where snapshots may end, some stores have little room for them. */
-  public CleaningConfig cleaning() {
-    long historyBytesMax = snapshots && !snapshotsSurvive && regionsMax > 5 ? 2_000 : 0;
-    return new CleaningConfig(0, 1_000, TimeUnit.DAYS.toMillis(7), historyBytesMax, 20, 10);
-  }
-
-  /** Some clients run transactions over ranges of raw keys, among which regions are split too. */
-  public boolean ranges() {
-    return ranges;
-  }
-
-  /** Other clients are few, so that the steps of the run go to {@link #ranges}. */
+  /** Other clients are few, so that the steps of the run go to transactions over ranges. */
   public boolean onlyRanges() {
-    return onlyRanges;
-  }
-
-  /** Stores tell what happens to keys. */
-  public boolean tells() {
-    return tells;
-  }
-
-  /** Some clients cache what they read. */
-  public boolean caches() {
-    return caches;
+    return focus == Focus.RANGE_TRANSACTIONS;
   }
 
   /** When a store takes its leader for gone, all do. */
   public boolean deposes() {
-    return deposes;
+    return focus == Focus.DEPOSED_LEADERS;
   }
 
-  /** Some blocks empty databases. */
-  public boolean flushes() {
-    return flushes;
-  }
-
-  /** Some clients load libraries of functions. */
-  public boolean loads() {
-    return loads;
+  /** The greatest age, since clocks are set by minutes. Where snapshots may end, some stores have little room for them. */
+  public CleaningConfig cleaning() {
+    long historyBytesMax = has(SNAPSHOTS) && !swarm.snapshotsSurvive() && oneIn("little history", 2) ? 2_000 : 0;
+    return new CleaningConfig(0, 1_000, TimeUnit.DAYS.toMillis(7), historyBytesMax, 20, 10);
   }
 
   /** The chance that a client's connection breaks while it waits for an answer. */
@@ -395,7 +238,7 @@ public final class FaultProfile {
 
   /** The first stores; others stand by until replicas are moved to them. */
   public int founders() {
-    return founders;
+    return has(REGIONS) ? 3 : stores;
   }
 
   public double split() { return split; }
@@ -407,15 +250,23 @@ public final class FaultProfile {
   public int regionsMax() { return regionsMax; }
 
   public RespConfig resp() {
-    RespConfig usual = RespConfig.defaults();
-    if (!pipelines) return usual;
+    RespConfig d = RespConfig.defaults();
+    RespConfig usual = new RespConfig(d.host(), d.port(), d.backlog(), DATABASES, d.password(), d.idleSeconds(),
+        d.drainMillis(), d.slowMicros(), d.limits());
+    if (!has(PIPELINES) && !has(LONG_REPLIES)) return usual;
     RespConfig.Limits l = usual.limits();
     return usual.withLimits(new RespConfig.Limits(l.connectionsMax(), l.bulkBytesMax(), l.argumentsMax(),
         l.inlineBytesMax(), l.requestBytesMax(), l.blockBytesMax(), l.outstandingMax(), l.inputBytesMax(),
         REPLY_BYTES_MAX, REPLY_BYTES_MAX));
   }
 
-  public RouteConfig route() { return route; }
+  public RouteConfig route() {
+    RandomGenerator draw = random.of("route");
+    return new RouteConfig(requestIds, (100 + draw.nextInt(2_000)) * SimScheduler.MILLI,
+        (100 + draw.nextInt(2_000)) * SimScheduler.MILLI, 1 + draw.nextInt(20),
+        new RouteConfig.Limits(2 + draw.nextInt(100), 1 << 20, 1 + draw.nextInt(2_000), 1 << 16, 1 << 16,
+            2 + draw.nextInt(100), 1 << 20, Math.max(stores - 1, 1 + draw.nextInt(10))));
+  }
 
   public PlacementProfile placement() { return placement; }
 
@@ -425,20 +276,45 @@ public final class FaultProfile {
 
   /** Connections keep their order, as those of the real transport do. */
   public boolean orderly() {
-    return orderly;
+    return !has(REORDERING) && !has(STORMS);
   }
 
   public long delayMicros() { return delayMicros; }
 
-  public RaftConfig raft() { return raft; }
+  /** A slow network heals too if a workload needs hundreds of round trips for its verdict. */
+  public long healedDelayMicros() {
+    boolean onlyHistories = swarm.present().stream()
+        .noneMatch(each -> each.kind() == SimFeature.Kind.WORKLOAD && each != DIRECT_REQUESTS);
+    return onlyHistories ? delayMicros : Math.min(delayMicros, USUAL_DELAY_MICROS_MAX);
+  }
 
-  public GroupLimits limits() { return limits; }
+  public RaftConfig raft() {
+    RandomGenerator draw = random.of("raft");
+    boolean oneByOne = focus == Focus.ELECTIONS;
+    return new RaftConfig(electionMillis, HEARTBEAT_MILLIS, DRIFT_PERMILLE, oneByOne ? 100 : 100 + draw.nextInt(2_000),
+        oneByOne ? 1 : 1 + draw.nextInt(16), 500 + draw.nextInt(20_000), 200, 1 << 20, 100, 50);
+  }
+
+  public GroupLimits limits() {
+    RandomGenerator draw = random.of("limits");
+    boolean sleeps = focus == Focus.ISOLATED_LEADERS || focus == Focus.SLEEP || oneIn("sleeps", 2);
+    return new GroupLimits(1 + draw.nextInt(8), 200 + draw.nextInt(10_000), 200 + draw.nextInt(20_000),
+        100 + draw.nextInt(2_000), draw.nextInt(60), sleeps ? 30 : 0);
+  }
 
   public RegionConfig region() { return region; }
 
-  public List<SimWorkload> workloads() { return workloads; }
+  public RaftLogConfig log() {
+    RandomGenerator draw = random.of("log");
+    return new RaftLogConfig(4_096 << draw.nextInt(3), 4_096, draw.nextInt(8_000), 2 + draw.nextInt(3), 1_024);
+  }
 
-  public RaftLogConfig log() { return log; }
+  public LogWriterConfig writer() {
+    return new LogWriterConfig(SyncMode.ALWAYS, 4_096 << random.of("writer").nextInt(6), 4_096, 5);
+  }
 
-  public LogWriterConfig writer() { return writer; }
+  public WriteBehind writeBehind() {
+    RandomGenerator draw = random.of("write behind");
+    return new WriteBehind(draw.nextInt(20_000), draw.nextInt(4) * draw.nextInt(10) * SimScheduler.MILLI);
+  }
 }

@@ -20,14 +20,11 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * The part of the {@link FaultProfile} that placement has to do with: whether the placement group is in the run at all, how it is set up, and
- * what troubles it. Drawn apart from the rest, which so stays as it is where there is none. Milliseconds are placement's
+ * The part of the {@link FaultProfile} that placement has to do with: how the placement group is set up, and
+ * what troubles it. Milliseconds are placement's
  * ({@code PlacementLoop}).
  */
 public final class PlacementProfile {
-  /** One run of so many has a placement group. */
-  private static final int RUNS = 3;
-
   private final boolean present;
   private final boolean alone;
   private final boolean losesAStore;
@@ -39,16 +36,16 @@ public final class PlacementProfile {
   private final Map<PlacementSetting, Long> settings = new EnumMap<>(PlacementSetting.class);
   private final Set<SchedulerName> schedulers = EnumSet.noneOf(SchedulerName.class);
 
-  public PlacementProfile(RandomGenerator random, FaultProfile.Need need, FaultProfile.Entrance entrance) {
-    boolean open = need == FaultProfile.Need.NOTHING && entrance == FaultProfile.Entrance.ANY;
-    boolean wanted = need == FaultProfile.Need.PLACEMENT || need == FaultProfile.Need.UPGRADES;
-    present = wanted || open && random.nextInt(RUNS) == 0;
-    losesAStore = random.nextInt(3) == 0;
-    alone = wanted || losesAStore || random.nextBoolean();
+  PlacementProfile(RandomGenerator random, Swarm swarm) {
+    present = swarm.has(SimFeature.PLACEMENT);
+    losesAStore = swarm.has(SimFeature.LOST_STORE);
+    // The nemesis would move replicas to a gateway or a lost store, or against a rule.
+    alone = random.nextInt(3) == 0 || swarm.focused() || losesAStore || swarm.has(SimFeature.GATEWAY)
+        || swarm.has(SimFeature.PLACEMENT_RULE);
     returnsIt = random.nextBoolean();
-    transfer = random.nextBoolean() ? 0 : random.nextDouble() * 0.02;
+    transfer = swarm.rate(SimFeature.ORACLE_OUTAGES, 0.02);
     joins = random.nextBoolean() ? 0 : random.nextDouble() * 0.02;
-    commands = random.nextBoolean() ? 0 : random.nextDouble() * 0.02;
+    commands = swarm.rate(SimFeature.DRAINS, 0.02);
     zones = 1 + random.nextInt(4);
     for (SchedulerName each : SchedulerName.values()) if (random.nextBoolean()) schedulers.add(each);
     if (alone || random.nextBoolean()) schedulers.add(SchedulerName.REPLICA_REPAIR);
@@ -123,21 +120,20 @@ public final class PlacementProfile {
   }
 
   /**
-   * A rule for three or four replicas, perhaps with the leaders in one zone; empty in half of the runs.
+   * A rule for three or four replicas, perhaps with the leaders in one zone.
    *
    * @param slots the keys are Redis keys, so the rule can be for some slots, if regions split
    */
-  public Optional<PlacementRule> rule(RandomGenerator random, int stores, boolean slots) {
-    if (random.nextBoolean()) return Optional.empty();
+  public PlacementRule rule(RandomGenerator random, int stores, boolean slots) {
     int replicas = stores - (losesAStore ? 1 : 0) > 3 ? 3 + random.nextInt(2) : 3;
     List<LabelConstraint> leader = zones == 1 ? List.of() : List.of(LabelConstraint.in("zone", "z1"));
     List<Demand> demands = PlacementRule.demands(replicas, List.of(), leader, List.of("zone"));
     if (!slots || !schedulers.contains(SchedulerName.SPLIT))
-      return Optional.of(new PlacementRule("all", Bytes.EMPTY, Bytes.EMPTY, 0, demands));
+      return new PlacementRule("all", Bytes.EMPTY, Bytes.EMPTY, 0, demands);
     int first = 1 + random.nextInt(KeyHash.SLOTS - 1);
     int behind = first + 1 + random.nextInt(KeyHash.SLOTS - first);
-    return Optional.of(new PlacementRule("slots", Bytes.of(RedisKeys.slot(0, first).start()),
-        Bytes.of(RedisKeys.slot(0, behind).start()), 1, demands));
+    return new PlacementRule("slots", Bytes.of(RedisKeys.slot(0, first).start()),
+        Bytes.of(RedisKeys.slot(0, behind).start()), 1, demands);
   }
 
   /** What is to be said next so that the record becomes what it shall be; empty: it is. */

@@ -1,12 +1,14 @@
 package io.vertikv.proof.sim.workload;
 
-import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimConnection;
+import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.resp.evict.EvictionPolicy;
 import io.vertikv.resp.evict.SizeLimit;
 import io.vertikv.resp.type.Header;
@@ -24,27 +26,42 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The clients of a run with {@code maxmemory}, and checks on what the cluster has committed. In some runs the data only grows, and no more than its
  * excess may be evicted. In the others it stays below the limit, and nothing may be evicted; but a large value, the ballast, is moved and
  * replaced, and would exceed the limit if it were counted twice. In the end every node must know the exact size.
+ *
+ * <p>Beside other workloads the policy evicts only keys with a TTL, which those do not rely on. Their data counts too, and may
+ * fill the cache for good, so the limit is raised before their last checks.
  */
-public final class BoundedCache implements SimTraffic {
+final class BoundedCache implements SimTraffic {
   private static final int CLIENTS = 4;
   private static final String VALUE = "v".repeat(3_000);
-  private static final int KEY_BYTES_MAX = 3 * VALUE.length();
+  /** Beside other workloads few of its writes succeed, so each takes this share of the limit. */
+  private static final int SHARED_VALUES_PER_LIMIT = 8;
+  private static final long RAISED_BYTES = 1L << 30;
+  private static final Pattern OWN_KEY = Pattern.compile("cache:(other)?(key|lasting)\\d+");
   private static final int LASTING_KEYS = 4;
   private static final int BALLAST_VALUES = 11;
   private static final List<String> BALLASTS = List.of("ballast0", "ballast1", "ballast2", "ballast3");
   private static final String TTL_SECONDS = "100000000";
 
+  private record Stored(boolean expires, long bytes) {}
+
   private final SimCluster cluster;
   private final RandomGenerator random;
   private final SizeLimit limit;
+  private final boolean alone;
   private final boolean grows;
-  /** The committed keys that no client deletes, and whether each has a TTL. */
-  private Map<String, Boolean> keys = Map.of();
+  private final String grownValue;
+  /** The committed keys that no client deletes. */
+  private Map<String, Stored> keys = Map.of();
+  /** The greatest size so far, less what was evicted since: a round may act on a measurement of any age. */
+  private long measurableBytes;
+  private boolean exceeded;
   private long bytes;
   private long entries;
   private long names;
@@ -54,73 +71,99 @@ public final class BoundedCache implements SimTraffic {
   private int asking;
   private boolean stopped;
 
-  public BoundedCache(SimCluster cluster, RandomGenerator random) {
+  BoundedCache(SimCluster cluster, RandomGenerator random) {
     this.cluster = cluster;
     this.random = random;
-    limit = cluster.sizeLimit();
-    grows = random.nextInt(3) > 0;
-    for (int i = 0; i < CLIENTS; i++) new Client().later();
+    alone = cluster.profile().swarm().cacheIsAlone();
+    List<EvictionPolicy> policies = Stream.of(EvictionPolicy.values())
+        .filter(policy -> alone || !policy.mayEvict(false)).toList();
+    long othersBytes = (cluster.has(SimFeature.LARGE_VALUES) ? FaultProfile.LARGE_VALUE_BYTES : 0)
+        + (cluster.has(SimFeature.LONG_REPLIES) ? FaultProfile.REPLY_BYTES_MAX : 0);
+    limit = new SizeLimit(SizeLimit.EVICTING_BYTES_MIN + othersBytes, policies.get(random.nextInt(policies.size())));
+    cluster.limitSize(limit);
+    grows = random.nextInt(3) > 0 || !alone;
+    grownValue = alone ? VALUE : "v".repeat((int) limit.bytes() / SHARED_VALUES_PER_LIMIT);
+    for (int i = 0; i < (alone ? CLIENTS : CLIENTS / 2); i++) new Client().later();
   }
 
-  /** After each step. */
+  @Override
   public void check() {
+    if (stopped && !alone && cluster.sizeLimit().equals(limit) && hasEvictedEnough())
+      cluster.limitSize(new SizeLimit(RAISED_BYTES, limit.policy()));
     if (entries == cluster.ledger().reference().appliedEntries()) return;
     entries = cluster.ledger().reference().appliedEntries();
-    Map<String, Boolean> before = keys;
+    Map<String, Stored> before = keys;
     measure();
-    before.forEach((name, expires) -> {
-      if (keys.containsKey(name)) return;
-      cluster.trace().note(0, "evicts a key", bytes, 0);
-      String policy = limit.policy().label();
-      SimViolation.check(policy.startsWith("allkeys") || expires && policy.startsWith("volatile"),
-          "%s was evicted with %s", name, limit);
-      SimViolation.check(grows && bytes > limit.bytes() - KEY_BYTES_MAX,
-          "%s was evicted, and %s bytes are left with %s",
-          name, bytes, limit);
+    before.forEach((name, stored) -> {
+      if (!keys.containsKey(name)) evicted(name, stored);
     });
+    measurableBytes = Math.max(measurableBytes, bytes);
+    exceeded |= bytes > limit.bytes();
+  }
+
+  private void evicted(String name, Stored stored) {
+    cluster.acts(SimFeature.EVICTION);
+    cluster.trace().note(0, "evicts a key", bytes, 0);
+    SimViolation.check(limit.policy().mayEvict(stored.expires()), "%s was evicted with %s", name, limit);
+    measurableBytes -= stored.bytes();
+    long leftBytes = alone ? bytes : Math.max(bytes, measurableBytes);
+    SimViolation.check(grows && (alone || exceeded) && leftBytes > limit.bytes() - 3L * grownValue.length(),
+        "%s was evicted, and %s bytes are left with %s", name, leftBytes, limit);
+  }
+
+  private boolean hasEvictedEnough() {
+    if (bytes <= limit.bytes() || limit.policy() == EvictionPolicy.NOEVICTION) return true;
+    return !alone && keys.values().stream().noneMatch(Stored::expires);
   }
 
   private void measure() {
     keys = new TreeMap<>();
     bytes = 0;
-    KeyRange elements = null;
+    List<KeyRange> parts = List.of();
+    String name = null;
     EngineReader engine = cluster.ledger().reference().engine();
     try (EngineCursor rows = engine.cursor(Family.WRITE, RedisKeys.chosenDatabases(), ReadTier.DISK)) {
       while (rows.next()) {
-        if (RedisKeys.isHeader(rows.key())) {
-          Key key = RedisKeys.keyOf(rows.key());
-          Header header = Header.decode(CommitRecord.value(rows.value()));
-          elements = header.encoding().hasParts() ? RedisKeys.elements(key, header.generation()) : null;
-          keys.put(new String(key.name(), StandardCharsets.US_ASCII), header.expires());
-        } else if (elements == null || !elements.contains(rows.key())) {
+        byte[] row = rows.key();
+        byte[] value = rows.value();
+        if (RedisKeys.isHeader(row)) {
+          Key key = RedisKeys.keyOf(row);
+          Header header = Header.decode(CommitRecord.value(value));
+          parts = header.encoding().hasParts() ? RedisKeys.parts(key, header.generation()) : List.of();
+          name = new String(key.name(), StandardCharsets.US_ASCII);
+          if (OWN_KEY.matcher(name).matches()) keys.put(name, new Stored(header.expires(), 0));
+        } else if (parts.stream().noneMatch(part -> part.contains(row))) {
           continue;
         }
-        bytes += rows.key().length + rows.value().length;
+        long rowBytes = row.length + value.length;
+        keys.computeIfPresent(name, (_, stored) -> new Stored(stored.expires(), stored.bytes() + rowBytes));
+        bytes += rowBytes;
       }
     }
-    BALLASTS.forEach(keys::remove);
   }
 
   private List<String> next() {
     return switch (random.nextInt(8)) {
-      case 0 -> List.of("MGET key" + random.nextLong(names + 1) + " key" + random.nextLong(names + 1));
-      case 1 -> List.of("SET lasting" + random.nextInt(LASTING_KEYS) + " " + VALUE);
+      case 0 -> List.of("MGET cache:key" + random.nextLong(names + 1) + " cache:key" + random.nextLong(names + 1));
+      case 1 -> List.of("SET cache:lasting" + random.nextInt(LASTING_KEYS) + " " + VALUE);
       // Raw keys are written even when the limit is exceeded.
       case 2 -> List.of("RAW.SET raw" + random.nextInt(LASTING_KEYS) + " " + VALUE);
       default -> grows ? grow("key" + names++) : churn();
     };
   }
 
-  private List<String> grow(String key) {
-    if (random.nextBoolean()) return List.of("SET " + key + " " + VALUE + " EX " + TTL_SECONDS);
-    return List.of("MULTI", "HSET " + key + " a " + VALUE + " b " + VALUE, "EXPIRE " + key + " " + TTL_SECONDS,
-        "SET other" + key + " " + VALUE + " EX " + TTL_SECONDS, "EXEC");
+  private List<String> grow(String name) {
+    String key = "cache:" + name;
+    String expiring = " " + grownValue + " EX " + TTL_SECONDS;
+    if (random.nextBoolean()) return List.of("SET " + key + expiring);
+    return List.of("MULTI", "HSET " + key + " a " + grownValue + " b " + grownValue, "EXPIRE " + key + " " + TTL_SECONDS,
+        "SET cache:other" + name + expiring, "EXEC");
   }
 
   private List<String> churn() {
     String ballast = BALLASTS.get(random.nextInt(BALLASTS.size()));
     int kind = random.nextInt(5);
-    if (kind == 0) return List.of("SET key" + random.nextInt(LASTING_KEYS) + " " + VALUE + " EX " + TTL_SECONDS);
+    if (kind == 0) return List.of("SET cache:key" + random.nextInt(LASTING_KEYS) + " " + VALUE + " EX " + TTL_SECONDS);
     cluster.trace().note(0, "moves its ballast", kind, 0);
     if (kind < 3) return List.of("RENAME " + BALLASTS.get(random.nextInt(BALLASTS.size())) + " " + ballast);
     List<String> block = new ArrayList<>(List.of("MULTI", "DEL " + String.join(" ", BALLASTS)));
@@ -144,14 +187,18 @@ public final class BoundedCache implements SimTraffic {
 
   @Override
   public boolean idle() {
-    return asking == 0 && (bytes <= limit.bytes() || limit.policy() == EvictionPolicy.NOEVICTION)
+    return asking == 0 && (alone ? hasEvictedEnough() : !cluster.sizeLimit().equals(limit))
         && cluster.living().stream()
             .allMatch(node -> node.up() && node.store().front().eviction().storedBytes() == bytes);
   }
 
-  /** {@link #check} and {@link #idle} have judged everything. */
   @Override
-  public Verdict judge(EngineReader replica) { return new Verdict.Holds(); }
+  public String complaint() {
+    List<Long> known = cluster.living().stream().filter(SimNode::up)
+        .map(node -> node.store().front().eviction().storedBytes()).toList();
+    return "%d clients wait, and %d bytes are stored with %s; the nodes count %s".formatted(asking, bytes,
+        cluster.sizeLimit(), known);
+  }
 
   private final class Client implements ClientConnection.Client {
     private SimConnection connection;
@@ -166,7 +213,7 @@ public final class BoundedCache implements SimTraffic {
     private void ask() {
       if (stopped) return;
       SimStore store = connection == null ? cluster.store(1 + random.nextInt(cluster.nodes().size())) : null;
-      if (store != null) connection = store.front().connect(new ClientConnection(this, ++era));
+      if (store != null) connection = store.front().connect(new ClientConnection(cluster, this, ++era));
       if (connection == null) {
         later();
         return;

@@ -6,6 +6,7 @@ import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,10 +21,12 @@ import java.util.random.RandomGenerator;
  * Clients that publish and clients that listen, each at any store. Whatever is lost: what one connection has published is heard at most once and in
  * its order, and never before the subscription is confirmed; and when all is well again, everybody hears everybody, and PUBLISH counts them all.
  */
-public final class Broadcasts {
+final class Broadcasts implements SimTraffic {
   private static final int SPEAKERS = 2;
   private static final int LISTENERS = 3;
-  private static final int REST_MICROS_MAX = 4_000;
+  /** Messages then overtake each other, but take most steps of the run. */
+  private static final int BRIEF_REST_MICROS_MAX = 4_000;
+  private static final int REST_MICROS_MAX = 40_000;
   private static final List<List<List<String>>> SUBSCRIPTIONS = List.of(
       List.of(List.of("SUBSCRIBE", "c0"), List.of("SUBSCRIBE", "c1")),
       List.of(List.of("PSUBSCRIBE", "c?")),
@@ -36,12 +39,13 @@ public final class Broadcasts {
   private final RandomGenerator random;
   private final List<Listener> listeners = new ArrayList<>();
   private final List<Speaker> speakers = new ArrayList<>();
+  private final int restMicros;
   private boolean calm;
 
-  public Broadcasts(SimCluster cluster, RandomGenerator random) {
+  Broadcasts(SimCluster cluster, RandomGenerator random) {
     this.cluster = cluster;
     this.random = random;
-    if (!cluster.broadcasts()) return;
+    restMicros = random.nextInt(4) == 0 ? BRIEF_REST_MICROS_MAX : REST_MICROS_MAX;
     for (int i = 0; i < LISTENERS; i++) listeners.add(new Listener(SUBSCRIPTIONS.get(i)));
     listeners.forEach(Client::later);
     for (int i = 0; i < SPEAKERS; i++) speakers.add(new Speaker(i));
@@ -49,16 +53,31 @@ public final class Broadcasts {
   }
 
   /** From here on nothing may keep anybody from hearing the others. */
-  public void calm() { calm = true; }
+  @Override
+  public void heal() { calm = true; }
+
+  /** The speakers go on, since the last checks need them. */
+  @Override
+  public void stop() {}
+
+  @Override
+  public boolean idle() { return allHeard() && allCounted(); }
+
+  @Override
+  public String complaint() {
+    return allHeard()
+        ? "PUBLISH does not count the subscribers of all stores"
+        : "a subscriber does not hear what is published";
+  }
 
   /** Everybody has, since then. Where a store is lost, the cluster's version may never rise to that of messages between stores. */
-  public boolean allHeard() {
+  private boolean allHeard() {
     return !cluster.programs().supported(Feature.PUBSUB)
         || listeners.stream().allMatch(listener -> listener.heardInCalm.size() == SPEAKERS);
   }
 
   /** The last replies to PUBLISH and SPUBLISH have counted the subscribers of all stores, and none that has left. */
-  public boolean allCounted() {
+  private boolean allCounted() {
     return !cluster.programs().supported(Feature.SUBSCRIBER_COUNTS)
         || speakers.stream().allMatch(speaker -> Arrays.equals(speaker.counted, RECEIVERS));
   }
@@ -77,7 +96,7 @@ public final class Broadcasts {
     final void later() {
       if (rests) return;
       rests = true;
-      cluster.time().after(random.nextLong(REST_MICROS_MAX) * SimScheduler.MICRO, this::go);
+      cluster.time().after(random.nextLong(calm ? REST_MICROS_MAX : restMicros) * SimScheduler.MICRO, this::go);
     }
 
     private void go() {
@@ -184,6 +203,7 @@ public final class Broadcasts {
       SimViolation.check(before == null || before < number, "a subscriber heard %s of speaker %s after %s", number,
           words[0], before);
       cluster.trace().note(0, "a subscriber hears a message", number, era);
+      cluster.acts(SimFeature.BROADCASTS);
       if (calm) heardInCalm.add(words[0]);
     }
   }

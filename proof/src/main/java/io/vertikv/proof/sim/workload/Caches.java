@@ -8,6 +8,7 @@ import io.vertikv.proof.sim.node.PlacementLoop;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.resp.tracking.ClusterTracking;
 import io.vertikv.store.version.Feature;
 import java.util.ArrayDeque;
@@ -21,7 +22,7 @@ import java.util.random.RandomGenerator;
  * Clients that cache what they read, and others that count up what they have cached, at any nodes, mostly once: the next count would tell what got lost of the last one. What a client has cached may hide a count that was acknowledged for
  * {@link ClusterTracking#HIDDEN_MILLIS_MAX} at most, in the time of {@link PlacementLoop}, while the node that he is connected to does not stand still.
  */
-public final class Caches {
+final class Caches implements SimTraffic {
   private static final int READERS = 3;
   private static final int WRITERS = 2;
   private static final int REST_MILLIS_MAX = 8;
@@ -36,15 +37,18 @@ public final class Caches {
   private int keys;
   private boolean stopped;
 
-  public Caches(SimCluster cluster, RandomGenerator random) {
+  Caches(SimCluster cluster, RandomGenerator random) {
     this.cluster = cluster;
     this.random = random;
-    if (!cluster.profile().caches()) return;
     for (int i = 0; i < READERS; i++) new Reader(i).later();
     for (int i = 0; i < WRITERS; i++) new Writer().later();
   }
 
+  @Override
   public void stop() { stopped = true; }
+
+  @Override
+  public boolean idle() { return true; }
 
   /** One that somebody has cached; else a new one. */
   private String key(boolean known) {
@@ -76,7 +80,7 @@ public final class Caches {
           later();
           return;
         }
-        connection = store.front().connect(new ClientConnection(this, ++era));
+        connection = store.front().connect(new ClientConnection(cluster, this, ++era));
         begins();
       } else {
         goesOn();
@@ -186,6 +190,7 @@ public final class Caches {
     }
 
     private void forget(WireReply keys) {
+      if (!cache.isEmpty()) cluster.acts(SimFeature.CLIENT_CACHES);
       cluster.trace().note(number, keys instanceof WireReply.Nil ? "forgets all that it has cached" : "forgets a key",
           0,
           0);

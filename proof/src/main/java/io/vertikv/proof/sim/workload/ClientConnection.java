@@ -1,7 +1,9 @@
 package io.vertikv.proof.sim.workload;
 
 import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimConnection;
+import io.vertikv.proof.sim.profile.SimFeature;
 
 /** A client's end of one connection. It hears whole replies, as long as that is the connection that it uses. */
 final class ClientConnection implements SimConnection.Peer {
@@ -18,11 +20,13 @@ final class ClientConnection implements SimConnection.Peer {
     void lost();
   }
 
+  private final SimCluster cluster;
   private final Client client;
   private final int era;
   private final ReplyParser parser = new ReplyParser();
 
-  ClientConnection(Client client, int era) {
+  ClientConnection(SimCluster cluster, Client client, int era) {
+    this.cluster = cluster;
     this.client = client;
     this.era = era;
   }
@@ -31,7 +35,16 @@ final class ClientConnection implements SimConnection.Peer {
   public void received(byte[] bytes) {
     if (!client.uses(era)) return;
     parser.append(bytes);
-    for (WireReply reply = parser.next(); reply != null; reply = parser.next()) client.heard(reply);
+    for (WireReply reply = parser.next(); reply != null; reply = parser.next()) client.heard(asRefusal(reply));
+  }
+
+  /** Under {@code maxmemory}, OOM is a refusal like others: the workload's checks then require that nothing was done. */
+  private WireReply asRefusal(WireReply reply) {
+    boolean full = reply instanceof WireReply.Failure(String message) && message.startsWith("OOM ");
+    if (!full || !cluster.has(SimFeature.EVICTION)) return reply;
+    cluster.acts(SimFeature.EVICTION);
+    cluster.trace().note(0, "refuses, OOM", 0, 0);
+    return new WireReply.Failure("TRYAGAIN maxmemory is exceeded");
   }
 
   @Override

@@ -10,9 +10,9 @@ import io.vertikv.proof.check.linear.LinearizabilityChecker;
 import io.vertikv.proof.run.WireReply.Items;
 import io.vertikv.proof.run.WireReply.Text;
 import io.vertikv.proof.sim.kernel.SimViolation;
-import io.vertikv.proof.sim.profile.FaultProfile;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -23,19 +23,19 @@ import java.util.random.RandomGenerator;
 public final class FlushedDatabases implements Workload {
   private static final int KEYS = 8;
   /** Those before it belong to others. */
-  private static final int FIRST = FaultProfile.PIPELINE_CLIENTS + 1;
-  private static final int LAST = 14;
+  private static final int FIRST = 16;
+  private static final int LAST = 27;
   /** Filled by one block, and swapped in by the same. */
-  private static final String SPARE = "15";
+  private static final String SPARE = "28";
   /** So that the search for an order of the operations on one stays short. */
   private static final int OPERATIONS_PER_DATABASE = 60;
   private static final String ABSENT = "-";
 
-  private final boolean swaps;
+  private final BooleanSupplier swaps;
   private long made;
 
   /** @param swaps all programs know how to swap databases in several regions */
-  FlushedDatabases(boolean swaps) {
+  FlushedDatabases(BooleanSupplier swaps) {
     this.swaps = swaps;
   }
 
@@ -57,7 +57,7 @@ public final class FlushedDatabases implements Workload {
     String value = "v" + made;
     return switch (random.nextInt(8)) {
       case 0, 1, 2 -> look(database, random.nextBoolean());
-      case 3 -> swaps
+      case 3 -> swaps.getAsBoolean()
           ? block(new ClientAction.Set(name, text(value, there)), database, fillAndSwap(name, value, there),
               items -> ClientAnswer.DONE)
           : block(new ClientAction.Set(name, text(value, there)), database, flushAndSet(value, there),

@@ -1,5 +1,6 @@
 package io.vertikv.proof.sim.workload;
 
+import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
@@ -7,6 +8,7 @@ import io.vertikv.proof.sim.ledger.NotifiedKeys;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +19,7 @@ import java.util.random.RandomGenerator;
  * told is committed, so it must be there, though a transaction over several regions may have to be ended for it first. Nobody waits for the answers: that others
  * are answered in time is for other clients to see.
  */
-final class KeySetters {
+final class KeySetters implements SimTraffic {
   private static final int CLIENTS = 2;
   private static final int KEYS_MAX = 3;
   private static final int SYNC_EVERY = 16;
@@ -33,12 +35,22 @@ final class KeySetters {
   KeySetters(SimCluster cluster, RandomGenerator random) {
     this.cluster = cluster;
     this.random = random;
-    if (cluster.profile().tells()) for (int i = 0; i < CLIENTS; i++) new Client().later();
+    for (int i = 0; i < CLIENTS; i++) new Client().later();
   }
 
-  void stop() {
+  @Override
+  public void stop() {
     stopped = true;
-    if (cluster.profile().tells()) new Client().later();
+    new Client().later();
+  }
+
+  @Override
+  public boolean idle() { return true; }
+
+  @Override
+  public Verdict judge(EngineReader replica) {
+    cluster.toldKeys().judge();
+    return new Verdict.Holds();
   }
 
   private final class Client implements ClientConnection.Client {
@@ -57,7 +69,7 @@ final class KeySetters {
       SimStore store = connection == null ? cluster.store(1 + random.nextInt(cluster.nodes().size())) : null;
       if (store != null) {
         asked = 0;
-        connection = store.front().connect(new ClientConnection(this, ++era));
+        connection = store.front().connect(new ClientConnection(cluster, this, ++era));
       }
       if (connection != null && asked == 0) {
         List<String> command = looks ? look() : set();

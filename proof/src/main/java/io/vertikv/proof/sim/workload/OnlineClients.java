@@ -8,33 +8,44 @@ import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.proof.sim.profile.SimFeature;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 
 /** Carries the questions of an {@link OnlineWorkload} to any nodes. */
-final class OnlineClients {
+final class OnlineClients implements SimTraffic {
   /** Of so many questions one goes to another node. */
   private static final int QUESTIONS_PER_NODE = 5;
 
   private final SimCluster cluster;
   private final RandomGenerator random;
   private final OnlineWorkload workload;
+  private final SimFeature feature;
+  private final Pattern acts;
   private int asking;
   private boolean stopped;
 
-  OnlineClients(SimCluster cluster, RandomGenerator random, OnlineWorkload workload) {
+  OnlineClients(SimCluster cluster, RandomGenerator random, OnlineWorkload workload, SimFeature feature, String acts) {
     this.cluster = cluster;
     this.random = random;
     this.workload = workload;
+    this.feature = feature;
+    this.acts = Pattern.compile(acts);
     for (int i = 0; i < workload.clients(); i++) new Client(i).later();
   }
 
-  void stop() {
+  @Override
+  public void stop() {
     stopped = true;
     workload.stop();
   }
 
-  boolean idle() { return asking == 0 && workload.isOver(); }
+  @Override
+  public boolean idle() { return asking == 0 && workload.isOver(); }
+
+  @Override
+  public String complaint() { return asking + " clients wait; " + workload.summary(); }
 
   private final class Client implements ClientConnection.Client {
     private final int number;
@@ -72,7 +83,7 @@ final class OnlineClients {
     private boolean connect() {
       node = 1 + random.nextInt(cluster.nodes().size());
       SimStore store = cluster.store(node);
-      if (store != null) connection = store.front().connect(new ClientConnection(this, ++era));
+      if (store != null) connection = store.front().connect(new ClientConnection(cluster, this, ++era));
       return store != null;
     }
 
@@ -98,6 +109,8 @@ final class OnlineClients {
     @Override
     public void heard(WireReply reply) {
       SimViolation.check(asked != null, "a client was answered what it had not asked: %s", reply);
+      List<String> begin = asked.command().subList(0, Math.min(2, asked.command().size()));
+      if (!(reply instanceof WireReply.Failure) && acts.matcher(String.join(" ", begin)).lookingAt()) cluster.acts(feature);
       RequestOutcome.tell(end(), reply);
     }
 

@@ -7,6 +7,7 @@ import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.profile.SimFeature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -16,9 +17,9 @@ import java.util.random.RandomGenerator;
  * {@link PipelineModel} knows what the replies must be. They have all the patience in the world: every reply has to come, unless the
  * connection breaks.
  */
-public final class Pipelines {
+final class Pipelines implements SimTraffic {
   private static final int CLIENTS = FaultProfile.PIPELINE_CLIENTS;
-  /** Each has so many databases, behind that of all others; only the first where {@link FlushedDatabases} needs the rest. */
+  /** Each has so many databases, behind that of all others. */
   private static final int DATABASES = 7;
   /** Garbage is looked for twice a second. */
   private static final long COLLECTION_NANOS = 1_200 * SimScheduler.MILLI;
@@ -36,15 +37,16 @@ public final class Pipelines {
   Pipelines(SimCluster cluster, RandomGenerator random) {
     this.cluster = cluster;
     this.random = random;
-    int sending = cluster.profile().pipelines() ? CLIENTS : 0;
-    for (int i = 1; i <= sending; i++) clients.add(new Client(i));
+    for (int i = 1; i <= CLIENTS; i++) clients.add(new Client(i));
     clients.forEach(Client::later);
   }
 
-  void stop() { stopped = true; }
+  @Override
+  public void stop() { stopped = true; }
 
   /** Nobody waits for a reply, and garbage has had its time. */
-  boolean idle() {
+  @Override
+  public boolean idle() {
     return cluster.time().nowNanos() >= collectedNanos
         && clients.stream().allMatch(client -> client.open.isEmpty() && !client.model.builds());
   }
@@ -97,7 +99,7 @@ public final class Pipelines {
       home = 1 + random.nextInt(cluster.nodes().size());
       SimStore store = cluster.store(home);
       if (store == null) return false;
-      connection = store.front().connect(new ClientConnection(this, ++era));
+      connection = store.front().connect(new ClientConnection(cluster, this, ++era));
       greetings = 0;
       greeted = false;
       return true;
@@ -116,7 +118,7 @@ public final class Pipelines {
       if (unknown.isEmpty()) return;
       model.doubts(unknown);
       unknown.clear();
-      if (cluster.profile().flushes() || db + CLIENTS > CLIENTS * DATABASES) return;
+      if ( db + CLIENTS > CLIENTS * DATABASES) return;
       db += CLIENTS;
       greeted = false;
       model.leaves();
@@ -143,6 +145,7 @@ public final class Pipelines {
       if (model.hasLargeSet()) collectedNanos = cluster.time().nowNanos() + COLLECTION_NANOS;
       // What is done behind one of unknown fate cannot be told either.
       if (!unknown.isEmpty() || !model.hears(command, reply, open)) unknown.add(command);
+      if (!(reply instanceof WireReply.Failure)) cluster.acts(SimFeature.PIPELINES);
       if (!open.isEmpty()) return;
       cluster.trace().note(home, "answers a pipeline", db, era);
       doubts();

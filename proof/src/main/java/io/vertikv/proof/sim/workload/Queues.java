@@ -8,6 +8,7 @@ import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.proof.sim.profile.SimFeature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -16,7 +17,7 @@ import java.util.random.RandomGenerator;
  * Clients that wait for elements of lists, and others that push them, at any nodes. In the end somebody goes on pushing until nobody waits any more: who was
  * forgotten at a leader that is none would wait for ever. Then all that is left is taken, and {@link QueueLedger} knows what is missing.
  */
-final class Queues {
+final class Queues implements SimTraffic {
   private static final int CONSUMERS = 4;
   private static final int PRODUCERS = 2;
   private static final List<String> NAMES = List.of("q1", "q2", "q3");
@@ -40,16 +41,16 @@ final class Queues {
   Queues(SimCluster cluster, RandomGenerator random) {
     this.cluster = cluster;
     this.random = random;
-    boolean present = cluster.profile().queues();
-    for (int i = 0; present && i < CONSUMERS + PRODUCERS; i++) clients.add(new Client(i));
+    for (int i = 0; i < CONSUMERS + PRODUCERS; i++) clients.add(new Client(i));
     clients.forEach(Client::later);
-    over = !present;
   }
 
-  void stop() { stopped = true; }
+  @Override
+  public void stop() { stopped = true; }
 
   /** All queues are empty, and nothing is missing. */
-  boolean idle() {
+  @Override
+  public boolean idle() {
     return over;
   }
 
@@ -93,7 +94,7 @@ final class Queues {
     private boolean connect() {
       SimStore store = cluster.store(1 + random.nextInt(cluster.nodes().size()));
       if (store == null) return false;
-      connection = store.front().connect(new ClientConnection(this, ++era));
+      connection = store.front().connect(new ClientConnection(cluster, this, ++era));
       return true;
     }
 
@@ -199,6 +200,7 @@ final class Queues {
       else items = items.subList(1, 2);
       for (WireReply each : items) {
         String element = ((WireReply.Text) each).value();
+        cluster.acts(SimFeature.QUEUES);
         ledger.given(element, toString());
         if (!drains) cluster.serviceOrder().given(element, toString(), askedNanos);
       }

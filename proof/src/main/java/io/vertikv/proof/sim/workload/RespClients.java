@@ -6,32 +6,24 @@ import io.vertikv.proof.chaos.load.Workload;
 import io.vertikv.proof.chaos.load.WorkloadKind;
 import io.vertikv.proof.check.HistoryRecorder;
 import io.vertikv.proof.check.Verdict;
-import io.vertikv.proof.check.online.ConfigWorkload;
-import io.vertikv.proof.check.online.CopyWorkload;
-import io.vertikv.proof.check.online.FilterWorkload;
-import io.vertikv.proof.check.online.JsonWorkload;
-import io.vertikv.proof.check.online.LargeRemovalWorkload;
-import io.vertikv.proof.check.online.LargeValueWorkload;
-import io.vertikv.proof.check.online.LongReadWorkload;
-import io.vertikv.proof.check.online.SnapshotWorkload;
-import io.vertikv.proof.check.online.StreamWorkload;
-import io.vertikv.proof.check.online.UserWorkload;
-import io.vertikv.proof.check.range.RangeWorkload;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
-import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.store.engine.EngineReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
-import java.util.function.Consumer;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -41,7 +33,7 @@ import java.util.random.RandomGenerator;
  * connection that broke, or an answer that took too long, for an open fate. When all have ended, an auditor reads everything
  * once more.
  */
-public final class RespClients implements SimTraffic {
+final class RespClients implements SimTraffic {
   private static final int CLIENTS = 6;
   private static final int AUDITOR = 1_000;
   /** Times that of a client: to go through many regions takes a slow network longer than clients wait, and the auditor has to know. */
@@ -51,10 +43,15 @@ public final class RespClients implements SimTraffic {
   /** Of so many requests one is the last of its connection, and says so at once. */
   private static final int REQUESTS_PER_END = 8;
 
-  private record Task(Workload workload, HistoryRecorder recorder, LoadRequest request) {}
+  private static final SortedMap<SimFeature, WorkloadKind> KINDS = Collections.unmodifiableSortedMap(new TreeMap<>(
+      Map.of(SimFeature.REGISTERS, WorkloadKind.REGISTERS, SimFeature.COUNTERS, WorkloadKind.COUNTERS, SimFeature.LISTS,
+          WorkloadKind.LISTS, SimFeature.BANK, WorkloadKind.BANK, SimFeature.TRANSACTIONS, WorkloadKind.TRANSACTIONS,
+          SimFeature.PREDICATES, WorkloadKind.PREDICATES)));
 
-  private record Course(Workload workload, HistoryRecorder recorder) {
-    Task task(LoadRequest request) { return new Task(workload, recorder, request); }
+  private record Task(SimFeature feature, HistoryRecorder recorder, LoadRequest request) {}
+
+  private record Course(SimFeature feature, Workload workload, HistoryRecorder recorder) {
+    Task task(LoadRequest request) { return new Task(feature, recorder, request); }
   }
 
   private final SimCluster cluster;
@@ -63,75 +60,36 @@ public final class RespClients implements SimTraffic {
   private final List<Course> courses = new ArrayList<>();
   private final List<Client> clients = new ArrayList<>();
   private final Queue<Task> audit = new ArrayDeque<>();
-  private final Pipelines pipelines;
-  private final Queues queues;
-  private final KeySetters setters;
-  private final List<OnlineClients> online = new ArrayList<>();
   private boolean stopped;
   private boolean audited;
   private long acknowledged;
   private long reads;
   private long unknown;
 
-  public RespClients(SimCluster cluster, RandomGenerator random) {
+  RespClients(SimCluster cluster, RandomGenerator random) {
     this.cluster = cluster;
     this.random = random;
     profile = cluster.profile();
-    for (WorkloadKind kind : profile.kinds()) courses.add(course(kind.on("x")));
-    if (profile.watches() || courses.isEmpty()) courses.add(course(new WatchedCounters()));
-    if (profile.flushes()) courses.add(course(new FlushedDatabases(!cluster.programs().present())));
-    if (profile.loads() && !cluster.programs().present())
-      courses.add(course(new LoadedLibraries()));
-    // Other mutations are found sooner by the workloads above.
-    if (cluster.mutation() == Mutation.READ_MARKS_IGNORED
-        || cluster.mutation() == Mutation.NONE && profile.watches() && !profile.onlyRanges() && random.nextBoolean())
-      addOverwriters();
+    if (!profile.onlyRanges()) KINDS.forEach((feature, kind) -> add(feature, kind.on("x")));
+    if (cluster.has(SimFeature.WATCHES) || courses.isEmpty())
+      courses.add(course(SimFeature.WATCHES, new WatchedCounters()));
+    add(SimFeature.FLUSHES, new FlushedDatabases(cluster.programs()::isUpgraded));
+    cluster.programs().whenUpgraded(() -> {
+      if (!stopped) add(SimFeature.LIBRARIES, new LoadedLibraries());
+    });
+    if (cluster.has(SimFeature.OVERWRITES)) addOverwriters();
     for (int i = 0; i < (profile.onlyRanges() ? 1 : CLIENTS); i++) clients.add(new Client(i));
     clients.forEach(Client::later);
-    pipelines = new Pipelines(cluster, random);
-    queues = new Queues(cluster, random);
-    setters = new KeySetters(cluster, random);
-    Consumer<String> violation = what -> {
-      throw new SimViolation(what);
-    };
-    // A store that is lost with an earlier program holds the cluster's version back for ever.
-    if (cluster.programs().present() && profile.placement().losesAStore()) return;
-    if (profile.streams())
-      online.add(new OnlineClients(cluster, random,
-          new StreamWorkload(violation, cluster.mutation() == Mutation.NONE && random.nextBoolean())));
-    // Without a planted bug the profile never asks for the observer. It runs beside the users then, and loses its lease now and then.
-    boolean drops = cluster.mutation() == Mutation.NONE;
-    boolean endsSnapshots = profile.flushes() || profile.loads() || profile.ranges();
-    if (profile.copies() || drops && profile.users())
-      online.add(new OnlineClients(cluster, random, new CopyWorkload(violation, endsSnapshots, drops)));
-    // Below cluster version 11 no history is kept on demand.
-    boolean survive = profile.snapshotsSurvive() && !cluster.programs().present();
-    if (profile.snapshots()) online.add(new OnlineClients(cluster, random, new SnapshotWorkload(violation, survive)));
-    if (profile.users()) online.add(new OnlineClients(cluster, random, new UserWorkload(violation)));
-    // Beside the observer of the change feed. No planted bug needs filters or JSON.
-    if (cluster.writesFilters()) online.add(new OnlineClients(cluster, random, new FilterWorkload(violation)));
-    if (drops && profile.users()) online.add(new OnlineClients(cluster, random, new JsonWorkload(violation)));
-    if (cluster.storesConfig()) online.add(new OnlineClients(cluster, random, new ConfigWorkload(violation)));
-    // It takes many steps, so it runs in place of the transactions over ranges.
-    if (cluster.stagesValues())
-      online
-          .add(new OnlineClients(cluster, random, new LargeValueWorkload(violation, FaultProfile.WORK_BYTES_MAX / 3)));
-    if (cluster.stagesValues())
-      online.add(new OnlineClients(cluster, random, new LargeRemovalWorkload(violation)));
-    // Only with pipelines are replies limited to a few pages. The seeds of planted bugs are pinned without this workload.
-    if (drops && profile.pipelines() && !cluster.programs().present())
-      online.add(new OnlineClients(cluster, random, new LongReadWorkload(violation,
-          () -> cluster.trace().note(0, "has checked a streamed reply", 0, 0), FaultProfile.REPLY_BYTES_MAX)));
-    if (profile.ranges() && !cluster.stagesValues())
-      online.add(new OnlineClients(cluster, random,
-          new RangeWorkload(violation, what -> cluster.trace().note(0, what.label(), 0, 0),
-              cluster.programs().present())));
+  }
+
+  private void add(SimFeature feature, Workload workload) {
+    if (cluster.has(feature)) courses.add(course(feature, workload));
   }
 
   /** Clients of one node that each write a register of their own, so that their transactions meet in groups. */
   private void addOverwriters() {
     OverwrittenKeys workload = new OverwrittenKeys();
-    Course course = course(workload);
+    Course course = course(SimFeature.OVERWRITES, workload);
     courses.add(course);
     int node = 1 + random.nextInt(cluster.nodes().size());
     for (int i = 0; i < OverwrittenKeys.REGISTERS; i++) {
@@ -145,7 +103,9 @@ public final class RespClients implements SimTraffic {
     return course.task(course.workload().next(random));
   }
 
-  private static Course course(Workload workload) { return new Course(workload, HistoryRecorder.ofOneThread()); }
+  private static Course course(SimFeature feature, Workload workload) {
+    return new Course(feature, workload, HistoryRecorder.ofOneThread());
+  }
 
   @Override
   public long acknowledged() { return acknowledged; }
@@ -159,10 +119,6 @@ public final class RespClients implements SimTraffic {
   @Override
   public void stop() {
     stopped = true;
-    pipelines.stop();
-    queues.stop();
-    setters.stop();
-    online.forEach(OnlineClients::stop);
     auditWhenIdle();
   }
 
@@ -178,13 +134,10 @@ public final class RespClients implements SimTraffic {
   }
 
   @Override
-  public boolean idle() {
-    return audited && pipelines.idle() && queues.idle() && online.stream().allMatch(OnlineClients::idle);
-  }
+  public boolean idle() { return audited; }
 
   @Override
   public Verdict judge(EngineReader replica) {
-    cluster.toldKeys().judge();
     for (Course course : courses) {
       Verdict verdict = course.workload().judge(course.recorder().history());
       if (!verdict.holds()) return verdict;
@@ -252,7 +205,7 @@ public final class RespClients implements SimTraffic {
       if (store == null) return false;
       greeted = random.nextDouble() >= profile.readsHere;
       lastAsked = false;
-      connection = store.front().connect(new ClientConnection(this, ++era));
+      connection = store.front().connect(new ClientConnection(cluster, this, ++era));
       if (!greeted) connection.ask(encode(List.of(List.of("READONLY"))));
       return true;
     }
@@ -268,7 +221,9 @@ public final class RespClients implements SimTraffic {
       long patience = audits() ? AUDITOR_PATIENCE * profile.clientPatienceMillis() : profile.clientPatienceMillis();
       long millis = impatient ? random.nextLong(RESET_MILLIS_MAX) : patience;
       cluster.time().after(millis * SimScheduler.MILLI, () -> {
-        if (mine == questions && task != null) lost();
+        if (mine != questions || task == null) return;
+        if (impatient) cluster.acts(SimFeature.BROKEN_CONNECTIONS);
+        lost();
       });
     }
 
@@ -335,6 +290,7 @@ public final class RespClients implements SimTraffic {
         case RequestOutcome.Done(io.vertikv.proof.check.ClientAnswer answer) -> {
           if (writes) acknowledged++;
           else reads++;
+          if (writes) cluster.acts(ended.feature());
           cluster.trace().note(home, writes ? "acknowledges" : "answers a read", number, era);
           invocation.ok(answer);
         }

@@ -1,7 +1,5 @@
 package io.vertikv.proof.sim.workload;
 
-import static io.vertikv.proof.sim.kernel.SimViolation.check;
-
 import io.vertikv.proof.check.ClientAnswer;
 import io.vertikv.proof.check.HistoryRecorder;
 import io.vertikv.proof.check.Verdict;
@@ -12,6 +10,11 @@ import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.sim.work.Bank;
+import io.vertikv.proof.sim.work.Counters;
+import io.vertikv.proof.sim.work.Lists;
+import io.vertikv.proof.sim.work.Registers;
 import io.vertikv.proof.sim.work.SimWorkload;
 import io.vertikv.proof.sim.work.Work;
 import io.vertikv.store.engine.EngineReader;
@@ -25,27 +28,30 @@ import java.util.random.RandomGenerator;
  * Clients, each with one request at a time. A request that was certainly not run is sent again, wherever it is told to; one
  * whose fate is open only if it has an id, by which the region knows it again. What each was told goes into a history.
  */
-public final class SimClients implements SimTraffic {
+final class SimClients implements SimTraffic {
   private static final int CLIENTS = 6;
+  private static final int CLIENTS_BESIDE_OTHERS = 2;
   private static final int PATIENCE_MILLIS = 300;
   private static final int RETRY_MILLIS_MAX = 8;
 
   private final SimCluster cluster;
   private final RandomGenerator random;
   private final FaultProfile profile;
-  private final List<SimWorkload> workloads;
+  private final List<SimWorkload> workloads = new ArrayList<>();
   private final List<Client> clients = new ArrayList<>();
   private boolean stopped;
   private long acknowledged;
   private long reads;
   private long unknown;
 
-  public SimClients(SimCluster cluster, RandomGenerator random) {
+  SimClients(SimCluster cluster, RandomGenerator random) {
     this.cluster = cluster;
     this.random = random;
     profile = cluster.profile();
-    workloads = profile.workloads();
-    for (int i = 0; i < CLIENTS; i++) clients.add(new Client(i));
+    for (SimWorkload each : List.of(new Registers(), Counters.plain(), new Lists(), new Bank()))
+      if (!profile.front() && random.nextInt(3) != 0) workloads.add(each);
+    if (workloads.isEmpty()) workloads.add(profile.front() ? Counters.raw() : Counters.plain());
+    for (int i = 0; i < (profile.front() ? CLIENTS_BESIDE_OTHERS : CLIENTS); i++) clients.add(new Client(i));
     clients.forEach(Client::later);
   }
 
@@ -192,6 +198,7 @@ public final class SimClients implements SimTraffic {
       home = store;
       if (work.reads()) reads++;
       else acknowledged++;
+      if (!work.reads()) cluster.acts(SimFeature.DIRECT_REQUESTS);
       cluster.trace().note(store, work.reads() ? "answers a read" : "acknowledges", number, sequence);
       invocation.ok(answer);
       work = null;
@@ -216,7 +223,7 @@ public final class SimClients implements SimTraffic {
         SimReplica replica = store.replicas().at(key);
         if (replica != null && replica.region() == floor.region()) {
           long commit = replica.group().commitIndex();
-          check(commit >= floor.index(),
+          SimViolation.check(commit >= floor.index(),
               "store %s answered a read at commit %s, but %s was committed when it was asked",
               store.id(), commit, floor.index());
         }
@@ -231,6 +238,8 @@ public final class SimClients implements SimTraffic {
           case RegionFailure.EpochNotMatch moved -> back(() -> refused(0));
           case RegionFailure.SeveralRegions several ->
             throw new SimViolation("an operation of one key met two regions");
+          // A flush of another client closes the whole region.
+          case RegionFailure.LockTimeout _ when profile.front() -> back(() -> refused(store.id()));
           case RegionFailure.Conflict _, RegionFailure.LockTimeout _, RegionFailure.Deadlock _,
               RegionFailure.IdleTimeout _ ->
             throw new SimViolation("nobody has opened a transaction");

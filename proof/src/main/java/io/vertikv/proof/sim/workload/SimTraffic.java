@@ -3,21 +3,36 @@ package io.vertikv.proof.sim.workload;
 import io.vertikv.proof.check.Verdict;
 import io.vertikv.store.engine.EngineReader;
 
-/** All clients of a run, and what they were told. */
+/** The clients of one workload, or of several, and what they were told. */
 public interface SimTraffic {
   /** Writes that clients were told are done. */
-  long acknowledged();
+  default long acknowledged() {
+    return 0;
+  }
 
-  long reads();
+  default long reads() { return 0; }
 
-  long unknown();
+  default long unknown() { return 0; }
+
+  /** After each step that may have changed a replica. Throws {@code SimViolation}. */
+  default void check() {}
+
+  /** The faults have ended. */
+  default void heal() {}
 
   /** Nothing new is begun. */
   void stop();
 
-  /** After {@link #stop}: everybody has heard of everything. */
+  /** After {@link #stop}: every client has its replies, and the last checks are done. */
   boolean idle();
 
+  /** Why it is not idle. */
+  default String complaint() {
+    return "a client still waits";
+  }
+
   /** @param replica any one, when all hold the same */
-  Verdict judge(EngineReader replica);
+  default Verdict judge(EngineReader replica) {
+    return new Verdict.Holds();
+  }
 }

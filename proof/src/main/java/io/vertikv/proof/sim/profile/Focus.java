@@ -1,0 +1,58 @@
+package io.vertikv.proof.sim.profile;
+
+import static io.vertikv.proof.sim.profile.SimFeature.BLACKOUTS;
+import static io.vertikv.proof.sim.profile.SimFeature.CRASHES;
+import static io.vertikv.proof.sim.profile.SimFeature.FALSE_SUSPICIONS;
+import static io.vertikv.proof.sim.profile.SimFeature.FULL_LOGS;
+import static io.vertikv.proof.sim.profile.SimFeature.LEADER_TRANSFERS;
+import static io.vertikv.proof.sim.profile.SimFeature.MERGES;
+import static io.vertikv.proof.sim.profile.SimFeature.MESSAGE_LOSS;
+import static io.vertikv.proof.sim.profile.SimFeature.PARTITIONS;
+import static io.vertikv.proof.sim.profile.SimFeature.PAUSES;
+import static io.vertikv.proof.sim.profile.SimFeature.RANGES;
+import static io.vertikv.proof.sim.profile.SimFeature.REGIONS;
+import static io.vertikv.proof.sim.profile.SimFeature.SLOW_NETWORK;
+import static io.vertikv.proof.sim.profile.SimFeature.SNAPSHOTS;
+import static io.vertikv.proof.sim.profile.SimFeature.STORMS;
+import static io.vertikv.proof.sim.profile.SimFeature.SYNC_FAILURES;
+import static io.vertikv.proof.sim.profile.SimFeature.WRITE_FAILURES;
+
+import java.util.Set;
+
+/** Settings that lead a run to the states which some mutations need. {@link FaultProfile} has their rates. */
+@SuppressWarnings("ImmutableEnumChecker") // Set.of
+public enum Focus {
+  NONE(Set.of(), Set.of()),
+  /** Storms, and entries that travel one by one. */
+  ELECTIONS(Set.of(STORMS), Set.of()),
+  /** Few requests are remembered. */
+  FORGETTING(Set.of(CRASHES), Set.of(STORMS, SLOW_NETWORK)),
+  /** Leaders are cut off, also while they hand over, and little else happens. */
+  ISOLATED_LEADERS(Set.of(PARTITIONS, LEADER_TRANSFERS, FALSE_SUSPICIONS),
+      Set.of(CRASHES, PAUSES, MESSAGE_LOSS, SLOW_NETWORK)),
+  /** Groups fall asleep, and stores stay dead for a while. */
+  SLEEP(Set.of(CRASHES), Set.of(STORMS)),
+  /** Transactions over ranges of raw keys with one other client, on a fast network, while regions split and merge. */
+  RANGE_TRANSACTIONS(Set.of(RANGES, REGIONS, MERGES), Set.of(STORMS, SLOW_NETWORK)),
+  /** Many splits, frequent crashes of single stores, and logs that are cut without waiting for them. */
+  CRASHED_SPLITS(Set.of(REGIONS, CRASHES), Set.of(BLACKOUTS, STORMS)),
+  /** Regions split and merge all the time. */
+  CONSTANT_MERGES(Set.of(MERGES), Set.of(STORMS)),
+  /** Read-only transactions over several regions, with only such faults as they must survive. */
+  SNAPSHOTS(Set.of(SimFeature.SNAPSHOTS, MERGES), Set.of()),
+  /** Leaders change all the time, and nothing else fails. */
+  DEPOSED_LEADERS(Set.of(LEADER_TRANSFERS, FALSE_SUSPICIONS),
+      Set.of(CRASHES, PARTITIONS, PAUSES, MESSAGE_LOSS, SYNC_FAILURES, WRITE_FAILURES, FULL_LOGS, SLOW_NETWORK));
+
+  private final Set<SimFeature> with;
+  private final Set<SimFeature> without;
+
+  Focus(Set<SimFeature> with, Set<SimFeature> without) {
+    this.with = with;
+    this.without = without;
+  }
+
+  Set<SimFeature> with() { return with; }
+
+  Set<SimFeature> without() { return without; }
+}

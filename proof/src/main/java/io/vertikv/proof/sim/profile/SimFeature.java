@@ -1,0 +1,123 @@
+package io.vertikv.proof.sim.profile;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What a run may have or lack: a part of the cluster, a workload or a kind of fault. Each has its own draw ({@link Swarm}).
+ * A constant names the percentage of runs that have it, among those that have its prerequisites.
+ */
+public enum SimFeature {
+  /** Stores have a RESP front end. Without one, a run is cheap and all of its steps go to Raft and the regions. */
+  FRONT_END(Kind.CLUSTER, 70),
+  REGIONS(Kind.CLUSTER, 70),
+  MERGES(Kind.CLUSTER, 70, REGIONS),
+  REPLICA_MOVES(Kind.CLUSTER, 66, REGIONS),
+  PLACEMENT(Kind.CLUSTER, 50, REGIONS),
+  UPGRADE(Kind.CLUSTER, 45, PLACEMENT),
+  GATEWAY(Kind.CLUSTER, 40, PLACEMENT, FRONT_END),
+  PLACEMENT_RULE(Kind.CLUSTER, 35, PLACEMENT),
+  RETENTION(Kind.CLUSTER, 50),
+
+  /** Requests that bypass the front end, and are duplicated and reordered. Every run without a front end has them. */
+  DIRECT_REQUESTS(Kind.WORKLOAD, 25),
+  REGISTERS(Kind.HISTORY, 60, FRONT_END),
+  COUNTERS(Kind.HISTORY, 60, FRONT_END),
+  LISTS(Kind.HISTORY, 60, FRONT_END),
+  BANK(Kind.HISTORY, 60, FRONT_END),
+  TRANSACTIONS(Kind.HISTORY, 60, FRONT_END),
+  WATCHES(Kind.HISTORY, 50, FRONT_END),
+  OVERWRITES(Kind.WORKLOAD, 25, FRONT_END),
+  PREDICATES(Kind.WORKLOAD, 25, FRONT_END),
+  FLUSHES(Kind.WORKLOAD, 25, FRONT_END),
+  LIBRARIES(Kind.WORKLOAD, 25, FRONT_END),
+  PIPELINES(Kind.WORKLOAD, 25, FRONT_END),
+  QUEUES(Kind.WORKLOAD, 25, FRONT_END),
+  KEYSPACE_EVENTS(Kind.WORKLOAD, 25, FRONT_END),
+  BROADCASTS(Kind.WORKLOAD, 25, FRONT_END),
+  CLIENT_CACHES(Kind.WORKLOAD, 25, FRONT_END),
+  STREAMS(Kind.WORKLOAD, 25, FRONT_END),
+  USERS(Kind.WORKLOAD, 25, FRONT_END),
+  STORED_CONFIG(Kind.WORKLOAD, 25, FRONT_END),
+  FILTERS(Kind.WORKLOAD, 25, FRONT_END),
+  JSON(Kind.WORKLOAD, 25, FRONT_END),
+  CHANGE_FEED(Kind.WORKLOAD, 30, FRONT_END),
+  SNAPSHOTS(Kind.WORKLOAD, 25, FRONT_END),
+  RANGES(Kind.WORKLOAD, 25, FRONT_END),
+  LARGE_VALUES(Kind.WORKLOAD, 20, FRONT_END),
+  LONG_REPLIES(Kind.WORKLOAD, 20, FRONT_END),
+  EVICTION(Kind.WORKLOAD, 25, FRONT_END),
+
+  CRASHES(Kind.FAULT, 55),
+  POWER_CUTS(Kind.FAULT, 80, CRASHES),
+  /** All stores crash at once. */
+  BLACKOUTS(Kind.FAULT, 50, CRASHES),
+  BIT_FLIPS(Kind.FAULT, 50, CRASHES),
+  /** Constant crashes and elections, in a network that reorders and duplicates. */
+  STORMS(Kind.FAULT, 20, CRASHES),
+  PARTITIONS(Kind.FAULT, 50),
+  PAUSES(Kind.FAULT, 50),
+  MESSAGE_LOSS(Kind.FAULT, 50),
+  REORDERING(Kind.FAULT, 50),
+  DUPLICATES(Kind.FAULT, 50, REORDERING),
+  SLOW_NETWORK(Kind.FAULT, 15),
+  LEADER_TRANSFERS(Kind.FAULT, 50),
+  /** A store takes a living leader for dead. */
+  FALSE_SUSPICIONS(Kind.FAULT, 50),
+  /** Voters become learners and voters again. */
+  DEMOTIONS(Kind.FAULT, 50),
+  LOOP_MOVES(Kind.FAULT, 50),
+  /** The source of timestamps is away, or the placement group gets another leader. */
+  ORACLE_OUTAGES(Kind.FAULT, 50),
+  SLOW_DISKS(Kind.FAULT, 50),
+  COLD_READS(Kind.FAULT, 50),
+  SYNC_FAILURES(Kind.FAULT, 50),
+  WRITE_FAILURES(Kind.FAULT, 50),
+  FULL_LOGS(Kind.FAULT, 50),
+  FULL_DISKS(Kind.FAULT, 50, FRONT_END),
+  CLOCK_JUMPS(Kind.FAULT, 50),
+  BROKEN_CONNECTIONS(Kind.FAULT, 50, FRONT_END),
+  SLOW_SCRIPTS(Kind.FAULT, 70, FRONT_END, REGIONS),
+  GRACEFUL_STOPS(Kind.FAULT, 70, PLACEMENT),
+  /** An operator drains and removes stores. */
+  DRAINS(Kind.FAULT, 50, PLACEMENT),
+  LOST_STORE(Kind.FAULT, 33, PLACEMENT);
+
+  /** A run that looks for a mutation draws only faults and histories. */
+  public enum Kind {
+    CLUSTER,
+    /** A plain workload whose history is judged at the end. */
+    HISTORY,
+    WORKLOAD,
+    FAULT
+  }
+
+  private final Kind kind;
+  private final int percent;
+  @SuppressWarnings("ImmutableEnumChecker") // List.of
+  private final List<SimFeature> prerequisites;
+
+  SimFeature(Kind kind, int percent, SimFeature... prerequisites) {
+    this.kind = kind;
+    this.percent = percent;
+    this.prerequisites = List.of(prerequisites);
+  }
+
+  public Kind kind() { return kind; }
+
+  int percent() { return percent; }
+
+  List<SimFeature> prerequisites() { return prerequisites; }
+
+  /** As on the command line. It also names the feature's generator, so another name gives other draws. */
+  public String option() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** With commas, in the order of this enum. */
+  public static String options(Set<SimFeature> features) {
+    return features.stream().sorted().map(SimFeature::option).collect(Collectors.joining(","));
+  }
+}

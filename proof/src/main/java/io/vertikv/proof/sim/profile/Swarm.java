@@ -1,0 +1,118 @@
+package io.vertikv.proof.sim.profile;
+
+import io.vertikv.proof.sim.kernel.SimRandom;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/**
+ * The features of one run, and which of them have acted in it. Each is drawn from the seed and its own name, so a new
+ * feature changes no other draw. A run with everything would get nothing done; one with few features reaches deep states
+ * (Groce et al., "Swarm testing", 2012).
+ */
+public final class Swarm {
+  /** In so many runs with eviction, one may evict any key; in so many with snapshots, one must keep them all. */
+  private static final int RUNS_PER_VARIANT = 4;
+  /** These end snapshots, or keep a store from hearing of them. */
+  private static final Set<SimFeature> END_SNAPSHOTS = Set.of(SimFeature.PARTITIONS, SimFeature.PAUSES,
+      SimFeature.MESSAGE_LOSS, SimFeature.SLOW_NETWORK, SimFeature.STORMS, SimFeature.RETENTION, SimFeature.FLUSHES,
+      SimFeature.LIBRARIES, SimFeature.PLACEMENT);
+
+  private final SimRandom random;
+  private final Set<SimFeature> forced = EnumSet.noneOf(SimFeature.class);
+  private final Set<SimFeature> present = EnumSet.noneOf(SimFeature.class);
+  private final Set<SimFeature> acted = EnumSet.noneOf(SimFeature.class);
+  private final boolean focused;
+  private final boolean snapshotsSurvive;
+  private final boolean cacheIsAlone;
+  private boolean healed;
+
+  /**
+   * @param with    present whatever the seed draws, with their prerequisites
+   * @param without absent, unless they are in {@code with}
+   * @param focused the run looks for one thing, so it draws no other workloads or parts of the cluster
+   */
+  public Swarm(SimRandom random, Focus focus, Set<SimFeature> with, Set<SimFeature> without, boolean focused) {
+    this.random = random;
+    this.focused = focused;
+    with.forEach(this::force);
+    focus.with().forEach(this::force);
+    Set<SimFeature> absent = EnumSet.noneOf(SimFeature.class);
+    absent.addAll(without);
+    absent.addAll(focus.without());
+    draw(absent);
+    snapshotsSurvive = focus == Focus.SNAPSHOTS || !focused && isVariant(SimFeature.SNAPSHOTS);
+    // During an upgrade the cache may never begin.
+    cacheIsAlone = focused ? has(SimFeature.EVICTION) : isVariant(SimFeature.EVICTION) && !has(SimFeature.UPGRADE);
+    if (snapshotsSurvive) absent.addAll(END_SNAPSHOTS);
+    for (SimFeature each : SimFeature.values()) {
+      boolean writes = each.kind() == SimFeature.Kind.HISTORY || each.kind() == SimFeature.Kind.WORKLOAD;
+      if (cacheIsAlone && writes && each != SimFeature.EVICTION) absent.add(each);
+    }
+    draw(absent);
+  }
+
+  private void force(SimFeature feature) {
+    forced.add(feature);
+    feature.prerequisites().forEach(this::force);
+  }
+
+  private void draw(Set<SimFeature> absent) {
+    present.clear();
+    for (SimFeature each : SimFeature.values()) {
+      boolean open = !focused || each.kind() == SimFeature.Kind.FAULT || each.kind() == SimFeature.Kind.HISTORY;
+      boolean possible = open && !absent.contains(each) && present.containsAll(each.prerequisites());
+      if (forced.contains(each) || possible && random.of("has " + each.option()).nextInt(100) < each.percent())
+        present.add(each);
+    }
+    if (!has(SimFeature.FRONT_END)) present.add(SimFeature.DIRECT_REQUESTS);
+  }
+
+  private boolean isVariant(SimFeature feature) {
+    return has(feature) && forced.isEmpty() && random.of("variant of " + feature.option()).nextInt(RUNS_PER_VARIANT) == 0;
+  }
+
+  public boolean has(SimFeature feature) { return present.contains(feature); }
+
+  public Set<SimFeature> present() { return Collections.unmodifiableSet(present); }
+
+  /** Whether the run looks for one thing, such as a mutation. */
+  public boolean focused() {
+    return focused;
+  }
+
+  /** No fault or setting of this run may end a snapshot. */
+  public boolean snapshotsSurvive() {
+    return snapshotsSurvive;
+  }
+
+  /** Only the workload of eviction writes, so the policy may evict any key, and the size is checked closely. */
+  public boolean cacheIsAlone() {
+    return cacheIsAlone;
+  }
+
+  /** How strong the feature is in this run: 0 if it is absent, and at least half of {@code most} if it was forced. */
+  public double rate(SimFeature feature, double most) {
+    if (!has(feature)) return 0;
+    double least = forced.contains(feature) ? 0.5 : 0.05;
+    return most * random.of("rate of " + feature.option()).nextDouble(least, 1);
+  }
+
+  /** The feature's own generator, from its start. */
+  public RandomGenerator generator(SimFeature feature) {
+    return random.of(feature.option());
+  }
+
+  /** The feature has had an effect: a fault has struck, or a workload's command has succeeded. */
+  public void acts(SimFeature feature) {
+    if (!healed) acted.add(feature);
+  }
+
+  /** What acts from here on meets no faults, and hardly any other workload, so it does not count. */
+  public void heal() {
+    healed = true;
+  }
+
+  public Set<SimFeature> acted() { return Collections.unmodifiableSet(acted); }
+}

@@ -1,0 +1,162 @@
+package io.vertikv.proof.sim.workload;
+
+import static io.vertikv.proof.sim.profile.SimFeature.BROADCASTS;
+import static io.vertikv.proof.sim.profile.SimFeature.CHANGE_FEED;
+import static io.vertikv.proof.sim.profile.SimFeature.CLIENT_CACHES;
+import static io.vertikv.proof.sim.profile.SimFeature.DIRECT_REQUESTS;
+import static io.vertikv.proof.sim.profile.SimFeature.EVICTION;
+import static io.vertikv.proof.sim.profile.SimFeature.FILTERS;
+import static io.vertikv.proof.sim.profile.SimFeature.FLUSHES;
+import static io.vertikv.proof.sim.profile.SimFeature.FRONT_END;
+import static io.vertikv.proof.sim.profile.SimFeature.JSON;
+import static io.vertikv.proof.sim.profile.SimFeature.KEYSPACE_EVENTS;
+import static io.vertikv.proof.sim.profile.SimFeature.LARGE_VALUES;
+import static io.vertikv.proof.sim.profile.SimFeature.LIBRARIES;
+import static io.vertikv.proof.sim.profile.SimFeature.LONG_REPLIES;
+import static io.vertikv.proof.sim.profile.SimFeature.LOST_STORE;
+import static io.vertikv.proof.sim.profile.SimFeature.PIPELINES;
+import static io.vertikv.proof.sim.profile.SimFeature.QUEUES;
+import static io.vertikv.proof.sim.profile.SimFeature.RANGES;
+import static io.vertikv.proof.sim.profile.SimFeature.RETENTION;
+import static io.vertikv.proof.sim.profile.SimFeature.SNAPSHOTS;
+import static io.vertikv.proof.sim.profile.SimFeature.STORED_CONFIG;
+import static io.vertikv.proof.sim.profile.SimFeature.STREAMS;
+import static io.vertikv.proof.sim.profile.SimFeature.USERS;
+
+import io.vertikv.proof.check.Verdict;
+import io.vertikv.proof.check.online.ConfigWorkload;
+import io.vertikv.proof.check.online.CopyWorkload;
+import io.vertikv.proof.check.online.FilterWorkload;
+import io.vertikv.proof.check.online.JsonWorkload;
+import io.vertikv.proof.check.online.LargeValueWorkload;
+import io.vertikv.proof.check.online.LongReadWorkload;
+import io.vertikv.proof.check.online.OnlineWorkload;
+import io.vertikv.proof.check.online.SnapshotWorkload;
+import io.vertikv.proof.check.online.StreamWorkload;
+import io.vertikv.proof.check.online.UserWorkload;
+import io.vertikv.proof.check.range.RangeWorkload;
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.store.engine.EngineReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The workloads that a run has drawn. Any of them can run beside any other: each has its own keys or databases, and its own
+ * generator. One that an earlier program could not serve begins when the upgrade is over.
+ */
+public final class Workloads implements SimTraffic {
+  private record Running(SimFeature feature, SimTraffic traffic) {}
+
+  private final SimCluster cluster;
+  private final List<Running> running = new ArrayList<>();
+  private boolean healed;
+
+  public Workloads(SimCluster cluster) {
+    this.cluster = cluster;
+    if (!cluster.profile().swarm().cacheIsAlone()) start(FRONT_END, RespClients::new);
+    start(DIRECT_REQUESTS, SimClients::new);
+    start(PIPELINES, Pipelines::new);
+    start(QUEUES, Queues::new);
+    start(KEYSPACE_EVENTS, KeySetters::new);
+    start(BROADCASTS, Broadcasts::new);
+    start(CLIENT_CACHES, Caches::new);
+    // A store that is lost with an earlier program holds the cluster's version back for ever.
+    if (cluster.has(LOST_STORE)) whenUpgraded(this::startThoseThatRetry);
+    else startThoseThatRetry();
+    whenUpgraded(this::startThoseOfTheNewestVersion);
+  }
+
+  /** They are refused until the cluster's version allows them, which checks the refusals too. */
+  private void startThoseThatRetry() {
+    boolean upgrading = cluster.programs().present();
+    boolean endsSnapshots = Stream.of(FLUSHES, LIBRARIES, RANGES, SNAPSHOTS).anyMatch(cluster::has);
+    boolean plain = !cluster.profile().swarm().focused();
+    online(STREAMS, "XADD", random -> new StreamWorkload(Workloads::violation, plain && random.nextBoolean()));
+    online(CHANGE_FEED, "CHANGES", _ -> new CopyWorkload(Workloads::violation, endsSnapshots, plain));
+    online(SNAPSHOTS, "(RAW.)?GET", _ -> new SnapshotWorkload(Workloads::violation, cluster.profile().swarm().snapshotsSurvive()));
+    online(USERS, "ACL", _ -> new UserWorkload(Workloads::violation));
+    online(STORED_CONFIG, "CONFIG (REWRITE|UNSET)", _ -> new ConfigWorkload(Workloads::violation));
+    online(FILTERS, "EVAL|BF.INSERT", _ -> new FilterWorkload(Workloads::violation));
+    online(JSON, "EVAL", _ -> new JsonWorkload(Workloads::violation));
+    online(RANGES, "COMMIT", _ -> new RangeWorkload(Workloads::violation, what -> note(what.label()), upgrading));
+  }
+
+  private void startThoseOfTheNewestVersion() {
+    start(EVICTION, BoundedCache::new);
+    online(LARGE_VALUES, "RENAME|EVAL .*(RENAME|SUNIONSTORE)",
+        _ -> new LargeValueWorkload(Workloads::violation, FaultProfile.LARGE_VALUE_BYTES));
+    online(LONG_REPLIES, "HGETALL|DUMP", _ -> new LongReadWorkload(Workloads::violation, () -> note("has checked a streamed reply"),
+        FaultProfile.REPLY_BYTES_MAX,
+        // A retention goes by the clock, which may have been minutes ahead.
+        cluster.has(RETENTION)));
+  }
+
+  private static void violation(String what) { throw new SimViolation(what); }
+
+  private void note(String what) { cluster.trace().note(0, what, 0, 0); }
+
+  private void whenUpgraded(Runnable start) {
+    cluster.programs().whenUpgraded(() -> {
+      if (!healed) start.run();
+    });
+  }
+
+  private void start(SimFeature feature, BiFunction<SimCluster, RandomGenerator, SimTraffic> clients) {
+    if (cluster.has(feature))
+      running.add(new Running(feature, clients.apply(cluster, cluster.profile().swarm().generator(feature))));
+  }
+
+  /** @param acts how the commands begin whose success shows that the workload has acted; a regular expression */
+  private void online(SimFeature feature, String acts, Function<RandomGenerator, OnlineWorkload> workload) {
+    start(feature, (_, random) -> new OnlineClients(cluster, random, workload.apply(random), feature, acts));
+  }
+
+  private Stream<SimTraffic> all() { return running.stream().map(Running::traffic); }
+
+  @Override
+  public long acknowledged() { return all().mapToLong(SimTraffic::acknowledged).sum(); }
+
+  @Override
+  public long reads() { return all().mapToLong(SimTraffic::reads).sum(); }
+
+  @Override
+  public long unknown() { return all().mapToLong(SimTraffic::unknown).sum(); }
+
+  @Override
+  public void check() { for (Running each : running) each.traffic().check(); }
+
+  @Override
+  public void heal() {
+    healed = true;
+    all().forEach(SimTraffic::heal);
+  }
+
+  @Override
+  public void stop() { all().forEach(SimTraffic::stop); }
+
+  @Override
+  public boolean idle() {
+    for (Running each : running) if (!each.traffic().idle()) return false;
+    return true;
+  }
+
+  @Override
+  public String complaint() {
+    return running.stream().filter(each -> !each.traffic().idle())
+        .map(each -> each.feature().option() + ": " + each.traffic().complaint()).collect(Collectors.joining("; "));
+  }
+
+  @Override
+  public Verdict judge(EngineReader replica) {
+    return all().map(each -> each.judge(replica)).filter(verdict -> !verdict.holds()).findFirst()
+        .orElse(new Verdict.Holds());
+  }
+}
