@@ -15,7 +15,6 @@ import io.vertikv.proof.sim.kernel.SimRandom;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimTrace;
 import io.vertikv.proof.sim.kernel.SimViolation;
-import io.vertikv.proof.sim.ledger.Ledger;
 import io.vertikv.proof.sim.ledger.ReferenceStore;
 import io.vertikv.proof.sim.ledger.RegionLedger;
 import io.vertikv.proof.sim.mutation.Mutation;
@@ -44,7 +43,7 @@ public final class SimRun {
   /** A rule has two boundaries, and a region with many inherited request ids waits before each split. */
   private static final long RULE_SPLITS_NANOS = 2 * RequestLimits.DEFAULT.keptMillis() * SimScheduler.MILLI;
   /** To find out whether the cluster is at rest costs more than a step. */
-  private static final int STEPS_PER_LOOK = 16;
+  private static final int STEPS_PER_LOOK = 64;
   private static final int FRAMES_MAX = 12;
 
   private final SimPlan plan;
@@ -105,12 +104,11 @@ public final class SimRun {
       violation = "the simulator or the code stopped: " + defect;
       describe(defect);
     }
-    Ledger ledger = cluster.ledger();
-    SimResult result = new SimResult(trace.hash(), time.steps(), time.nowNanos(), ledger.committed(),
-        clients.acknowledged(),
-        clients.reads(), clients.unknown(), violation, trace.counts(), cluster.profile().swarm().acted(), trace.lines());
     for (SimNode node : cluster.nodes()) if (node.up()) node.store().close();
-    return result;
+    clients.close();
+    return new SimResult(trace.hash(), time.steps(), time.nowNanos(), cluster.ledger().committed(),
+        clients.acknowledged(), clients.reads(), clients.unknown(), violation, trace.counts(),
+        cluster.profile().swarm().acted(), cluster.commands(), trace.lines());
   }
 
   private void describe(Throwable defect) {

@@ -1,9 +1,14 @@
 package io.vertikv.proof.sim;
 
 import io.vertikv.proof.check.range.RangeWorkload;
+import io.vertikv.proof.differential.CommandLines;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What many runs together came to. */
 final class SimTotals {
@@ -12,6 +17,7 @@ final class SimTotals {
 
   private final Map<String, Long> happened = new TreeMap<>();
   private final FeaturePairs pairs = new FeaturePairs();
+  private final Set<String> commands = new TreeSet<>();
   private long seeds;
   private long steps;
   private long nanos;
@@ -24,6 +30,7 @@ final class SimTotals {
   void add(SimResult result) {
     seeds++;
     pairs.add(result.acted());
+    commands.addAll(result.commands());
     steps += result.steps();
     nanos += result.virtualNanos();
     committed += result.committed();
@@ -36,6 +43,7 @@ final class SimTotals {
   void add(SimTotals other) {
     seeds += other.seeds;
     pairs.add(other.pairs);
+    commands.addAll(other.commands);
     steps += other.steps;
     nanos += other.nanos;
     committed += other.committed;
@@ -50,6 +58,23 @@ final class SimTotals {
 
   FeaturePairs pairs() { return pairs; }
 
+  /** The commands and subcommands of the table that have succeeded in no run. */
+  List<String> commandsNotRun() {
+    return new CommandLines().all().stream().map(CommandLines.CommandLine::name).filter(name -> !commands.contains(name))
+        .toList();
+  }
+
+  private String commandsText() {
+    List<String> all = new CommandLines().all().stream().map(CommandLines.CommandLine::name).toList();
+    return "commands that succeeded: %d of %d; with subcommands counted apart, %d of %d%ncommands that did not: %s"
+        .formatted(containers(all.stream().filter(commands::contains)), containers(all.stream()),
+            all.size() - commandsNotRun().size(), all.size(), String.join(" ", commandsNotRun()));
+  }
+
+  private static long containers(Stream<String> names) {
+    return names.map(name -> name.split("\\|", -1)[0]).distinct().count();
+  }
+
   /** How often, by what traces call it. */
   Map<String, Long> happened() {
     return happened;
@@ -62,9 +87,9 @@ final class SimTotals {
     return String.format(Locale.ROOT,
         "%d seeds held: %d steps, %.2f virtual hours, %d commits, %d writes acknowledged, "
             + "%d reads, %d of unknown outcome; %.1f s of CPU: %.0f seeds and %.2f virtual hours a CPU minute%n"
-            + "%s%nwhat happened: %s%n%s",
+            + "%s%nwhat happened: %s%n%s%n%s",
         seeds, steps, nanos / NANOS_PER_HOUR, committed, acknowledged, reads, unknown,
         cpuNanos / NANOS_PER_SECOND, seeds / minutes, nanos / NANOS_PER_HOUR / minutes,
-        RangeWorkload.summary(what -> happened.getOrDefault(what.label(), 0L)), happened, pairs.text());
+        RangeWorkload.summary(what -> happened.getOrDefault(what.label(), 0L)), happened, commandsText(), pairs.text());
   }
 }

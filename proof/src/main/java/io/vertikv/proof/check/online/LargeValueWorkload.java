@@ -66,12 +66,13 @@ public final class LargeValueWorkload implements OnlineWorkload {
     return change(List.of("RENAME", NAMES.get(from), NAMES.get((from + 1) % NAMES.size())), () -> renamed++, () -> {});
   }
 
-  /** It may be done twice, or late. */
+  /** Two members at once, since a short run has few round trips. It may be done twice, or late. */
   private Question create() {
-    String member = "long" + acknowledged.size();
-    possible.add(member);
-    return change(script("redis.call('SADD', key, ARGV[1] .. string.rep('-', " + memberBytes + "))", member),
-        () -> acknowledged.add(member), () -> {});
+    List<String> members = List.of("long" + acknowledged.size(), "long" + (acknowledged.size() + 1));
+    possible.addAll(members);
+    String add = "for name in ARGV[1]:gmatch('%w+') do redis.call('SADD', key, name .. string.rep('-', " + memberBytes
+        + ")) end";
+    return change(script(add, String.join(" ", members)), () -> acknowledged.addAll(members), () -> {});
   }
 
   private Question write(String script) {

@@ -56,7 +56,8 @@ final class CommandGenerator {
     words.begin(line.command());
     sequence(line.command().doc().arguments(), drawn);
     // One that waits could be spoiled so that it waits for ever, and one on users so that it names another user.
-    if (words.chance(SPOILED) && line.command().waits() == null && !name.startsWith("ACL|")) spoil(drawn, own);
+    if (words.chance(SPOILED) && words.maySpoil() && line.command().waits() == null && !name.startsWith("ACL|"))
+      spoil(drawn, own);
     TestCommand request = TestCommand.of(drawn);
     boolean plain = drawn.stream().allMatch(word -> word.matches("[!-~]+"));
     return plain && words.chance(0.05) ? request.as(TestCommand.Form.INLINE) : request;

@@ -173,12 +173,21 @@ final class WordGenerator {
   private final Random random;
   private final boolean newer;
   private final StreamWords streams = new StreamWords(this);
+  /** Null: the words stay as they are drawn. */
+  private IsolatedWords isolated;
   private CommandSpec.Group group = CommandSpec.Group.GENERIC;
 
   /** @param newer also what Redis has learnt since 7.2 */
   WordGenerator(Random random, boolean newer) {
     this.random = random;
     this.newer = newer;
+  }
+
+  void isolate(IsolatedWords words) { isolated = words; }
+
+  /** A spoiled command could name any key. */
+  boolean maySpoil() {
+    return isolated == null;
   }
 
   /** Whose arguments are drawn from now on. */
@@ -204,6 +213,7 @@ final class WordGenerator {
   /** Most arguments are one word. */
   List<String> words(String command, Argument argument) {
     String word = word(command, argument);
+    if (isolated != null) word = isolated.adapt(command, argument.name(), word);
     return argument.name().equals("filter") ? List.of(word.split(" ")) : List.of(word);
   }
 
@@ -246,7 +256,8 @@ final class WordGenerator {
 
   /** One that may stand in a script. */
   String plainKey() {
-    return oneOf(PLACES).formatted(TYPES.charAt(random.nextInt(TYPES.length())));
+    String key = oneOf(PLACES).formatted(TYPES.charAt(random.nextInt(TYPES.length())));
+    return isolated == null ? key : isolated.key(key);
   }
 
   String anyKey() {

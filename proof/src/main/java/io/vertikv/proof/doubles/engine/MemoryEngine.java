@@ -110,6 +110,13 @@ public final class MemoryEngine implements Engine {
   /** The same object for as long as nothing is written. */
   public Object version() { return current; }
 
+  /** A hash of all keys and values in the range. It takes logarithmic time, and warms nothing. */
+  public long fingerprint(Family family, KeyRange range) {
+    SortedTree root = current.root(family);
+    long belowEnd = range.unbounded() ? SortedTree.sum(root) : SortedTree.sumBelow(root, range.end());
+    return belowEnd - SortedTree.sumBelow(root, range.start());
+  }
+
   /** Evicts from memory all that had been warmed. */
   public void chill() { cold.chill(); }
 

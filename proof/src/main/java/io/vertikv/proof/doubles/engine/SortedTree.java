@@ -1,20 +1,26 @@
 package io.vertikv.proof.doubles.engine;
 
 import java.util.Arrays;
+import java.util.zip.CRC32C;
 
 /**
  * An immutable sorted map from keys to values: a treap whose priorities are hashes of the keys, so that its shape
  * depends on its content alone. Every change shares all but a path with its origin; a state of the engine is a handful
  * of roots, and keeping old states costs next to nothing. Null is the empty tree. (Seidel and Aragon, "Randomized
  * search trees", 1996.)
+ *
+ * @param hash of this key and value
+ * @param sum  of the hashes of the whole tree
  */
-record SortedTree(byte[] key, byte[] value, boolean overwritten, int priority, SortedTree left, SortedTree right) {
+record SortedTree(byte[] key, byte[] value, boolean overwritten, int priority, long hash, long sum, SortedTree left,
+    SortedTree right) {
 
   static SortedTree put(SortedTree tree, byte[] key, byte[] value) {
     boolean overwritten = find(tree, key) != null;
     SortedTree below = keepBelow(tree, key, false);
     SortedTree above = keepFrom(tree, key, false);
-    return join(join(below, new SortedTree(key, value, overwritten, priority(key), null, null)), above);
+    long hash = hash(key, value);
+    return join(join(below, new SortedTree(key, value, overwritten, priority(key), hash, hash, null, null)), above);
   }
 
   static SortedTree delete(SortedTree tree, byte[] key) {
@@ -99,7 +105,25 @@ record SortedTree(byte[] key, byte[] value, boolean overwritten, int priority, S
 
   private SortedTree with(SortedTree newLeft, SortedTree newRight) {
     if (newLeft == left && newRight == right) return this;
-    return new SortedTree(key, value, overwritten, priority, newLeft, newRight);
+    return new SortedTree(key, value, overwritten, priority, hash, hash + sum(newLeft) + sum(newRight), newLeft,
+        newRight);
+  }
+
+  static long sum(SortedTree tree) { return tree == null ? 0 : tree.sum; }
+
+  /** Of the hashes of all entries before the key. */
+  static long sumBelow(SortedTree tree, byte[] key) {
+    if (tree == null) return 0;
+    if (Arrays.compareUnsigned(tree.key, key) >= 0) return sumBelow(tree.left, key);
+    return sum(tree.left) + tree.hash + sumBelow(tree.right, key);
+  }
+
+  private static long hash(byte[] key, byte[] value) {
+    CRC32C crc = new CRC32C();
+    crc.update(key);
+    crc.update(value);
+    long h = (crc.getValue() << 32 ^ Integer.toUnsignedLong(priority(key) + Arrays.hashCode(value))) * 0x9E3779B97F4A7C15L;
+    return h ^ h >>> 29;
   }
 
   /** A hash of the key, well mixed (the finalizer of MurmurHash3). */

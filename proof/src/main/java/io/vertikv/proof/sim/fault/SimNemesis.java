@@ -72,7 +72,8 @@ public final class SimNemesis {
   private void look() {
     for (SimNode node : cluster.nodes())
       if (!node.up() && !node.refuses() && !node.lost() && chance(profile.restart)) cluster.restart(node);
-    if (profile.has(SimFeature.RETENTION) && cluster.ledger().committed() > 0) cluster.acts(SimFeature.RETENTION);
+    boolean written = cluster.ledger().reference().appliedEntries() > 1;
+    if (profile.has(SimFeature.RETENTION) && written) cluster.acts(SimFeature.RETENTION);
     if (chance(profile.heal)) cluster.network().heal();
     List<SimNode> up = cluster.nodes().stream().filter(SimNode::up).toList();
     if (up.isEmpty()) return;

@@ -8,6 +8,7 @@ import io.vertikv.proof.sim.ledger.Ledger;
 import io.vertikv.proof.sim.ledger.RegionDigest;
 import io.vertikv.proof.sim.ledger.RegionLedger;
 import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.raft.RaftStatus;
 import io.vertikv.raft.membership.Membership;
@@ -16,6 +17,9 @@ import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.raftlog.GroupLog;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.txn.region.replica.RegionHost;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -90,10 +94,11 @@ public final class Checks {
     @Override
     public void look(SimCluster cluster) {
       if (++looks % EVERY != 0) return;
-      List<SimReplica> all = cluster.replicas();
-      for (SimReplica left : all) {
-        for (SimReplica right : all)
-          if (left.region() == right.region() && left.store().id() < right.store().id()) compare(left, right);
+      Map<Long, List<SimReplica>> byRegion = new HashMap<>();
+      for (SimReplica right : cluster.replicas()) {
+        List<SimReplica> before = byRegion.computeIfAbsent(right.region(), _ -> new ArrayList<>());
+        for (SimReplica left : before) compare(left, right);
+        before.add(right);
       }
     }
 
@@ -191,15 +196,18 @@ public final class Checks {
   static final class LeasesAreExclusive implements Check {
     private final Ledger ledger;
 
-    private long committed;
+    private final Map<Long, Long> highestSeen = new HashMap<>();
 
     LeasesAreExclusive(Ledger ledger) { this.ledger = ledger; }
 
     @Override
     public void look(SimCluster cluster) {
-      List<SimReplica> concerned = committed == ledger.committed() ? cluster.touched() : cluster.replicas();
-      committed = ledger.committed();
-      for (SimReplica replica : concerned) {
+      boolean committed = false;
+      for (SimReplica replica : cluster.touched()) {
+        Long now = ledger.of(replica.region()).highest();
+        committed |= !now.equals(highestSeen.put(replica.region(), now));
+      }
+      for (SimReplica replica : committed ? cluster.replicas() : cluster.touched()) {
         if (!replica.group().leads() || !replica.group().leaseValid()) continue;
         long commit = replica.group().commitIndex();
         long highest = ledger.of(replica.region()).highest();
@@ -263,11 +271,15 @@ public final class Checks {
     @Override
     public void look(SimCluster cluster) {
       if (++looks % EVERY != 0) return;
-      for (SimReplica one : cluster.replicas()) {
-        for (SimReplica other : cluster.replicas()) {
-          boolean together = one.store() == other.store() && one.region() < other.region();
-          check(!together || !range(one).overlaps(range(other)), "store %s has regions %s at %s and %s at %s",
-              one.store().id(), one.region(), range(one), other.region(), range(other));
+      for (SimNode node : cluster.nodes()) {
+        if (!node.up()) continue;
+        List<SimReplica> sorted = new ArrayList<>(node.store().replicas().all());
+        sorted.sort(Comparator.comparing(each -> range(each).start(), Arrays::compareUnsigned));
+        for (int i = 1; i < sorted.size(); i++) {
+          SimReplica one = sorted.get(i - 1);
+          SimReplica other = sorted.get(i);
+          check(!range(one).overlaps(range(other)), "store %s has regions %s at %s and %s at %s", node.id(),
+              one.region(), range(one), other.region(), range(other));
         }
       }
     }

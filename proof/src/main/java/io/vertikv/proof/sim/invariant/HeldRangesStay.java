@@ -21,14 +21,14 @@ import java.util.Map;
  * such a write only if it also overtakes the prewrite in another region, which is rare.
  */
 public final class HeldRangesStay implements Check {
-  private long committed;
+  private long entries;
   /** By the key of the record. */
   private Map<Bytes, Map<Bytes, Bytes>> held = Map.of();
 
   @Override
   public void look(SimCluster cluster) {
-    if (!cluster.has(SimFeature.RANGES) || committed == cluster.ledger().committed()) return;
-    committed = cluster.ledger().committed();
+    if (!cluster.has(SimFeature.RANGES) || entries == cluster.ledger().reference().appliedEntries()) return;
+    entries = cluster.ledger().reference().appliedEntries();
     Map<Bytes, Bytes> rows = new HashMap<>();
     Map<Bytes, List<KeyRange>> records = new HashMap<>();
     try (Cursor keys = new MvccCursor(cluster.ledger().reference().engine(), RedisUnits.INSTANCE.ordered(),

@@ -69,9 +69,12 @@ public final class PlacementChecks {
    */
   static final class VotersAreReplacedByTheirLike implements Check {
     private final Map<Long, Membership> seen = new HashMap<>();
+    private long entries = -1;
 
     @Override
     public void look(SimCluster cluster) {
+      if (entries == cluster.ledger().reference().appliedEntries()) return;
+      entries = cluster.ledger().reference().appliedEntries();
       for (RegionLedger each : cluster.ledger().all()) {
         Membership now = cluster.ledger().reference().membership(each.region());
         Membership before = seen.put(each.region(), now);

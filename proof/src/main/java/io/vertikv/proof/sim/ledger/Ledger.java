@@ -24,7 +24,10 @@ public final class Ledger {
 
   public ReferenceStore reference() { return reference; }
 
-  public RegionLedger of(long region) { return regions.getOrDefault(region, merged.get(region)); }
+  public RegionLedger of(long region) {
+    RegionLedger living = regions.get(region);
+    return living != null ? living : merged.get(region);
+  }
 
   public boolean isMerged(long region) { return merged.containsKey(region); }
 

@@ -1,7 +1,7 @@
 package io.vertikv.proof.sim.ledger;
 
+import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
@@ -22,10 +22,13 @@ public final class RegionDigest {
 
   private RegionDigest() {}
 
-  public static long of(EngineReader engine, long region, KeyRange range) {
-    long hash = BASIS;
+  public static long of(MemoryEngine engine, long region, KeyRange range) {
+    boolean hasState = engine.get(Family.META, RegionKeys.appliedState(region), ReadTier.DISK) != null;
+    long hash = hasState ? add(BASIS, stateWithoutFloors(engine, region)) : BASIS;
     for (FamilyRange part : ReplicaData.copied(region, range)) {
-      if (part.family() != Family.HISTORY && !isOfGroup(part)) hash = add(hash, engine, region, part);
+      if (part.family() == Family.HISTORY || isOfGroup(part)) continue;
+      KeyRange rest = part.family() == Family.META ? behindState(region, part.range()) : part.range();
+      hash = (hash ^ engine.fingerprint(part.family(), rest)) * PRIME;
     }
     return hash;
   }
@@ -34,15 +37,10 @@ public final class RegionDigest {
     return part.family() == Family.META && part.range().start()[0] == 'g';
   }
 
-  private static long add(long before, EngineReader engine, long region, FamilyRange part) {
-    long hash = before;
-    try (EngineCursor cursor = engine.cursor(part.family(), part.range(), ReadTier.DISK)) {
-      while (cursor.next()) {
-        boolean isState = part.family() == Family.META && Arrays.equals(cursor.key(), RegionKeys.appliedState(region));
-        hash = add(add(hash, cursor.key()), isState ? stateWithoutFloors(engine, region) : cursor.value());
-      }
-    }
-    return hash * PRIME ^ part.family().ordinal();
+  /** The applied state is the first of a region's records. */
+  private static KeyRange behindState(long region, KeyRange records) {
+    byte[] state = RegionKeys.appliedState(region);
+    return new KeyRange(Arrays.copyOf(state, state.length + 1), records.end());
   }
 
   private static byte[] stateWithoutFloors(EngineReader engine, long region) {

@@ -28,8 +28,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /** All machines of a run, what lies between them, and what everybody has agreed on. The first peers are numbered by their stores. */
@@ -59,6 +61,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   private final List<SimNode> nodes = new ArrayList<>();
   private final List<SimReplica> replicas = new ArrayList<>();
   private final List<SimReplica> touched = new ArrayList<>();
+  private final Set<String> commands = new TreeSet<>();
   private final RandomGenerator notices;
   private final RandomGenerator loops;
   private final SimPrograms programs;
@@ -165,6 +168,11 @@ public final class SimCluster implements MutatedReplica.Finder {
 
   public Ledger ledger() { return ledger; }
 
+  /** The commands that have succeeded, by the statistics of the stores that have ended. */
+  public Set<String> commands() {
+    return commands;
+  }
+
   public Votes votes() { return votes; }
 
   public NotifiedKeys toldKeys() { return toldKeys; }
@@ -183,7 +191,7 @@ public final class SimCluster implements MutatedReplica.Finder {
 
   /** The number of loops for a store that starts; it may differ after each restart. */
   public int drawLoops() {
-    return 1 + loops.nextInt(LOOPS_MAX);
+    return profile.isPlain() ? 1 : 1 + loops.nextInt(LOOPS_MAX);
   }
 
   /** Of a region or a peer; nobody gets it again. */

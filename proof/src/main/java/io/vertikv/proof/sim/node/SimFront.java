@@ -17,6 +17,7 @@ import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.handler.ReplicaWait;
+import io.vertikv.resp.session.stats.Statistics;
 import io.vertikv.resp.shared.SharedRecord;
 import io.vertikv.resp.shared.StoredConfig;
 import io.vertikv.server.core.NodeCore;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -117,6 +119,9 @@ public final class SimFront {
   void disconnected(long lost) { loop.execute(() -> transport.disconnected(lost)); }
 
   void die() {
+    if (frontLoop != null) for (Statistics.CommandStatistics each : frontLoop.frontEnd().statistics().byCommand()) {
+      if (each.calls() > each.failed()) cluster.commands().add(each.name().toUpperCase(Locale.ROOT));
+    }
     loop.die();
     connections.forEach(SimConnection::breaks);
   }
@@ -126,7 +131,8 @@ public final class SimFront {
     @Override
     public List<CommandSpec> commands(Databases databases) {
       return ServerCommands.table(databases).stream()
-          .filter(command -> command.name().matches("SWAPDB|ACL|CONFIG|RETENTION|CHANGES|SNAPSHOT|ALLOW-OOM|WAITAOF"))
+          .filter(command -> command.name()
+              .matches("SWAPDB|ACL|CONFIG|RETENTION|CHANGES|SNAPSHOT|WAITAOF|REPLAY|RESTORE-PART"))
           .toList();
     }
 

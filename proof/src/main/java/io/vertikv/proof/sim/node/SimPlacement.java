@@ -69,7 +69,8 @@ public final class SimPlacement {
     if (host.leads()) cluster.acts(SimFeature.PLACEMENT);
     if (host.overview().filter(overview -> !overview.record().rules().rules().isEmpty()).isPresent())
       cluster.acts(SimFeature.PLACEMENT_RULE);
-    host.overview().flatMap(overview -> cluster.profile().placement().next(overview.record().config()))
+    int regions = cluster.ledger().all().size();
+    host.overview().flatMap(overview -> cluster.profile().placement().next(overview.record().config(), regions))
         .or(this::missingRule).ifPresent(command -> host.propose(command, outcome -> {}));
   }
 

@@ -80,7 +80,8 @@ final class SimProbe implements CoreProbe {
       case HOLD_HISTORY -> false;
       case SCAN_FOR_GARBAGE -> mutation != Mutation.FORGOTTEN_VERSIONS_KEPT;
       case KEEP_HISTORY_IN_DOUBT -> mutation != Mutation.DEMANDS_LOST_IN_RESTART;
-      case HOUSEKEEPING -> true;
+      // A copy must not expire keys itself.
+      case HOUSEKEEPING -> !cluster.profile().isPlain();
     };
   }
 

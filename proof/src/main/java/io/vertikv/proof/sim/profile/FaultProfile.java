@@ -10,6 +10,7 @@ import static io.vertikv.proof.sim.profile.SimFeature.DUPLICATES;
 import static io.vertikv.proof.sim.profile.SimFeature.FALSE_SUSPICIONS;
 import static io.vertikv.proof.sim.profile.SimFeature.FRONT_END;
 import static io.vertikv.proof.sim.profile.SimFeature.FULL_DISKS;
+import static io.vertikv.proof.sim.profile.SimFeature.GENERATED_COMMANDS;
 import static io.vertikv.proof.sim.profile.SimFeature.LEADER_TRANSFERS;
 import static io.vertikv.proof.sim.profile.SimFeature.LONG_REPLIES;
 import static io.vertikv.proof.sim.profile.SimFeature.LOST_STORE;
@@ -157,7 +158,8 @@ public final class FaultProfile {
     reset = swarm.rate(BROKEN_CONNECTIONS, 0.1);
     fullDisk = swarm.rate(FULL_DISKS, 0.02);
     RandomGenerator size = random.of("stores");
-    stores = (has(LOST_STORE) ? 1 : 0) + (has(REGIONS) ? 3 + size.nextInt(3) : size.nextInt(3) == 0 ? 5 : 3);
+    int staying = isPlain() ? 1 : has(REGIONS) ? 3 + size.nextInt(3) : size.nextInt(3) == 0 ? 5 : 3;
+    stores = staying + (has(LOST_STORE) ? 1 : 0);
     boolean meddles = has(REGIONS) && !placement.alone();
     boolean merges = focus == Focus.CONSTANT_MERGES || focus == Focus.SNAPSHOTS;
     // Transactions over several regions need them from the beginning.
@@ -166,7 +168,7 @@ public final class FaultProfile {
     move = meddles ? swarm.rate(REPLICA_MOVES, 0.05) : 0;
     merge = !meddles ? 0 : merges ? 0.2 : swarm.rate(MERGES, onlyRanges() ? 0.15 : 0.3);
     regionsMax = splits ? 9 : 2 + random.of("regions at most").nextInt(8);
-    region = drawRegion(random.of("region"));
+    region = isPlain() ? RegionConfig.defaults() : drawRegion(random.of("region"));
   }
 
   private double between(String knob, double least, double most) { return random.of(knob).nextDouble(least, most); }
@@ -208,7 +210,12 @@ public final class FaultProfile {
 
   /** Some clients send several commands at once, and check that they run in order. */
   public boolean keepsOrder() {
-    return has(PIPELINES);
+    return has(PIPELINES) || has(GENERATED_COMMANDS);
+  }
+
+  /** See {@link Focus#PLAIN}. */
+  public boolean isPlain() {
+    return focus == Focus.PLAIN;
   }
 
   /** Other clients are few, so that the steps of the run go to transactions over ranges. */

@@ -3,6 +3,7 @@ package io.vertikv.proof.sim.profile;
 import static io.vertikv.proof.sim.profile.SimFeature.BLACKOUTS;
 import static io.vertikv.proof.sim.profile.SimFeature.CRASHES;
 import static io.vertikv.proof.sim.profile.SimFeature.FALSE_SUSPICIONS;
+import static io.vertikv.proof.sim.profile.SimFeature.FRONT_END;
 import static io.vertikv.proof.sim.profile.SimFeature.FULL_LOGS;
 import static io.vertikv.proof.sim.profile.SimFeature.LEADER_TRANSFERS;
 import static io.vertikv.proof.sim.profile.SimFeature.MERGES;
@@ -23,6 +24,8 @@ import java.util.Set;
 @SuppressWarnings("ImmutableEnumChecker") // Set.of
 public enum Focus {
   NONE(Set.of(), Set.of()),
+  /** One store and no faults: the reference with which some workloads compare. */
+  PLAIN(Set.of(FRONT_END), Set.of()),
   /** Storms, and entries that travel one by one. */
   ELECTIONS(Set.of(STORMS), Set.of()),
   /** Few requests are remembered. */

@@ -25,6 +25,11 @@ import java.util.random.RandomGenerator;
  * ({@code PlacementLoop}).
  */
 public final class PlacementProfile {
+  /** The cost of a run grows with the square of its regions, so few runs have many. */
+  private static final int RUNS_PER_LARGE_RUN = 20;
+  private static final int MANY_REGIONS = 60;
+  private static final long NO_SPLIT = 1L << 30;
+
   private final boolean present;
   private final boolean alone;
   private final boolean losesAStore;
@@ -33,6 +38,7 @@ public final class PlacementProfile {
   private final double joins;
   private final double commands;
   private final int zones;
+  private final int regionsMax;
   private final Map<PlacementSetting, Long> settings = new EnumMap<>(PlacementSetting.class);
   private final Set<SchedulerName> schedulers = EnumSet.noneOf(SchedulerName.class);
 
@@ -50,6 +56,7 @@ public final class PlacementProfile {
     for (SchedulerName each : SchedulerName.values()) if (random.nextBoolean()) schedulers.add(each);
     if (alone || random.nextBoolean()) schedulers.add(SchedulerName.REPLICA_REPAIR);
     set(random);
+    regionsMax = random.nextInt(RUNS_PER_LARGE_RUN) == 0 ? MANY_REGIONS : 4 + random.nextInt(12);
   }
 
   private void set(RandomGenerator random) {
@@ -137,8 +144,14 @@ public final class PlacementProfile {
   }
 
   /** What is to be said next so that the record becomes what it shall be; empty: it is. */
-  public Optional<ClusterCommand> next(PlacementConfig now) {
-    if (!now.set().equals(settings)) return Optional.of(new ClusterCommand.Configure(0, settings));
+  public Optional<ClusterCommand> next(PlacementConfig now, int regions) {
+    Map<PlacementSetting, Long> wanted = new EnumMap<>(settings);
+    if (regions >= regionsMax) {
+      wanted.put(PlacementSetting.SPLIT_REGION_KEYS, NO_SPLIT);
+      wanted.put(PlacementSetting.SPLIT_REGION_BYTES, NO_SPLIT);
+      wanted.put(PlacementSetting.SPLIT_LOAD, NO_SPLIT);
+    }
+    if (!now.set().equals(wanted)) return Optional.of(new ClusterCommand.Configure(0, wanted));
     for (SchedulerName each : SchedulerName.values()) {
       boolean runs = schedulers.contains(each);
       if (now.runs(each) != runs) return Optional.of(new ClusterCommand.SwitchScheduler(each, runs));

@@ -41,7 +41,7 @@ final class BoundedCache implements SimTraffic {
   private static final int CLIENTS = 4;
   private static final String VALUE = "v".repeat(3_000);
   /** Beside other workloads few of its writes succeed, so each takes this share of the limit. */
-  private static final int SHARED_VALUES_PER_LIMIT = 8;
+  private static final int SHARED_VALUES_PER_LIMIT = 6;
   private static final long RAISED_BYTES = 1L << 30;
   private static final Pattern OWN_KEY = Pattern.compile("cache:(other)?(key|lasting)\\d+");
   private static final int LASTING_KEYS = 4;
@@ -83,7 +83,7 @@ final class BoundedCache implements SimTraffic {
     cluster.limitSize(limit);
     grows = random.nextInt(3) > 0 || !alone;
     grownValue = alone ? VALUE : "v".repeat((int) limit.bytes() / SHARED_VALUES_PER_LIMIT);
-    for (int i = 0; i < (alone ? CLIENTS : CLIENTS / 2); i++) new Client().later();
+    for (int i = 0; i < CLIENTS; i++) new Client().later();
   }
 
   @Override

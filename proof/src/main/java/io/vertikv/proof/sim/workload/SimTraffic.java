@@ -26,6 +26,9 @@ public interface SimTraffic {
   /** After {@link #stop}: every client has its replies, and the last checks are done. */
   boolean idle();
 
+  /** The run is over, whatever came of it. */
+  default void close() {}
+
   /** Why it is not idle. */
   default String complaint() {
     return "a client still waits";

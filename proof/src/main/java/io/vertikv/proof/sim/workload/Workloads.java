@@ -8,16 +8,16 @@ import static io.vertikv.proof.sim.profile.SimFeature.EVICTION;
 import static io.vertikv.proof.sim.profile.SimFeature.FILTERS;
 import static io.vertikv.proof.sim.profile.SimFeature.FLUSHES;
 import static io.vertikv.proof.sim.profile.SimFeature.FRONT_END;
+import static io.vertikv.proof.sim.profile.SimFeature.GENERATED_COMMANDS;
 import static io.vertikv.proof.sim.profile.SimFeature.JSON;
 import static io.vertikv.proof.sim.profile.SimFeature.KEYSPACE_EVENTS;
+import static io.vertikv.proof.sim.profile.SimFeature.LARGE_REMOVALS;
 import static io.vertikv.proof.sim.profile.SimFeature.LARGE_VALUES;
-import static io.vertikv.proof.sim.profile.SimFeature.LIBRARIES;
 import static io.vertikv.proof.sim.profile.SimFeature.LONG_REPLIES;
 import static io.vertikv.proof.sim.profile.SimFeature.LOST_STORE;
 import static io.vertikv.proof.sim.profile.SimFeature.PIPELINES;
 import static io.vertikv.proof.sim.profile.SimFeature.QUEUES;
 import static io.vertikv.proof.sim.profile.SimFeature.RANGES;
-import static io.vertikv.proof.sim.profile.SimFeature.RETENTION;
 import static io.vertikv.proof.sim.profile.SimFeature.SNAPSHOTS;
 import static io.vertikv.proof.sim.profile.SimFeature.STORED_CONFIG;
 import static io.vertikv.proof.sim.profile.SimFeature.STREAMS;
@@ -28,6 +28,7 @@ import io.vertikv.proof.check.online.ConfigWorkload;
 import io.vertikv.proof.check.online.CopyWorkload;
 import io.vertikv.proof.check.online.FilterWorkload;
 import io.vertikv.proof.check.online.JsonWorkload;
+import io.vertikv.proof.check.online.LargeRemovalWorkload;
 import io.vertikv.proof.check.online.LargeValueWorkload;
 import io.vertikv.proof.check.online.LongReadWorkload;
 import io.vertikv.proof.check.online.OnlineWorkload;
@@ -77,7 +78,7 @@ public final class Workloads implements SimTraffic {
   /** They are refused until the cluster's version allows them, which checks the refusals too. */
   private void startThoseThatRetry() {
     boolean upgrading = cluster.programs().present();
-    boolean endsSnapshots = Stream.of(FLUSHES, LIBRARIES, RANGES, SNAPSHOTS).anyMatch(cluster::has);
+    boolean endsSnapshots = Stream.of(FLUSHES, RANGES, SNAPSHOTS, GENERATED_COMMANDS).anyMatch(cluster::has);
     boolean plain = !cluster.profile().swarm().focused();
     online(STREAMS, "XADD", random -> new StreamWorkload(Workloads::violation, plain && random.nextBoolean()));
     online(CHANGE_FEED, "CHANGES", _ -> new CopyWorkload(Workloads::violation, endsSnapshots, plain));
@@ -90,13 +91,14 @@ public final class Workloads implements SimTraffic {
   }
 
   private void startThoseOfTheNewestVersion() {
+    start(GENERATED_COMMANDS, GeneratedCommands::new);
+    online(CHANGE_FEED, "CHANGES", _ -> new WholeCopy(this::note));
     start(EVICTION, BoundedCache::new);
     online(LARGE_VALUES, "RENAME|EVAL .*(RENAME|SUNIONSTORE)",
         _ -> new LargeValueWorkload(Workloads::violation, FaultProfile.LARGE_VALUE_BYTES));
-    online(LONG_REPLIES, "HGETALL|DUMP", _ -> new LongReadWorkload(Workloads::violation, () -> note("has checked a streamed reply"),
-        FaultProfile.REPLY_BYTES_MAX,
-        // A retention goes by the clock, which may have been minutes ahead.
-        cluster.has(RETENTION)));
+    online(LARGE_REMOVALS, "EVAL", _ -> new LargeRemovalWorkload(Workloads::violation, FaultProfile.WORK_BYTES_MAX));
+    online(LONG_REPLIES, "HGETALL|DUMP", _ -> new LongReadWorkload(Workloads::violation,
+        () -> note("has checked a streamed reply"), FaultProfile.REPLY_BYTES_MAX));
   }
 
   private static void violation(String what) { throw new SimViolation(what); }
@@ -141,6 +143,9 @@ public final class Workloads implements SimTraffic {
 
   @Override
   public void stop() { all().forEach(SimTraffic::stop); }
+
+  @Override
+  public void close() { all().forEach(SimTraffic::close); }
 
   @Override
   public boolean idle() {

@@ -1,0 +1,222 @@
+package io.vertikv.proof.sim.workload;
+
+import io.vertikv.proof.chaos.load.RequestOutcome;
+import io.vertikv.proof.differential.TestCommand;
+import io.vertikv.proof.differential.generate.IsolatedCommands;
+import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.proof.sim.node.SimConnection;
+import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.profile.SimFeature;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Queue;
+import java.util.random.RandomGenerator;
+
+/**
+ * One client sends pipelines from the differential test's generator. A {@link PlainServer} repeats each command that the
+ * cluster has not refused, and must give the same reply. Now and then, and at the end, the client reads all its keys in the
+ * same way. A write of unknown outcome may take effect at any time, so the client then goes on with other keys.
+ */
+final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
+  /** Its keys have a prefix, so it can share the first database, in which most regions lie. */
+  private static final List<Integer> DATABASES = List.of(0, FaultProfile.DATABASES - 2, FaultProfile.DATABASES - 1);
+  private static final int PIPELINE_MAX = 16;
+  private static final int PIPELINES_PER_AUDIT = 12;
+  private static final int TTL_MILLIS_MAX = 300;
+  /** Its TTLs end during the run, at moments that the reference cannot know. {@link WholeCopy} checks the result. */
+  private static final String FADING = "fading:";
+  /** The cluster's limits are lower than those of the reference. */
+  private static final List<String> OVER_A_LIMIT = List.of("ERR the reply would be too long",
+      "ERR the command would write or hold");
+  private static final TestCommand DISCARD = TestCommand.of("DISCARD");
+
+  private final SimCluster cluster;
+  private final RandomGenerator random;
+  private final IsolatedCommands commands;
+  private final PlainServer reference = new PlainServer();
+  private final Queue<TestCommand> open = new ArrayDeque<>();
+  /** The commands of the open block. */
+  private final List<TestCommand> queued = new ArrayList<>();
+  private SimConnection connection;
+  private int era;
+  private int prefixes;
+  private boolean doubts;
+  /** The open pipeline reads all keys, and none of it was refused so far. */
+  private boolean audits;
+  private boolean stopped;
+  private boolean over;
+
+  GeneratedCommands(SimCluster cluster, RandomGenerator random) {
+    this.cluster = cluster;
+    this.random = random;
+    commands = new IsolatedCommands(random.nextLong(), DATABASES, !cluster.has(SimFeature.EVICTION));
+    commands.usePrefix(prefix());
+    later();
+  }
+
+  private String prefix() { return "gen" + prefixes + ":"; }
+
+  private void later() {
+    cluster.time().after(random.nextLong(cluster.profile().restMillis * SimScheduler.MILLI / 2), this::begin);
+  }
+
+  private void begin() {
+    if (connection == null && !connect()) {
+      later();
+      return;
+    }
+    audits = stopped || random.nextInt(PIPELINES_PER_AUDIT) == 0;
+    if (audits) open.addAll(audit());
+    else for (int length = 1 + random.nextInt(PIPELINE_MAX); open.size() < length;) open.addAll(commands.next());
+    if (!audits && random.nextInt(4) == 0) open.add(fading());
+    connection.ask(RespClients.encode(open.stream().map(TestCommand::words).toList()));
+  }
+
+  private boolean connect() {
+    SimStore store = cluster.store(1 + random.nextInt(cluster.nodes().size()));
+    if (store == null) return false;
+    connection = store.front().connect(new ClientConnection(cluster, this, ++era));
+    reference.reconnect();
+    return true;
+  }
+
+  private TestCommand fading() {
+    String key = FADING + random.nextInt(3);
+    String millis = Integer.toString(1 + random.nextInt(TTL_MILLIS_MAX));
+    String field = "f" + random.nextInt(4);
+    return switch (random.nextInt(4)) {
+      case 0 -> TestCommand.of("PEXPIRE", key, millis);
+      case 1 -> TestCommand.of("HSET", key, field, millis);
+      default -> TestCommand.of("HSETEX", key, "PX", millis, "FIELDS", "1", field, millis);
+    };
+  }
+
+  /** Reads of all that the reference has. Both connections end in the first database. */
+  private List<TestCommand> audit() {
+    List<TestCommand> reads = new ArrayList<>(List.of(TestCommand.of("RAW.SCAN", prefix(), prefix() + "\u00ff\u00ff")));
+    for (int database : DATABASES.reversed()) {
+      TestCommand select = TestCommand.of("SELECT", Integer.toString(database));
+      TestCommand keys = TestCommand.of("KEYS", prefix() + "*");
+      Collections.addAll(reads, select, keys);
+      reference.ask(select.words());
+      for (WireReply key : ((WireReply.Items) reference.ask(keys.words())).values())
+        reads.addAll(readsOf(((WireReply.Text) key).value()));
+    }
+    return reads;
+  }
+
+  private List<TestCommand> readsOf(String key) {
+    TestCommand deadline = TestCommand.of("PEXPIRETIME", key);
+    return switch (((WireReply.Text) reference.ask(List.of("TYPE", key))).value()) {
+      case "hash" -> List.of(deadline, TestCommand.of("HGETALL", key),
+          TestCommand.of("HPEXPIRETIME", key, "FIELDS", "5", "f1", "f2", "f3", "1", "2"));
+      case "stream" -> List.of(deadline, TestCommand.of("XINFO", "STREAM", key, "FULL", "COUNT", "0"));
+      default -> List.of(deadline, TestCommand.of("DUMP", key));
+    };
+  }
+
+  @Override
+  public void heard(WireReply reply) {
+    SimViolation.check(!open.isEmpty(), "generated commands were answered more than was asked: %.300s", reply);
+    TestCommand command = open.remove();
+    if (!doubts) follow(command, reply);
+    if (!open.isEmpty()) return;
+    if (doubts) {
+      connection.hangUp();
+      lost();
+    }
+    over = stopped && audits;
+    if (!over) later();
+  }
+
+  private void follow(TestCommand command, WireReply reply) {
+    String error = reply instanceof WireReply.Failure(String message) ? message : "";
+    RequestOutcome outcome = RequestOutcome.ofError(error);
+    boolean ends = command.word(0).equals("EXEC");
+    if (outcome instanceof RequestOutcome.Unknown) {
+      doubts = true;
+    } else if (outcome instanceof RequestOutcome.Refused || OVER_A_LIMIT.stream().anyMatch(error::startsWith)) {
+      audits &= !(outcome instanceof RequestOutcome.Refused);
+      if (ends) reference.ask(DISCARD.words());
+    } else if (command.word(1).startsWith(FADING.toUpperCase(Locale.ROOT))) {
+      SimViolation.check(error.isEmpty(), "%s was answered: %s", command, error);
+    } else {
+      compare(command, reply);
+    }
+    if (ends || command.equals(DISCARD)) queued.clear();
+  }
+
+  private void compare(TestCommand command, WireReply reply) {
+    boolean pops = command.word(0).equals("SPOP") && !(reply instanceof WireReply.Failure);
+    WireReply expected = pops ? pop(command, reply) : reference.ask(command.words());
+    if (expected.equals(new WireReply.Text("QUEUED"))) queued.add(command);
+    if (command.word(0).equals("EXEC") && SameReplies.size(reply) == queued.size()
+        && expected instanceof WireReply.Items(List<WireReply> replies)) {
+      for (int i = 0; i < queued.size(); i++)
+        expectAlike(queued.get(i), ((WireReply.Items) reply).values().get(i), replies.get(i));
+    } else {
+      expectAlike(command, reply, expected);
+    }
+  }
+
+  private void expectAlike(TestCommand command, WireReply reply, WireReply expected) {
+    SimViolation.check(SameReplies.alike(command, reply, expected),
+        "%.500s was answered %.1500s, and by a plain server %.1500s", command, reply, expected);
+    cluster.acts(SimFeature.GENERATED_COMMANDS);
+    cluster.trace().note(0, "compares a generated command", prefixes, 0);
+  }
+
+  /** The reference removes what the cluster has chosen. Returns the cluster's reply if that was right. */
+  private WireReply pop(TestCommand command, WireReply reply) {
+    List<String> draw = new ArrayList<>(command.words());
+    draw.set(0, "SRANDMEMBER");
+    WireReply drawn = reference.ask(draw);
+    if (drawn instanceof WireReply.Failure || SameReplies.size(drawn) != SameReplies.size(reply)) return drawn;
+    for (WireReply member : reply instanceof WireReply.Items(List<WireReply> members) ? members : List.of(reply)) {
+      if (!(member instanceof WireReply.Text(String name))) continue;
+      WireReply removed = reference.ask(List.of("SREM", draw.get(1), name));
+      if (!removed.equals(new WireReply.Number(1))) return removed;
+    }
+    return reply;
+  }
+
+  @Override
+  public boolean uses(int used) { return used == era && connection != null; }
+
+  @Override
+  public void ended() { throw new SimViolation("the server has closed the connection of generated commands"); }
+
+  @Override
+  public void lost() {
+    boolean waited = !open.isEmpty();
+    if (doubts || waited && !audits) {
+      prefixes++;
+      commands.usePrefix(prefix());
+    }
+    connection = null;
+    doubts = false;
+    audits = false;
+    open.clear();
+    queued.clear();
+    if (waited) later();
+  }
+
+  @Override
+  public void stop() { stopped = true; }
+
+  @Override
+  public boolean idle() { return over; }
+
+  @Override
+  public String complaint() { return "the client waits for " + open.peek(); }
+
+  @Override
+  public void close() { reference.close(); }
+}

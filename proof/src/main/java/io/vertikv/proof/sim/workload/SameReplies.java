@@ -1,0 +1,73 @@
+package io.vertikv.proof.sim.workload;
+
+import io.vertikv.proof.differential.TestCommand;
+import io.vertikv.proof.run.WireReply;
+import io.vertikv.resp.rdb.RdbPayload;
+import io.vertikv.resp.rdb.RdbValue;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/**
+ * Compares the replies of a cluster and of a {@link PlainServer}. They must be equal, except for what chance chooses and for
+ * times, since the two have different clocks.
+ */
+final class SameReplies {
+  /** More than clocks jump in a run, and less than any two generated TTLs are apart. */
+  private static final long MILLIS_APART_MAX = TimeUnit.HOURS.toMillis(12);
+  /** Of Unix time in milliseconds. */
+  private static final long MOMENT_MIN = 1_000_000_000_000L;
+
+  private SameReplies() {}
+
+  static boolean alike(TestCommand command, WireReply one, WireReply other) {
+    if (one.equals(other)) return true;
+    if (one instanceof WireReply.Failure || other instanceof WireReply.Failure) return false;
+    return switch (command.word(0)) {
+      // These see the keys of other workloads.
+      case "SCAN", "RANDOMKEY" -> true;
+      case "SRANDMEMBER", "HRANDFIELD", "ZRANDMEMBER" -> size(one) == size(other);
+      // A payload holds the deadlines of fields and the times of consumers.
+      case "DUMP" -> size(one) == size(other) && hasTimes(one) && hasTimes(other);
+      case "OBJECT" -> command.word(1).matches("IDLETIME|FREQ") && size(one) == size(other);
+      case "TTL", "EXPIRETIME", "HTTL", "HEXPIRETIME" -> timesAlike(one, other, MILLIS_APART_MAX / 1_000);
+      case "PTTL", "PEXPIRETIME", "HPTTL", "HPEXPIRETIME", "RAW.PTTL" -> timesAlike(one, other, MILLIS_APART_MAX);
+      case "XPENDING", "XREADGROUP", "XINFO" -> streamsAlike(command, one, other);
+      default -> false;
+    };
+  }
+
+  /** -1 for nil, -2 for one value. */
+  static int size(WireReply reply) {
+    return reply instanceof WireReply.Items(List<WireReply> items) ? items.size() : reply instanceof WireReply.Nil ? -1 : -2;
+  }
+
+  private static boolean hasTimes(WireReply payload) {
+    RdbValue value = RdbPayload.decode(((WireReply.Text) payload).value().getBytes(StandardCharsets.ISO_8859_1),
+        Integer.MAX_VALUE);
+    return value instanceof RdbValue.ExpiringHash || value instanceof RdbValue.StreamOf;
+  }
+
+  private static boolean timesAlike(WireReply one, WireReply other, long apartMax) {
+    if (one instanceof WireReply.Number(long left) && other instanceof WireReply.Number(long right))
+      return left == right || left >= 0 && right >= 0 && Math.abs(left - right) <= apartMax;
+    return one instanceof WireReply.Items(List<WireReply> left) && other instanceof WireReply.Items(List<WireReply> right)
+        && left.size() == right.size()
+        && IntStream.range(0, left.size()).allMatch(i -> timesAlike(left.get(i), right.get(i), apartMax));
+  }
+
+  private static boolean streamsAlike(TestCommand command, WireReply one, WireReply other) {
+    if (!(one instanceof WireReply.Items(List<WireReply> left) && other instanceof WireReply.Items(List<WireReply> right)))
+      return one.equals(other);
+    return left.size() == right.size() && IntStream.range(0, left.size()).allMatch(i -> isTime(command, left, i)
+        ? timesAlike(left.get(i), right.get(i), MILLIS_APART_MAX)
+        : streamsAlike(command, left.get(i), right.get(i)));
+  }
+
+  private static boolean isTime(TestCommand command, List<WireReply> items, int at) {
+    if (!(items.get(at) instanceof WireReply.Number(long number))) return false;
+    return number >= MOMENT_MIN || at == 2 && !command.word(0).equals("XINFO")
+        || at > 0 && items.get(at - 1) instanceof WireReply.Text(String name) && name.matches("idle|inactive");
+  }
+}
