@@ -58,8 +58,12 @@ final class SimTotals {
 
   FeaturePairs pairs() { return pairs; }
 
-  /** The commands and subcommands of the table that have succeeded in no run. */
-  List<String> commandsNotRun() {
+  /** Those that have succeeded in some run. */
+  Set<String> commands() {
+    return commands;
+  }
+
+  private List<String> commandsNotRun() {
     return new CommandLines().all().stream().map(CommandLines.CommandLine::name).filter(name -> !commands.contains(name))
         .toList();
   }

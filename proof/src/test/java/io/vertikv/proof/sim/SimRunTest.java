@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SimRunTest {
@@ -47,7 +48,7 @@ class SimRunTest {
       "runs the earlier program", "runs the newer program", "refuses earlier programs",
       "knows of a newer cluster version", "moves to another loop its replica of", "has 1 loops", "has 4 loops",
       "returns empty under the name of", "is ready in place of", "has handed over its leaders",
-      "has checked a streamed reply");
+      "has checked a streamed reply", "compares a generated command", "has compared a whole copy");
 
   @Test
   void theFirstSeedsHold() throws InterruptedException { allHold(1, QUICK_SEEDS); }
@@ -63,6 +64,8 @@ class SimRunTest {
     }
     System.out.println(totals.text());
     assertEquals(List.of(), totals.pairs().empty());
+    assertEquals(List.of(), SimulatedCommandsTest.OF_OTHER_WORKLOADS.stream()
+        .filter(name -> totals.commands().stream().map(SimulatedCommandsTest::container).noneMatch(name::equals)).toList());
     Set<String> happened = totals.happened().keySet();
     assertTrue(happened.containsAll(HAPPENS), () -> "in all seeds together there was only " + happened);
     for (RequestKind kind : RequestKind.values())
@@ -82,44 +85,21 @@ class SimRunTest {
     fail("no write skew in " + WRITE_SKEW_SEEDS_MAX + " seeds");
   }
 
-  /** A deposed leader gives an element to one client, and the next leader to another who has asked later. */
-  @Test
-  void whatADeposedLeaderHasServedIsNotHeldAgainstALaterClient() throws InterruptedException {
-    allHold(876_801_458, 1);
-  }
-
-  /** Leaders change while the region's clock is ahead of the timestamps, and a key's old generation still has rows. */
-  @Test
-  void aNewLeaderReusesNoGeneration() throws InterruptedException {
-    allHold(1_464, 1);
-  }
-
-  /** A leader commits an entry and is closed by a merge in the same step. */
-  @Test
-  void theLastCommitOfAMergedReplicaIsSeen() throws InterruptedException {
-    allHold(451_058_141, 1);
-  }
-
-  /** The check at a commit sees a change in one region while another region has split, and is repeated. */
-  @Test
-  void aChangeIsNotForgottenWhenAReadIsRepeated() { holdsWithRanges(2_119_786_330); }
-
-  /** A worker finds a key outside of its region, which has taken that key over when the refusal is sent. */
-  @Test
-  void anAggregateGoesOnThroughAMerge() { holdsWithRanges(325_979_618); }
-
-  /** After each restart and split, the region waits ten seconds before the next split. */
-  @Test
+  /** Features that have met in a fault of the product or of a check. The seeds have moved since, as they do with any change. */
+  @ParameterizedTest
   @Tag("slow")
-  void aRuleIsFollowedAfterSplitsThatHadToWait() throws InterruptedException { allHold(108_508_938, 1); }
-
-  @Test
-  @Tag("slow")
-  void aLeaderThatWasJustElectedHandsOverWhenItStops() throws InterruptedException { allHold(108_509_160, 1); }
-
-  private static void holdsWithRanges(long seed) {
-    SimResult result = SimRun.run(new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, true));
-    assertTrue(result.held(), result::violation);
+  @CsvSource(textBlock = """
+      876801458, QUEUES PARTITIONS LEADER_TRANSFERS
+      1464, PIPELINES CLOCK_JUMPS LEADER_TRANSFERS
+      451058141, MERGES
+      2119786330, RANGES REGIONS
+      325979618, RANGES MERGES COLD_READS
+      108508938, PLACEMENT_RULE FRONT_END CRASHES
+      108509160, GRACEFUL_STOPS FALSE_SUSPICIONS
+      """)
+  void featuresThatOnceMetInAFaultHold(long seed, String names) throws InterruptedException {
+    SimFeature[] features = Stream.of(names.split(" ")).map(SimFeature::valueOf).toArray(SimFeature[]::new);
+    mustHold(search(Stream.of(SimPlan.of(seed, features))));
   }
 
   private static SimTotals allHold(long first, long count) throws InterruptedException {
@@ -162,11 +142,11 @@ class SimRunTest {
 
   @Test
   void aRunThatFailsSaysWhatHappenedAndHowToSeeItAgain() {
-    SimPlan plan = new SimPlan(1, SimPlan.STEPS, Mutation.ANSWERS_BEFORE_COMMIT, false);
+    SimPlan plan = new SimPlan(1, SimPlan.STEPS, Mutation.WRITE_BEHIND_LOSES_NEWEST_ROW, false);
     SimResult result = SimRun.run(plan);
     assertFalse(result.held());
     assertFalse(result.trace().isEmpty());
-    assertEquals("bin/vertikv trial sim --seed 1 --mutation answers-before-commit", plan.command());
+    assertEquals("bin/vertikv trial sim --seed 1 --mutation write-behind-loses-newest-row", plan.command());
     assertEquals(result.violation(), SimRun.run(plan).violation());
   }
 }

@@ -178,7 +178,11 @@ final class Sources {
 
   private static int methodLength(List<String> lines, int at) {
     if (!METHOD.matcher(lines.get(at)).matches()) return 0;
-    for (int end = at + 1; end < lines.size(); end++) if (lines.get(end).equals("  }")) return end - at + 1;
+    for (int end = at + 1; end < lines.size(); end++) {
+      if (lines.get(end).equals("  }")) return end - at + 1;
+      // It was an enum constant with arguments and a body.
+      if (lines.get(end).matches("  }[,;]")) return 0;
+    }
     return 0;
   }
 }

@@ -132,7 +132,7 @@ public final class SimFront {
     public List<CommandSpec> commands(Databases databases) {
       return ServerCommands.table(databases).stream()
           .filter(command -> command.name()
-              .matches("SWAPDB|ACL|CONFIG|RETENTION|CHANGES|SNAPSHOT|WAITAOF|REPLAY|RESTORE-PART"))
+              .matches("SWAPDB|ACL|CONFIG|RETENTION|CHANGES|SNAPSHOT|ALLOW-OOM|WAITAOF|REPLAY|RESTORE-PART"))
           .toList();
     }
 

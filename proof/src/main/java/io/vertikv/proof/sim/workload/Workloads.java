@@ -96,7 +96,7 @@ public final class Workloads implements SimTraffic {
     start(EVICTION, BoundedCache::new);
     online(LARGE_VALUES, "RENAME|EVAL .*(RENAME|SUNIONSTORE)",
         _ -> new LargeValueWorkload(Workloads::violation, FaultProfile.LARGE_VALUE_BYTES));
-    online(LARGE_REMOVALS, "EVAL", _ -> new LargeRemovalWorkload(Workloads::violation, FaultProfile.WORK_BYTES_MAX));
+    online(LARGE_REMOVALS, "EVAL", _ -> new LargeRemovalWorkload(Workloads::violation));
     online(LONG_REPLIES, "HGETALL|DUMP", _ -> new LongReadWorkload(Workloads::violation,
         () -> note("has checked a streamed reply"), FaultProfile.REPLY_BYTES_MAX));
   }

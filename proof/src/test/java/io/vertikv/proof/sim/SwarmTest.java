@@ -1,0 +1,53 @@
+package io.vertikv.proof.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.profile.SimFeature;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The draws of features, without running any seed. */
+class SwarmTest {
+  private static Set<SimFeature> drawn(SimPlan plan) { return plan.profile().swarm().present(); }
+
+  @Test
+  void theFixedSeedsDrawEveryPairOfFeatures() {
+    FeaturePairs pairs = new FeaturePairs();
+    for (long seed = 1; seed <= 420; seed++) pairs.add(drawn(SimPlan.of(seed)));
+    assertEquals(List.of(), pairs.empty());
+  }
+
+  @Test
+  void aFeatureLessChangesNoOtherDraw() {
+    for (long seed = 1; seed <= 100; seed++) {
+      SimPlan without = new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false, Set.of(), Set.of(SimFeature.QUEUES));
+      Set<SimFeature> expected = new HashSet<>(drawn(SimPlan.of(seed)));
+      expected.remove(SimFeature.QUEUES);
+      assertEquals(expected, drawn(without));
+      assertEquals(SimPlan.of(seed).profile().region(), without.profile().region());
+    }
+  }
+
+  @Test
+  void aMutationHasWhatItNeedsWithItsPrerequisites() {
+    for (long seed = 1; seed <= 20; seed++) {
+      Set<SimFeature> features = drawn(new SimPlan(seed, SimPlan.STEPS, Mutation.CLUSTER_VERSION_NOT_ASKED, false));
+      assertTrue(features.containsAll(Set.of(SimFeature.UPGRADE, SimFeature.PLACEMENT, SimFeature.REGIONS)));
+      assertFalse(features.contains(SimFeature.STREAMS));
+    }
+  }
+
+  @Test
+  void theReportNamesAPairThatNeverActedInOneSeed() {
+    FeaturePairs pairs = new FeaturePairs();
+    pairs.add(EnumSet.complementOf(EnumSet.of(SimFeature.CHANGE_FEED)));
+    pairs.add(EnumSet.complementOf(EnumSet.of(SimFeature.EVICTION)));
+    assertTrue(pairs.text().endsWith("empty pairs: change-feed + eviction"), pairs::text);
+  }
+}
