@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -53,7 +54,7 @@ public final class LargeValueWorkload implements OnlineWorkload {
 
   @Override
   public Question next(int client, int node, RandomGenerator random) {
-    if (acknowledged.size() < LONG_MEMBERS) return client == 0 ? create() : null;
+    if (acknowledged.size() < LONG_MEMBERS) return create(client);
     // A run with many faults may not have come so far.
     if (stopped && renamed == 0) return client == 0 ? rename() : null;
     if (stopped) return writing == 0 && !over ? read(true) : null;
@@ -66,13 +67,14 @@ public final class LargeValueWorkload implements OnlineWorkload {
     return change(List.of("RENAME", NAMES.get(from), NAMES.get((from + 1) % NAMES.size())), () -> renamed++, () -> {});
   }
 
-  /** Two members at once, since a short run has few round trips. It may be done twice, or late. */
-  private Question create() {
-    List<String> members = List.of("long" + acknowledged.size(), "long" + (acknowledged.size() + 1));
-    possible.addAll(members);
-    String add = "for name in ARGV[1]:gmatch('%w+') do redis.call('SADD', key, name .. string.rep('-', " + memberBytes
-        + ")) end";
-    return change(script(add, String.join(" ", members)), () -> acknowledged.addAll(members), () -> {});
+  /** The clients begin at the two ends, since a short run has few round trips. It may be done twice, or late. */
+  private Question create(int client) {
+    List<String> missing = IntStream.range(0, LONG_MEMBERS).mapToObj(i -> "long" + i)
+        .filter(name -> !acknowledged.contains(name)).toList();
+    String member = client == 0 ? missing.getFirst() : missing.getLast();
+    possible.add(member);
+    return change(script("redis.call('SADD', key, ARGV[1] .. string.rep('-', " + memberBytes + "))", member),
+        () -> acknowledged.add(member), () -> {});
   }
 
   private Question write(String script) {

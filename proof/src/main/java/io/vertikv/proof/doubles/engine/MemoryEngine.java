@@ -113,7 +113,7 @@ public final class MemoryEngine implements Engine {
   /** A hash of all keys and values in the range. It takes logarithmic time, and warms nothing. */
   public long fingerprint(Family family, KeyRange range) {
     SortedTree root = current.root(family);
-    long belowEnd = range.unbounded() ? SortedTree.sum(root) : SortedTree.sumBelow(root, range.end());
+    long belowEnd = range.unbounded() ? SortedTree.sumOf(root) : SortedTree.sumBelow(root, range.end());
     return belowEnd - SortedTree.sumBelow(root, range.start());
   }
 

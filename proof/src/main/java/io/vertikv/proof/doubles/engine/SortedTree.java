@@ -105,17 +105,17 @@ record SortedTree(byte[] key, byte[] value, boolean overwritten, int priority, l
 
   private SortedTree with(SortedTree newLeft, SortedTree newRight) {
     if (newLeft == left && newRight == right) return this;
-    return new SortedTree(key, value, overwritten, priority, hash, hash + sum(newLeft) + sum(newRight), newLeft,
+    return new SortedTree(key, value, overwritten, priority, hash, hash + sumOf(newLeft) + sumOf(newRight), newLeft,
         newRight);
   }
 
-  static long sum(SortedTree tree) { return tree == null ? 0 : tree.sum; }
+  static long sumOf(SortedTree tree) { return tree == null ? 0 : tree.sum; }
 
   /** Of the hashes of all entries before the key. */
   static long sumBelow(SortedTree tree, byte[] key) {
     if (tree == null) return 0;
     if (Arrays.compareUnsigned(tree.key, key) >= 0) return sumBelow(tree.left, key);
-    return sum(tree.left) + tree.hash + sumBelow(tree.right, key);
+    return sumOf(tree.left) + tree.hash + sumBelow(tree.right, key);
   }
 
   private static long hash(byte[] key, byte[] value) {
