@@ -31,6 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @Tag("slow")
 class RestoreTest {
+  /** So that limits.bulk-length also binds the tools, as it does at a node of an earlier release. */
+  private static final String WITHOUT_LONG_ARGUMENTS = "ACL SETUSER " + BackedUpNode.OPERATOR + " -allow-long-arguments";
   private static final String VALUE = "v".repeat(1_000);
   private static final String REFUSED = "Nothing was deleted";
   private static final Shape SMALL = Shape.ONE_REGION;
@@ -92,7 +94,7 @@ class RestoreTest {
     Map<String, String> limits = Map.of("server.databases", "4", "limits.bulk-length", "16KiB", "limits.multibulk-count",
         "64", "cluster-version-max", "11", "data", data.toString());
     try (BackedUpNode target = new BackedUpNode(Shape.BARE, limits)) {
-      target.run("SET precious 1");
+      target.run("SET precious 1", WITHOUT_LONG_ARGUMENTS);
       target.restore(folder, "--replace").expect(1, REFUSED, "server.databases is 4, and \"SWAPDB\" \"1\" needs 13",
           "limits.bulk-length is 16384, and \"RESTORE-PART\" \"long\" needs", "limits.multibulk-count",
           "the cluster version is 11, and \"RESTORE-PART\" \"document\" needs 12");
@@ -148,7 +150,7 @@ class RestoreTest {
   @Test
   void verifyNamesAValueThatItsOwnClusterWouldLeaveOut() throws IOException {
     try (BackedUpNode node = new BackedUpNode(SMALL, Map.of("limits.bulk-length", "16KiB"))) {
-      node.run("SET grown " + VALUE.repeat(10), "APPEND grown " + VALUE.repeat(10));
+      node.run(WITHOUT_LONG_ARGUMENTS, "SET grown " + VALUE.repeat(10), "APPEND grown " + VALUE.repeat(10));
       node.backUp(folder).expect(0);
       ToolRun.of(new BackupCommand(), "verify", folder).expect(1, "\"grown\" can only be restored with");
       node.restore(folder, "--replace").expect(1, REFUSED);

@@ -43,6 +43,7 @@ public final class RespDecoder {
 
   private final Bounds limits;
   private boolean trusted = true;
+  private boolean longArguments;
 
   private byte[] buffer = NOTHING;
   /** Where the command that is being read begins. */
@@ -69,6 +70,9 @@ public final class RespDecoder {
   public void trust(boolean trusted) {
     this.trusted = trusted;
   }
+
+  /** Whether an argument may be as long as a request. */
+  public void allowLongArguments(boolean allowed) { longArguments = allowed; }
 
   /** Bytes that came and do not belong to a command handed out. */
   public int pendingBytes() {
@@ -229,7 +233,8 @@ public final class RespDecoder {
     int line = lineEnd("too big bulk count string");
     if (line < 0) return false;
     long length = number(at + 1, line);
-    if (length < 0 || length > limits.bulkBytesMax()) throw new ProtocolError("invalid bulk length");
+    if (length < 0 || length > limits.bulkBytesMax() && (!longArguments || length > limits.requestBytesMax()))
+      throw new ProtocolError("invalid bulk length");
     if (!trusted && length > limits.stranger().bulkBytesMax()) throw new ProtocolError("unauthenticated bulk length");
     if (line - start + length > limits.requestBytesMax()) throw new ProtocolError("too big request");
     at = searched = line + 2;

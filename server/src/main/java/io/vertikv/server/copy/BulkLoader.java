@@ -33,7 +33,7 @@ public final class BulkLoader implements Closeable {
 
   private final ClusterLink link;
   private final Consumer<String> lost;
-  private final long wordBytesMax;
+  private final LoadLimits limits;
   private final int bufferBytesMax;
   private final List<ShareSender> senders = new ArrayList<>();
   /** The shares of the previous buffer. One that has failed stays here, so that every later call fails. */
@@ -47,12 +47,12 @@ public final class BulkLoader implements Closeable {
    */
   public BulkLoader(RespLink.Opener cluster, int connections, int bufferBytesMax, Consumer<String> lost)
       throws IOException {
-    this.link = new ClusterLink(cluster);
+    this.link = new ClusterLink(LoadLimits.lifted(cluster));
     this.lost = lost;
     this.bufferBytesMax = bufferBytesMax;
-    wordBytesMax = wordBytesMax(link);
+    limits = LoadLimits.of(link);
     for (int i = 0; i < connections; i++)
-      senders.add(new ShareSender(new ClusterLink(cluster), wordBytesMax, this::refuse));
+      senders.add(new ShareSender(new ClusterLink(LoadLimits.lifted(cluster)), limits.wordBytesMax(), this::refuse));
     buffer = new SortBuffer(Math.min(FIRST_BUFFER_BYTES, bufferBytesMax));
   }
 
@@ -63,21 +63,16 @@ public final class BulkLoader implements Closeable {
 
   /** A longer one would end the connection. */
   public static long wordBytesMax(ClusterLink link) throws IOException {
-    return Long
-        .parseLong(ReplyParts.text(ReplyParts.items(link.call("CONFIG", "GET", "proto-max-bulk-len")).getLast()));
+    return LoadLimits.of(link).wordBytesMax();
   }
 
   /** Why it cannot be sent; null: it can. */
-  static String objection(WriteCommand command, ClusterLink link, long wordBytesMax) throws IOException {
-    if (!link.hasDatabase(command.db())) return "there is no such database (server.databases)";
-    for (byte[] word : command.words())
-      if (word.length > wordBytesMax)
-        return "an element of " + word.length + " bytes is too large (limits.bulk-length)";
-    return null;
+  static String objection(WriteCommand command, ClusterLink link, LoadLimits limits) throws IOException {
+    return link.hasDatabase(command.db()) ? limits.objection(command) : "there is no such database (server.databases)";
   }
 
   public void add(WriteCommand command) throws IOException {
-    String objection = objection(command, link, wordBytesMax);
+    String objection = objection(command, link, limits);
     if (objection != null) {
       refuse(command, objection);
       return;
@@ -90,7 +85,7 @@ public final class BulkLoader implements Closeable {
   public void addString(int db, byte[] key, byte[] value, long expireAtMillis) throws IOException {
     BatchedKey string = new BatchedKey(key, expireAtMillis, false, value);
     long bytes = (long) key.length + value.length + SortBuffer.OVERHEAD_BYTES;
-    if (bytes > wordBytesMax || !link.hasDatabase(db)) {
+    if (bytes > Math.min(limits.wordBytesMax(), limits.commandBytesMax()) || !link.hasDatabase(db)) {
       add(string.toPart(db).toCommand());
       return;
     }
@@ -145,7 +140,7 @@ public final class BulkLoader implements Closeable {
     handOver();
     awaitSent();
     for (Key key : refused)
-      if (link.hasDatabase(key.db()) && key.name().length <= wordBytesMax)
+      if (link.hasDatabase(key.db()) && key.name().length <= limits.wordBytesMax())
         link.pipeline(List.of(WriteCommand.of(key.db(), "DEL", key.name())));
   }
 

@@ -36,6 +36,7 @@ public final class Replayer implements Closeable {
   private static final long BATCH_BYTES = 1 << 20;
   /** A larger transaction is cut: it would not fit into one of ours. */
   private static final long TRANSACTION_BYTES_MAX = 16 << 20;
+  private static final long WRAPPING_BYTES = 24;
   /** Only describes commands: no handler of it runs. */
   private static final CommandTable COMMANDS = new CommandTable(
       Stream
@@ -73,7 +74,7 @@ public final class Replayer implements Closeable {
   private final ClusterLink link;
   private final String name;
   private final Observer observer;
-  private final long wordBytesMax;
+  private final LoadLimits limits;
   private final List<WriteCommand> batch = new ArrayList<>();
   /** Where the batch may be cut. */
   private final List<Mark> marks = new ArrayList<>();
@@ -85,19 +86,19 @@ public final class Replayer implements Closeable {
 
   /** @param lost hears of commands that fail; the others go on */
   public Replayer(RespLink.Opener cluster, String name, Consumer<String> lost) throws IOException {
-    this(new ClusterLink(cluster), name, lost::accept);
+    this(new ClusterLink(LoadLimits.lifted(cluster)), name, lost::accept);
   }
 
   private Replayer(ClusterLink link, String name, Observer observer) throws IOException {
     this.link = link;
     this.name = name;
     this.observer = observer;
-    wordBytesMax = BulkLoader.wordBytesMax(link);
+    limits = LoadLimits.of(link);
     committed = stored();
   }
 
   public static Replayer observed(RespLink.Opener cluster, String name, Observer observer) throws IOException {
-    return new Replayer(new ClusterLink(cluster), name, observer);
+    return new Replayer(new ClusterLink(LoadLimits.lifted(cluster)), name, observer);
   }
 
   /** It needs more than its keys, so it is no part of a batch. */
@@ -132,8 +133,10 @@ public final class Replayer implements Closeable {
       // These do the same in whichever database was selected last, also in one that this cluster lacks.
       if (alone && ignoresDatabase(command))
         command = new WriteCommand(WriteCommand.NO_DATABASE, command.words());
-      String objection = BulkLoader.objection(command, link, wordBytesMax);
-      if (alone || bytes > TRANSACTION_BYTES_MAX) flush();
+      String objection = BulkLoader.objection(command, link, limits);
+      // REPLAY takes the whole batch as one request, with two more words for each command.
+      long requestBytes = bytes + command.bytes() + WRAPPING_BYTES * batch.size();
+      if (alone || bytes > TRANSACTION_BYTES_MAX || !batch.isEmpty() && requestBytes > limits.commandBytesMax()) flush();
       next = i == transaction.size() - 1 ? checkpoint : checkpoint + PARTLY + i;
       if (!link.hasDatabase(command.db())) {
         observer.lost(BulkLoader.shown(command) + ": " + objection);

@@ -63,6 +63,6 @@ final class BackupCheck {
       return Optional.of(longest.by() + " has an argument of " + longest.amount() + " bytes, which no cluster takes");
     if (wordBytesMax == 0 || longest.amount() <= wordBytesMax) return Optional.empty();
     return Optional.of(longest.by() + " can only be restored with a limits.bulk-length of " + longest.amount()
-        + " or more, and its cluster has " + wordBytesMax);
+        + " or more, and its cluster takes " + wordBytesMax);
   }
 }

@@ -30,7 +30,7 @@ record BackupManifest(String id, long untilTs, Source source, List<Part> parts, 
    * The cluster that was backed up. A restore does not depend on this, so it is outside of the checksum, and older programs may ignore it.
    *
    * @param cluster its id; empty: not known
-   * @param wordBytesMax its {@code limits.bulk-length}; 0: not known
+   * @param wordBytesMax the longest argument that a restore may send to it; 0: not known
    */
   record Source(String cluster, long wordBytesMax) {
     static final Source UNKNOWN = new Source("", 0);

@@ -80,7 +80,8 @@ final class RestoreCheck {
   private void limits(BackupContents contents) throws IOException {
     require(contents.clusterVersion(), "the cluster version", node.clusterVersion());
     require(contents.databases(), "server.databases", directive("databases"));
-    require(contents.wordBytes(), "limits.bulk-length", BulkLoader.wordBytesMax(link));
+    if (contents.wordBytes().amount() > BulkLoader.wordBytesMax(link))
+      require(contents.wordBytes(), "limits.bulk-length", directive("proto-max-bulk-len"));
     require(contents.requestBytes(), "limits.pipeline-bytes", directive("client-query-buffer-limit"));
     if (!takesWords(contents.requestWords().amount()))
       obstacles.add("the changes need a limits.multibulk-count of about " + contents.requestWords().amount());

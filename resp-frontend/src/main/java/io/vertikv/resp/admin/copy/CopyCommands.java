@@ -130,8 +130,12 @@ public final class CopyCommands {
   private static final CommandSpec ALLOW_OOM = admin("ALLOW-OOM", 1).doc(SERVER, SINCE, "O(1)",
       "Lets the connection write above maxmemory, until RESET.");
 
+  private static final CommandSpec ALLOW_LONG_ARGUMENTS = admin("ALLOW-LONG-ARGUMENTS", 1).doc(SERVER, SINCE, "O(1)",
+      "Lets the connection send arguments as long as a request, until RESET.");
+
   public static final List<CommandSpec> TABLE = Stream
-      .concat(WITH_RETENTION.stream(), Stream.of(RESTORE_KEYS, ALLOW_OOM, PlacementCommands.COMMAND)).toList();
+      .concat(WITH_RETENTION.stream(), Stream.of(RESTORE_KEYS, ALLOW_OOM, ALLOW_LONG_ARGUMENTS, PlacementCommands.COMMAND))
+      .toList();
 
   private CopyCommands() {}
 
@@ -146,6 +150,7 @@ public final class CopyCommands {
 
   public static Map<String, SessionCommand> code() {
     Map<String, SessionCommand> code = new HashMap<>(Map.of("ALLOW-OOM", CopyCommands::allowOom,
+        "ALLOW-LONG-ARGUMENTS", CopyCommands::allowLongArguments,
         "SNAPSHOT|DATABASES", CopyCommands::databases, "SNAPSHOT|SCAN-KEPT", CopyCommands::scanKept));
     code.putAll(Map.of("RETENTION|CREATE", CopyCommands::create, "RETENTION|RENEW", CopyCommands::renew, "RETENTION|DROP",
         CopyCommands::drop,
@@ -153,6 +158,11 @@ public final class CopyCommands {
         "CHANGES", CopyCommands::changes, "SNAPSHOT|CURSORS", CopyCommands::cursors, "SNAPSHOT|SCAN",
         CopyCommands::scan, "RETENTION|HELP", RETENTION_HELP, "SNAPSHOT|HELP", SNAPSHOT_HELP));
     return code;
+  }
+
+  private static RespReply allowLongArguments(Session session, Args args) {
+    session.intake().decoder().allowLongArguments(true);
+    return RespReply.OK;
   }
 
   private static RespReply allowOom(Session session, Args args) {

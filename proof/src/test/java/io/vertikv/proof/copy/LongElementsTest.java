@@ -1,0 +1,47 @@
+package io.vertikv.proof.copy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.proof.run.Shape;
+import io.vertikv.tools.backup.BackupCommand;
+import io.vertikv.tools.backup.RestoreCommand;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A copy of accepted values may need arguments above limits.bulk-length. A cluster with the same limit takes them. */
+@Tag("slow")
+class LongElementsTest {
+  private static final Map<String, String> LIMIT = Map.of("limits.bulk-length", "64KiB");
+  private static final String LONGEST = "x".repeat(64 << 10);
+
+  private static void write(LocalServer node, String prefix) throws IOException {
+    node.call("HSET", prefix + "hash", LONGEST, LONGEST);
+    node.call("XADD", prefix + "stream", "1", "f", LONGEST, "g", LONGEST);
+    for (int i = 0; i < 3; i++) node.call("APPEND", prefix + "string", LONGEST);
+    node.call("EVAL", "return redis.call('RPUSH', KEYS[1], ARGV[1] .. ARGV[1])", 1, prefix + "list", LONGEST);
+  }
+
+  @Test
+  void backupsAndAReplicaHoldThem(@TempDir Path folder) throws IOException {
+    Shape shape = Shape.PRODUCTION.withoutPassword();
+    try (RunningNode first = RunningNode.start(shape, LIMIT); RunningNode second = RunningNode.start(shape, LIMIT)) {
+      LocalServer source = new LocalServer(first.port());
+      LocalServer target = new LocalServer(second.port());
+      write(source, "full:");
+      ToolRun.of(new BackupCommand(), "create", folder, "--incremental", "--port", first.port()).expect(0);
+      target.follow(source);
+      write(source, "later:");
+      assertEquals("OK", target.text("REPLICAOF", "NO", "ONE"));
+      target.assertSameAs(source);
+      ToolRun.of(new BackupCommand(), "create", folder, "--incremental", "--port", first.port()).expect(0);
+      ToolRun.of(new BackupCommand(), "verify", folder).expect(0);
+      ToolRun.of(new RestoreCommand(), folder, "--replace", "--port", second.port()).expect(0);
+      target.assertSameAs(source);
+    }
+  }
+}
