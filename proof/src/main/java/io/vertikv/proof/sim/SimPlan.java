@@ -47,7 +47,13 @@ public record SimPlan(long seed, long steps, Mutation mutation, boolean text, bo
     // Transactions over ranges also meet moving replicas and the change feed, which a focused run does not draw.
     if (ranges && random.of("ranges with moves").nextInt(3) > 0) wanted.add(SimFeature.REPLICA_MOVES);
     if (ranges && random.of("ranges with feed").nextInt(3) == 0) wanted.add(SimFeature.CHANGE_FEED);
-    Swarm swarm = new Swarm(random, focus, wanted, without, ranges || mutation != Mutation.NONE);
+    Set<SimFeature> absent = new HashSet<>(without);
+    // Faults that a mutation does not need only slow the clients down, so it gets half as many.
+    for (SimFeature each : SimFeature.values()) {
+      boolean thinned = mutation != Mutation.NONE && each.kind() == SimFeature.Kind.FAULT;
+      if (thinned && random.of("spared " + each.option()).nextBoolean()) absent.add(each);
+    }
+    Swarm swarm = new Swarm(random, focus, wanted, absent, ranges || mutation != Mutation.NONE);
     return new FaultProfile(random, swarm, focus);
   }
 

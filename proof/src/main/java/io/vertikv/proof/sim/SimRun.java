@@ -127,9 +127,9 @@ public final class SimRun {
 
   /** Something new must be acknowledged, all that is agreed must be everywhere, and what clients saw must be explained. */
   private void settle() {
-    long acknowledged = clients.acknowledged();
+    long acknowledged = clients.progress();
     long until = time.nowNanos() + HEALING_NANOS;
-    while (clients.acknowledged() <= acknowledged) {
+    while (clients.progress() <= acknowledged) {
       SimViolation.check(time.nowNanos() < until, "not well again: nothing new was acknowledged");
       step();
     }

@@ -70,6 +70,7 @@ public final class FaultProfile {
   /** Every batch fetches a timestamp first; if that takes longer, patient clients come too fast for a region. */
   private static final int DELAY_TO_ORACLE_MICROS_MAX = 20_000;
   private static final int USUAL_DELAY_MICROS_MAX = 8_000;
+  private static final int HEALED_DELAY_MICROS_MAX = 1_000;
   /** An open transaction takes tens of round trips, and most should end between two faults. */
   private static final int DELAY_WITH_RANGES_MICROS_MAX = 2_000;
 
@@ -288,11 +289,11 @@ public final class FaultProfile {
 
   public long delayMicros() { return delayMicros; }
 
-  /** A slow network heals too if a workload needs hundreds of round trips for its verdict. */
+  /** The network becomes fast if a workload needs hundreds of round trips for its verdict. */
   public long healedDelayMicros() {
     boolean onlyHistories = swarm.present().stream()
         .noneMatch(each -> each.kind() == SimFeature.Kind.WORKLOAD && each != DIRECT_REQUESTS);
-    return onlyHistories ? delayMicros : Math.min(delayMicros, USUAL_DELAY_MICROS_MAX);
+    return onlyHistories ? delayMicros : Math.min(delayMicros, HEALED_DELAY_MICROS_MAX);
   }
 
   public RaftConfig raft() {

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 final class OnlineClients implements SimTraffic {
   /** Of so many questions one goes to another node. */
   private static final int QUESTIONS_PER_NODE = 5;
+  private static final int LOOK_MILLIS = 10;
 
   private final SimCluster cluster;
   private final RandomGenerator random;
@@ -57,7 +58,7 @@ final class OnlineClients implements SimTraffic {
 
     Client(int number) { this.number = number; }
 
-    void later() { later(cluster.profile().restMillis); }
+    void later() { later(stopped ? LOOK_MILLIS : cluster.profile().restMillis); }
 
     private void later(int restMillis) {
       cluster.time().after(random.nextLong(2 * restMillis * SimScheduler.MILLI), this::begin);

@@ -182,7 +182,10 @@ final class RespClients implements SimTraffic {
       this.homes = homes;
     }
 
-    void later() { cluster.time().after(random.nextLong(profile.restMillis * SimScheduler.MILLI), this::begin); }
+    void later() {
+      int restMillis = audits() ? LOOK_MILLIS : profile.restMillis;
+      cluster.time().after(random.nextLong(restMillis * SimScheduler.MILLI), this::begin);
+    }
 
     private void begin() {
       if (stopped && !audits()) return;

@@ -126,6 +126,11 @@ public final class Workloads implements SimTraffic {
   @Override
   public long acknowledged() { return all().mapToLong(SimTraffic::acknowledged).sum(); }
 
+  /** Those of the first workload, which must go on whatever others do. In a full cache, only some writes can. */
+  public long progress() {
+    return cluster.has(EVICTION) ? acknowledged() : running.getFirst().traffic().acknowledged();
+  }
+
   @Override
   public long reads() { return all().mapToLong(SimTraffic::reads).sum(); }
 
