@@ -137,6 +137,7 @@ public final class SimNemesis {
 
   /** Nobody votes against it then; and what the leader was about to commit is the next one's. */
   private void deposeWithAll(long leader) {
+    cluster.network().dropRaftTo(leader);
     for (SimNode each : cluster.nodes())
       if (each.up() && each.id() != leader) each.store().disconnected(leader);
   }

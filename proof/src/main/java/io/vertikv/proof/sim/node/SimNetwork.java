@@ -28,6 +28,7 @@ public final class SimNetwork {
   /** When the last message arrives that was sent without regard to order. */
   private final long[] lastSent = new long[STORES_MAX * STORES_MAX];
   private final long healedDelayMicros;
+  private long deafToRaft;
   private boolean calm;
 
   /** Stores tell each other what they run, and may want no connection then. */
@@ -47,14 +48,22 @@ public final class SimNetwork {
   /** From here on it only takes time. */
   public void calm() {
     calm = true;
-    cuts.clear();
+    heal();
   }
 
   boolean isCalm() { return calm; }
 
   public void cut(long from, long to) { cuts.add(link(from, to)); }
 
-  public void heal() { cuts.clear(); }
+  public void heal() {
+    cuts.clear();
+    deafToRaft = 0;
+  }
+
+  /** Until the network heals, no Raft message reaches this one store; requests and answers do. */
+  public void dropRaftTo(long store) {
+    deafToRaft = store;
+  }
 
   public boolean connected(long from, long to) {
     return !cuts.contains(link(from, to)) && greeting.accepts(from, to);
@@ -62,7 +71,7 @@ public final class SimNetwork {
 
   /** What it carries may come twice, unless connections are orderly in this fault profile. */
   void send(long from, long to, Runnable arrive) {
-    send(from, to, true, arrive, () -> {});
+    if (to != deafToRaft) send(from, to, true, arrive, () -> {});
   }
 
   /**

@@ -133,12 +133,12 @@ public final class FaultProfile {
     powerCut = swarm.rate(POWER_CUTS, 1);
     blackout = swarm.rate(BLACKOUTS, 0.3);
     partition = cuts ? 0.02 : swarm.rate(PARTITIONS, 0.02);
-    heal = cuts ? 0.01 : between("heal", 0.02, 0.1);
+    heal = cuts || deposes() ? 0.01 : between("heal", 0.02, 0.1);
     oneWay = cuts ? 0.7 : between("one way", 0, 0.6);
     pause = swarm.rate(PAUSES, 0.01);
-    transfer = deposes() ? 0.2 : cuts ? 0.05 : swarm.rate(LEADER_TRANSFERS, 0.02);
+    transfer = cuts ? 0.05 : swarm.rate(LEADER_TRANSFERS, 0.02);
     change = placement.alone() ? 0 : swarm.rate(DEMOTIONS, 0.03);
-    campaign = deposes() || storm ? 0.1 : cuts ? 0.05 : swarm.rate(FALSE_SUSPICIONS, 0.02);
+    campaign = storm ? 0.1 : cuts ? 0.05 : swarm.rate(FALSE_SUSPICIONS, 0.02);
     syncFailure = swarm.rate(SYNC_FAILURES, 0.003);
     slowDisk = swarm.rate(SLOW_DISKS, 0.02);
     flush = between("flush", 0.02, 0.22);

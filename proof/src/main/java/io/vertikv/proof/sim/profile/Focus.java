@@ -43,8 +43,8 @@ public enum Focus {
   CONSTANT_MERGES(Set.of(MERGES), Set.of(STORMS)),
   /** Read-only transactions over several regions, with only such faults as they must survive. */
   SNAPSHOTS(Set.of(SimFeature.SNAPSHOTS, MERGES), Set.of()),
-  /** Leaders change all the time, and nothing else fails. */
-  DEPOSED_LEADERS(Set.of(LEADER_TRANSFERS, FALSE_SUSPICIONS),
+  /** Leaders are deposed with entries that their successors commit, and no connection fails. */
+  DEPOSED_LEADERS(Set.of(FALSE_SUSPICIONS),
       Set.of(CRASHES, PARTITIONS, PAUSES, MESSAGE_LOSS, SYNC_FAILURES, WRITE_FAILURES, FULL_LOGS, SLOW_NETWORK));
 
   private final Set<SimFeature> with;
