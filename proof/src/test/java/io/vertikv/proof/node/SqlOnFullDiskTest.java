@@ -8,12 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.run.RespWire;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.server.store.StoreVolume;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,8 +39,7 @@ class SqlOnFullDiskTest {
     try (ShapedNode node = new ShapedNode(folder, volume, Map.of()); RespWire client = node.connect()) {
       fill(node);
       ask(client, "RAW.MSET", "a", "1", "b", "2");
-      volume.freeBytes.set(100 << 20);
-      while (!ask(client, "RAW.SET", "probe", "").startsWith("MISCONF")) Thread.onSpinWait();
+      fillDisk(volume, client);
       try (Connection sql = node.sql()) {
         assertEquals("53100",
             assertThrows(SQLException.class, () -> run(sql, "insert into kept values (0, 0)")).getSQLState());
@@ -51,6 +55,48 @@ class SqlOnFullDiskTest {
       assertEquals("OK", ask(client, "COMMIT"));
       assertEquals("nil nil", ask(client, "RAW.MGET", "a", "b"));
     }
+  }
+
+  @Test
+  void droppedAndTruncatedTablesGiveTheirSpaceBack() throws Exception {
+    TestVolume volume = new TestVolume();
+    try (ShapedNode node = new ShapedNode(folder, volume, Map.of());
+        RespWire client = node.connect();
+        Connection sql = node.sql()) {
+      // The lease would keep the inserts.
+      ask(client, "RETENTION", "DROP", Shape.LEASE);
+      SplittableRandom random = new SplittableRandom(1);
+      byte[] value = new byte[100_000];
+      for (String table : new String[]{"dropped", "emptied"}) {
+        run(sql, "create table " + table + " (id serial primary key, v bytea)");
+        try (PreparedStatement insert = sql.prepareStatement("insert into " + table + " (v) values (?)")) {
+          for (int i = 0; i < 40; i++) {
+            random.nextBytes(value);
+            insert.setBytes(1, value);
+            insert.execute();
+          }
+        }
+      }
+    }
+    assertTrue(engineBytes() > 8_000_000, "a node that stops flushes its engine");
+    try (ShapedNode node = new ShapedNode(folder, volume, Map.of());
+        RespWire client = node.connect();
+        Connection sql = node.sql()) {
+      fillDisk(volume, client);
+      run(sql, "drop table dropped", "truncate emptied");
+      while (engineBytes() > 1_000_000) assertEquals(0, count(sql, "emptied"));
+    }
+  }
+
+  /** A file that a compaction has just deleted has length 0. */
+  private long engineBytes() {
+    File[] files = folder.resolve("engine").toFile().listFiles((_, name) -> name.matches(".*\\.(sst|blob)"));
+    return Stream.of(files).mapToLong(File::length).sum();
+  }
+
+  private static void fillDisk(TestVolume volume, RespWire client) throws IOException {
+    volume.freeBytes.set(100 << 20);
+    while (!ask(client, "RAW.SET", "probe", "").startsWith("MISCONF")) Thread.onSpinWait();
   }
 
   @Test
