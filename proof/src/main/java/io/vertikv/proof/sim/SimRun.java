@@ -3,6 +3,7 @@ package io.vertikv.proof.sim;
 import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.sim.fault.MachineFaults;
 import io.vertikv.proof.sim.fault.PlacementFaults;
+import io.vertikv.proof.sim.fault.ReplicaLowering;
 import io.vertikv.proof.sim.fault.SimNemesis;
 import io.vertikv.proof.sim.invariant.Check;
 import io.vertikv.proof.sim.invariant.Checks;
@@ -55,6 +56,7 @@ public final class SimRun {
   private final SimNemesis nemesis;
   private final MachineFaults accidents;
   private final PlacementFaults placement;
+  private final ReplicaLowering lowering;
   private final ReplicaCount replicas;
 
   private SimRun(SimPlan plan) {
@@ -73,6 +75,8 @@ public final class SimRun {
     nemesis = new SimNemesis(cluster, random.of("nemesis"));
     accidents = new MachineFaults(cluster, random.of("accidents"));
     placement = new PlacementFaults(cluster, random.of("placement trouble"));
+    lowering = new ReplicaLowering(cluster, random.of("lowering"));
+    checks.add(_ -> lowering.check());
     replicas = new ReplicaCount(cluster);
   }
 
@@ -94,6 +98,7 @@ public final class SimRun {
       nemesis.leave();
       accidents.leave();
       placement.leave();
+      lowering.leave();
       cluster.heal();
       clients.heal();
       settle();

@@ -11,6 +11,7 @@ import static io.vertikv.proof.sim.profile.SimFeature.CRASHES;
 import static io.vertikv.proof.sim.profile.SimFeature.DEMOTIONS;
 import static io.vertikv.proof.sim.profile.SimFeature.DRAINS;
 import static io.vertikv.proof.sim.profile.SimFeature.DUPLICATES;
+import static io.vertikv.proof.sim.profile.SimFeature.EVICTION;
 import static io.vertikv.proof.sim.profile.SimFeature.FRONT_END;
 import static io.vertikv.proof.sim.profile.SimFeature.KEYSPACE_EVENTS;
 import static io.vertikv.proof.sim.profile.SimFeature.LARGE_VALUES;
@@ -44,6 +45,8 @@ import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.raft.RaftConfig;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.evict.EvictionPolicy;
+import io.vertikv.resp.evict.SizeLimit;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.raftlog.SegmentedLog;
@@ -510,6 +513,18 @@ public enum Mutation {
       return RangeSabotage.without(transaction, "savepoint", (OpenTransaction.Savepoint) () -> {});
     }
   },
+  /** Under a volatile policy, keys without a TTL are evicted too. */
+  EVICTS_KEYS_WITHOUT_TTL(EVICTION) {
+    @Override
+    public SizeLimit limit(SizeLimit limit) {
+      return limit.policy().mayEvict(true) ? new SizeLimit(limit.bytes(), EvictionPolicy.ALLKEYS_RANDOM) : limit;
+    }
+  },
+  /** A lower number of replicas deletes copies at once. */
+  REPLICAS_NOT_HELD(PLACEMENT) {
+    @Override
+    public long removalDelayMillis(long millis) { return 0; }
+  },
   /** A new leader of the placement group does not know up to where others may have given out timestamps. */
   ORACLE_WINDOW_IGNORED(PLACEMENT, ORACLE_OUTAGES, CLOCK_JUMPS) {
     @Override
@@ -690,6 +705,12 @@ public enum Mutation {
   public RegionReplica region(RegionReplica region) {
     return region;
   }
+
+  /** As a node's eviction knows it. */
+  public SizeLimit limit(SizeLimit limit) { return limit; }
+
+  /** As placement's record gets it. */
+  public long removalDelayMillis(long millis) { return millis; }
 
   public boolean hidesLostLeadership() { return false; }
 

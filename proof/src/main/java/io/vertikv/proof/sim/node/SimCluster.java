@@ -141,7 +141,7 @@ public final class SimCluster implements MutatedReplica.Finder {
 
   public void limitSize(SizeLimit limit) {
     sizeLimit = limit;
-    for (SimNode node : nodes) if (node.up()) node.store().front().eviction().limit(_ -> limit);
+    for (SimNode node : nodes) if (node.up()) node.store().front().eviction().limit(_ -> mutation.limit(limit));
   }
 
   public SimTrace trace() { return trace; }

@@ -66,7 +66,7 @@ public final class SimFront {
     ConfigFeature config = new ConfigFeature(new ConfigCommands());
     FrontEnd frontEnd = core.openFrontEnd(NodeFeatures.all(new Administration(), users, config, scripts));
     frontEnd.eviction().useMemory(EVICTION_BYTES);
-    frontEnd.eviction().limit(_ -> cluster.sizeLimit());
+    frontEnd.eviction().limit(_ -> cluster.mutation().limit(cluster.sizeLimit()));
     frontEnd.traceTo(cluster.traces().of(store.id(), cluster.programs()));
     frontLoop = new FrontLoop(frontEnd, loop, waits.door(core.routing().router(loop)));
     if (cluster.has(SimFeature.KEYSPACE_EVENTS)) cluster.toldKeys().listen(frontEnd, loop);

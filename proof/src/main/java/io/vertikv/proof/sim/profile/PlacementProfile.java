@@ -151,7 +151,8 @@ public final class PlacementProfile {
       wanted.put(PlacementSetting.SPLIT_REGION_BYTES, NO_SPLIT);
       wanted.put(PlacementSetting.SPLIT_LOAD, NO_SPLIT);
     }
-    if (!now.set().equals(wanted)) return Optional.of(new ClusterCommand.Configure(0, wanted));
+    if (!now.set().entrySet().containsAll(wanted.entrySet()))
+      return Optional.of(new ClusterCommand.Configure(0, wanted));
     for (SchedulerName each : SchedulerName.values()) {
       boolean runs = schedulers.contains(each);
       if (now.runs(each) != runs) return Optional.of(new ClusterCommand.SwitchScheduler(each, runs));
