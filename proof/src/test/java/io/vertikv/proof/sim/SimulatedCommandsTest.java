@@ -28,8 +28,8 @@ class SimulatedCommandsTest {
       "it would delete the keys of all workloads; FLUSHDB takes the same path", names("FLUSHALL"),
       "only the copy of WholeCopy gets them, which has no faults", names("REPLAY RESTORE-PART"),
       "no workload has a check for them yet", names("""
-          ALLOW-OOM EVALSHA EVALSHA_RO FCALL_RO LOCK MONITOR PUBSUB PUNSUBSCRIBE QUIT RESET RESTORE-KEYS SCRIPT SQL.LOGIN
-          SUNSUBSCRIBE UNSUBSCRIBE"""));
+          ALLOW-LONG-ARGUMENTS ALLOW-OOM EVALSHA EVALSHA_RO FCALL_RO LOCK MONITOR PUBSUB PUNSUBSCRIBE QUIT RESET
+          RESTORE-KEYS SCRIPT SQL.LOGIN SUNSUBSCRIBE UNSUBSCRIBE"""));
 
   private final CommandLines table = new CommandLines();
 

@@ -34,7 +34,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The Redis port of one incarnation of a store: a loop of its own, and the clients' connections. */
 public final class SimFront {
@@ -130,9 +132,10 @@ public final class SimFront {
   private static final class Administration implements NodeFeature {
     @Override
     public List<CommandSpec> commands(Databases databases) {
-      return ServerCommands.table(databases).stream()
-          .filter(command -> command.name()
-              .matches("SWAPDB|ACL|CONFIG|RETENTION|CHANGES|SNAPSHOT|ALLOW-OOM|WAITAOF|REPLAY|RESTORE-PART"))
+      Set<String> handled = sessionCommands().keySet().stream().map(name -> name.split("\\|", -1)[0])
+          .collect(Collectors.toSet());
+      return ServerCommands.table(databases).stream().filter(
+          command -> handled.contains(command.name()) || command.name().matches("SWAPDB|ACL|CONFIG|REPLAY|RESTORE-PART"))
           .toList();
     }
 
