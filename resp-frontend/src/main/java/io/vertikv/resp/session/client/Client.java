@@ -68,9 +68,10 @@ public final class Client {
   /** It has sent a SENTINEL command. */
   public void askedSentinel() { askedSentinel = true; }
 
-  /** Lettuce's {@code MasterReplica} asks on one connection, and subscribes to {@code *} at every Sentinel on another. */
+  /** Before Lettuce 7.9, {@code MasterReplica} asks on one connection and subscribes to {@code *} on another. */
   public boolean expectsSentinelEvents(Bytes pattern) {
-    return askedSentinel || libraryName.startsWith("Lettuce") && pattern.equals(ALL_CHANNELS);
+    return askedSentinel || libraryName.startsWith("Lettuce") && pattern.equals(ALL_CHANNELS)
+        && libraryVersion.matches("(6|7\\.[0-8])\\..*");
   }
 
   /** StackExchange.Redis guesses the kind of a server from the commands that it answers. */

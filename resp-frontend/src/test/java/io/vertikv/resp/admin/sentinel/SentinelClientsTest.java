@@ -44,12 +44,13 @@ class SentinelClientsTest {
       "false, false, PSUBSCRIBE *",
       "false, false, PSUBSCRIBE *-*",
       "false, false, CLIENT SETINFO LIB-NAME redis-py;PSUBSCRIBE *",
-      "false, false, CLIENT SETINFO LIB-NAME Lettuce;PSUBSCRIBE +*",
+      "false, false, CLIENT SETINFO LIB-NAME Lettuce;CLIENT SETINFO LIB-VER 6.6.0.RELEASE/643bd47;PSUBSCRIBE +*",
+      "false, false, CLIENT SETINFO LIB-NAME Lettuce;CLIENT SETINFO LIB-VER 7.9.0.RELEASE;PSUBSCRIBE *",
       "false, false, SENTINEL MASTERS;RESET;PSUBSCRIBE *",
       "false, true, SUBSCRIBE +switch-master",
       "false, true, PSUBSCRIBE *switch-master",
       "false, true, SENTINEL GET-MASTER-ADDR-BY-NAME mymaster;PSUBSCRIBE *",
-      "false, true, CLIENT SETINFO LIB-NAME Lettuce;PSUBSCRIBE *",
+      "false, true, CLIENT SETINFO LIB-NAME Lettuce;CLIENT SETINFO LIB-VER 6.6.0.RELEASE/643bd47;PSUBSCRIBE *",
       "true, true, PSUBSCRIBE *"})
   void onlyClientsOfASentinelAreToldOfANewMaster(boolean onSentinelPort, boolean told, String commands) {
     try (Wire wire = server.connect()) {
