@@ -21,13 +21,15 @@ import java.util.List;
  */
 public record Removal(long number, KeyRange places, byte[] selector) {
   public static final byte[] ALL = new byte[0];
+  /** A digest is slower to compare, but keeps the header small, which every write of the key stores again. */
+  private static final int PLAIN_BYTES_MAX = 2048;
   private static final int PLAIN = 0;
   private static final int DIGEST = 1;
   private static final long MIX = 0x9E37_79B9_7F4A_7C15L;
 
   /** The selector of the equal elements of a list. */
   public static byte[] equalTo(Slice element) {
-    if (element.length() <= Packed.ELEMENT_BYTES_MAX)
+    if (element.length() <= PLAIN_BYTES_MAX)
       return new ByteWriter().u8(PLAIN).raw(element.array(), element.offset(), element.length()).toByteArray();
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");

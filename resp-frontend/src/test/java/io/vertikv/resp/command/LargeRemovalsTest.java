@@ -316,6 +316,16 @@ class LargeRemovalsTest {
   }
 
   @Test
+  void longElementsAreHiddenByTheirDigest() {
+    String padding = "-".repeat(3_000);
+    commit(() -> both("RPUSH k " + words(30, i -> padding + i % 2)));
+    commit(() -> both("LREM k -12 " + padding + 1));
+    assertTrue(KeyEntry.of(tx, KEY).header().bytes().length < 100);
+    assertEquals(run(model, "LRANGE k 0 -1"), run(tx, "LRANGE k 0 -1"));
+    assertEquals(run(model, "LRANGE k 0 -1"), run(consumer, "LRANGE k 0 -1"));
+  }
+
+  @Test
   void aConsumerGetsTheNamesOfRemovedMembers() {
     commit(() -> both("ZADD k " + words(3_000, i -> i + " m" + i)));
     emitted.clear();
