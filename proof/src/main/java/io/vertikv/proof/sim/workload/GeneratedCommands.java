@@ -40,7 +40,7 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
   private final SimCluster cluster;
   private final RandomGenerator random;
   private final IsolatedCommands commands;
-  private final PlainServer reference = new PlainServer();
+  private final PlainServer reference = new PlainServer(0);
   private final Queue<TestCommand> open = new ArrayDeque<>();
   /** The commands of the open block. */
   private final List<TestCommand> queued = new ArrayList<>();

@@ -31,12 +31,14 @@ final class PlainServer implements AutoCloseable {
   private SimConnection connection;
   private int era;
 
-  PlainServer() {
+  /** @param laterMillis how far its wall clock is ahead of the start of all runs */
+  PlainServer(long laterMillis) {
     SimRandom random = new SimRandom(0);
     time = new SimScheduler(random.of("ties"));
     Swarm swarm = new Swarm(random, Focus.PLAIN, Set.of(), EnumSet.allOf(SimFeature.class), true);
     cluster = new SimCluster(random, time, new SimTrace(time, false), Mutation.NONE,
         new FaultProfile(random, swarm, Focus.PLAIN));
+    cluster.node(1).clock().set(laterMillis);
     reconnect();
     while (ask(List.of("DBSIZE")) instanceof WireReply.Failure) time.step();
   }

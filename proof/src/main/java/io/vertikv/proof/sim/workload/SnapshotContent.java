@@ -36,9 +36,14 @@ final class SnapshotContent {
       String key = place.split(" ", 2)[1];
       List<String> its = changes.stream().map(SnapshotContent::words).filter(words -> words.contains(key))
           .map("%.200s"::formatted).toList();
-      throw new SimViolation("whole copy: %s is %.700s, and in the copy %.700s, after %s".formatted(place, one.get(place),
-          other.get(place), its.subList(Math.max(0, its.size() - CHANGES_SHOWN), its.size())));
+      throw new SimViolation("whole copy: in %s only the original has %.700s, and only the copy %.700s, after %s".formatted(
+          place, without(one.get(place), other.get(place)), without(other.get(place), one.get(place)),
+          its.subList(Math.max(0, its.size() - CHANGES_SHOWN), its.size())));
     }
+  }
+
+  private static List<String> without(List<String> all, List<String> some) {
+    return all == null || some == null ? all : all.stream().filter(each -> !some.contains(each)).toList();
   }
 
   /** Of a command of a snapshot or of the change feed, without its database. */

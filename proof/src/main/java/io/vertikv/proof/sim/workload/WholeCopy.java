@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
@@ -111,7 +112,8 @@ final class WholeCopy implements OnlineWorkload {
   }
 
   private void compare() {
-    try (PlainServer copy = new PlainServer()) {
+    // The copy is made later than any clock of the run has shown. XCLAIM takes no time from the future.
+    try (PlainServer copy = new PlainServer(TimeUnit.DAYS.toMillis(1))) {
       apply(copy, first.commands);
       apply(copy, changes);
       Scan copied = new Scan("copied");
