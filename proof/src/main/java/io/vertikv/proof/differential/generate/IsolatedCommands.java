@@ -26,6 +26,8 @@ public final class IsolatedCommands {
       + "|CLIENT.(GETNAME|SETNAME|SETINFO|NO-EVICT|NO-TOUCH|GETREDIR|TRACKINGINFO|HELP)");
   private static final Pattern GIVES_TTL = Pattern
       .compile("(?s)(P?EXPIRE(AT)?|P?SETEX|RESTORE\\S*) .*|(SET|GETEX|MSETEX) .* (EX|PX)(AT)? .*");
+  /** A reference could not repeat the choice of SPOP, and a block over several regions takes no range of raw keys. */
+  private static final Pattern NOT_IN_BLOCKS = Pattern.compile("SPOP|RAW.(SCAN|AGGREGATE|CHECKSUM|DELRANGE)");
   private static final int COMMANDS_PER_FAMILY = 40;
   private static final int BLOCK_COMMANDS_MAX = 4;
   private static final List<CommandLine> LINES = lines();
@@ -86,8 +88,7 @@ public final class IsolatedCommands {
     List<TestCommand> block = new ArrayList<>(List.of(TestCommand.of("MULTI")));
     for (int left = 1 + words.number(BLOCK_COMMANDS_MAX); left > 0; left--) {
       TestCommand command = command();
-      // The reference could not repeat its choice.
-      if (!command.word(0).equals("SPOP")) block.add(command);
+      if (!NOT_IN_BLOCKS.matcher(command.word(0)).matches()) block.add(command);
     }
     block.add(TestCommand.of(words.chance(0.9) ? "EXEC" : "DISCARD"));
     return block;

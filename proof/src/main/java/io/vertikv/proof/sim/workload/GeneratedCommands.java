@@ -37,6 +37,8 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
       "ERR the command would write or hold");
   private static final TestCommand DISCARD = TestCommand.of("DISCARD");
 
+  private record Read(int database, TestCommand command) {}
+
   private final SimCluster cluster;
   private final RandomGenerator random;
   private final IsolatedCommands commands;
@@ -47,9 +49,12 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
   private SimConnection connection;
   private int era;
   private int prefixes;
+  /** During an audit. */
+  private int selected;
   private boolean doubts;
-  /** The open pipeline reads all keys, and none of it was refused so far. */
-  private boolean audits;
+  /** What the audit has yet to read; the client writes nothing meanwhile. */
+  private final List<Read> unread = new ArrayList<>();
+  private boolean auditsLast;
   private boolean stopped;
   private boolean over;
 
@@ -72,12 +77,19 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
       later();
       return;
     }
-    audits = stopped || random.nextInt(PIPELINES_PER_AUDIT) == 0;
-    if (audits) open.addAll(audit());
-    else for (int length = 1 + random.nextInt(PIPELINE_MAX); open.size() < length;) open.addAll(commands.next());
-    if (!audits && random.nextInt(4) == 0) open.add(fading());
+    if (unread.isEmpty() && (stopped || random.nextInt(PIPELINES_PER_AUDIT) == 0)) audit();
+    if (unread.isEmpty()) draw();
+    for (Read read : unread.subList(0, Math.min(unread.size(), PIPELINE_MAX)))
+      Collections.addAll(open, select(read.database()), read.command());
     connection.ask(RespClients.encode(open.stream().map(TestCommand::words).toList()));
   }
+
+  private void draw() {
+    for (int length = 1 + random.nextInt(PIPELINE_MAX); open.size() < length;) open.addAll(commands.next());
+    if (random.nextInt(4) == 0) open.add(fading());
+  }
+
+  private static TestCommand select(int database) { return TestCommand.of("SELECT", Integer.toString(database)); }
 
   private boolean connect() {
     SimStore store = cluster.store(1 + random.nextInt(cluster.nodes().size()));
@@ -98,18 +110,17 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
     };
   }
 
-  /** Reads of all that the reference has. Both connections end in the first database. */
-  private List<TestCommand> audit() {
-    List<TestCommand> reads = new ArrayList<>(List.of(TestCommand.of("RAW.SCAN", prefix(), prefix() + "\u00ff\u00ff")));
+  /** Lists the reads of all that the reference has; the first database comes last, so that the client goes on there. */
+  private void audit() {
+    auditsLast = stopped;
     for (int database : DATABASES.reversed()) {
-      TestCommand select = TestCommand.of("SELECT", Integer.toString(database));
       TestCommand keys = TestCommand.of("KEYS", prefix() + "*");
-      Collections.addAll(reads, select, keys);
-      reference.ask(select.words());
+      unread.add(new Read(database, keys));
+      reference.ask(select(database).words());
       for (WireReply key : ((WireReply.Items) reference.ask(keys.words())).values())
-        reads.addAll(readsOf(((WireReply.Text) key).value()));
+        readsOf(((WireReply.Text) key).value()).forEach(read -> unread.add(new Read(database, read)));
     }
-    return reads;
+    unread.add(new Read(0, TestCommand.of("RAW.SCAN", prefix(), prefix() + "\u00ff\u00ff")));
   }
 
   private List<TestCommand> readsOf(String key) {
@@ -126,24 +137,26 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
   public void heard(WireReply reply) {
     SimViolation.check(!open.isEmpty(), "generated commands were answered more than was asked: %.300s", reply);
     TestCommand command = open.remove();
+    if (command.word(0).equals("SELECT") && !unread.isEmpty()) selected = Integer.parseInt(command.word(1));
     if (!doubts) follow(command, reply);
     if (!open.isEmpty()) return;
     if (doubts) {
       connection.hangUp();
       lost();
     }
-    over = stopped && audits;
+    over = auditsLast && unread.isEmpty();
     if (!over) later();
   }
 
   private void follow(TestCommand command, WireReply reply) {
     String error = reply instanceof WireReply.Failure(String message) ? message : "";
     RequestOutcome outcome = RequestOutcome.ofError(error);
+    boolean answered = !(outcome instanceof RequestOutcome.Refused || outcome instanceof RequestOutcome.Unknown);
+    if (answered) unread.removeIf(read -> read.command().equals(command) && read.database() == selected);
     boolean ends = command.word(0).equals("EXEC");
     if (outcome instanceof RequestOutcome.Unknown) {
       doubts = true;
     } else if (outcome instanceof RequestOutcome.Refused || OVER_A_LIMIT.stream().anyMatch(error::startsWith)) {
-      audits &= !(outcome instanceof RequestOutcome.Refused);
       if (ends) reference.ask(DISCARD.words());
     } else if (command.word(1).startsWith(FADING.toUpperCase(Locale.ROOT))) {
       SimViolation.check(error.isEmpty(), "%s was answered: %s", command, error);
@@ -168,7 +181,7 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
 
   private void expectAlike(TestCommand command, WireReply reply, WireReply expected) {
     SimViolation.check(SameReplies.alike(command, reply, expected),
-        "%.500s was answered %.1500s, and by a plain server %.1500s", command, reply, expected);
+        "%.500s was answered %.1500s, and by a plain server %.1500s; queued: %.1500s", command, reply, expected, queued);
     cluster.acts(SimFeature.GENERATED_COMMANDS);
     cluster.trace().note(0, "compares a generated command", prefixes, 0);
   }
@@ -196,13 +209,12 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
   @Override
   public void lost() {
     boolean waited = !open.isEmpty();
-    if (doubts || waited && !audits) {
+    if (unread.isEmpty() && (doubts || waited)) {
       prefixes++;
       commands.usePrefix(prefix());
     }
     connection = null;
     doubts = false;
-    audits = false;
     open.clear();
     queued.clear();
     if (waited) later();
