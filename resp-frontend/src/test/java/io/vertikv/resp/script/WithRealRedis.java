@@ -12,6 +12,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("slow")
+@Tag("redis")
 @ResourceLock("real Redis")
 @EnabledIfSystemProperty(named = "redis", matches = ".+:\\d+")
 public @interface WithRealRedis {}
