@@ -70,6 +70,7 @@ public record Shape(int loops, int regions, boolean lease, boolean password, int
 
   /**
    * Creates the user, the regions and the lease, unless they exist. Blocks until every node accepts the user and all commands.
+   * The split takes five seconds, because placement acts once a second, so tests of the quick tier share their nodes.
    *
    * @param redisPorts of all nodes that run
    * @param adminPort of one of them
@@ -81,7 +82,7 @@ public record Shape(int loops, int regions, boolean lease, boolean password, int
 
   /** The same for an earlier program: waits only for this cluster version. */
   public void establish(List<Integer> redisPorts, int adminPort, int clusterVersion) throws InterruptedException {
-    if (!password && !lease && regions == 1) return;
+    if (redisPorts.size() == 1 && !password && !lease && regions == 1) return;
     int first = redisPorts.getFirst();
     for (int port : redisPorts) retry(defaultLogin(), port, wire -> requireVersion(wire, clusterVersion));
     if (password) {

@@ -9,7 +9,6 @@ import io.lettuce.core.TrackingArgs;
 import io.lettuce.core.support.caching.CacheAccessor;
 import io.lettuce.core.support.caching.CacheFrontend;
 import io.lettuce.core.support.caching.ClientSideCaching;
-import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.run.Shape;
@@ -52,7 +51,7 @@ class CachingClusterTest {
     try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"))) {
       cluster.start();
       cluster.awaitLeader();
-      split(cluster.node(2));
+      cluster.split(REGIONS);
       for (ChaosNode node : cluster.nodes()) awaitTracking(node);
       Map<String, String> cached = new ConcurrentHashMap<>();
       RedisClient lettuce = RedisClient.create();
@@ -166,18 +165,6 @@ class CachingClusterTest {
         assertTrue(System.nanoTime() < deadline, key(i) + " is still " + seen + " and not " + value);
         Thread.onSpinWait();
         seen = cache.apply(key(i));
-      }
-    }
-  }
-
-  private static void split(ChaosNode node) throws Exception {
-    long deadline = System.nanoTime() + PATIENCE_NANOS;
-    while (true) {
-      try (AdminPort admin = node.admin()) {
-        admin.change("regions/split?even=" + REGIONS);
-        return;
-      } catch (IOException notYet) {
-        assertTrue(System.nanoTime() < deadline, "so many regions");
       }
     }
   }

@@ -122,7 +122,6 @@ class ChannelsTest {
         List.of("--sync", "never", "--server-cluster-mode", "true"))) {
       cluster.start();
       cluster.awaitLeader();
-      YoungCluster.awaitVersion(cluster);
       Heard jedis = jedisSubscriber(cluster.node(0), "n?ws");
       RedisClient lettuce = RedisClient.create("redis://127.0.0.1:" + cluster.node(1).redisPort());
       RedisClusterClient clustered = RedisClusterClient.create("redis://127.0.0.1:" + cluster.node(0).redisPort());

@@ -15,7 +15,6 @@ import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
 import io.lettuce.core.cluster.models.partitions.RedisClusterNode;
 import io.lettuce.core.cluster.pubsub.RedisClusterPubSubAdapter;
 import io.lettuce.core.cluster.pubsub.StatefulRedisClusterPubSubConnection;
-import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.copy.MoveTrial;
@@ -65,7 +64,6 @@ class ClusterClientViewTest {
   void start(@TempDir Path folder) throws Exception {
     cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"));
     cluster.start();
-    YoungCluster.awaitVersion(cluster);
     awaitSameSenior();
     lettuce = RedisClusterClient.create(RedisURI.create("127.0.0.1", cluster.node(0).redisPort()));
     lettuce.setOptions(ClusterClientOptions.builder()
@@ -73,22 +71,13 @@ class ClusterClientViewTest {
         .build());
     commands = lettuce.connect().sync();
     for (String key : KEYS) commands.set(key, "v");
-    await("the split", this::splits);
+    cluster.split(8);
   }
 
   @AfterAll
   void stop() throws IOException {
     if (lettuce != null) lettuce.shutdown(0, PATIENCE_SECONDS, TimeUnit.SECONDS);
     cluster.close();
-  }
-
-  private boolean splits() throws InterruptedException {
-    try (AdminPort admin = cluster.node(0).admin()) {
-      admin.change("regions/split?even=8");
-      return true;
-    } catch (IOException notYet) {
-      return false;
-    }
   }
 
   private static Jedis plain(ChaosNode node) {

@@ -3,7 +3,6 @@ package io.vertikv.proof.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.script.TcpTarget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,9 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Several clients whose transactions lock first, on a whole node: what each is answered. */
+@ExtendWith(NodeExtension.class)
 class LocksTest {
   private static final String CIRCLE = "\\(error\\) DEADLOCK .* Retry the transaction\\. "
       + "(\\w+) wants \"[ab]\" of (\\w+), which wants \"[ab]\" of \\1";
@@ -38,8 +40,8 @@ class LocksTest {
   }
 
   @Test
-  void oneOfTwoThatWaitForEachOtherIsToldSoAndTheOtherGoesOn() throws IOException {
-    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of()); TcpTarget server = new TcpTarget(node.host(), node.port())) {
+  void oneOfTwoThatWaitForEachOtherIsToldSoAndTheOtherGoesOn(RunningNode node) throws IOException {
+    try (TcpTarget server = node.target()) {
       for (int client = 1; client <= 2; client++) say(server, client, Map.entry("BEGIN PESSIMISTIC", "OK"));
       say(server, 1, Map.entry("INCR a", "(integer) 1"));
       say(server, 2, Map.entry("INCR b", "(integer) 1"));
@@ -56,9 +58,10 @@ class LocksTest {
   }
 
   @Test
+  @Tag("slow")
   void whoeverWritesALockedKeyWaitsAndNotForEver() throws IOException {
-    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of("region.leader-wait", "100ms"));
-        TcpTarget server = new TcpTarget(node.host(), node.port())) {
+    try (RunningNode node = RunningNode.start(Map.of("region.leader-wait", "100ms"));
+        TcpTarget server = node.target()) {
       say(server, 1, Map.entry("BEGIN PESSIMISTIC", "OK"));
       say(server, 1, Map.entry("LOCK a b", "OK"));
       String late = "(error) LOCKTIMEOUT Another transaction has locked the data and did not end in time. Nothing was done.";
@@ -73,9 +76,9 @@ class LocksTest {
   }
 
   @Test
-  void locksOfAClientThatIsGoneAreFree() throws IOException {
-    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of()); TcpTarget server = new TcpTarget(node.host(), node.port())) {
-      try (TcpTarget gone = new TcpTarget(node.host(), node.port())) {
+  void locksOfAClientThatIsGoneAreFree(RunningNode node) throws IOException {
+    try (TcpTarget server = node.target()) {
+      try (TcpTarget gone = node.target()) {
         say(gone, 1, Map.entry("BEGIN PESSIMISTIC", "OK"));
         say(gone, 1, Map.entry("SET a 1", "OK"));
       }

@@ -3,7 +3,6 @@ package io.vertikv.proof.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.run.Shape;
@@ -51,7 +50,6 @@ class NotifyingClusterTest {
     try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"))) {
       cluster.start();
       cluster.awaitLeader();
-      YoungCluster.awaitVersion(cluster);
       // One region, led by one of them: events of all commands, in order, at each.
       for (ChaosNode node : cluster.nodes()) {
         awaitEvents(cluster, node);
@@ -59,7 +57,7 @@ class NotifyingClusterTest {
           assertEquals(List.of(), new EventScript(EVENTS).run(server), node.name());
         }
       }
-      split(cluster.node(0));
+      cluster.split(REGIONS);
       hear(cluster, cluster.node(0), cluster.node(1));
       ChaosNode anew = cluster.node(2);
       anew.kill();
@@ -127,15 +125,6 @@ class NotifyingClusterTest {
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
-  }
-
-  private static void split(ChaosNode node) throws Exception {
-    await("so many regions", () -> {
-      try (AdminPort admin = node.admin()) {
-        admin.change("regions/split?even=" + REGIONS);
-        return true;
-      }
-    });
   }
 
   private static List<String> ask(ChaosNode node, String command) throws IOException {

@@ -3,16 +3,17 @@ package io.vertikv.proof.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.script.TcpTarget;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code BEGIN READONLY}, on a whole node: the state of one moment, whatever is written meanwhile. */
+@Tag("slow")
 class ReadOnlyTest {
   private static final String TOO_OLD = "(error) TOOOLD Later writes have replaced that snapshot, and it is no longer kept "
       + "(gc.snapshot-age-max, gc.history-max, gc.retention). Start a new transaction.";
@@ -34,8 +35,8 @@ class ReadOnlyTest {
 
   @Test
   void whatItReadsIsOfOneMoment() throws IOException {
-    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of("gc.retention", "60s"));
-        TcpTarget server = new TcpTarget(node.host(), node.port())) {
+    try (RunningNode node = RunningNode.start(Map.of("gc.retention", "60s"));
+        TcpTarget server = node.target()) {
       say(server, 1, "MSET a 1 b 1", "OK");
       say(server, 1, "RPUSH list x y", "(integer) 2");
       long moment = begin(server, 2, "BEGIN READONLY");
@@ -56,7 +57,7 @@ class ReadOnlyTest {
 
   @Test
   void itNeedsNoSetting() throws IOException {
-    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of()); TcpTarget server = new TcpTarget(node.host(), node.port())) {
+    try (RunningNode node = RunningNode.start(Map.of()); TcpTarget server = node.target()) {
       say(server, 1, "SET a 1", "OK");
       begin(server, 2, "BEGIN READONLY");
       say(server, 1, "MSET a 2 b 2", "OK");
@@ -66,7 +67,7 @@ class ReadOnlyTest {
 
   @Test
   void aMomentThatNobodyKeptIsGoneAfterAWrite() throws IOException {
-    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of()); TcpTarget server = new TcpTarget(node.host(), node.port())) {
+    try (RunningNode node = RunningNode.start(Map.of()); TcpTarget server = node.target()) {
       say(server, 1, "SET a 1", "OK");
       begin(server, 2, "BEGIN READONLY AT -5000");
       say(server, 2, "GET c", TOO_OLD);

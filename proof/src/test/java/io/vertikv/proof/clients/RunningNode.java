@@ -3,6 +3,7 @@ package io.vertikv.proof.clients;
 import io.vertikv.embedded.Vertikv;
 import io.vertikv.embedded.VertikvOptions;
 import io.vertikv.proof.run.Credentials;
+import io.vertikv.proof.run.EvenSplit;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.script.TcpTarget;
@@ -45,6 +46,16 @@ public final class RunningNode implements AutoCloseable {
   public Credentials login() { return shape.login(); }
   /** With the credentials, for client libraries and tools. */
   public String url() { return login().url(port()); }
+
+  /** Splits into so many regions of equal numbers of slots, and waits for them. */
+  public void split(int regions) {
+    try {
+      EvenSplit.into(regions, adminPort(), login());
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted during a split", interrupted);
+    }
+  }
 
   /** A new connection that is logged in. */
   public RespWire connect() throws IOException { return login().connect(port()); }

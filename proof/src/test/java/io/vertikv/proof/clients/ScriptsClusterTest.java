@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.tools.Main;
@@ -31,14 +31,13 @@ import redis.clients.jedis.exceptions.JedisDataException;
 class ScriptsClusterTest {
   private static final int REGIONS = 8;
   private static final int VERSIONS = 12;
-  private static final int ANSWER_MILLIS = 30_000;
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final String INCREMENT = "return redis.call('INCR', KEYS[1])";
 
   @TempDir
   private Path folder;
 
-  private static Jedis client(ChaosNode node) { return new Jedis("127.0.0.1", node.redisPort(), ANSWER_MILLIS); }
+  private static Jedis client(ChaosNode node) { return ClientLogins.jedis(Credentials.NONE, node.redisPort()); }
 
   @Test
   @Timeout(600)
@@ -46,12 +45,11 @@ class ScriptsClusterTest {
     try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"))) {
       cluster.start();
       cluster.awaitLeader();
-      YoungCluster.awaitVersion(cluster);
       List<ChaosNode> nodes = cluster.nodes();
       try (Jedis first = client(nodes.getFirst())) {
         await("the cluster knows functions", () -> load(first, 0));
       }
-      split(nodes.getFirst());
+      cluster.split(REGIONS);
       nobodyRunsWhatWasReplaced(nodes);
       String hash = scriptsAreKnownAtAll(nodes);
       serverCommandsSeeTheWholeCluster(nodes);
@@ -238,15 +236,6 @@ class ScriptsClusterTest {
       assertEquals("BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.",
           busy.getMessage());
       return false;
-    }
-  }
-
-  private static void split(ChaosNode node) throws Exception {
-    try (AdminPort admin = node.admin()) {
-      await("there are so many regions", () -> {
-        admin.change("regions/split?even=" + REGIONS);
-        return admin.page("/placement/regions").split("\"region\"", -1).length > REGIONS;
-      });
     }
   }
 

@@ -9,15 +9,15 @@ import io.vertikv.proof.run.Shape;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The fixture gives the production shape to a test that asks for no other. */
+@ExtendWith(NodeExtension.class)
 class ShapeTest {
   @Test
-  void aNodeHasPinnedRegionsOnTwoLoopsALeaseAndAUser() throws IOException, InterruptedException {
-    try (RunningNode node = RunningNode.start(Map.of());
-        Dialogue client = new Dialogue(node.connect());
+  void aNodeHasPinnedRegionsOnTwoLoopsALeaseAndAUser(RunningNode node) throws IOException, InterruptedException {
+    try (Dialogue client = new Dialogue(node.connect());
         AdminPort admin = new AdminPort(node.adminPort(), node.login())) {
       assertHas("-NOAUTH", Dialogue.once(node.port(), "GET key"));
       assertEquals("app", client.ask("ACL WHOAMI"));

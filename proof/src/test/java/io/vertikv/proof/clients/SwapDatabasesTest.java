@@ -3,12 +3,11 @@ package io.vertikv.proof.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.tools.Main;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +31,6 @@ import redis.clients.jedis.exceptions.JedisException;
 class SwapDatabasesTest {
   private static final String[] KEYS = IntStream.range(0, 16).mapToObj(i -> "k" + i).toArray(String[]::new);
   private static final int SWAPS = 6;
-  private static final int ANSWER_MILLIS = 20_000;
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   @TempDir
@@ -48,12 +46,12 @@ class SwapDatabasesTest {
       cluster.awaitLeader();
       write(cluster.node(0));
       swapAndRead(cluster.nodes());
-      split(cluster.node(0), 4);
+      cluster.split(4);
       AtomicBoolean over = new AtomicBoolean();
       AtomicInteger readings = new AtomicInteger();
       Thread reader = Thread.ofVirtual().start(() -> readOn(cluster.node(1), over, readings));
       swapAndRead(cluster.nodes());
-      split(cluster.node(0), 8);
+      cluster.split(8);
       swapAndRead(cluster.nodes());
       ChaosNode dead = cluster.node(2);
       dead.kill();
@@ -68,7 +66,7 @@ class SwapDatabasesTest {
     }
   }
 
-  private static Jedis client(ChaosNode node) { return new Jedis("127.0.0.1", node.redisPort(), ANSWER_MILLIS); }
+  private static Jedis client(ChaosNode node) { return ClientLogins.jedis(Credentials.NONE, node.redisPort()); }
 
   private static void write(ChaosNode node) {
     try (Jedis client = client(node)) {
@@ -77,20 +75,6 @@ class SwapDatabasesTest {
         for (String key : KEYS) client.set(key, "in" + db);
       }
     }
-  }
-
-  private static void split(ChaosNode node, int regions) throws IOException, InterruptedException {
-    try (AdminPort admin = node.admin()) {
-      long untilNanos = System.nanoTime() + PATIENCE_NANOS;
-      while (count(admin) < regions) {
-        assertTrue(System.nanoTime() - untilNanos < 0, "there are not so many regions in time");
-        admin.change("regions/split?even=" + regions);
-      }
-    }
-  }
-
-  private static int count(AdminPort admin) throws IOException, InterruptedException {
-    return admin.page("/placement/regions").split("\"region\"", -1).length - 1;
   }
 
   /** Whoever asks after a swap was answered sees it, at whatever node. */

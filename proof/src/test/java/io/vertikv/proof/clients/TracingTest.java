@@ -184,7 +184,6 @@ class TracingTest {
         ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, TestFolders.create("TracingTest"),
             List.of("--sync", "never", "--tracing-endpoint", collector.endpoint(), "--tracing-one-in", "1"))) {
       cluster.start();
-      YoungCluster.awaitVersion(cluster);
       for (ChaosNode node : cluster.nodes()) {
         try (Jedis client = new Jedis("127.0.0.1", node.redisPort(), 60_000)) {
           client.append("key", "x");

@@ -168,7 +168,6 @@ class UsersTest {
     try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"))) {
       cluster.start();
       cluster.awaitLeader();
-      YoungCluster.awaitVersion(cluster);
       List<ChaosNode> nodes = cluster.nodes();
       for (int i = 0; i < nodes.size(); i++) {
         try (Jedis operator = client(nodes.get(i).redisPort())) {

@@ -4,12 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.tools.Main;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -60,16 +58,6 @@ class WaitForReplicasTest {
     }
   }
 
-  private static void split(ChaosNode node, int regions) throws IOException, InterruptedException {
-    try (AdminPort admin = node.admin()) {
-      long untilNanos = System.nanoTime() + PATIENCE_NANOS;
-      while (admin.page("/placement/regions").split("\"region\"", -1).length - 1 < regions) {
-        assertTrue(System.nanoTime() - untilNanos < 0, "there are not so many regions in time");
-        admin.change("regions/split?even=" + regions);
-      }
-    }
-  }
-
   /** Writes to all regions, one after the other, and waits for all three nodes. */
   private static void writeAllAndWait(ChaosNode node) {
     try (Jedis client = client(node)) {
@@ -97,7 +85,6 @@ class WaitForReplicasTest {
   void itWaitsUntilSoManyOthersHaveWhatWasWritten() throws Exception {
     try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, SETTINGS)) {
       cluster.start();
-      YoungCluster.awaitVersion(cluster);
       for (ChaosNode node : cluster.nodes()) writeAllAndWait(node);
       ChaosNode away = cluster.node((cluster.awaitLeader() + 1) % 3);
       List<ChaosNode> left = cluster.nodes().stream().filter(node -> node != away).toList();
@@ -107,7 +94,7 @@ class WaitForReplicasTest {
       for (ChaosNode node : left) awaitBlocked(node, 1);
       unblock(left.getFirst());
       answers.forEach(answer -> assertFalse(answer.isDone(), "two others have it, and one of them is away"));
-      split(left.getFirst(), 4);
+      cluster.split(4);
       away.start();
       away.awaitReady();
       for (CompletableFuture<Long> answer : answers) assertEquals(2, answer.get(60, TimeUnit.SECONDS));

@@ -136,7 +136,7 @@ class CopyToolsTest {
         Jedis source = client(one);
         Jedis target = client(other);
         ClusterLink raw = new ClusterLink(MoveTrial.local(one.port()))) {
-      ReplicationTest.split(one, 3);
+      one.split(3);
       fillLargeValues(one);
       source.aclSetUser("ann", "on", ">hers", "(~a* +get)");
       raw.call("RAW.MSET", "a", 1, "b", 2, "c", 3);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class FilterFeedTest {
   @Test
   void aChangeOfAHugeFilterIsItsCommand() throws IOException {
-    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of())) {
+    try (RunningNode node = RunningNode.start(Shape.OPEN, Map.of())) {
       LocalServer server = new LocalServer(node.port());
       server.run("BF.RESERVE b 0.01 1000000000");
       long ts = server.number("RETENTION", "CREATE", "feed", 600, "CHANGES");
@@ -46,7 +46,7 @@ class FilterFeedTest {
 
   @Test
   void anAddThatRedisHasRefusedAndReplicatedIsNoLoss() throws IOException {
-    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of())) {
+    try (RunningNode node = RunningNode.start(Shape.OPEN, Map.of())) {
       assertEquals("[]", new LocalServer(node.port()).shown("BF.INSERT b CAPACITY 1 NONSCALING ITEMS x",
           "REPLAY master  1 0 3 BF.ADD b y"));
     }
@@ -55,9 +55,8 @@ class FilterFeedTest {
   /** Read in pages, these rows would exceed what a transaction may read of one key. */
   @Test
   void aReplayOverRegionsReadsOnlyTheRowsOfItsItems() throws IOException {
-    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of())) {
+    try (RunningNode node = RunningNode.start(Shape.OPEN, Map.of())) {
       LocalServer server = new LocalServer(node.port());
-      ReplicationTest.split(node, 4);
       byte[] chunk = new byte[8 << 20];
       for (int i = 0; i < chunk.length; i += 100) chunk[i] = 1;
       server.run("BF.RESERVE large 0.01 37000000");
@@ -72,7 +71,7 @@ class FilterFeedTest {
 
   @Test
   void aLargeFilterThatIsChangedAndRenamedInOneBlockReachesAReplica() throws IOException {
-    try (RunningNode one = RunningNode.start(Shape.BARE, Map.of()); RunningNode other = RunningNode.start(Shape.BARE, Map.of())) {
+    try (RunningNode one = RunningNode.start(Shape.OPEN, Map.of()); RunningNode other = RunningNode.start(Shape.OPEN, Map.of())) {
       LocalServer master = new LocalServer(one.port());
       LocalServer replica = new LocalServer(other.port());
       master.call("BF.INSERT", "a", "CAPACITY", 100_000_000, "ITEMS", IntStream.range(0, 5_000).boxed().toList());

@@ -174,7 +174,7 @@ class FollowTest {
   void writesThatCannotBeRepeatedAreMadeGoodByCopiesWhileOthersGoOn() throws Exception {
     LocalServer source = redis(PeerProgram.REDIS_8);
     LocalServer node = node(Map.of("limits.bulk-length", "2MiB", "memory.work", "8MiB"));
-    ReplicationTest.split(started, 3);
+    started.split(3);
     source.run(SOURCES);
     source.run("XADD s 1 f v", "XGROUP CREATE s g 0", "XREADGROUP GROUP g c STREAMS s >");
     source.call("EVAL", "for i = 1, 12000 do redis.call('SADD', 'part' .. i % 2, i .. string.rep('x', 1000)) end", 0);

@@ -3,7 +3,6 @@ package io.vertikv.proof.copy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.proof.clients.RunningNode;
-import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ReplyParts;
@@ -18,8 +17,8 @@ import org.junit.jupiter.api.Test;
 class JsonFeedTest {
   @Test
   void aChangeOfALargeDocumentIsSentAsTheChangedValue() throws IOException {
-    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of())) {
-      LocalServer server = new LocalServer(node.port());
+    try (RunningNode node = RunningNode.start(Map.of())) {
+      LocalServer server = new LocalServer(node);
       server.call("JSON.SET", "j", "$", "{\"a\":[1,[]],\"o\":{\"\\n\":1},\"pad\":\"" + "x".repeat(50_000) + "\"}");
       long ts = server.number("RETENTION", "CREATE", "feed", 600, "CHANGES");
       server.run("JSON.NUMMULTBY j $.a[0] 10", "JSON.SET j $.a[0] 1", "JSON.ARRAPPEND j $.a[1] 2",

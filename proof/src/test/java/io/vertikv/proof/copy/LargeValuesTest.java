@@ -89,7 +89,7 @@ class LargeValuesTest {
         RunningNode follower = RunningNode.start(Shape.BARE, LITTLE_MEMORY);
         RedisProcess peer = RedisProcess.start(program);
         RedisProcess replica = RedisProcess.start(program)) {
-      if (regions > 1) ReplicationTest.split(node, regions);
+      if (regions > 1) node.split(regions);
       LocalServer ours = new LocalServer(node.port());
       LocalServer redis = new LocalServer(peer.port());
       List<LocalServer> replicas = List.of(new LocalServer(replica.port()), new LocalServer(follower.port()));

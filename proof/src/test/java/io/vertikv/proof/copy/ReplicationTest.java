@@ -13,17 +13,13 @@ import io.vertikv.server.copy.PastReader;
 import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.tools.compare.KeyComparison;
-import io.vertikv.tools.ctl.CtlCommand;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import picocli.CommandLine;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.ClientKillParams;
@@ -35,11 +31,6 @@ class ReplicationTest {
   private static final int PIPELINES = 1_500;
 
   private static Jedis client(RunningNode node) { return new Jedis(node.host(), node.port(), 60_000); }
-
-  static void split(RunningNode node, int regions) {
-    assertEquals(0, new CommandLine(new CtlCommand()).setOut(new PrintWriter(new StringWriter()))
-        .execute("split", "--even", "" + regions, "--admin", "127.0.0.1:" + node.adminPort()));
-  }
 
   static void write(RunningNode node, MixedWrites writes, int pipelines) throws IOException {
     try (ClusterLink link = new ClusterLink(MoveTrial.local(node.port()))) {
@@ -73,7 +64,7 @@ class ReplicationTest {
         RunningNode other = RunningNode.start(Shape.BARE, Map.of());
         Jedis master = client(one);
         Jedis replica = client(other)) {
-      split(other, 3);
+      other.split(3);
       write(one, writes, PIPELINES);
       master.functionLoad("#!lua name=first\nredis.register_function('one', function() return 1 end)");
       replica.set("before", "is replaced");
@@ -82,7 +73,7 @@ class ReplicationTest {
       assertTrue(
           assertThrows(JedisDataException.class, () -> replica.set("k", "v")).getMessage().startsWith("READONLY"));
       write(one, writes, PIPELINES);
-      split(one, 4);
+      one.split(4);
       String history = replica.info("replication");
       assertEquals(1,
           master.clientKill(ClientKillParams.clientKillParams().type(redis.clients.jedis.args.ClientType.REPLICA)));
@@ -166,7 +157,7 @@ class ReplicationTest {
   void changesAreKeptFromWhereALeaseSaysAndNoLonger() throws IOException {
     try (RunningNode node = RunningNode.start(Shape.BARE, Map.of());
         ClusterLink link = new ClusterLink(MoveTrial.local(node.port()))) {
-      split(node, 4);
+      node.split(4);
       long start = ReplyParts.integer(link.call("RETENTION", "CREATE", "feed", 60, "CHANGES"));
       assertTrue(
           assertThrows(Refusal.class, () -> link.call("RETENTION", "CREATE", "feed", 60, "CHANGES")).is("BUSYLEASE"));

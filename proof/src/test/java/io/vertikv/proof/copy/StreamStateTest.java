@@ -37,7 +37,7 @@ class StreamStateTest {
 
   @BeforeEach
   void start() {
-    node = RunningNode.start(Shape.BARE, Map.of("replication.rdb-file", folder.resolve("dump.rdb").toString()));
+    node = RunningNode.start(Shape.OPEN, Map.of("replication.rdb-file", folder.resolve("dump.rdb").toString()));
     ours = new LocalServer(node.port());
   }
 
@@ -124,7 +124,7 @@ class StreamStateTest {
 
   @Test
   void anotherClusterGetsAllOfIt() throws IOException {
-    try (RunningNode other = RunningNode.start(Shape.BARE, Map.of())) {
+    try (RunningNode other = RunningNode.start(Shape.OPEN, Map.of())) {
       replicate(ours, new LocalServer(other.port()));
       assertFilled(new LocalServer(other.port()), "early", "late", "twin");
     }

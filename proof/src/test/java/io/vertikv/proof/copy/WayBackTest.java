@@ -46,7 +46,7 @@ class WayBackTest {
 
   @BeforeEach
   void start() {
-    node = RunningNode.start(Shape.BARE, Map.of("replication.rdb-file", folder.resolve("dump.rdb").toString()));
+    node = RunningNode.start(Shape.OPEN, Map.of("replication.rdb-file", folder.resolve("dump.rdb").toString()));
     ours = link(node.port());
   }
 
@@ -168,7 +168,7 @@ class WayBackTest {
 
   @Test
   void threeKindsOfReplicaGetWhatTheyCanReadAndComeToTheSameOffset() throws Exception {
-    ReplicationTest.split(node, 3);
+    node.split(3);
     fill(ours, true);
     try (RedisProcess old = replica(PeerProgram.REDIS_7_2);
         RedisProcess redis = replica(PeerProgram.REDIS_8);

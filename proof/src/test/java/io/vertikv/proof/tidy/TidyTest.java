@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** The laws of the code base (docs/style.md), read from the sources. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TidyTest {
   private static final List<String> NO_VIOLATIONS = List.of();
   private static final String[] SHELL = {"/vertikv/server/", "/vertikv/embedded/", "/vertikv/tools/",
@@ -107,7 +109,7 @@ class TidyTest {
   @Test
   void testsDrawOnlyFromFixedSeeds() {
     assertEquals(NO_VIOLATIONS, sources.test().except("TidyTest.java").code(
-        "new (Splittable)?Random\\(\\)|Math\\.random|ThreadLocalRandom|Random\\(System\\.(nano|current)Time"));
+        "new (Splittable)?Random\\(\\)|Math\\.random|ThreadLocalRandom|(Random\\(|seed\", )System\\.(nano|current)Time"));
   }
 
   @Test

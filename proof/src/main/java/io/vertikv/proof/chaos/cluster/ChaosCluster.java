@@ -97,9 +97,10 @@ public final class ChaosCluster implements AutoCloseable {
     shape.establish(first.stream().map(ChaosNode::redisPort).toList(), node(0).adminPort(), clusterVersion);
   }
 
-  /** Splits into so many regions of equal numbers of slots, and waits for them. The first node must be up. */
+  /** Splits into so many regions of equal numbers of slots, and waits for them. Asks the first node that is up. */
   public void split(int regions) throws InterruptedException {
-    EvenSplit.into(regions, node(0).adminPort(), node(0).defaultLogin());
+    ChaosNode asked = nodes.stream().filter(ChaosNode::isUp).findFirst().orElseThrow();
+    EvenSplit.into(regions, asked.adminPort(), asked.defaultLogin());
   }
 
   /** Until they serve. */
