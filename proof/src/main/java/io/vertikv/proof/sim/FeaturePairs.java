@@ -45,14 +45,19 @@ final class FeaturePairs {
     return runs.keySet().stream().filter(pair -> runs.get(pair) == 0).toList();
   }
 
+  /** How many of all pairs are combined. */
+  String share() {
+    return "%d of %d".formatted(runs.size() - empty().size(), runs.size());
+  }
+
   String text() {
     List<Pair> empty = empty();
     String features = single.entrySet().stream().map(each -> each.getKey().option() + " " + each.getValue())
         .collect(Collectors.joining(", "));
     String rarest = runs.entrySet().stream().filter(each -> each.getValue() > 0).sorted(Map.Entry.comparingByValue())
         .limit(RAREST_SHOWN).map(each -> each.getKey() + " " + each.getValue()).collect(Collectors.joining(", "));
-    return ("seeds in which a feature acted: %s%npairs of features that acted in one seed: %d of %d%n"
-        + "rarest pairs: %s%nempty pairs: %s").formatted(features, runs.size() - empty.size(), runs.size(), rarest,
+    return ("seeds in which a feature acted: %s%npairs of features that acted in one seed: %s%n"
+        + "rarest pairs: %s%nempty pairs: %s").formatted(features, share(), rarest,
             empty.isEmpty() ? "none" : empty.stream().map(Pair::toString).collect(Collectors.joining(", ")));
   }
 }

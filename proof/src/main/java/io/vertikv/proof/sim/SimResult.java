@@ -10,12 +10,12 @@ import java.util.Set;
  *
  * @param violation empty: everything held
  * @param happened  how often, by what the trace calls it
- * @param acted     the features that had an effect before the cluster was healed
+ * @param acted     the features that had an effect; {@code actedUnderFaults}: before the cluster was healed
  * @param commands  those that have succeeded, as {@code CommandLines} names them
  * @param trace     the last lines, when the plan asked for them
  */
 public record SimResult(long traceHash, long steps, long virtualNanos, long committed, long acknowledged, long reads,
-    long unknown, String violation, Map<String, Long> happened, Set<SimFeature> acted, Set<String> commands,
-    List<String> trace) {
+    long unknown, String violation, Map<String, Long> happened, Set<SimFeature> acted,
+    Set<SimFeature> actedUnderFaults, Set<String> commands, List<String> trace) {
   public boolean held() { return violation.isEmpty(); }
 }

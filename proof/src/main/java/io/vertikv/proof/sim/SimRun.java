@@ -113,7 +113,8 @@ public final class SimRun {
     clients.close();
     return new SimResult(trace.hash(), time.steps(), time.nowNanos(), cluster.ledger().committed(),
         clients.acknowledged(), clients.reads(), clients.unknown(), violation, trace.counts(),
-        cluster.profile().swarm().acted(), cluster.commands(), trace.lines());
+        cluster.profile().swarm().acted(), cluster.profile().swarm().actedUnderFaults(), cluster.commands(),
+        trace.lines());
   }
 
   private void describe(Throwable defect) {

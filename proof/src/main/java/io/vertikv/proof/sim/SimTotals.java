@@ -17,6 +17,7 @@ final class SimTotals {
 
   private final Map<String, Long> happened = new TreeMap<>();
   private final FeaturePairs pairs = new FeaturePairs();
+  private final FeaturePairs pairsUnderFaults = new FeaturePairs();
   private final Set<String> commands = new TreeSet<>();
   private long seeds;
   private long steps;
@@ -30,6 +31,7 @@ final class SimTotals {
   void add(SimResult result) {
     seeds++;
     pairs.add(result.acted());
+    pairsUnderFaults.add(result.actedUnderFaults());
     commands.addAll(result.commands());
     steps += result.steps();
     nanos += result.virtualNanos();
@@ -43,6 +45,7 @@ final class SimTotals {
   void add(SimTotals other) {
     seeds += other.seeds;
     pairs.add(other.pairs);
+    pairsUnderFaults.add(other.pairsUnderFaults);
     commands.addAll(other.commands);
     steps += other.steps;
     nanos += other.nanos;
@@ -91,9 +94,10 @@ final class SimTotals {
     return String.format(Locale.ROOT,
         "%d seeds held: %d steps, %.2f virtual hours, %d commits, %d writes acknowledged, "
             + "%d reads, %d of unknown outcome; %.1f s of CPU: %.0f seeds and %.2f virtual hours a CPU minute%n"
-            + "%s%nwhat happened: %s%n%s%n%s",
+            + "%s%nwhat happened: %s%n%s%npairs that acted before the faults ended: %s%n%s",
         seeds, steps, nanos / NANOS_PER_HOUR, committed, acknowledged, reads, unknown,
         cpuNanos / NANOS_PER_SECOND, seeds / minutes, nanos / NANOS_PER_HOUR / minutes,
-        RangeWorkload.summary(what -> happened.getOrDefault(what.label(), 0L)), happened, commandsText(), pairs.text());
+        RangeWorkload.summary(what -> happened.getOrDefault(what.label(), 0L)), happened, commandsText(),
+        pairsUnderFaults.share(), pairs.text());
   }
 }

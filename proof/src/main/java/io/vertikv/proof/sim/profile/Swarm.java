@@ -23,6 +23,7 @@ public final class Swarm {
   private final Set<SimFeature> forced = EnumSet.noneOf(SimFeature.class);
   private final Set<SimFeature> present = EnumSet.noneOf(SimFeature.class);
   private final Set<SimFeature> acted = EnumSet.noneOf(SimFeature.class);
+  private final Set<SimFeature> actedUnderFaults = EnumSet.noneOf(SimFeature.class);
   private final boolean focused;
   private final boolean snapshotsSurvive;
   private final boolean cacheIsAlone;
@@ -106,13 +107,16 @@ public final class Swarm {
 
   /** The feature has had an effect: a fault has struck, or a workload's command has succeeded. */
   public void acts(SimFeature feature) {
-    if (!healed) acted.add(feature);
+    acted.add(feature);
+    if (!healed) actedUnderFaults.add(feature);
   }
 
-  /** What acts from here on meets no faults, and hardly any other workload, so it does not count. */
+  /** What acts from here on meets only what the faults have left behind. */
   public void heal() {
     healed = true;
   }
 
   public Set<SimFeature> acted() { return Collections.unmodifiableSet(acted); }
+
+  public Set<SimFeature> actedUnderFaults() { return Collections.unmodifiableSet(actedUnderFaults); }
 }

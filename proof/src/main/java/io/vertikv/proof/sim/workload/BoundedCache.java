@@ -62,6 +62,8 @@ final class BoundedCache implements SimTraffic {
   /** The greatest size so far, less what was evicted since: a round may act on a measurement of any age. */
   private long measurableBytes;
   private boolean exceeded;
+  /** A key was evicted, or a write was refused. */
+  private boolean limited;
   private long bytes;
   private long entries;
   private long names;
@@ -88,7 +90,7 @@ final class BoundedCache implements SimTraffic {
 
   @Override
   public void check() {
-    if (stopped && !alone && cluster.sizeLimit().equals(limit) && hasEvictedEnough())
+    if (isOver() && !alone && cluster.sizeLimit().equals(limit) && hasEvictedEnough())
       cluster.limitSize(new SizeLimit(RAISED_BYTES, limit.policy()));
     if (entries == cluster.ledger().reference().appliedEntries()) return;
     entries = cluster.ledger().reference().appliedEntries();
@@ -102,6 +104,7 @@ final class BoundedCache implements SimTraffic {
   }
 
   private void evicted(String name, Stored stored) {
+    limited = true;
     cluster.acts(SimFeature.EVICTION);
     cluster.trace().note(0, "evicts a key", bytes, 0);
     SimViolation.check(limit.policy().mayEvict(stored.expires()), "%s was evicted with %s", name, limit);
@@ -109,6 +112,11 @@ final class BoundedCache implements SimTraffic {
     long leftBytes = alone ? bytes : Math.max(bytes, measurableBytes);
     SimViolation.check(grows && (alone || exceeded) && leftBytes > limit.bytes() - 3L * grownValue.length(),
         "%s was evicted, and %s bytes are left with %s", name, leftBytes, limit);
+  }
+
+  /** Growing data goes on to the limit, even if the faults have left it no time. */
+  private boolean isOver() {
+    return stopped && (limited || !grows);
   }
 
   private boolean hasEvictedEnough() {
@@ -187,7 +195,7 @@ final class BoundedCache implements SimTraffic {
 
   @Override
   public boolean idle() {
-    return asking == 0 && (alone ? hasEvictedEnough() : !cluster.sizeLimit().equals(limit))
+    return isOver() && asking == 0 && (alone ? hasEvictedEnough() : !cluster.sizeLimit().equals(limit))
         && cluster.living().stream()
             .allMatch(node -> node.up() && node.store().front().eviction().storedBytes() == bytes);
   }
@@ -211,7 +219,7 @@ final class BoundedCache implements SimTraffic {
     }
 
     private void ask() {
-      if (stopped) return;
+      if (isOver()) return;
       SimStore store = connection == null ? cluster.store(1 + random.nextInt(cluster.nodes().size())) : null;
       if (store != null) connection = store.front().connect(new ClientConnection(cluster, this, ++era));
       if (connection == null) {
@@ -227,6 +235,7 @@ final class BoundedCache implements SimTraffic {
 
     @Override
     public void heard(WireReply reply) {
+      limited |= reply.equals(ClientConnection.OOM);
       if (--awaited > 0) return;
       if (reply instanceof WireReply.Failure(String message))
         cluster.trace().note(0, "refuses, " + message.split(" ", 2)[0], 0, 0);

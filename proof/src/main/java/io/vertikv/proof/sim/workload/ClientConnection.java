@@ -20,6 +20,9 @@ final class ClientConnection implements SimConnection.Peer {
     void lost();
   }
 
+  /** What a client gets in place of {@code -OOM}. */
+  static final WireReply OOM = new WireReply.Failure("TRYAGAIN maxmemory is exceeded");
+
   private final SimCluster cluster;
   private final Client client;
   private final int era;
@@ -44,7 +47,7 @@ final class ClientConnection implements SimConnection.Peer {
     if (!full || !cluster.has(SimFeature.EVICTION)) return reply;
     cluster.acts(SimFeature.EVICTION);
     cluster.trace().note(0, "refuses, OOM", 0, 0);
-    return new WireReply.Failure("TRYAGAIN maxmemory is exceeded");
+    return OOM;
   }
 
   @Override

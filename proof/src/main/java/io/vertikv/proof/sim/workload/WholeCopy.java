@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  */
 final class WholeCopy implements OnlineWorkload {
   /** The consumer begins at one of so many turns, so that its snapshot finds data. */
-  private static final int TURNS_BEFORE_START = 20;
+  private static final int TURNS_BEFORE_START = 10;
   private static final Pattern NOT_REPLAYABLE = Pattern.compile(
       "FLUSHALL|FLUSHDB|SWAPDB|FUNCTION|RAW.DELRANGE|" + KeyPart.COMMAND);
 

@@ -81,7 +81,7 @@ public final class Workloads implements SimTraffic {
     boolean endsSnapshots = Stream.of(FLUSHES, RANGES, SNAPSHOTS, GENERATED_COMMANDS).anyMatch(cluster::has);
     boolean plain = !cluster.profile().swarm().focused();
     online(STREAMS, "XADD", random -> new StreamWorkload(Workloads::violation, plain && random.nextBoolean()));
-    online(CHANGE_FEED, "CHANGES", _ -> new CopyWorkload(Workloads::violation, endsSnapshots, plain));
+    online(CHANGE_FEED, "RETENTION CREATE", _ -> new CopyWorkload(Workloads::violation, endsSnapshots, plain));
     online(SNAPSHOTS, "(RAW.)?GET", _ -> new SnapshotWorkload(Workloads::violation, cluster.profile().swarm().snapshotsSurvive()));
     online(USERS, "ACL", _ -> new UserWorkload(Workloads::violation));
     online(STORED_CONFIG, "CONFIG (REWRITE|UNSET)", _ -> new ConfigWorkload(Workloads::violation));
@@ -92,7 +92,7 @@ public final class Workloads implements SimTraffic {
 
   private void startThoseOfTheNewestVersion() {
     start(GENERATED_COMMANDS, GeneratedCommands::new);
-    online(CHANGE_FEED, "CHANGES", _ -> new WholeCopy(this::note));
+    online(CHANGE_FEED, "RETENTION CREATE", _ -> new WholeCopy(this::note));
     start(EVICTION, BoundedCache::new);
     online(LARGE_VALUES, "RENAME|EVAL .*(RENAME|SUNIONSTORE)",
         _ -> new LargeValueWorkload(Workloads::violation, FaultProfile.LARGE_VALUE_BYTES));
