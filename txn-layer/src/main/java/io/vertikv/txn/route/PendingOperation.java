@@ -42,6 +42,8 @@ public final class PendingOperation extends ForwardingOperation {
   long settings;
   /** A region has said that it needs keys elsewhere. */
   boolean spreads;
+  /** The work of one region's leader: it is refused, and not coordinated, once its keys lie in several regions. */
+  boolean ofOneLeader;
   /** It was sent, and what became of it was not learned. */
   public boolean uncertain;
   /** A read, and a write behind it on its keys may have been done: it is not sent again. */

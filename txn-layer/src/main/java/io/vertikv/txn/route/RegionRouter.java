@@ -284,7 +284,7 @@ public final class RegionRouter implements RegionGateway {
         if (walking.walks()) pending.succeed();
         else spread(pending);
       });
-    } else if (once && wide != null && mayBeWide(pending.operation())) {
+    } else if (once && wide != null && !pending.ofOneLeader && mayBeWide(pending.operation())) {
       wide.run(pending.operation(), failure -> {
         if (failure == null) pending.succeed();
         else if (failure instanceof RegionFailure.OtherSettings) placeAnew(pending);

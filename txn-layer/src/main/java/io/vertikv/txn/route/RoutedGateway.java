@@ -137,8 +137,14 @@ public final class RoutedGateway implements RegionGateway {
       @Override
       public void submit(RegionOperation operation) {
         if (!leadsHere()) followOwnReplica();
-        if (leadsHere()) RoutedGateway.this.submit(operation);
-        else loop.execute(() -> operation.failed(new RegionFailure.NotLeader(tracker.target())));
+        if (!leadsHere()) {
+          loop.execute(() -> operation.failed(new RegionFailure.NotLeader(tracker.target())));
+          return;
+        }
+        PendingOperation pending = environment.intake().take(operation);
+        if (pending == null) return;
+        pending.ofOneLeader = true;
+        take(pending);
       }
 
       @Override

@@ -345,6 +345,20 @@ class RegionRouterTest {
     done(late);
   }
 
+  @Test
+  void whatIsForTheLeaderOnlyIsRefusedWhenASplitHasDividedItsKeys() {
+    cluster.runWide();
+    cluster.lead(FIRST, 1);
+    cluster.hear("a");
+    cluster.lead(cluster.split("m"), 1);
+    Note round = Note.bound(Mode.WRITE, "ax.swept");
+    cluster.router.whereLed(FIRST).submit(round);
+    cluster.router.flush();
+    cluster.time.pass(100);
+    assertEquals(new RegionFailure.SeveralRegions(), round.failure);
+    assertEquals(List.of(), cluster.lines());
+  }
+
   private Note sweep(long region) {
     Note round = Note.bound(Mode.WRITE, "swept");
     cluster.router.whereLed(region).submit(round);
