@@ -5,6 +5,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
@@ -14,24 +15,29 @@ import org.slf4j.Marker;
  * the process when something is simulated for the first time; a server's is spared it.
  */
 final class SilentLog extends TurboFilter {
-  private static final ThreadLocal<Boolean> SILENT = ThreadLocal.withInitial(() -> false);
+  /** Null outside a run. The threads of simulated scripts inherit it. */
+  private static final ThreadLocal<Consumer<Throwable>> DEFECTS = new InheritableThreadLocal<>();
 
   static {
     ((LoggerContext) LoggerFactory.getILoggerFactory()).addTurboFilter(new SilentLog());
   }
 
-  static <T> T during(Supplier<T> work) {
-    SILENT.set(true);
+  /** @param defects gets each exception that is logged as an error */
+  static <T> T during(Consumer<Throwable> defects, Supplier<T> work) {
+    DEFECTS.set(defects);
     try {
       return work.get();
     } finally {
-      SILENT.remove();
+      DEFECTS.remove();
     }
   }
 
   @Override
   public FilterReply decide(Marker marker, Logger logger, Level level, String format, Object[] arguments,
       Throwable failure) {
-    return SILENT.get() ? FilterReply.DENY : FilterReply.NEUTRAL;
+    if (DEFECTS.get() == null) return FilterReply.NEUTRAL;
+    Object last = failure != null || arguments == null || arguments.length == 0 ? failure : arguments[arguments.length - 1];
+    if (level.isGreaterOrEqual(Level.ERROR) && last instanceof Throwable defect) DEFECTS.get().accept(defect);
+    return FilterReply.DENY;
   }
 }

@@ -34,6 +34,8 @@ import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * One run: trouble for a number of steps, all checks after each; then everything heals, and within bounded virtual time
@@ -48,6 +50,8 @@ public final class SimRun {
   private static final int FRAMES_MAX = 12;
 
   private final SimPlan plan;
+  /** The product survives these exceptions, and background work tells no client of them. */
+  private final Queue<Throwable> logged;
   private final SimScheduler time;
   private final SimTrace trace;
   private final SimCluster cluster;
@@ -59,7 +63,8 @@ public final class SimRun {
   private final ReplicaLowering lowering;
   private final ReplicaCount replicas;
 
-  private SimRun(SimPlan plan) {
+  private SimRun(SimPlan plan, Queue<Throwable> logged) {
+    this.logged = logged;
     this.plan = plan;
     SimRandom random = new SimRandom(plan.seed());
     time = new SimScheduler(random.of("ties"));
@@ -88,7 +93,8 @@ public final class SimRun {
 
   /** Runs the plan once, whatever comes of it. */
   public static SimResult once(SimPlan plan) {
-    return SilentLog.during(() -> new SimRun(plan).run());
+    Queue<Throwable> logged = new ConcurrentLinkedQueue<>();
+    return SilentLog.during(logged::add, () -> new SimRun(plan, logged).run());
   }
 
   private SimResult run() {
@@ -127,6 +133,7 @@ public final class SimRun {
 
   private void step() {
     if (!time.step()) return;
+    if (!logged.isEmpty()) throw new SimViolation("a store has logged " + logged.element(), logged.element());
     cluster.look();
     for (int i = 0; i < checks.size(); i++) checks.get(i).look(cluster);
   }
