@@ -18,6 +18,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -86,7 +88,29 @@ class SqlRestoreTest {
   }
 
   @Test
-  void norWhenTheSameTablesAreCreatedAgainAfterAllKeysWereDeleted() throws SQLException {
+  void aFullBackupEndsWhileATableIsTruncatedAllTheTime() throws Exception {
+    run(one, "create table small (n int)", "create table total (n int)", "insert into total values (0)",
+        "insert into t (n) select g from generate_series(1, 5000) g");
+    AtomicBoolean ends = new AtomicBoolean();
+    FutureTask<Void> truncating = SqlNode.inBackground(() -> {
+      for (int round = 1; !ends.get(); round++)
+        run(one, "begin", "truncate small", "insert into small select " + round + " from generate_series(1, 10)",
+            "update total set n = " + 10 * round, "commit");
+      return null;
+    });
+    try {
+      tool("create", "--threads", "1", "--mib-per-second", "0.1");
+    } finally {
+      ends.set(true);
+    }
+    truncating.get();
+    tool("restore", "--replace");
+    assertEquals("5000|10|0", ask(other,
+        "select (select count(*) from t), count(*), sum(n) - (select n from total) from small"));
+  }
+
+  @Test
+  void noNumberComesTwiceWhenTheSameTablesAreCreatedAgainAfterAllKeysWereDeleted() throws SQLException {
     insert(one, 1);
     node.store().deleteRange(RawRange.all());
     run(other, SCHEMA);

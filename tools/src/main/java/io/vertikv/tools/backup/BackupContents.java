@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
 /**
  * Reads the files of backups as a restore does, and sums up what they need of a cluster. It throws {@link DamagedBackup}
@@ -64,17 +65,18 @@ final class BackupContents {
     this.report = report;
   }
 
-  /** @param untilTs later commits are not looked at */
-  void read(BackupSet set, BackupManifest manifest, long untilTs) throws IOException {
+  /** @param restored by timestamp: whether the commit is looked at */
+  void read(BackupSet set, BackupManifest manifest, LongPredicate restored) throws IOException {
     lastPart = null;
-    manifest.read(storage, commit -> take(set, commit, untilTs, set.full()));
-    manifest.readCatchUp(storage, commit -> take(set, commit, untilTs, false));
+    manifest.read(storage, commit -> take(set, commit, restored, set.full()));
+    manifest.readCatchUp(storage, commit -> take(set, commit, restored, false));
   }
 
-  private void take(BackupSet set, PastReader.Commit commit, long untilTs, boolean ofSnapshot) throws DamagedBackup {
+  private void take(BackupSet set, PastReader.Commit commit, LongPredicate restored, boolean ofSnapshot)
+      throws DamagedBackup {
     if (commit.ts() < set.fromTs() || commit.ts() > set.untilTs())
       throw new DamagedBackup(set.id() + " holds a commit of another time");
-    if (commit.ts() > untilTs) return;
+    if (!restored.test(commit.ts())) return;
     if (batchCommands >= Replayer.BATCH_COMMANDS_MAX) {
       batchCommands = 0;
       batchWords = 0;

@@ -119,8 +119,9 @@ public final class RestoreCommand implements Callable<Integer> {
       Optional<WriteCommand> functions = Optional.empty();
       if (replaces) {
         BackupContents contents = new BackupContents(storage, report);
-        contents.read(plan.full(), full, ts);
-        for (int i = 0; i < changes.size(); i++) contents.read(plan.changes().get(i), changes.get(i), ts);
+        contents.read(plan.full(), full, _ -> true);
+        for (int i = 0; i < changes.size(); i++)
+          contents.read(plan.changes().get(i), changes.get(i), commitTs -> commitTs > full.untilTs() && commitTs <= ts);
         refuse(RestoreCheck.obstacles(cluster, link, contents, full.bytes(), new RestoredUsers(link, last.users()),
             new RestoredSettings(link, last.settings(), keepsSettings)), report);
         functions = contents.functions();
