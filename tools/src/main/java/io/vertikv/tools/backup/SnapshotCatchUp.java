@@ -18,9 +18,9 @@ import java.util.Map;
  * Changes of raw keys build on nothing. So the commits are read twice: {@link #survey} finds the flushes, and
  * {@link #needed} filters. For one thread.
  */
-final class SnapshotCatchUp {
+public final class SnapshotCatchUp {
   /** A key that stays was copied from one that the snapshot may lack. Only a new snapshot helps. */
-  static final class SourceFlushed extends IOException {
+  public static final class SourceFlushed extends IOException {
     private static final long serialVersionUID = 1L;
 
     private SourceFlushed(WriteCommand copy) {
@@ -60,10 +60,10 @@ final class SnapshotCatchUp {
   private long lastFlushOfAll;
   private long untilTs;
 
-  SnapshotCatchUp(long snapshotTs) { untilTs = snapshotTs; }
+  public SnapshotCatchUp(long snapshotTs) { untilTs = snapshotTs; }
 
   /** Takes all commits after the snapshot, in order, up to a moment after its last page was read. */
-  void survey(PastReader.Commit commit) {
+  public void survey(PastReader.Commit commit) {
     for (WriteCommand command : commit.commands()) {
       boolean isFlush = first.pass(command);
       if (isFlush || command.name().equals("RAW.DELRANGE")) untilTs = commit.ts();
@@ -73,10 +73,10 @@ final class SnapshotCatchUp {
   }
 
   /** Of the last range deletion, or of the snapshot if there is none. */
-  long untilTs() { return untilTs; }
+  public long untilTs() { return untilTs; }
 
   /** Takes the same commits again, and returns what a restore has to repeat of each. */
-  PastReader.Commit needed(PastReader.Commit commit) throws SourceFlushed {
+  public PastReader.Commit needed(PastReader.Commit commit) throws SourceFlushed {
     List<WriteCommand> needed = new ArrayList<>();
     for (WriteCommand command : commit.ts() > untilTs ? List.<WriteCommand>of() : commit.commands()) {
       if (second.pass(command) || !isFlushedLater(command.db())) needed.add(command);

@@ -4,6 +4,9 @@ import io.vertikv.proof.check.online.OnlineWorkload;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.resp.rdb.KeyPart;
+import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.server.copy.PastReader;
+import io.vertikv.tools.backup.SnapshotCatchUp;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,14 +16,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A consumer copies the data of all workloads, as a backup does: a snapshot at some moment, and later the changes since. A
  * {@link PlainServer} applies them up to the timestamp of a second snapshot, and must then hold exactly what that one has.
+ * The first snapshot must outlast flushes, swaps and deleted ranges.
  */
 final class WholeCopy implements OnlineWorkload {
   /** The consumer begins at one of so many turns, so that its snapshot finds data. */
   private static final int TURNS_BEFORE_START = 10;
+  /** The first snapshot is read slowly, so that ranges are deleted meanwhile. */
+  private static final int TURNS_PER_PAGE = 10;
   private static final Pattern NOT_REPLAYABLE = Pattern.compile(
       "FLUSHALL|FLUSHDB|SWAPDB|FUNCTION|RAW.DELRANGE|" + KeyPart.COMMAND);
 
@@ -31,20 +38,30 @@ final class WholeCopy implements OnlineWorkload {
     long ts;
     /** Null: it is complete. */
     String cursor = "0";
+    /** Of SNAPSHOT DATABASES; null: the pages are read with SNAPSHOT SCAN. */
+    List<String> databases;
+    boolean partial;
 
     Scan(String lease) { this.lease = lease; }
 
     void add(WireReply page) {
-      commands.addAll(items(items(page).getLast()));
+      commands.addAll(items(items(page).get(1)));
+      partial |= databases != null && number(items(page).getLast()) != 0;
       cursor = items(page).getFirst() instanceof WireReply.Text(String next) ? next : null;
     }
 
-    List<String> nextPage() { return List.of("SNAPSHOT", "SCAN", Long.toString(ts), cursor); }
+    List<String> nextPage() {
+      if (databases == null) return List.of("SNAPSHOT", "SCAN", Long.toString(ts), cursor);
+      return Stream.concat(Stream.of("SNAPSHOT", "SCAN-KEPT", Long.toString(ts), cursor, lease), databases.stream())
+          .toList();
+    }
   }
 
   private final Consumer<String> note;
   private final Queue<String> abandoned = new ArrayDeque<>();
   private final List<WireReply> changes = new ArrayList<>();
+  /** Each of {@link #changes} with its timestamp. */
+  private final List<PastReader.Commit> commits = new ArrayList<>();
   private Scan first;
   private Scan last;
   /** Up to here {@link #changes} is complete. */
@@ -64,15 +81,24 @@ final class WholeCopy implements OnlineWorkload {
     if (over) return null;
     if (!abandoned.isEmpty()) return ask(List.of("RETENTION", "DROP", abandoned.element()), _ -> abandoned.remove());
     if (first == null) return stopped || random.nextInt(TURNS_BEFORE_START) == 0 ? create(scan -> first = scan) : null;
-    if (first.cursor != null) return scan(first, () -> first = null);
+    if (first.databases == null)
+      return unlessEnded(first, List.of("SNAPSHOT", "DATABASES", Long.toString(first.ts)), () -> first = null,
+          reply -> first.databases = items(reply).stream().map(each -> Long.toString(number(each))).toList());
+    if (first.cursor != null)
+      return stopped || random.nextInt(TURNS_PER_PAGE) == 0 ? ask(first.nextPage(), first::add) : null;
     if (!stopped) return null;
     if (last == null) return create(scan -> last = scan);
-    if (last.cursor != null) return scan(last, () -> last = null);
+    if (last.cursor != null) return unlessEnded(last, last.nextPage(), () -> last = null, last::add);
     changedTs = Math.max(changedTs, first.ts);
     if (changedTs < last.ts) return ask(List.of("CHANGES", Long.toString(changedTs)), this::changed);
-    compare();
-    over = true;
-    return null;
+    over = compare();
+    if (over) return null;
+    Collections.addAll(abandoned, first.lease, last.lease);
+    first = null;
+    last = null;
+    changes.clear();
+    commits.clear();
+    return next(client, node, random);
   }
 
   private static Question ask(List<String> command, Consumer<WireReply> answered) {
@@ -94,34 +120,60 @@ final class WholeCopy implements OnlineWorkload {
   }
 
   /** A flush ends a snapshot. {@code CopyWorkload} checks that nothing else does. */
-  private Question scan(Scan scan, Runnable ended) {
-    return new Question(scan.nextPage(), reply -> {
+  private Question unlessEnded(Scan scan, List<String> command, Runnable ended, Consumer<WireReply> answered) {
+    return new Question(command, reply -> {
       if (reply instanceof WireReply.Failure(String message) && message.startsWith("TOOOLD")) {
         abandoned.add(scan.lease);
         ended.run();
       } else {
-        scan.add(succeeded(scan.nextPage(), reply));
+        answered.accept(succeeded(command, reply));
       }
     }, _ -> {});
   }
 
   private void changed(WireReply page) {
-    for (WireReply commit : items(items(page).getLast()))
-      if (number(items(commit).getFirst()) <= last.ts) changes.addAll(items(items(commit).getLast()));
+    for (WireReply commit : items(items(page).getLast())) {
+      long ts = number(items(commit).getFirst());
+      for (WireReply command : ts <= last.ts ? items(items(commit).getLast()) : List.<WireReply>of()) {
+        changes.add(command);
+        commits.add(new PastReader.Commit(ts,
+            List.of(WriteCommand.of((int) number(items(command).getFirst()), SnapshotContent.words(command)))));
+      }
+    }
     changedTs = number(items(page).getFirst());
   }
 
-  private void compare() {
+  /** The changes without those that may build on what the first snapshot lacks. */
+  private List<WireReply> neededChanges() throws SnapshotCatchUp.SourceFlushed {
+    SnapshotCatchUp catchUp = new SnapshotCatchUp(first.ts);
+    if (first.partial) commits.forEach(catchUp::survey);
+    if (catchUp.untilTs() > first.ts) note.accept("has completed a partial snapshot");
+    List<WireReply> needed = new ArrayList<>();
+    for (int i = 0; i < commits.size(); i++)
+      if (commits.get(i).ts() > catchUp.untilTs() || !catchUp.needed(commits.get(i)).commands().isEmpty())
+        needed.add(changes.get(i));
+    return needed;
+  }
+
+  /** False: a backup would begin again. */
+  private boolean compare() {
+    List<WireReply> needed;
+    try {
+      needed = neededChanges();
+    } catch (SnapshotCatchUp.SourceFlushed _) {
+      return false;
+    }
     // The copy is made later than any clock of the run has shown. XCLAIM takes no time from the future.
     try (PlainServer copy = new PlainServer(TimeUnit.DAYS.toMillis(1))) {
       apply(copy, first.commands);
-      apply(copy, changes);
+      apply(copy, needed);
       Scan copied = new Scan("copied");
       copied.ts = number(copy.ask(List.of("RETENTION", "CREATE", copied.lease, "86400", "SNAPSHOT")));
       while (copied.cursor != null) copied.add(succeeded(copied.nextPage(), copy.ask(copied.nextPage())));
       SnapshotContent.expectEqual(last.commands, copied.commands, changes);
     }
     note.accept("has compared a whole copy");
+    return true;
   }
 
   private void apply(PlainServer copy, List<WireReply> commands) {
