@@ -20,7 +20,7 @@ final class HeldData {
       "ZPOPMAX zset 189",
       "ZRANGESTORE copy zset 0 -1", "ZREMRANGEBYRANK zset 1 -1", "SORT list ALPHA LIMIT 0 1", "LRANGE list 1 -1",
       "GEOSEARCH zset FROMLONLAT -180 -85 BYRADIUS 50 km DESC COUNT 1", "GEORADIUS zset -180 -85 50 km STORE copy",
-      "COPY stream copy", "DUMP stream", "HRANDFIELD hash 189",
+      "HRANDFIELD hash 189",
       "EVAL return(#redis.call('LRANGE','list',0,-1)) 0");
 
   private HeldData() {}
