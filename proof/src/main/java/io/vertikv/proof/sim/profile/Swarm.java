@@ -16,7 +16,7 @@ public final class Swarm {
   private static final int RUNS_PER_VARIANT = 4;
   /** These end snapshots, or keep a store from hearing of them. */
   private static final Set<SimFeature> END_SNAPSHOTS = Set.of(SimFeature.PARTITIONS, SimFeature.PAUSES,
-      SimFeature.MESSAGE_LOSS, SimFeature.SLOW_NETWORK, SimFeature.STORMS, SimFeature.RETENTION, SimFeature.FLUSHES,
+      SimFeature.MESSAGE_LOSS, SimFeature.SLOW_NETWORK, SimFeature.STORMS, SimFeature.FLUSHES,
       SimFeature.LIBRARIES, SimFeature.PLACEMENT);
 
   private final SimRandom random;
