@@ -31,7 +31,7 @@ public final class StoreLives implements Check {
   @Override
   public void look(SimCluster cluster) {
     if (++looks % EVERY != 0 || !cluster.profile().placement().losesAStore()) return;
-    SimNode last = cluster.nodes().getLast();
+    SimNode last = successor(cluster);
     for (StoreRecord store : records(cluster)) {
       if (store.life().stays()) continue;
       check(store.id() == last.predecessor(), "store %s is %s, though no store has taken its name", store.id(),
@@ -50,6 +50,11 @@ public final class StoreLives implements Check {
     replacementWasReady = true;
   }
 
+  /** The store that has returned empty under the name of another; any store if there is none. */
+  private static SimNode successor(SimCluster cluster) {
+    return cluster.nodes().stream().filter(node -> node.predecessor() != 0).findAny().orElse(cluster.node(1));
+  }
+
   /** Empty when every living member is ready, and a replaced store is removed. */
   public static String unfinished(SimCluster cluster) {
     if (!cluster.profile().placement().present()) return "";
@@ -57,7 +62,7 @@ public final class StoreLives implements Check {
       SimNode node = cluster.node(store.id());
       if (store.life().stays() && !node.lost() && !isReady(node))
         return "store " + node.id() + " is not ready: " + (node.up() ? node.store().placement().standing() : "down");
-      if (store.life() == StoreLife.REMOVING && store.id() == cluster.nodes().getLast().predecessor())
+      if (store.life() == StoreLife.REMOVING && store.id() == successor(cluster).predecessor())
         return "store " + node.id() + " was replaced and is not removed";
     }
     return "";

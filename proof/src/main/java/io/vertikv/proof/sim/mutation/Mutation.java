@@ -21,7 +21,6 @@ import static io.vertikv.proof.sim.profile.SimFeature.MESSAGE_LOSS;
 import static io.vertikv.proof.sim.profile.SimFeature.ORACLE_OUTAGES;
 import static io.vertikv.proof.sim.profile.SimFeature.OVERWRITES;
 import static io.vertikv.proof.sim.profile.SimFeature.PARTITIONS;
-import static io.vertikv.proof.sim.profile.SimFeature.PAUSES;
 import static io.vertikv.proof.sim.profile.SimFeature.PIPELINES;
 import static io.vertikv.proof.sim.profile.SimFeature.PLACEMENT;
 import static io.vertikv.proof.sim.profile.SimFeature.POWER_CUTS;
@@ -94,7 +93,7 @@ public enum Mutation {
     public LogSink sink(LogSink sink, SegmentedLog log) { return Sabotage.acknowledgingAtOnce(sink); }
   },
   /** What a leader has overruled stays behind the entries that replaced it. */
-  OVERRULED_TAIL_KEPT(CRASHES, PARTITIONS) {
+  OVERRULED_TAIL_KEPT(Focus.ELECTIONS, PARTITIONS) {
     @Override
     public LogSink sink(LogSink sink, SegmentedLog log) { return Sabotage.keepingTails(sink, log); }
   },
@@ -533,7 +532,7 @@ public enum Mutation {
     }
   },
   /** Timestamps are given out without a look at the lease. */
-  ORACLE_LEASE_UNCHECKED(PLACEMENT, PARTITIONS, PAUSES) {
+  ORACLE_LEASE_UNCHECKED(Focus.LONG_PAUSES, PLACEMENT) {
     @Override
     public PlacementReplica oracle(PlacementReplica replica) { return new PlacementSabotage.Leased(replica); }
   },

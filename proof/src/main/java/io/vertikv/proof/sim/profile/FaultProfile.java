@@ -127,7 +127,7 @@ public final class FaultProfile {
     boolean cuts = focus == Focus.ISOLATED_LEADERS;
     boolean sleep = focus == Focus.SLEEP;
     boolean splits = focus == Focus.CRASHED_SPLITS;
-    electionMillis = 60 + (storm || cuts ? 0 : random.of("election").nextInt(140));
+    electionMillis = 60 + (storm || cuts || focus == Focus.LONG_PAUSES ? 0 : random.of("election").nextInt(140));
     crash = storm || splits ? 0.06 : sleep ? 0.01 : swarm.rate(CRASHES, 0.02);
     restart = storm ? 0.5 : sleep ? 0.002 : between("restart", 0.02, 0.12);
     powerCut = swarm.rate(POWER_CUTS, 1);
@@ -135,7 +135,7 @@ public final class FaultProfile {
     partition = cuts ? 0.02 : swarm.rate(PARTITIONS, 0.02);
     heal = cuts || deposes() ? 0.01 : between("heal", 0.02, 0.1);
     oneWay = cuts ? 0.7 : between("one way", 0, 0.6);
-    pause = swarm.rate(PAUSES, 0.01);
+    pause = swarm.rate(PAUSES, focus == Focus.LONG_PAUSES ? 0.03 : 0.01);
     transfer = cuts ? 0.05 : swarm.rate(LEADER_TRANSFERS, 0.02);
     change = placement.alone() ? 0 : swarm.rate(DEMOTIONS, 0.03);
     campaign = storm ? 0.1 : cuts ? 0.05 : swarm.rate(FALSE_SUSPICIONS, 0.02);

@@ -6,6 +6,7 @@ import static io.vertikv.proof.sim.profile.SimFeature.FALSE_SUSPICIONS;
 import static io.vertikv.proof.sim.profile.SimFeature.FRONT_END;
 import static io.vertikv.proof.sim.profile.SimFeature.FULL_LOGS;
 import static io.vertikv.proof.sim.profile.SimFeature.LEADER_TRANSFERS;
+import static io.vertikv.proof.sim.profile.SimFeature.LOST_STORE;
 import static io.vertikv.proof.sim.profile.SimFeature.MERGES;
 import static io.vertikv.proof.sim.profile.SimFeature.MESSAGE_LOSS;
 import static io.vertikv.proof.sim.profile.SimFeature.PARTITIONS;
@@ -33,6 +34,8 @@ public enum Focus {
   /** Leaders are cut off, also while they hand over, and little else happens. */
   ISOLATED_LEADERS(Set.of(PARTITIONS, LEADER_TRANSFERS, FALSE_SUSPICIONS),
       Set.of(CRASHES, PAUSES, MESSAGE_LOSS, SLOW_NETWORK)),
+  /** Stores stand still for longer than an election takes, and little else happens. */
+  LONG_PAUSES(Set.of(PAUSES), Set.of(CRASHES, MESSAGE_LOSS, SLOW_NETWORK, LOST_STORE)),
   /** Groups fall asleep, and stores stay dead for a while. */
   SLEEP(Set.of(CRASHES), Set.of(STORMS)),
   /** Transactions over ranges of raw keys with one other client, on a fast network, while regions split and merge. */

@@ -87,7 +87,7 @@ public enum SimFeature {
   DRAINS(Kind.FAULT, 50, PLACEMENT),
   LOST_STORE(Kind.FAULT, 33, PLACEMENT);
 
-  /** A run that looks for a mutation draws only faults and histories. */
+  /** A run that looks for a mutation draws only faults, and histories unless it names a workload. */
   public enum Kind {
     CLUSTER,
     /** A plain workload whose history is judged at the end. */

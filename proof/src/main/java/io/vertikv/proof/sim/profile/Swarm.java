@@ -61,8 +61,10 @@ public final class Swarm {
 
   private void draw(Set<SimFeature> absent) {
     present.clear();
+    boolean hasWorkload = forced.stream().anyMatch(each -> each.kind() == SimFeature.Kind.WORKLOAD);
     for (SimFeature each : SimFeature.values()) {
-      boolean open = !focused || each.kind() == SimFeature.Kind.FAULT || each.kind() == SimFeature.Kind.HISTORY;
+      boolean open = !focused || each.kind() == SimFeature.Kind.FAULT
+          || each.kind() == SimFeature.Kind.HISTORY && !hasWorkload;
       boolean possible = open && !absent.contains(each) && present.containsAll(each.prerequisites());
       if (forced.contains(each) || possible && random.of("has " + each.option()).nextInt(100) < each.percent())
         present.add(each);

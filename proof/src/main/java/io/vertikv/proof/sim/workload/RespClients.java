@@ -70,14 +70,14 @@ final class RespClients implements SimTraffic {
     this.cluster = cluster;
     this.random = random;
     profile = cluster.profile();
-    if (!profile.onlyRanges()) KINDS.forEach((feature, kind) -> add(feature, kind.on("x")));
-    if (cluster.has(SimFeature.WATCHES) || courses.isEmpty())
-      courses.add(course(SimFeature.WATCHES, new WatchedCounters()));
+    KINDS.forEach((feature, kind) -> add(feature, kind.on("x")));
     add(SimFeature.FLUSHES, new FlushedDatabases(cluster.programs()::isUpgraded));
     cluster.programs().whenUpgraded(() -> {
       if (!stopped) add(SimFeature.LIBRARIES, new LoadedLibraries());
     });
     if (cluster.has(SimFeature.OVERWRITES)) addOverwriters();
+    if (cluster.has(SimFeature.WATCHES) || courses.isEmpty())
+      courses.add(course(SimFeature.WATCHES, new WatchedCounters()));
     for (int i = 0; i < (profile.onlyRanges() ? 1 : CLIENTS); i++) clients.add(new Client(i));
     clients.forEach(Client::later);
   }
