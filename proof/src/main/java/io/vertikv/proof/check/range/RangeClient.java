@@ -59,6 +59,13 @@ final class RangeClient {
     return client;
   }
 
+  /** See {@link RangeRound#flickers}. */
+  static RangeClient flickering(RangeRound round, Reports reports, RandomGenerator random) {
+    RangeClient client = new RangeClient(round, reports, random, Phase.SINGLE);
+    client.planned = client.commands.flicker();
+    return client;
+  }
+
   /** Reads all keys, so that the checker sees the effect of the last writes. */
   static RangeClient auditor(RangeRound round, Reports reports, RandomGenerator random) {
     RangeClient client = new RangeClient(round, reports, random, Phase.SINGLE);

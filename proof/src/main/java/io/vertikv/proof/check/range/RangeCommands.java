@@ -73,6 +73,8 @@ final class RangeCommands {
     };
   }
 
+  Call flicker() { return round.flickersOn() ? put(List.of(round.flickering())) : delete(round.flickering()); }
+
   private int anyKey() { return random.nextInt(RoundKeys.COUNT); }
 
   private List<Integer> someKeys() {

@@ -16,6 +16,10 @@ final class RangeRound {
   private int values;
   private int unknown;
   private int lastWritten;
+  private int flickerSteps;
+  private int flickering;
+  /** Null: not drawn yet. */
+  private Boolean flickers;
 
   RangeRound(int number) { keys = new RoundKeys(number); }
 
@@ -31,6 +35,21 @@ final class RangeRound {
     if (random.nextBoolean()) lastWritten = random.nextInt(RoundKeys.COUNT);
     return lastWritten;
   }
+
+  /** In a third of the rounds, one client only creates a key and deletes it again. A snapshot's commit must see that. */
+  boolean flickers(RandomGenerator random) {
+    if (flickers == null) flickers = random.nextInt(3) == 0;
+    return flickers;
+  }
+
+  /** Says in turn to create {@link #flickering} and to delete it. */
+  boolean flickersOn() {
+    boolean on = flickerSteps++ % 2 == 0;
+    if (on) flickering = lastWritten;
+    return on;
+  }
+
+  int flickering() { return flickering; }
 
   void add(RangeTransaction transaction) {
     history.add(transaction);

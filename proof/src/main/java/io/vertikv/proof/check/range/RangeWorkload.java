@@ -50,7 +50,9 @@ public final class RangeWorkload implements OnlineWorkload {
   public Question next(int client, int node, RandomGenerator random) {
     running.values().removeIf(RangeClient::isOver);
     if (stage == Stage.RUNNING && !stopped && !round.isFull())
-      running.computeIfAbsent(client, _ -> RangeClient.any(round, reports, random));
+      running.computeIfAbsent(client, _ -> client == CLIENTS - 1 && round.flickers(random)
+          ? RangeClient.flickering(round, reports, random)
+          : RangeClient.any(round, reports, random));
     if (running.containsKey(client)) return running.get(client).next();
     if (client > 0 || !running.isEmpty() || stage == Stage.OVER) return null;
     if (stage == Stage.AUDITING && auditor.hasCommitted()) check();
