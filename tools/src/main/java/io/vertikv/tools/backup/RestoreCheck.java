@@ -62,10 +62,12 @@ final class RestoreCheck {
     check.disks(storedBytes);
     // A sample that exceeds a limit would end its connection.
     if (check.obstacles.isEmpty())
-      check.obstacles.addAll(check.refusals(Stream
-          .of(ALWAYS_SENT, contents.samples(), users.samples(), settings.samples()).flatMap(List::stream).toList()));
+      check.obstacles.addAll(
+          check.refusals(Stream.of(ALWAYS_SENT, contents.samples(), users.samples()).flatMap(List::stream).toList()));
     if (check.obstacles.isEmpty()) {
-      check.obstacles.addAll(settings.obstacles(check.node));
+      List<String> refusals = check.refusals(settings.samples());
+      for (String obstacle : refusals.isEmpty() ? settings.obstacles(check.node) : refusals)
+        check.obstacles.add("the settings (see --keep-settings): " + obstacle);
       check.obstacles.addAll(users.obstacles());
     }
     return List.copyOf(check.obstacles);

@@ -84,7 +84,7 @@ final class RestoredSettings {
       ClusterSettings.placementRows(link, "CONFIG", "settings").forEach(row -> unknown.remove(row.getString("setting")));
       unknown.forEach(name -> obstacles.add("the cluster does not know the placement setting " + name));
     }
-    return obstacles.stream().map(obstacle -> obstacle + "; see --keep-settings").toList();
+    return obstacles;
   }
 
   /** Commands that need the same rights as those of {@link #obstacles} and {@link #apply}. */
