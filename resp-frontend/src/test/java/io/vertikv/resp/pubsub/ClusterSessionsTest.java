@@ -207,6 +207,7 @@ class ClusterSessionsTest {
     plain(1).ask("SUBSCRIBE earlier");
     plain(1).ask("SUBSCRIBE reply");
     assertEquals(":1", plain(1).ask("PUBLISH request ping"));
+    stores.resumeBriefly();
     stores.resume();
     assertEquals(List.of(1L), receiversOfReply);
   }

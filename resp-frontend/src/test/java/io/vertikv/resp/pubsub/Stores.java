@@ -136,6 +136,16 @@ final class Stores {
     run();
   }
 
+  /** The paused stores take the requests that have come so far, and no later ones. */
+  void resumeBriefly() {
+    Set<Long> slow = Set.copyOf(paused);
+    paused.clear();
+    held.forEach(Runnable::run);
+    held.clear();
+    paused.addAll(slow);
+    run();
+  }
+
   Store store(long id) { return all.get(id); }
 
   /** It begins anew, and knows nothing; its subscribers are gone. */
