@@ -167,7 +167,8 @@ public final class RegionApplier implements RegionWrite.Visitor {
   /** Any thread: up to here history may go. */
   public long safePoint(long nowTs) {
     Kept now = kept;
-    return safePoint(now.leases, now.commitTs, nowTs);
+    // The clock may be behind the timestamps, and would then keep garbage until it has caught up.
+    return safePoint(now.leases, now.commitTs, Math.max(now.commitTs, nowTs));
   }
 
   /**

@@ -56,6 +56,14 @@ class ClockAheadTest {
   }
 
   @Test
+  void aClockThatIsBehindKeepsNoGarbage() {
+    write("1", null);
+    millis += 2 * RETENTION_MILLIS;
+    long last = write("2", null);
+    assertEquals(Timestamps.minusMillis(last, RETENTION_MILLIS), applier.safePoint(Timestamps.of(1, 0)));
+  }
+
+  @Test
   void aLaterLeaseDoesNotLapseByThatClock() {
     write("1", null);
     collectAt(AHEAD);
