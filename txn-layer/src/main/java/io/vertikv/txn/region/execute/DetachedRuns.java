@@ -23,10 +23,11 @@ import io.vertikv.txn.region.cache.PendingIndex;
 import io.vertikv.txn.region.lock.UnitLocked;
 import io.vertikv.txn.region.wait.ParkedOperation;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -86,7 +87,7 @@ final class DetachedRuns {
 
   /** A writing operation; nothing is pending, and nothing runs until the callback has installed its effects. Returns what it runs on. */
   DetachedTx write(ParkedOperation parked, RegionTx tx, Write then) {
-    Detached detached = detach(tx, new PendingRows(List.of()), Collections.emptyNavigableMap());
+    Detached detached = detach(tx, new PendingRows(List.of()), noUnits());
     run(parked, detached, failure -> then.done(detached.tx(), failure));
     return detached.tx();
   }
@@ -121,7 +122,7 @@ final class DetachedRuns {
             outcomes.add(prepared
                 ? MAY_BE_COMMITTED
                 : run(operation, new DetachedTx(snapshot, new PendingRows(List.of()),
-                    Collections.emptyNavigableMap(), moment, parts.work()), state.settings));
+                    noUnits(), moment, parts.work()), state.settings));
         }
       } catch (EngineFailure | MalformedBytes unreadable) {
         outcomes.clear();
@@ -155,6 +156,11 @@ final class DetachedRuns {
         telling.failed(operations.get(i), RESHAPED);
       else telling.failed(operations.get(i), told(outcomes.get(i)));
     }
+  }
+
+  /** The empty map of the JDK has no comparator, and throws when it is asked for an array. */
+  private static NavigableMap<byte[], ?> noUnits() {
+    return new TreeMap<>(Arrays::compareUnsigned);
   }
 
   private record Detached(DetachedTx tx, EngineSnapshot snapshot) {}

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.DividedRegion;
 import io.vertikv.txn.region.RegionFailure;
@@ -44,6 +45,13 @@ class WholeKeySpaceTest {
     regions = new DividedRegion(folder);
     replicas = regions.replicas;
     regions.leader.run(put("a", "0"), put("c", "0"));
+  }
+
+  @Test
+  void anExclusiveOperationFindsNoUnitHeld() {
+    TestOperation sweep = new TestOperation(Mode.EXCLUSIVE, null, tx -> LeaderDuties.of(tx).isHeld(bytes("a")));
+    regions.leader.run(sweep);
+    assertEquals(false, sweep.result);
   }
 
   private static Set<String> keys(Tx tx) {
