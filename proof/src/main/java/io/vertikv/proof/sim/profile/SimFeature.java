@@ -47,7 +47,7 @@ public enum SimFeature {
   SNAPSHOTS(Kind.WORKLOAD, 25, FRONT_END),
   RANGES(Kind.WORKLOAD, 25, FRONT_END),
   LARGE_VALUES(Kind.WORKLOAD, 20, FRONT_END),
-  LARGE_REMOVALS(Kind.WORKLOAD, 15, FRONT_END),
+  LARGE_REMOVALS(Kind.WORKLOAD, 20, FRONT_END),
   LONG_REPLIES(Kind.WORKLOAD, 20, FRONT_END),
   GENERATED_COMMANDS(Kind.WORKLOAD, 35, FRONT_END),
   EVICTION(Kind.WORKLOAD, 25, FRONT_END),
@@ -56,7 +56,7 @@ public enum SimFeature {
   POWER_CUTS(Kind.FAULT, 80, CRASHES),
   /** All stores crash at once. */
   BLACKOUTS(Kind.FAULT, 50, CRASHES),
-  BIT_FLIPS(Kind.FAULT, 50, CRASHES),
+  BIT_FLIPS(Kind.FAULT, 85, CRASHES),
   /** Constant crashes and elections, in a network that reorders and duplicates. */
   STORMS(Kind.FAULT, 20, CRASHES),
   PARTITIONS(Kind.FAULT, 50),
