@@ -62,6 +62,13 @@ class SimRunTest {
       Set<SimFeature> drawn = SimPlan.of(seed).profile().swarm().present();
       if (totals.pairs().empty().stream().anyMatch(pair -> pair.isIn(drawn))) totals.add(allHold(seed, 1));
     }
+    // The rarest events need merges and crashes, which are cheap without a front end.
+    for (long seed = 1; seed <= SEEDS && !totals.happened().keySet().containsAll(HAPPENS); seed++) {
+      SeedSearch more = search(Stream.of(new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false,
+          Set.of(SimFeature.MERGES, SimFeature.CRASHES), Set.of(SimFeature.FRONT_END, SimFeature.PLACEMENT))));
+      mustHold(more);
+      totals.add(more.totals());
+    }
     System.out.println(totals.text());
     assertEquals(List.of(), totals.pairs().empty());
     assertEquals(List.of(), SimulatedCommandsTest.OF_OTHER_WORKLOADS.stream()
