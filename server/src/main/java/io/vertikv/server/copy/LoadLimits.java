@@ -11,14 +11,14 @@ import java.util.List;
  * of a copy can be longer than {@code limits.bulk-length}, although no client sent such an argument: a payload holds an
  * element with its framing and its neighbours, or all fields of a stream entry, and a script can make longer elements.
  */
-record LoadLimits(long wordBytesMax, long commandBytesMax) {
+public record LoadLimits(long wordBytesMax, long commandBytesMax) {
   private static final String ALLOW = "ALLOW-LONG-ARGUMENTS";
   /** A part takes a further element until it has 1 MiB. */
   private static final long PART_BYTES = 2 << 20;
   /** A node that follows holds several copies of an argument at once, outside its accounts. */
   private static final int HEAP_PER_WORD = 16;
   /** For the words that REPLAY adds to a command. */
-  private static final long REPLAY_BYTES = 4 << 10;
+  public static final long REPLAY_BYTES = 4 << 10;
 
   /** Its connections take the arguments that {@link #of} allows. */
   static RespLink.Opener lifted(RespLink.Opener cluster) {
@@ -46,7 +46,8 @@ record LoadLimits(long wordBytesMax, long commandBytesMax) {
     return new LoadLimits(Math.min(wanted, LimitsConfig.BULK_BYTES_HARD), commandBytes);
   }
 
-  private static long directive(ClusterLink link, String name) throws IOException {
+  /** The number that CONFIG GET gives. */
+  public static long directive(ClusterLink link, String name) throws IOException {
     return Long.parseLong(ReplyParts.text(ReplyParts.items(link.call("CONFIG", "GET", name)).getLast()));
   }
 

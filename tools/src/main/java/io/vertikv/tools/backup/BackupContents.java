@@ -13,6 +13,7 @@ import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.config.LimitsConfig;
 import io.vertikv.server.copy.BulkLoader;
+import io.vertikv.server.copy.LoadLimits;
 import io.vertikv.server.copy.PastReader;
 import io.vertikv.server.copy.Replayer;
 import io.vertikv.store.version.Feature;
@@ -41,8 +42,6 @@ final class BackupContents {
 
   private static final CommandTable COMMANDS = new CommandTable(DataCommands.TABLE);
   private static final int VALUE_BYTES_MAX = (int) LimitsConfig.BULK_BYTES_HARD;
-  /** What RESP adds to a word, at most. */
-  private static final int FRAME_BYTES = 16;
   private static final int SAMPLE_BYTES_MAX = 64;
 
   private final BackupStorage storage;
@@ -128,13 +127,9 @@ final class BackupContents {
         ? Math.max(Integer.parseInt(command.text(1)), Integer.parseInt(command.text(2)))
         : Math.max(command.db(), targetDatabase(command));
     databases = databases.atLeast(highest + 1L, command);
-    long request = 0;
-    for (byte[] word : command.words()) {
-      wordBytes = wordBytes.atLeast(word.length, command);
-      request += FRAME_BYTES + word.length;
-    }
-    requestBytes = requestBytes.atLeast(request, command);
-    bytes += request;
+    for (byte[] word : command.words()) wordBytes = wordBytes.atLeast(word.length, command);
+    requestBytes = requestBytes.atLeast(command.bytes() + LoadLimits.REPLAY_BYTES, command);
+    bytes += command.bytes();
     if (!ofSnapshot) {
       // REPLAY puts two words before each command of its batch.
       batchCommands++;

@@ -8,8 +8,8 @@ import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.BulkLoader;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.LeaseKeeper;
+import io.vertikv.server.copy.LoadLimits;
 import io.vertikv.server.copy.Refusal;
-import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.server.copy.RespLink;
 import io.vertikv.tools.ctl.Table;
 import io.vertx.core.json.JsonObject;
@@ -81,10 +81,10 @@ final class RestoreCheck {
 
   private void limits(BackupContents contents) throws IOException {
     require(contents.clusterVersion(), "the cluster version", node.clusterVersion());
-    require(contents.databases(), "server.databases", directive("databases"));
+    require(contents.databases(), "server.databases", LoadLimits.directive(link, "databases"));
     if (contents.wordBytes().amount() > BulkLoader.wordBytesMax(link))
-      require(contents.wordBytes(), "limits.bulk-length", directive("proto-max-bulk-len"));
-    require(contents.requestBytes(), "limits.pipeline-bytes", directive("client-query-buffer-limit"));
+      require(contents.wordBytes(), "limits.bulk-length", LoadLimits.directive(link, "proto-max-bulk-len"));
+    require(contents.requestBytes(), "limits.pipeline-bytes", LoadLimits.directive(link, "client-query-buffer-limit"));
     if (!takesWords(contents.requestWords().amount()))
       obstacles.add("the changes need a limits.multibulk-count of about " + contents.requestWords().amount());
     long maxmemory = node.number("maxmemory");
@@ -97,10 +97,6 @@ final class RestoreCheck {
   private void require(BackupContents.Need need, String limit, long present) {
     if (need.amount() > present)
       obstacles.add(limit + " is " + present + ", and " + need.by() + " needs " + need.amount());
-  }
-
-  private long directive(String name) throws IOException {
-    return Long.parseLong(ReplyParts.text(ReplyParts.items(link.call("CONFIG", "GET", name)).getLast()));
   }
 
   /** No command tells this limit, but a node refuses a request at its first line. */

@@ -99,34 +99,37 @@ final class RestoredSettings {
   }
 
   void apply(Report report) throws IOException {
-    for (Map.Entry<String, String> setting : placement.entrySet())
-      store(report, "the placement setting", setting, "PLACEMENT", "SET", "CONFIG");
+    // In one change, because some must stay below others.
+    if (!placement.isEmpty()) store(report, "the placement setting ", placement, "PLACEMENT", "SET", "CONFIG");
     for (Map.Entry<String, SortedMap<String, String>> rule : rules.entrySet()) putRule(report, rule);
     // The limit comes last, so that it never applies with another policy than its own.
     for (boolean isLimit : List.of(false, true))
       for (Map.Entry<String, String> directive : directives.entrySet())
-        if (directive.getKey().equals(LIMIT) == isLimit) store(report, "the directive", directive, "CONFIG", "STORE");
+        if (directive.getKey().equals(LIMIT) == isLimit)
+          store(report, "the directive ", Map.ofEntries(directive), "CONFIG", "STORE");
     notApplied.forEach(report::warn);
   }
 
-  private void store(Report report, String kind, Map.Entry<String, String> setting, String... command)
-      throws IOException {
-    String what = kind + " " + setting.getKey();
+  private void store(Report report, String kind, Map<String, String> settings, String... command) throws IOException {
     try {
-      link.call(List.of(command), setting.getKey(), setting.getValue());
-      report.say(what + " is set to: " + setting.getValue());
+      link.call(List.of(command), words(settings));
+      settings.forEach((name, value) -> report.say(kind + name + " is set to: " + value));
     } catch (Refusal refusal) {
-      report.lost(what + " " + setting.getValue() + ": " + refusal.getMessage());
+      settings.forEach((name, value) -> report.lost(kind + name + " " + value + ": " + refusal.getMessage()));
     }
+  }
+
+  private static List<String> words(Map<String, String> pairs) {
+    List<String> words = new ArrayList<>();
+    pairs.forEach((name, value) -> Collections.addAll(words, name, value));
+    return words;
   }
 
   /** Placement refuses a rule that this cluster's stores cannot meet, or that makes keys less safe. */
   private void putRule(Report report, Map.Entry<String, SortedMap<String, String>> rule) throws IOException {
     String what = "the placement rule " + rule.getKey();
-    List<String> parameters = new ArrayList<>();
-    rule.getValue().forEach((name, value) -> Collections.addAll(parameters, name, value));
     try {
-      link.call("PLACEMENT", "SET", "RULE", "name", rule.getKey(), parameters);
+      link.call("PLACEMENT", "SET", "RULE", "name", rule.getKey(), words(rule.getValue()));
       report.say(what + " is set");
     } catch (Refusal refusal) {
       if (!refusal.is("ERR") || refusal.isUnknownCommand()) report.lost(what + ": " + refusal.getMessage());
