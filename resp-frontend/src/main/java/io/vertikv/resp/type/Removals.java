@@ -36,6 +36,7 @@ public record Removals(ValueType type, long last, List<Removal> pending) {
   private static final long AT_ONCE_BYTES_MAX = 16 << 20;
   /** A block or script may have several removals. */
   private static final int AT_ONCE_SHARE = 4;
+  private static final int SWEPT_SHARE = 16;
   private static final int STAMPED_BLOCK = 2;
 
   /** The memory for rows above which a removal is left to the sweep; unlimited while a node runs an older version. */
@@ -43,6 +44,12 @@ public record Removals(ValueType type, long last, List<Removal> pending) {
     return tx.supports(Feature.LARGE_REMOVALS)
         ? Math.min(AT_ONCE_BYTES_MAX, tx.execution().bytesAtOnceMax()) / AT_ONCE_SHARE
         : Long.MAX_VALUE;
+  }
+
+  /** The same for a set or sorted set. Its sweep reads all members, so a small share of them has a higher limit. */
+  public static long bytesAtOnceMax(Tx tx, long removed, long members) {
+    long bytes = bytesAtOnceMax(tx);
+    return bytes != Long.MAX_VALUE && removed < members / SWEPT_SHARE ? bytes * AT_ONCE_SHARE : bytes;
   }
 
   /** The memory that it takes to delete a row of the key, whose name or value has so many bytes. */

@@ -316,6 +316,15 @@ class LargeRemovalsTest {
   }
 
   @Test
+  void aSmallShareOfASetIsPoppedWithoutReadingAllOfIt() {
+    run(tx, "SADD k " + words(10_000, i -> "m" + i));
+    tx.resetWork();
+    assertEquals(40, run(tx, "SPOP k 40").size());
+    assertTrue(tx.work().rows < 2_000, tx.work().rows + " rows read");
+    assertEquals(Removals.NONE, Removals.of(KeyEntry.of(tx, KEY).header()));
+  }
+
+  @Test
   void longElementsAreHiddenByTheirDigest() {
     String padding = "-".repeat(3_000);
     commit(() -> both("RPUSH k " + words(30, i -> padding + i % 2)));

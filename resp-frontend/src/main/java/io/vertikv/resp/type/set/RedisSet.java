@@ -164,7 +164,7 @@ public final class RedisSet {
   /** Judged by one member; a few are not worth that read. */
   private boolean isLarge(long count, RandomGenerator random) {
     return count >= SAMPLED_COUNT_MIN
-        && Removals.rowBytes(entry.key(), any(random).length()) > Removals.bytesAtOnceMax(tx) / count;
+        && Removals.rowBytes(entry.key(), any(random).length()) > Removals.bytesAtOnceMax(tx, count, size()) / count;
   }
 
   /** Removes the whole set, in the same time whatever its size. */

@@ -28,9 +28,6 @@ import java.util.random.RandomGenerator;
  * the order of their scores, in a {@link RankTree}. The header's own part is the height of the tree, u8.
  */
 public final class ElementsZset implements ZsetBody {
-  /** The sweep reads all members, so the removal of a smaller share of them must be larger to be worth it. */
-  private static final int SWEPT_SHARE = 16;
-  private static final int SMALL_SHARE_FACTOR = 4;
   private final Tx tx;
   private final Key key;
   private final Elements elements;
@@ -104,9 +101,8 @@ public final class ElementsZset implements ZsetBody {
 
   /** Whether the members between two ranks, the second not included, are too many to be removed one by one. */
   boolean isLarge(long from, long to) {
-    long bytesLeft = Removals.bytesAtOnceMax(tx);
+    long bytesLeft = Removals.bytesAtOnceMax(tx, to - from, size());
     if (bytesLeft == Long.MAX_VALUE) return false;
-    if (to - from < size() / SWEPT_SHARE) bytesLeft *= SMALL_SHARE_FACTOR;
     bytesLeft -= (to - from) * Removals.rowBytes(key, 0);
     for (ZsetWalk walk = order().walk(from, to, Direction.FORWARD); bytesLeft >= 0 && walk.next();)
       bytesLeft -= 2L * walk.member().length();
