@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.server.cluster.ClusterFiles;
 import io.vertikv.server.node.DataFolder;
 import io.vertikv.server.node.StartRefused;
+import io.vertikv.server.store.ApplyMarksFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +31,20 @@ class StoreResetTest {
     }
     assertEquals("entries", Files.readString(folder.resolve("aside-1/log/1.log")));
     StoreReset.refuseHalfway(folder);
+  }
+
+  @Test
+  void anEntryThatEndedTheOldStoreTwiceDoesNotQuarantineAReplicaOfTheNewOne() throws IOException {
+    storeOfCluster(3);
+    for (int run = 0; run < 2; run++) {
+      try (ApplyMarksFile file = new ApplyMarksFile(folder)) {
+        file.marks().newLane().mark(7, 9, 9);
+      }
+    }
+    StoreReset.run(folder, 3);
+    try (ApplyMarksFile file = new ApplyMarksFile(folder)) {
+      assertEquals(List.of(), file.marks().fatal());
+    }
   }
 
   @Test
