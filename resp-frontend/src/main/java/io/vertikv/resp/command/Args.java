@@ -94,7 +94,7 @@ public final class Args {
     return this;
   }
 
-  /** The same arguments, of a script whose user may not do everything; null: he may. */
+  /** The same arguments, of a script or a command on a range whose user is restricted; null: it is not. */
   public Args by(Caller caller) {
     this.caller = caller;
     return this;

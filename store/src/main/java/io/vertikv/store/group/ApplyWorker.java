@@ -262,7 +262,7 @@ public final class ApplyWorker {
 
   private void write() {
     writtenBytes = batch.sizeBytes();
-    // A write may stall for long, and is to blame on its last entry only if that has made the batch large.
+    // A write may stall for long, so its last entry stays marked only if that has made the batch large.
     if (writtenBytes < 2 * BATCH_BYTES_MAX) marks.clear();
     hold(!tookBatch());
     marks.clear();
