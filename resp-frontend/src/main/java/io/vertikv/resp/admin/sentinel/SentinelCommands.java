@@ -96,14 +96,11 @@ public final class SentinelCommands {
   /** Predis reads from any listed replica, and fails unless ROLE confirms it. With none listed, it reads from the master. */
   private RespReply replicas(Session session, Args args) {
     SentinelView view = viewOfKnown(session, args);
-    return isPredis(session, args) ? view.replicaPorts() : view.replicas();
-  }
-
-  /** Before its version 3 it gives no name, and only its spelling of the command tells it from most other libraries. */
-  private static boolean isPredis(Session session, Args args) {
     String library = session.libraryName();
-    return library.startsWith("predis")
-        || library.isEmpty() && args.text(0).equals("SENTINEL") && args.text(1).equals("slaves");
+    if (library.startsWith("predis")) return view.replicaPorts();
+    // Before its version 3 it gives no name, and shares this spelling with other libraries.
+    boolean mayBePredis = library.isEmpty() && args.text(0).equals("SENTINEL") && args.text(1).equals("slaves");
+    return mayBePredis ? view.replicasHiddenByPosition() : view.replicas();
   }
 
   private RespReply sentinels(Session session, Args args) {

@@ -3,6 +3,8 @@ package io.vertikv.resp.admin.sentinel;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.reply.RespReply;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -13,6 +15,9 @@ import java.util.stream.Stream;
  * @param overTls the client is told ports for TLS
  */
 record SentinelView(ClusterMap map, boolean overTls) {
+  /** Among the names and values of {@link #describe}. */
+  private static final int FLAGS_AT = 8;
+
   RespReply address() {
     if (!map.reachesMajority()) return RespReply.NIL_ARRAY;
     return RespReply.array(RespReply.bulk(map.senior().host()), RespReply.bulk(port(map.senior())));
@@ -33,6 +38,19 @@ record SentinelView(ClusterMap map, boolean overTls) {
     long master = map.senior().store();
     return RespReply.array(map.nodes().stream().filter(node -> node.store() != master && hasReplicaPort(node))
         .map(this::replica).toList());
+  }
+
+  /**
+   * As {@link #replicas} for a client that reads fields by name. Predis 1 and 2 take the fifth field for the flags, so they
+   * skip the nodes without a replica port.
+   */
+  RespReply replicasHiddenByPosition() {
+    return allBut(map.senior(), node -> {
+      List<RespReply> fields = new ArrayList<>(((RespReply.MapOf) replica(node)).flat());
+      if (!hasReplicaPort(node))
+        fields.addAll(FLAGS_AT, List.of(RespReply.bulk("replica-port"), RespReply.bulk("disconnected")));
+      return RespReply.map(fields);
+    });
   }
 
   private RespReply replica(Node node) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,9 +65,22 @@ class SentinelClientsTest {
     }
   }
 
+  @Test
+  void predisWithoutANameFindsFlagsThatHideOnlyTheNodesWithoutAReplicaPort() {
+    try (Wire wire = server.connect()) {
+      String reply = run(wire, "SENTINEL slaves mymaster");
+      assertEquals(List.of("\"disconnected\"", "\"slave\""), after("10\\) ", reply), reply);
+      assertEquals(List.of("\"slave\"", "\"slave\""), after("\"flags\"\\s+\\d+\\) ", reply), reply);
+    }
+  }
+
+  private static List<String> after(String pattern, String reply) {
+    return Pattern.compile(pattern + "(\\S+)").matcher(reply).results().map(each -> each.group(1)).toList();
+  }
+
   @ParameterizedTest
   @CsvSource({
-      "host3:6381, SENTINEL slaves mymaster",
+      "host2:6379 host3:6381, SENTINEL slaves mymaster",
       "host3:6381, CLIENT SETINFO LIB-NAME predis;SENTINEL slaves mymaster",
       "host2:6379 host3:6381, SENTINEL SLAVES mymaster",
       "host2:6379 host3:6381, sentinel slaves mymaster",
