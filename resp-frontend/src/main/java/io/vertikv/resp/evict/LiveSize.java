@@ -14,6 +14,7 @@ import io.vertikv.txn.region.journal.RegionView;
 import io.vertikv.txn.region.journal.WrittenRows;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -30,6 +31,8 @@ final class LiveSize {
   private volatile boolean cancelled;
   private long bytes;
   private long leastBytes;
+  /** By the task of a sweep: the size of its value when the task was first seen. */
+  private Map<Bytes, Long> sweptValueBytes = Map.of();
   private long keys;
   private long expiringKeys;
   /** A trimmed stream leaves garbage within its generation. */
@@ -110,11 +113,8 @@ final class LiveSize {
 
   /** A lower bound of the size at all times between the last two views. */
   long leastBytes(RegionView last) {
-    boolean[] hidesRows = {false};
-    last.tasks(Removals.DUE_MILLIS, _ -> hidesRows[0] = true);
-    // How much a large removal has freed is known only after its sweep.
-    if (hidesRows[0]) return 0;
-    if (!mayHaveTrimmed) return leastBytes;
+    long least = Math.max(0, leastBytes - hiddenBytesMax(last));
+    if (!mayHaveTrimmed) return least;
     List<KeyRange> trimmed = new ArrayList<>();
     int[] rowsLeft = {TRIMMED_ROWS_MAX};
     last.tasks(GarbageCollection.DUE_MILLIS, task -> {
@@ -123,7 +123,21 @@ final class LiveSize {
     });
     mayHaveTrimmed = !trimmed.isEmpty();
     long trimmedBytes = weigh(last, trimmed, () -> --rowsLeft[0] > 0);
-    return rowsLeft[0] > 0 ? Math.max(0, leastBytes - trimmedBytes) : 0;
+    return rowsLeft[0] > 0 ? Math.max(0, least - trimmedBytes) : 0;
+  }
+
+  /** How much a large removal has freed is known only after its sweep, so its whole value is left out until then. */
+  private long hiddenBytesMax(RegionView view) {
+    List<byte[]> tasks = new ArrayList<>();
+    view.tasks(Removals.DUE_MILLIS, tasks::add);
+    Map<Bytes, Long> known = sweptValueBytes;
+    sweptValueBytes = new HashMap<>();
+    for (byte[] task : tasks) {
+      Long weighed = known.get(Bytes.of(task));
+      List<KeyRange> parts = RedisKeys.parts(RedisKeys.keyOf(task), RedisKeys.generationOf(task));
+      sweptValueBytes.put(Bytes.of(task), weighed != null ? weighed : weigh(view, parts, () -> !cancelled));
+    }
+    return sweptValueBytes.values().stream().mapToLong(Long::longValue).sum();
   }
 
   /** @param goesOn asked before each row */
