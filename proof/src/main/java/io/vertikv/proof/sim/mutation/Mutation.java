@@ -12,15 +12,18 @@ import static io.vertikv.proof.sim.profile.SimFeature.DEMOTIONS;
 import static io.vertikv.proof.sim.profile.SimFeature.DRAINS;
 import static io.vertikv.proof.sim.profile.SimFeature.DUPLICATES;
 import static io.vertikv.proof.sim.profile.SimFeature.EVICTION;
+import static io.vertikv.proof.sim.profile.SimFeature.FALSE_SUSPICIONS;
 import static io.vertikv.proof.sim.profile.SimFeature.FRONT_END;
 import static io.vertikv.proof.sim.profile.SimFeature.KEYSPACE_EVENTS;
 import static io.vertikv.proof.sim.profile.SimFeature.LARGE_VALUES;
 import static io.vertikv.proof.sim.profile.SimFeature.LEADER_TRANSFERS;
 import static io.vertikv.proof.sim.profile.SimFeature.LIBRARIES;
+import static io.vertikv.proof.sim.profile.SimFeature.LOOP_MOVES;
 import static io.vertikv.proof.sim.profile.SimFeature.MESSAGE_LOSS;
 import static io.vertikv.proof.sim.profile.SimFeature.ORACLE_OUTAGES;
 import static io.vertikv.proof.sim.profile.SimFeature.OVERWRITES;
 import static io.vertikv.proof.sim.profile.SimFeature.PARTITIONS;
+import static io.vertikv.proof.sim.profile.SimFeature.PAUSES;
 import static io.vertikv.proof.sim.profile.SimFeature.PIPELINES;
 import static io.vertikv.proof.sim.profile.SimFeature.PLACEMENT;
 import static io.vertikv.proof.sim.profile.SimFeature.POWER_CUTS;
@@ -29,6 +32,7 @@ import static io.vertikv.proof.sim.profile.SimFeature.QUEUES;
 import static io.vertikv.proof.sim.profile.SimFeature.REGIONS;
 import static io.vertikv.proof.sim.profile.SimFeature.REORDERING;
 import static io.vertikv.proof.sim.profile.SimFeature.REPLICA_MOVES;
+import static io.vertikv.proof.sim.profile.SimFeature.SLOW_DISKS;
 import static io.vertikv.proof.sim.profile.SimFeature.STORED_CONFIG;
 import static io.vertikv.proof.sim.profile.SimFeature.STREAMS;
 import static io.vertikv.proof.sim.profile.SimFeature.SYNC_FAILURES;
@@ -110,7 +114,7 @@ public enum Mutation {
     }
   },
   /** A leader commits entries of older terms by counting replicas (paper, figure 8). */
-  OLD_TERMS_COMMITTED_BY_COUNTING(Focus.ELECTIONS) {
+  OLD_TERMS_COMMITTED_BY_COUNTING(Focus.ELECTIONS, PARTITIONS) {
     @Override
     public Transport transport(Transport transport, long self, MutatedReplica.Finder cluster) {
       return new EagerCommits(transport, self, cluster);
@@ -124,14 +128,14 @@ public enum Mutation {
     }
   },
   /** A read that saw what is not committed yet does not wait for it (R2). */
-  READS_SKIP_THE_GATE {
+  READS_SKIP_THE_GATE(CRASHES, PARTITIONS, SLOW_DISKS) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return HastyOperation.of(operation, replica, HastyOperation.Haste.READS_WITHOUT_GATE);
     }
   },
   /** A leader answers reads without lease or read index (R9). */
-  READS_WITHOUT_ASKING(Focus.ISOLATED_LEADERS) {
+  READS_WITHOUT_ASKING(Focus.ISOLATED_LEADERS, PAUSES) {
     @Override
     public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
       return HastyOperation.of(operation, replica, HastyOperation.Haste.READS_WITHOUT_PROOF);
@@ -323,7 +327,7 @@ public enum Mutation {
     public MergeHost merges(MergeHost host) { return new MergeSabotage(host, MergeSabotage.Fault.CLAIMS_FOUNDERS); }
   },
   /** A frozen region thaws when the left one does not answer. */
-  THAW_WITHOUT_ANSWER(Focus.CONSTANT_MERGES, MESSAGE_LOSS) {
+  THAW_WITHOUT_ANSWER(Focus.CONSTANT_MERGES, MESSAGE_LOSS, LEADER_TRANSFERS, PARTITIONS) {
     @Override
     public MergeHost merges(MergeHost host) { return new MergeSabotage(host, MergeSabotage.Fault.THAWS_UNASKED); }
   },
@@ -473,7 +477,7 @@ public enum Mutation {
     }
   },
   /** A new leader does not know the ranges of prepared transactions. */
-  HELD_RANGES_FORGOTTEN(Focus.RANGE_TRANSACTIONS, LEADER_TRANSFERS) {
+  HELD_RANGES_FORGOTTEN(Focus.RANGE_TRANSACTIONS, LEADER_TRANSFERS, LOOP_MOVES, FALSE_SUSPICIONS) {
     @Override
     public byte[] row(byte[] key, byte[] stored) { return RangeSabotage.withoutRanges(key, stored); }
   },
@@ -585,7 +589,7 @@ public enum Mutation {
     }
   },
   /** A store that has restarted keeps no history until it hears of a demand. */
-  DEMANDS_LOST_IN_RESTART(Focus.SNAPSHOTS, CRASHES),
+  DEMANDS_LOST_IN_RESTART(Focus.SNAPSHOTS, CRASHES, LEADER_TRANSFERS),
   /** Each region commits its part of a transaction at a timestamp of its own. */
   COMMIT_TIMESTAMP_IGNORED(Focus.SNAPSHOTS) {
     @Override

@@ -128,7 +128,7 @@ public final class FaultProfile {
     boolean sleep = focus == Focus.SLEEP;
     boolean splits = focus == Focus.CRASHED_SPLITS;
     electionMillis = 60 + (storm || cuts || focus == Focus.LONG_PAUSES ? 0 : random.of("election").nextInt(140));
-    crash = storm || splits ? 0.06 : sleep ? 0.01 : swarm.rate(CRASHES, 0.02);
+    crash = storm || splits ? 0.06 : sleep ? 0.002 : swarm.rate(CRASHES, 0.02);
     restart = storm ? 0.5 : sleep ? 0.002 : between("restart", 0.02, 0.12);
     powerCut = swarm.rate(POWER_CUTS, 1);
     blackout = swarm.rate(BLACKOUTS, 0.3);
@@ -150,7 +150,7 @@ public final class FaultProfile {
     readsHere = oneIn("reads at followers", 2) ? 0 : between("reads here", 0, 0.7);
     // Writes without ids are for a region with one voter, whose leader never changes, so they keep no order here.
     requestIds = oneIn("request ids", 2) || deposes() || keepsOrder();
-    restMillis = onlyRanges() ? 3 : cuts ? 150 : sleep ? 1_000 : oneIn("rest", 4) ? 100 : 20;
+    restMillis = onlyRanges() ? 3 : cuts ? 150 : sleep ? 8_000 : oneIn("rest", 4) ? 100 : 20;
     patienceMillis = oneIn("patience", 2) ? IMPATIENT_MILLIS : 5_000;
     clientPatienceMillis = 500 + random.of("client patience").nextInt(6_000);
     loss = swarm.rate(MESSAGE_LOSS, 0.1);

@@ -2,10 +2,12 @@ package io.vertikv.proof.sim.profile;
 
 import static io.vertikv.proof.sim.profile.SimFeature.BLACKOUTS;
 import static io.vertikv.proof.sim.profile.SimFeature.CRASHES;
+import static io.vertikv.proof.sim.profile.SimFeature.DEMOTIONS;
 import static io.vertikv.proof.sim.profile.SimFeature.FALSE_SUSPICIONS;
 import static io.vertikv.proof.sim.profile.SimFeature.FRONT_END;
 import static io.vertikv.proof.sim.profile.SimFeature.FULL_LOGS;
 import static io.vertikv.proof.sim.profile.SimFeature.LEADER_TRANSFERS;
+import static io.vertikv.proof.sim.profile.SimFeature.LOOP_MOVES;
 import static io.vertikv.proof.sim.profile.SimFeature.LOST_STORE;
 import static io.vertikv.proof.sim.profile.SimFeature.MERGES;
 import static io.vertikv.proof.sim.profile.SimFeature.MESSAGE_LOSS;
@@ -37,7 +39,7 @@ public enum Focus {
   /** Stores stand still for longer than an election takes, and little else happens. */
   LONG_PAUSES(Set.of(PAUSES), Set.of(CRASHES, MESSAGE_LOSS, SLOW_NETWORK, LOST_STORE)),
   /** Groups fall asleep, and stores stay dead for a while. */
-  SLEEP(Set.of(CRASHES), Set.of(STORMS)),
+  SLEEP(Set.of(CRASHES), Set.of(STORMS, BLACKOUTS, LEADER_TRANSFERS, LOOP_MOVES, DEMOTIONS)),
   /** Transactions over ranges of raw keys with one other client, on a fast network, while regions split and merge. */
   RANGE_TRANSACTIONS(Set.of(RANGES, REGIONS, MERGES), Set.of(STORMS, SLOW_NETWORK)),
   /** Many splits, frequent crashes of single stores, and logs that are cut without waiting for them. */
