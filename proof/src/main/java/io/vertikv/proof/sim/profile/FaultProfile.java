@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.profile;
 
 import static io.vertikv.proof.sim.profile.SimFeature.BLACKOUTS;
 import static io.vertikv.proof.sim.profile.SimFeature.BROKEN_CONNECTIONS;
+import static io.vertikv.proof.sim.profile.SimFeature.CHANGE_FEED;
 import static io.vertikv.proof.sim.profile.SimFeature.COLD_READS;
 import static io.vertikv.proof.sim.profile.SimFeature.CRASHES;
 import static io.vertikv.proof.sim.profile.SimFeature.DEMOTIONS;
@@ -64,6 +65,8 @@ public final class FaultProfile {
   public static final int PIPELINE_CLIENTS = 2;
   /** Workloads that see or empty a whole database need their own. */
   public static final int DATABASES = 32;
+  /** A page of changes or of a snapshot has a fixed size, which a server's limit on outcomes far exceeds. */
+  private static final int PAGE_BYTES_MAX = 8 << 20;
   private static final int HEARTBEAT_MILLIS = 20;
   private static final int DRIFT_PERMILLE = 100;
   private static final int IMPATIENT_MILLIS = 500;
@@ -272,7 +275,8 @@ public final class FaultProfile {
     RandomGenerator draw = random.of("route");
     return new RouteConfig(requestIds, (100 + draw.nextInt(2_000)) * SimScheduler.MILLI,
         (100 + draw.nextInt(2_000)) * SimScheduler.MILLI, 1 + draw.nextInt(20),
-        new RouteConfig.Limits(2 + draw.nextInt(100), 1 << 20, 1 + draw.nextInt(2_000), 1 << 16, 1 << 16,
+        new RouteConfig.Limits(2 + draw.nextInt(100), 1 << 20, 1 + draw.nextInt(2_000), 1 << 16,
+            has(CHANGE_FEED) ? PAGE_BYTES_MAX : 1 << 16,
             2 + draw.nextInt(100), 1 << 20, Math.max(stores - 1, 1 + draw.nextInt(10))));
   }
 
