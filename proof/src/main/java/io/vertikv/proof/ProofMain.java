@@ -31,6 +31,7 @@ import io.vertikv.proof.pause.PauseCommand;
 import io.vertikv.proof.programs.ProgramsCommand;
 import io.vertikv.proof.programs.SentinelTrialCommand;
 import io.vertikv.proof.pushdown.PushDownCommand;
+import io.vertikv.proof.roundtrip.RoundTripCommand;
 import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.proof.scale.ScaleCommand;
 import io.vertikv.proof.sim.SimCommand;
@@ -69,7 +70,7 @@ public final class ProofMain {
         new HotCommand(), new BankCommand(), new BusyCommand(), new MemoryCommand(), new GrowthCommand(),
         new ScaleCommand(), new BenchmarkCommand(), new PauseCommand(), new ManyCommand(), new OracleCommand(),
         new MonitoringCommand(), new MergeTrialCommand(), new RenameTrialCommand(), new YcsbCommand(),
-        new MoveTestCommand(),
+        new MoveTestCommand(), new RoundTripCommand(),
         new BackupTestCommand(), new KubernetesCommand(),
         new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand(),
         new PushDownCommand(),
